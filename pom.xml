@@ -10,6 +10,9 @@
   <packaging>jar</packaging>
   <name>Parley</name>
   <description>A peer-to-peer messenger node for the JVM</description>
+  <licenses>
+    <license><name>Apache-2.0</name><url>https://www.apache.org/licenses/LICENSE-2.0.txt</url></license>
+  </licenses>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
@@ -18,358 +21,128 @@
 
     <!-- More options for the JVM of the tests, such as -Xint. -->
     <test.jvm></test.jvm>
-    <!-- Tests that take long: `mvn verify -Dtest.without= -Dit.test=JsIdleIT` runs one of them. -->
-    <test.without>soak</test.without>
+    <!-- `mvn test` leaves out the tests with these tags; `mvn verify` also runs the slow ones. -->
+    <excludedGroups>slow,soak</excludedGroups>
+    <skipTests>false</skipTests>
+    <parley.web.skip>false</parley.web.skip>
+    <skipUnitTests>${skipTests}</skipUnitTests>
 
-    <vertx.version>5.0.12</vertx.version>
     <vertx.rx.version>5.0.8</vertx.rx.version>
-    <vertx.hazelcast.version>5.0.10</vertx.hazelcast.version>
-    <netty.version>4.2.18.Final</netty.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
-    <jackson.version>2.22.4</jackson.version>
-    <web3j.version>4.13.0</web3j.version>
-    <bouncycastle.version>1.86</bouncycastle.version>
     <secp256k1.version>0.23.0</secp256k1.version>
-    <conscrypt.version>2.9.0</conscrypt.version>
-    <caffeine.version>3.3.1</caffeine.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <picocli.version>4.7.7</picocli.version>
     <jline.version>3.29.0</jline.version>
-    <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
     <commonmark.version>0.27.0</commonmark.version>
-    <scalar.version>0.4.4</scalar.version>
     <google-java-format.version>1.28.0</google-java-format.version>
-    <junit.version>5.13.4</junit.version>
-    <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <archunit.version>1.5.0</archunit.version>
-    <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
 
     <!-- Which benchmarks `mvn test-compile exec:exec` runs: a regular expression, and options of JMH. -->
     <bench>.*</bench>
+    <jmh.generate>none</jmh.generate>
     <!-- What runs them; dev.parley.bench.Libp2pAgainstJs is another such program, with other options. -->
     <bench.main>org.openjdk.jmh.Main</bench.main>
   </properties>
 
   <dependencyManagement>
     <dependencies>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-bom</artifactId>
-        <version>${netty.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-      <dependency>
-        <groupId>com.fasterxml.jackson</groupId>
-        <artifactId>jackson-bom</artifactId>
-        <version>${jackson.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-      <dependency>
-        <groupId>io.micrometer</groupId>
-        <artifactId>micrometer-bom</artifactId>
-        <version>${micrometer.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-      <dependency>
-        <groupId>org.junit</groupId>
-        <artifactId>junit-bom</artifactId>
-        <version>${junit.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-      <dependency>
-        <groupId>org.slf4j</groupId>
-        <artifactId>slf4j-api</artifactId>
-        <version>${slf4j.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.bouncycastle</groupId>
-        <artifactId>bcprov-jdk18on</artifactId>
-        <version>${bouncycastle.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.vertx</groupId>
-        <artifactId>vertx-rx-java3</artifactId>
-        <version>${vertx.rx.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.vertx</groupId>
-        <artifactId>vertx-rx-java3-gen</artifactId>
-        <version>${vertx.rx.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.vertx</groupId>
-        <artifactId>vertx-rx-gen</artifactId>
-        <version>${vertx.rx.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.vertx</groupId>
-        <artifactId>vertx-hazelcast</artifactId>
-        <version>${vertx.hazelcast.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.vertx</groupId>
-        <artifactId>vertx-json-schema</artifactId>
-        <version>5.0.10</version>
-      </dependency>
-      <dependency>
-        <groupId>io.vertx</groupId>
-        <artifactId>vertx-dependencies</artifactId>
-        <version>${vertx.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
+      <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>4.2.18.Final</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>2.22.4</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-bom</artifactId><version>1.17.2</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>5.13.4</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.20</version></dependency>
+      <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>1.86</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-rx-java3</artifactId><version>${vertx.rx.version}</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-rx-java3-gen</artifactId><version>${vertx.rx.version}</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-rx-gen</artifactId><version>${vertx.rx.version}</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-hazelcast</artifactId><version>5.0.10</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-json-schema</artifactId><version>5.0.10</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-dependencies</artifactId><version>5.0.12</version><type>pom</type><scope>import</scope></dependency>
     </dependencies>
   </dependencyManagement>
 
   <dependencies>
+    <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
+    <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId></dependency>
+    <dependency><groupId>io.vertx</groupId><artifactId>vertx-rx-java3</artifactId></dependency>
+    <dependency><groupId>io.vertx</groupId><artifactId>vertx-hazelcast</artifactId></dependency>
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-x86_64</classifier></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-aarch_64</classifier></dependency>
+    <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>11.8.1</version></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-cbor</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-toml</artifactId></dependency>
     <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-web</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-rx-java3</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-hazelcast</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-registry-prometheus</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-native-epoll</artifactId>
-      <classifier>linux-x86_64</classifier>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-native-epoll</artifactId>
-      <classifier>linux-aarch_64</classifier>
-    </dependency>
-    <dependency>
-      <groupId>org.rocksdb</groupId>
-      <artifactId>rocksdbjni</artifactId>
-      <version>${rocksdb.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-cbor</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-toml</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.web3j</groupId>
-      <artifactId>crypto</artifactId>
-      <version>${web3j.version}</version>
+      <groupId>org.web3j</groupId><artifactId>crypto</artifactId><version>4.13.0</version>
+      <!-- Only the words of a key and what is derived from them are used: no transactions, no blobs, no contracts. -->
       <exclusions>
-        <exclusion>
-          <groupId>io.consensys.protocols</groupId>
-          <artifactId>jc-kzg-4844</artifactId>
-        </exclusion>
+        <exclusion><groupId>io.consensys.protocols</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>io.tmio</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>org.web3j</groupId><artifactId>abi</artifactId></exclusion>
+        <exclusion><groupId>org.web3j</groupId><artifactId>rlp</artifactId></exclusion>
       </exclusions>
     </dependency>
+    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
+    <dependency><groupId>fr.acinq.secp256k1</groupId><artifactId>secp256k1-kmp-jvm</artifactId><version>${secp256k1.version}</version></dependency>
+    <dependency><groupId>fr.acinq.secp256k1</groupId><artifactId>secp256k1-kmp-jni-jvm-linux</artifactId><version>${secp256k1.version}</version></dependency>
+    <dependency><groupId>fr.acinq.secp256k1</groupId><artifactId>secp256k1-kmp-jni-jvm-mingw</artifactId><version>${secp256k1.version}</version></dependency>
+    <dependency><groupId>org.conscrypt</groupId><artifactId>conscrypt-openjdk-uber</artifactId><version>2.9.0</version></dependency>
+    <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>3.3.1</version></dependency>
+    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version></dependency>
+    <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId><version>${jline.version}</version></dependency>
     <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcprov-jdk18on</artifactId>
+      <groupId>org.jline</groupId><artifactId>jline-terminal</artifactId><version>${jline.version}</version>
+      <!-- It loads a C library through JNI; the terminal is set up with stty instead. -->
+      <exclusions><exclusion><groupId>org.jline</groupId><artifactId>jline-native</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency>
-      <groupId>fr.acinq.secp256k1</groupId>
-      <artifactId>secp256k1-kmp-jvm</artifactId>
-      <version>${secp256k1.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>fr.acinq.secp256k1</groupId>
-      <artifactId>secp256k1-kmp-jni-jvm-linux</artifactId>
-      <version>${secp256k1.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>fr.acinq.secp256k1</groupId>
-      <artifactId>secp256k1-kmp-jni-jvm-mingw</artifactId>
-      <version>${secp256k1.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.conscrypt</groupId>
-      <artifactId>conscrypt-openjdk-uber</artifactId>
-      <version>${conscrypt.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>com.github.ben-manes.caffeine</groupId>
-      <artifactId>caffeine</artifactId>
-      <version>${caffeine.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-      <version>${picocli.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.jline</groupId>
-      <artifactId>jline-reader</artifactId>
-      <version>${jline.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.jline</groupId>
-      <artifactId>jline-terminal</artifactId>
-      <version>${jline.version}</version>
-      <exclusions>
-        <exclusion>
-          <!-- Loads a library of C through JNI; the terminal is set up with stty instead. -->
-          <groupId>org.jline</groupId>
-          <artifactId>jline-native</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.hdrhistogram</groupId>
-      <artifactId>HdrHistogram</artifactId>
-      <version>${hdrhistogram.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-      <version>${logback.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.commonmark</groupId>
-      <artifactId>commonmark</artifactId>
-      <version>${commonmark.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.commonmark</groupId>
-      <artifactId>commonmark-ext-gfm-tables</artifactId>
-      <version>${commonmark.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.commonmark</groupId>
-      <artifactId>commonmark-ext-heading-anchor</artifactId>
-      <version>${commonmark.version}</version>
-    </dependency>
+    <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>2.2.2</version></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.6.6</version></dependency>
+    <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>${commonmark.version}</version></dependency>
+    <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><version>${commonmark.version}</version></dependency>
+    <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-heading-anchor</artifactId><version>${commonmark.version}</version></dependency>
     <dependency>
       <!-- Only for its one script, served at /api; the Spring classes inside are left out of the fat jar. -->
-      <groupId>com.scalar.maven</groupId>
-      <artifactId>scalar</artifactId>
-      <version>${scalar.version}</version>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
+      <groupId>com.scalar.maven</groupId><artifactId>scalar</artifactId><version>0.4.4</version>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
 
+    <dependency><groupId>io.vertx</groupId><artifactId>vertx-junit5</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.vertx</groupId><artifactId>vertx-web-client</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.vertx</groupId><artifactId>vertx-json-schema</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-junit5</artifactId>
-      <scope>test</scope>
+      <groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>3.27.7</version><scope>test</scope>
+      <!-- 6 000 classes, which only soft assertions and assumptions use. -->
+      <exclusions><exclusion><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-web-client</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-json-schema</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <version>${assertj.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <version>${awaitility.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
-      <version>${archunit.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.code-intelligence</groupId>
-      <artifactId>jazzer-junit</artifactId>
-      <version>${jazzer.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.openjdk.jmh</groupId>
-      <artifactId>jmh-core</artifactId>
-      <version>${jmh.version}</version>
-      <scope>test</scope>
-    </dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>4.3.0</version><scope>test</scope></dependency>
+    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>1.5.0</version><scope>test</scope></dependency>
+    <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><version>0.30.0</version><scope>test</scope></dependency>
+    <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version><scope>test</scope></dependency>
   </dependencies>
 
   <build>
     <finalName>parley</finalName>
+    <resources>
+      <resource><directory>src/main/resources</directory><excludes><exclude>client/**</exclude></excludes></resource>
+      <resource><directory>conf</directory><includes><include>node.toml</include></includes><targetPath>docs</targetPath></resource>
+      <resource><directory>.</directory><includes><include>LICENSE</include></includes><targetPath>META-INF</targetPath></resource>
+    </resources>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>3.5.0</version>
-        <executions>
-          <execution>
-            <id>tools</id>
-            <goals>
-              <goal>enforce</goal>
-            </goals>
-            <configuration>
-              <rules>
-                <requireMavenVersion>
-                  <version>[3.8,)</version>
-                </requireMavenVersion>
-                <requireJavaVersion>
-                  <version>[17,)</version>
-                </requireJavaVersion>
-                <requirePluginVersions/>
-              </rules>
-            </configuration>
-          </execution>
-        </executions>
+        <configuration>
+          <rules>
+            <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
+            <requireJavaVersion><version>[17,)</version></requireJavaVersion>
+            <requirePluginVersions/>
+          </rules>
+        </configuration>
+        <executions><execution><goals><goal>enforce</goal></goals></execution></executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-clean-plugin</artifactId>
-        <version>3.4.0</version>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-resources-plugin</artifactId>
-        <version>3.3.1</version>
-      </plugin>
+      <plugin><artifactId>maven-clean-plugin</artifactId><version>3.4.0</version></plugin>
+      <plugin><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -410,7 +183,7 @@
           <execution>
             <id>default-testCompile</id>
             <configuration>
-              <proc>full</proc>
+              <proc>${jmh.generate}</proc>
               <annotationProcessorPaths>
                 <path>
                   <groupId>org.openjdk.jmh</groupId>
@@ -428,34 +201,65 @@
         <version>3.11.0</version>
         <configuration>
           <java>
-            <googleJavaFormat>
-              <version>${google-java-format.version}</version>
-            </googleJavaFormat>
+            <googleJavaFormat><version>${google-java-format.version}</version></googleJavaFormat>
             <removeUnusedImports/>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <id>format</id>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
+        <executions><execution><phase>process-sources</phase><goals><goal>check</goal></goals></execution></executions>
+      </plugin>
+      <plugin>
+        <!-- Writes META-INF/THIRD-PARTY.txt: everything that the jar contains of others, with its licence. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+        <version>2.7.1</version>
+        <configuration>
+          <excludedScopes>test</excludedScopes>
+          <outputDirectory>${project.build.outputDirectory}/META-INF</outputDirectory>
+          <failOnMissing>true</failOnMissing>
+        </configuration>
+        <executions><execution><phase>prepare-package</phase><goals><goal>add-third-party</goal></goals></execution></executions>
+      </plugin>
+      <plugin>
+        <!-- `mvn versions:display-dependency-updates versions:display-plugin-updates` lists newer releases. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>versions-maven-plugin</artifactId>
+        <version>2.23.0</version>
+        <configuration>
+          <processDependencyManagementTransitive>false</processDependencyManagementTransitive>
+          <ruleSet>
+            <ignoreVersions>
+              <ignoreVersion><type>regex</type><version>(?i).*[.-](alpha|beta|m|cr|rc|preview|snapshot|dev)[0-9.-]*</version></ignoreVersion>
+            </ignoreVersions>
+          </ruleSet>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <argLine>-Xmx1g ${test.jvm}</argLine>
-          <!-- Whole networks in one thread take most of the time: another core is free beside them. -->
+          <!-- Most tests are over before the second compiler of the JVM pays off. -->
+          <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${test.jvm}</argLine>
           <forkCount>2</forkCount>
+          <skipTests>${skipUnitTests}</skipTests>
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
-          <excludedGroups>${test.without}</excludedGroups>
         </configuration>
+        <executions>
+          <execution>
+            <id>slow-tests</id>
+            <phase>integration-test</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <argLine>-Xmx1g -XX:+UseSerialGC ${test.jvm}</argLine>
+              <groups>slow</groups>
+              <excludedGroups>soak</excludedGroups>
+              <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -528,16 +332,62 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
+        <executions>
+          <execution>
+            <id>client</id>
+            <phase>process-resources</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <skip>${parley.web.skip}</skip>
+              <target>
+                <exec executable="node" dir="src/main/resources/client" resultproperty="built" failifexecutionfails="false">
+                  <arg value="build.mjs"/>
+                  <arg file="${project.build.outputDirectory}/web/client"/>
+                </exec>
+                <fail unless="built">The web client needs Node.js (20 or newer) and npm. Install them (on Debian and Ubuntu: apt install nodejs npm), or build without the client: -Dparley.web=skip</fail>
+                <fail message="The web client could not be built; see above.">
+                  <condition><not><equals arg1="${built}" arg2="0"/></not></condition>
+                </fail>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>launcher</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <concat destfile="${project.build.directory}/parley" binary="true">
+                  <fileset file="src/main/sh/parley"/>
+                  <fileset file="${project.build.directory}/parley.jar"/>
+                </concat>
+                <chmod file="${project.build.directory}/parley" perm="755"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
           <argLine>-Xmx512m ${test.jvm}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
-          <excludedGroups>${test.without}</excludedGroups>
           <properties>
-            <!-- Only for classes that ask for it: those that mostly wait. -->
-            <configurationParameters>junit.jupiter.execution.parallel.enabled = true</configurationParameters>
+            <!-- These tests mostly wait: four run at once. -->
+            <configurationParameters>
+              junit.jupiter.execution.parallel.enabled = true
+              junit.jupiter.execution.parallel.mode.default = concurrent
+              junit.jupiter.execution.parallel.config.strategy = fixed
+              junit.jupiter.execution.parallel.config.fixed.parallelism = 4
+              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 4
+            </configurationParameters>
           </properties>
           <systemPropertyVariables>
             <parley.jar>${project.build.directory}/parley.jar</parley.jar>
@@ -562,21 +412,9 @@
           <commandlineArgs>-classpath %classpath ${bench.main} ${bench}</commandlineArgs>
         </configuration>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-install-plugin</artifactId>
-        <version>3.1.4</version>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-deploy-plugin</artifactId>
-        <version>3.1.4</version>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-site-plugin</artifactId>
-        <version>3.21.0</version>
-      </plugin>
+      <plugin><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
+      <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
+      <plugin><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
     </plugins>
   </build>
 
@@ -584,12 +422,73 @@
     <profile>
       <!-- The formatter follows the compiler's inside: no version runs on both baselines, but both format alike. -->
       <id>newer-jdk</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
+      <activation><jdk>[21,)</jdk></activation>
+      <properties><google-java-format.version>1.30.0</google-java-format.version></properties>
+    </profile>
+    <profile>
+      <!--
+        -Dtest=… compiles only changed classes and those that depend on them, with the incremental compiler of Eclipse.
+        It writes to a directory of its own, so the jar always comes from javac.
+      -->
+      <id>one-test</id>
+      <activation><property><name>test</name></property></activation>
       <properties>
-        <google-java-format.version>1.30.0</google-java-format.version>
+        <excludedGroups>soak</excludedGroups>
+        <spotless.check.skip>true</spotless.check.skip>
+        <enforcer.skip>true</enforcer.skip>
       </properties>
+      <build>
+        <directory>target/one-test</directory>
+        <plugins>
+          <plugin>
+            <groupId>io.takari.maven.plugins</groupId>
+            <artifactId>takari-lifecycle-plugin</artifactId>
+            <version>2.3.4</version>
+            <configuration>
+              <compilerId>jdt</compilerId>
+              <source>17</source>
+              <target>17</target>
+              <parameters>true</parameters>
+              <proc>none</proc>
+            </configuration>
+            <executions>
+              <execution>
+                <id>classes</id>
+                <phase>compile</phase>
+                <goals><goal>compile</goal></goals>
+                <configuration><excludes><exclude>dev/parley/cli/Launcher.java</exclude></excludes></configuration>
+              </execution>
+              <execution><id>tests</id><phase>test-compile</phase><goals><goal>testCompile</goal></goals></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution><id>default-compile</id><phase>none</phase></execution>
+              <execution><id>default-testCompile</id><phase>none</phase></execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- -Dparley.web=skip leaves out the web client, for machines without Node.js. -->
+      <id>without-web</id>
+      <activation><property><name>parley.web</name><value>skip</value></property></activation>
+      <properties><parley.web.skip>true</parley.web.skip></properties>
+    </profile>
+    <profile>
+      <!-- -Dit.test=… runs tests of the jar without the unit tests. -->
+      <id>one-it</id>
+      <activation><property><name>it.test</name></property></activation>
+      <properties><skipUnitTests>true</skipUnitTests></properties>
+    </profile>
+    <profile>
+      <!-- -Dbench=… generates the code that JMH runs; tests don't need it. -->
+      <id>bench</id>
+      <activation><property><name>bench</name></property></activation>
+      <properties><jmh.generate>full</jmh.generate></properties>
+      <build><directory>target/bench</directory></build>
     </profile>
   </profiles>
 </project>

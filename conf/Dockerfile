@@ -2,9 +2,13 @@
 # docker run -p 3000:3000 -p 4001:4001 -v parley-data:/data parley
 
 FROM maven:3.9-eclipse-temurin-17 AS build
+# For the web client. The distribution's own Node.js is too old.
+COPY --from=node:22-bookworm-slim /usr/local/bin/node /usr/local/bin/node
+COPY --from=node:22-bookworm-slim /usr/local/lib/node_modules /usr/local/lib/node_modules
+RUN ln -s ../lib/node_modules/npm/bin/npm-cli.js /usr/local/bin/npm
 WORKDIR /build
 COPY .mvn .mvn
-COPY pom.xml .
+COPY pom.xml LICENSE ./
 COPY src src
 # Tests need more than an image build should have; run them with .ci/run.
 RUN --mount=type=cache,target=/root/.m2 mvn -B -ntp -DskipTests package
@@ -13,16 +17,17 @@ FROM eclipse-temurin:17-jre
 RUN groupadd --system --gid 10001 parley \
     && useradd --system --uid 10001 --gid parley --no-create-home --shell /usr/sbin/nologin parley \
     && install -d -o parley -g parley -m 0700 /data
-COPY --from=build /build/target/parley.jar /opt/parley/parley.jar
+COPY --from=build /build/target/parley /opt/parley/parley
 COPY conf/node.toml /etc/parley/node.toml
 USER 10001:10001
 VOLUME /data
 # Clients, and peers.
 EXPOSE 3000 4001
 # In a container the listener must be reachable from outside of it; publish the port where you want it.
-ENV PARLEY_DATA=/data PARLEY_HTTP_HOST=0.0.0.0
+# The class archive, which makes starts faster, is kept with the data.
+ENV PARLEY_DATA=/data PARLEY_HTTP_HOST=0.0.0.0 XDG_CACHE_HOME=/data/cache
 # The image has no curl; bash can ask on its own.
 HEALTHCHECK --interval=10s --timeout=3s --start-period=15s CMD \
     ["bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/${PARLEY_HTTP_PORT:-3000} && printf 'GET /health/ready HTTP/1.0\\r\\n\\r\\n' >&3 && read -r line <&3 && [[ $line == *' 200 '* ]]"]
-ENTRYPOINT ["java", "-Xmx160m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", "-jar", "/opt/parley/parley.jar"]
+ENTRYPOINT ["/opt/parley/parley"]
 CMD ["node", "--config", "/etc/parley/node.toml"]

@@ -8,7 +8,7 @@ const ORDER = BigInt('0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8c
 const GOSSIP_PREFIX = Buffer.from('libp2p-pubsub:')
 
 /**
- * @param options key: 'secp256k1' or 'ed25519'; seed: a text that fixes the key; policy: 'StrictNoSign' or
+ * @param options key: 'secp256k1', 'ed25519', 'rsa' or 'ecdsa'; seed: a text that fixes the key; policy: 'StrictNoSign' or
  *   'StrictSign'; highS: 'noise' or 'gossip', where signatures are to be bad; gossip: more of gossipsub's own options;
  *   earlyMuxer: whether the handshake names the muxer; bootstrap: addresses; listen: false for a node that only dials; monitor: whether it pings its peers;
  *   pingTimeout; agent
@@ -57,9 +57,9 @@ export async function build (stack, options) {
 
 function key (js, { key = 'secp256k1', seed }) {
   if (seed == null) {
-    return js.generateKeyPair(key === 'ed25519' ? 'Ed25519' : 'secp256k1')
+    return js.generateKeyPair({ ed25519: 'Ed25519', secp256k1: 'secp256k1', rsa: 'RSA', ecdsa: 'ECDSA' }[key])
   }
-  if (key === 'ed25519') {
+  if (key !== 'secp256k1') {
     throw new Error('only a secp256k1 key can be fixed')
   }
   const secret = createHash('sha256').update(seed).digest()

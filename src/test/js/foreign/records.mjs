@@ -12,7 +12,6 @@ export const DAY = 86_400_000
 
 const DIALOG = 0
 const CREATE = 0
-const REMOVE = 2
 const SET_TITLE = 3
 
 const sized = length => value => value instanceof Uint8Array && value.length === length
@@ -23,7 +22,7 @@ const wide = value => typeof value === 'bigint'
 const optional = check => value => value === undefined || check(value)
 
 /** Numbers that may exceed what a number holds exactly. */
-const WIDE = ['hlc', 'observed', 'position']
+const WIDE = ['hlc', 'position']
 
 const SIGNED = {
   author: sized(20),
@@ -53,7 +52,7 @@ const FIELDS = [
     kind: number(1, 2),
     nonce: optional(sized(16)),
     title: optional(text(256)),
-    observed: optional(wide),
+    prev: optional(ids => Array.isArray(ids) && ids.length >= 1 && ids.length <= 16 && ids.every(sized(32))),
     ...SIGNED
   },
   { blob: upTo(128), ...SIGNED },
@@ -68,8 +67,9 @@ const RULES = [
     one.control?.length !== 0 &&
     equal(one.msg_id, keyOf(0, one)),
   one => (one.op_type === CREATE) === (one.nonce !== undefined) &&
-    (one.op_type === REMOVE) === (one.observed !== undefined) &&
-    (one.observed === undefined || one.observed <= one.hlc) &&
+    (one.op_type === CREATE) === (one.prev === undefined) &&
+    (one.prev ?? []).every((id, i, all) => i === 0 || Buffer.compare(all[i - 1], id) < 0) &&
+    (one.op_type !== CREATE || (equal(one.target, one.author) && equal(one.chat_id, group(one.author, one.kind, one.nonce)))) &&
     (one.title === undefined || [CREATE, SET_TITLE].includes(one.op_type)) &&
     one.title !== '',
   () => true,
@@ -83,6 +83,8 @@ export function dialog (one, other) {
   return hashOf('p2p-mes/dm/1', ...[one, other].sort(Buffer.compare))
 }
 
+export const group = (creator, kind, nonce) => hashOf('p2p-mes/group/1', creator, [kind], nonce)
+
 /** What line 7 of the signed string hashes. */
 export function contentOf (domain, one) {
   switch (domain) {
@@ -91,7 +93,7 @@ export function contentOf (domain, one) {
         sizedBefore(one.control ?? new Uint8Array()))
     case 1:
       return concat(one.chat_id, one.target, [one.op_type, one.role, one.kind], one.nonce ?? ZEROS.subarray(0, 16),
-        sizedBefore(utf8(one.title ?? '')))
+        sizedBefore(utf8(one.title ?? '')), [one.prev?.length ?? 0], ...(one.prev ?? []))
     case 2:
       return sizedBefore(one.blob)
     case 3:
@@ -187,7 +189,7 @@ export function admission (domain, one, now) {
 /** Fields by which copies of a record are compared, and whether the lowest or the highest stays. */
 const MERGES = [
   [['hlc', 'lowest'], ['origin', 'lowest'], ['sig', 'lowest']],
-  [['hlc', 'lowest'], ['observed', 'lowest'], ['origin', 'lowest'], ['sig', 'lowest']],
+  [['hlc', 'lowest'], ['origin', 'lowest'], ['sig', 'lowest']],
   [['hlc', 'highest'], ['digest', 'highest'], ['origin', 'lowest'], ['sig', 'lowest']],
   [['position', 'highest'], ['hlc', 'lowest'], ['origin', 'lowest'], ['sig', 'lowest']]
 ]
@@ -214,6 +216,9 @@ export function fromJson (domain, json) {
   const entries = Object.entries(json).map(([name, value]) => {
     if (WIDE.includes(name)) {
       return [name, BigInt(value)]
+    }
+    if (Array.isArray(value)) {
+      return [name, value.map(unhex)]
     }
     const isBytes = typeof value === 'string' && !['text', 'title'].includes(name)
     return [name, isBytes ? unhex(value.replace(/^0x/, '')) : value]

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
+import dev.parley.http.pages.Article;
+import dev.parley.http.pages.Documentation;
+import dev.parley.http.pages.Target;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Fingerprint;
 import dev.parley.protocol.Message;
-import dev.parley.protocol.PeerId;
+import dev.parley.protocol.NodeId;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
@@ -19,14 +22,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.ext.heading.anchor.HeadingAnchorExtension;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The pages for people: their links lead somewhere, and they say what the software does. */
 class DocsTest {
@@ -35,8 +42,11 @@ class DocsTest {
   private static final Path README = Path.of("README.md");
   private static final Path SETTINGS = Path.of("conf/node.toml");
   private static final Path VECTORS = Path.of("src/test/resources/vectors/protocol-v1.json");
+  private static final Path ENCRYPTION_VECTORS = Path.of("src/test/resources/vectors/e2ee.json");
   private static final Path SYNC_VECTORS = Path.of("src/test/resources/vectors/sync-v2.json");
-  private static final Pattern LINK = Pattern.compile("href=\"([^\"]*)\"");
+  private static final Pattern LINK = Pattern.compile("(?:href|src)=\"([^\"]*)\"");
+  private static final Set<String> NODE_PAGES = Set.of("/api", "/openapi.json");
+  private static final List<Article> PAGES = Documentation.load(Target.NODE);
   private static final long EXAMPLE_HLC = 115816896929660933L;
 
   @Test
@@ -55,39 +65,95 @@ class DocsTest {
   @Test
   void every_page_is_on_the_map() throws IOException {
     List<String> onMap = links(DOCS.resolve("index.md"));
-    try (Stream<Path> files = Files.list(DOCS)) {
-      assertThat(files.map(file -> file.getFileName().toString()))
-          .filteredOn(name -> !name.equals("index.md"))
-          .allMatch(onMap::contains);
+    assertThat(pages())
+        .filteredOn(page -> page.startsWith(DOCS) && !page.endsWith("index.md"))
+        .isNotEmpty()
+        .allMatch(page -> onMap.contains(DOCS.relativize(page).toString()));
+  }
+
+  @Test
+  void every_page_of_the_protocol_begins_with_its_maturity() throws IOException {
+    assertThat(pages())
+        .filteredOn(page -> page.startsWith(DOCS.resolve("protocol")))
+        .isNotEmpty()
+        .allSatisfy(
+            page ->
+                assertThat(Files.readAllLines(page).get(2))
+                    .matches(
+                        "\\*Maturity: .+\\. Status: .+\\. Date: [0-9]+ [A-Z][a-z]+ 20[0-9]+\\.\\*"));
+  }
+
+  @Test
+  void every_room_is_described() throws IOException {
+    String overview = Files.readString(DOCS.resolve("internals/overview.md"));
+    try (Stream<Path> rooms = Files.list(Path.of("src/main/java/dev/parley"))) {
+      assertThat(rooms.map(room -> "| `" + room.getFileName() + "` |"))
+          .isNotEmpty()
+          .allMatch(overview::contains);
     }
   }
 
   @Test
-  void every_setting_is_described() throws IOException {
-    String operations = Files.readString(DOCS.resolve("operations.md"));
+  void every_setting_is_described_with_its_default() throws IOException {
+    JsonNode defaults = new TomlMapper().readTree(Files.readString(SETTINGS));
     List<String> settings = new ArrayList<>();
-    settings("", new TomlMapper().readTree(Files.readString(SETTINGS)), settings);
-    assertThat(settings).hasSizeGreaterThan(20);
-    assertThat(settings).allMatch(setting -> operations.contains("| `" + setting + "` |"));
+    settings("", defaults, settings);
+    String page = text("reference/settings");
+
+    assertThat(settings).hasSizeGreaterThan(20).allMatch(name -> page.contains(" " + name + " "));
+    assertThat(page).contains("http.port Default 3000, in the environment PARLEY_HTTP_PORT.");
   }
 
   @Test
-  void every_described_setting_is_there() throws IOException {
-    List<String> settings = new ArrayList<>();
-    settings("", new TomlMapper().readTree(Files.readString(SETTINGS)), settings);
-    List<String> described =
-        Pattern.compile("\\| `([a-z0-9_.]+)` \\| `PARLEY_")
-            .matcher(Files.readString(DOCS.resolve("operations.md")))
-            .results()
-            .map(match -> match.group(1))
-            .toList();
-    assertThat(described).containsExactlyInAnyOrderElementsOf(settings);
+  void every_command_is_described() {
+    assertThat(text("reference/options")).contains("parley node ", "parley chat send ", "--help");
+  }
+
+  @Test
+  void every_endpoint_is_described() {
+    assertThat(text("reference/endpoints"))
+        .contains("POST /dialogs/{peer}/messages Send", "GET /node ", "DELETE /groups/");
+  }
+
+  @Test
+  void every_metric_is_described() {
+    assertThat(text("reference/metrics"))
+        .contains(
+            "parley_http_responses_total",
+            "parley_event_loop_delay_seconds",
+            "parley_sync_equal_age_seconds",
+            "direction (inbound, outbound)");
+  }
+
+  @Test
+  void the_limits_of_the_protocol_are_those_of_the_code() {
+    assertThat(text("protocol/records")).contains("text (UTF-8) 65 536 bytes", "clock 30 s");
+  }
+
+  /** A page as people read it. */
+  private static String text(String name) {
+    return PAGES.stream()
+        .filter(page -> page.name().equals(name))
+        .flatMap(page -> page.sections().stream())
+        .map(section -> section.title() + " " + section.text())
+        .collect(Collectors.joining(" ", " ", " "));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"go, go/gossip.go", "rust, rust/src/lib.rs", "js, js/stack3/join.mjs"})
+  void peers_in_other_languages_are_set_up_by_the_code_that_tests_run(String language, String file)
+      throws IOException {
+    String page = Files.readString(DOCS.resolve("build/libp2p.md"));
+    String example = page.split("```" + language + "\n")[1].split("```")[0];
+
+    assertThat(Files.readString(Path.of("src/test", file)).replaceAll("(?m)^\\s+", ""))
+        .contains(example.replaceAll("(?m)^\\s+", ""));
   }
 
   @Test
   void the_worked_example_is_a_vector() throws IOException {
     JsonObject vector = vector();
-    String page = Files.readString(DOCS.resolve("protocol.md"));
+    String page = Files.readString(DOCS.resolve("protocol/records.md"));
     String signature = vector.getString("sig");
     assertThat(hexOf(page, "The content of the message, field by field:"))
         .isEqualTo(vector.getString("content"));
@@ -99,10 +165,11 @@ class DocsTest {
   @Test
   void the_encoded_example_is_what_the_codec_writes() throws IOException {
     Message message = exampleMessage();
-    String page = Files.readString(DOCS.resolve("protocol.md"));
+    String page = Files.readString(DOCS.resolve("protocol/records.md"));
     byte[] encoded = RecordCodec.encode(message);
     assertThat(hexOf(page, "is these " + encoded.length + " bytes:"))
         .isEqualTo(HexFormat.of().formatHex(encoded));
+    page = Files.readString(DOCS.resolve("protocol/nodes.md"));
     long fingerprint = Fingerprint.of(message);
     byte[] item = Fingerprint.item(message.key().toArray(), 0, fingerprint);
     assertThat(page).contains("`" + HexFormat.of().toHexDigits(fingerprint) + "`");
@@ -112,13 +179,31 @@ class DocsTest {
   @Test
   void the_example_of_a_sketch_is_a_vector() throws IOException {
     JsonObject vector = new JsonObject(Files.readString(SYNC_VECTORS));
-    String page = Files.readString(DOCS.resolve("protocol.md"));
+    String page = Files.readString(DOCS.resolve("protocol/nodes.md"));
     assertThat(page).contains(vector.getString("asker"), vector.getString("answerer"));
     assertThat(page).contains("`" + vector.getString("salt") + "`");
     for (String part : List.of("items", "short_keys", "checks")) {
       assertThat(vector.getJsonArray(part)).allMatch(one -> page.contains((String) one));
     }
     assertThat(hexOf(page, "symbols of the set are")).isEqualTo(vector.getString("symbols"));
+  }
+
+  @Test
+  void the_encrypted_example_is_a_vector() throws IOException {
+    JsonObject vectors = new JsonObject(Files.readString(ENCRYPTION_VECTORS));
+    JsonObject message = vectors.getJsonArray("messages").getJsonObject(0);
+    String page = Files.readString(DOCS.resolve("protocol/encryption.md"));
+
+    assertThat(hexOf(page, "and the `control`")).isEqualTo(message.getString("control"));
+    assertThat(page).contains(vectors.getJsonArray("pairs").getJsonObject(0).getString("secret"));
+    for (int user = 0; user < 2; user++) {
+      JsonObject keys = vectors.getJsonArray("users").getJsonObject(user);
+      assertThat(page)
+          .contains(
+              keys.getString("secret"),
+              keys.getString("private_key"),
+              keys.getString("public_key"));
+    }
   }
 
   private static JsonObject vector() throws IOException {
@@ -132,7 +217,7 @@ class DocsTest {
         new Signed(
             Address.parse(vectors.getJsonArray("keys").getJsonObject(0).getString("address")),
             vector.getLong("ts"),
-            PeerId.parse(vector.getString("node")),
+            NodeId.parse(vector.getString("node")),
             vector.getInteger("sig_version"),
             Signature.parse(vector.getString("sig")),
             EXAMPLE_HLC);
@@ -167,13 +252,14 @@ class DocsTest {
   }
 
   private static List<Path> pages() throws IOException {
-    try (Stream<Path> docs = Files.list(DOCS)) {
+    try (Stream<Path> files = Files.walk(DOCS)) {
+      Stream<Path> docs = files.filter(file -> file.toString().endsWith(".md"));
       return Stream.concat(Stream.of(README), docs).sorted().toList();
     }
   }
 
   private static boolean leadsSomewhere(Path page, String link) throws IOException {
-    if (link.startsWith("http://") || link.startsWith("https://") || link.equals("/openapi.json")) {
+    if (link.startsWith("http://") || link.startsWith("https://") || NODE_PAGES.contains(link)) {
       return true;
     }
     String[] parts = link.split("#", 2);

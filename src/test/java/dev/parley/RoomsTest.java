@@ -9,7 +9,6 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,9 +23,13 @@ class RoomsTest {
 
   private static final String ROOT = "dev.parley.";
 
+  /** Every room may know it. */
+  private static final String BASE = ROOT + "base";
+
   /** Every room in order, with the rooms that it may know. */
   private static final Map<String, List<String>> ROOMS =
       Map.ofEntries(
+          Map.entry("base", List.of()),
           Map.entry("protocol", List.of()),
           Map.entry("crypto", List.of("protocol")),
           Map.entry("bus", List.of("protocol")),
@@ -52,20 +55,8 @@ class RoomsTest {
                   "http",
                   "bridge",
                   "client")),
-          Map.entry(
-              "sim",
-              List.of(
-                  "protocol",
-                  "crypto",
-                  "bus",
-                  "store",
-                  "libp2p",
-                  "replica",
-                  "gossip",
-                  "sync",
-                  "client",
-                  "node")),
-          Map.entry("rxjava3", List.of("protocol", "bus", "node")),
+          Map.entry("load", List.of("protocol", "crypto", "client")),
+          Map.entry("rxjava3", List.of("protocol", "bus", "client", "node")),
           Map.entry(
               "cli",
               List.of(
@@ -81,12 +72,12 @@ class RoomsTest {
                   "bridge",
                   "client",
                   "node",
-                  "sim",
+                  "load",
                   "rxjava3")));
 
   private static final JavaClasses CLASSES =
       new ClassFileImporter()
-          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+          .withImportOption(location -> !location.contains("/test-classes/"))
           .importPackages("dev.parley");
 
   static Stream<Arguments> rooms() {
@@ -97,7 +88,7 @@ class RoomsTest {
   @MethodSource("rooms")
   void a_room_knows_no_room_that_it_need_not(String room, List<String> known) {
     String[] allowed =
-        Stream.concat(Stream.of(room), known.stream())
+        Stream.concat(Stream.of(room, "base"), known.stream())
             .map(RoomsTest::inside)
             .toArray(String[]::new);
 
@@ -130,16 +121,17 @@ class RoomsTest {
   }
 
   @Test
-  void the_protocol_stands_on_java_alone() {
+  void the_protocol_and_what_it_stands_on_need_java_alone() {
     noClasses()
-        .that(resideInAPackage(inside("protocol")))
+        .that(resideInAnyPackage(BASE, inside("protocol")))
         .should()
-        .dependOnClassesThat(notIn("java..", inside("protocol")))
+        .dependOnClassesThat(notIn("java..", BASE, inside("protocol")))
         .check(CLASSES);
   }
 
   @Test
   void keys_and_signatures_need_no_event_loop_and_no_database() {
+    nobodyIn(BASE + "..", "io.vertx..", "io.netty..", "org.rocksdb..");
     nobodyIn(inside("crypto"), "io.vertx..", "io.netty..", "org.rocksdb..");
   }
 

@@ -1,6 +1,6 @@
 package dev.parley.bus;
 
-import dev.parley.protocol.PeerId;
+import dev.parley.protocol.NodeId;
 
 /**
  * The event bus addresses of one node. Its peer id is part of them, so several nodes share one
@@ -9,8 +9,14 @@ import dev.parley.protocol.PeerId;
  * @param writer takes {@link Submission}s, answers {@link Outcomes}
  * @param reader takes any {@link Query}, answers the page that belongs to it
  * @param committed where the writer publishes {@link Committed}
+ * @param events takes {@link EventQuery}s
+ * @param arrivals where the writer tells the feed of events that there is something new; local
+ * @param integrity takes {@link CheckTables}
  * @param clocks where the peer-to-peer side publishes {@link PeerClocks}
- * @param network answers {@link NetworkQuery} and {@link MeshQuery}
+ * @param network answers {@link NetworkQuery}
+ * @param peers takes {@link PeerCommand}s
+ * @param mesh answers {@link MeshQuery}
+ * @param health tells operators what is wrong; local
  * @param mail takes {@link MailChange.Batch}, answers {@link MailChange.Done}; local
  * @param mailReader answers any {@link MailQuery}; local
  */
@@ -18,19 +24,31 @@ public record Addresses(
     String writer,
     String reader,
     String committed,
+    String events,
+    String arrivals,
+    String integrity,
     String clocks,
     String network,
+    String peers,
+    String mesh,
+    String health,
     String mail,
     String mailReader) {
 
-  public static Addresses of(PeerId node) {
+  public static Addresses of(NodeId node) {
     String base = "parley." + node + ".";
     return new Addresses(
         base + "writer",
         base + "reader",
         base + "committed",
+        base + "events",
+        base + "arrivals",
+        base + "integrity",
         base + "clocks",
         base + "network",
+        base + "peers",
+        base + "mesh",
+        base + "health",
         base + "mail",
         base + "mail-reader");
   }

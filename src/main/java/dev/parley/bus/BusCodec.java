@@ -8,6 +8,7 @@ import io.vertx.core.eventbus.MessageCodec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Passes immutable messages by reference within a process, and as CBOR between the processes of a
@@ -15,54 +16,41 @@ import java.util.List;
  */
 public final class BusCodec<T> implements MessageCodec<T, T> {
 
+  /** All messages; a sealed interface stands for its records. */
   private static final List<Class<?>> MESSAGES =
       List.of(
           Submission.class,
           Outcomes.class,
           Committed.class,
-          Query.Messages.class,
-          Query.Conversations.class,
-          Query.Members.class,
-          Query.KindOf.class,
-          Query.IdentityOf.class,
-          Query.Stats.class,
+          EventQuery.class,
+          EventQuery.Checked.class,
+          EventPage.class,
+          LiveEvents.class,
+          Query.class,
           PeerClocks.class,
-          SyncQuery.Cutoff.class,
-          SyncQuery.Roots.class,
-          SyncQuery.Level1.class,
-          SyncQuery.Leaves.class,
-          SyncQuery.Items.class,
-          SyncQuery.ByKey.class,
-          SyncQuery.Days.class,
-          SyncQuery.ShortKeys.class,
-          SyncQuery.ByShortKey.class,
-          SyncQuery.Day.class,
-          SyncQuery.Newest.class,
-          SyncFound.Cutoff.class,
-          SyncFound.Roots.class,
-          SyncFound.Hashes.class,
-          SyncFound.Items.class,
-          SyncFound.Records.class,
-          SyncFound.Days.class,
-          SyncFound.ShortKeys.class,
-          SyncFound.Newest.class,
+          SyncAnswer.class,
           MessagesPage.class,
           ConversationsPage.class,
           MembersPage.class,
-          Answer.Kind.class,
-          Answer.Profile.class,
+          GroupOpsPage.class,
+          OptionalAnswer.Kind.class,
+          OptionalAnswer.Profile.class,
           StoreStats.class,
+          StoreCondition.class,
+          CheckTables.class,
           MeshQuery.class,
           NetworkQuery.class,
           NetworkState.class,
+          PeerCommand.class,
+          PeerDifferences.class,
           MailChange.Batch.class,
           MailChange.Done.class,
           MailQuery.Queue.class,
           MailQuery.History.class,
-          MailQuery.Known.class,
+          MailQuery.ValueOf.class,
           MailQuery.Stats.class,
           MailQuery.Letters.class,
-          MailQuery.Fact.class,
+          MailQuery.NameValue.class,
           LetterPage.class,
           MailStats.class);
 
@@ -78,6 +66,10 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
   }
 
   private static <T> void register(EventBus bus, Class<T> type) {
+    if (type.isSealed()) {
+      Stream.of(type.getPermittedSubclasses()).forEach(permitted -> register(bus, permitted));
+      return;
+    }
     try {
       bus.registerDefaultCodec(type, new BusCodec<>(type));
     } catch (IllegalStateException alreadyRegistered) {

@@ -10,7 +10,7 @@ import java.util.List;
  */
 public record ConversationsPage(List<Conversation> conversations, Bytes next) {
 
-  /** A conversation's place in the inbox, its id, and in 9 bytes how the rest is sorted. */
+  /** Position in the inbox, chat id, and 9 bytes on how the rest is sorted. */
   public static final int CURSOR_LENGTH = 49;
 
   public ConversationsPage {

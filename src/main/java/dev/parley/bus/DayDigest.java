@@ -3,10 +3,10 @@ package dev.parley.bus;
 import dev.parley.protocol.Bytes;
 
 /**
- * What a domain holds of one day.
+ * A digest of a domain's records of one day, to compare nodes.
  *
  * @param day days since 1970
- * @param count how many records
+ * @param count the number of records
  * @param digest BLAKE3 over their items in (hlc, key) order
  */
 public record DayDigest(int day, int count, Bytes digest) {}

@@ -1,29 +1,29 @@
 package dev.parley.bus;
 
+import dev.parley.base.Malformed;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Malformed;
 import dev.parley.protocol.Utf8;
 
 /**
- * A message of a Demos server, to be kept until its recipient has it.
+ * A message between Demos users, which is kept until its recipient has received it.
  *
- * @param realm who shares names: {@code signaling}, or {@code l2ps:} and the network's name
+ * @param realm the namespace of the names: {@code signaling}, or {@code l2ps:} and the network's
+ *     name
  * @param from the sender's name in the realm
  * @param to the recipient's name in the realm
- * @param hash what the sender calls it; empty for a letter that is never a repeat and has no
- *     history: it is gone once it is taken
- * @param content what was sent, as it was sent; opaque
+ * @param hash the sender's hash, by which repeats are detected; empty for a message without
+ *     history, which is deleted after delivery
+ * @param content the opaque content
  */
 public record Letter(String realm, String from, String to, String hash, Bytes content) {
 
-  /** The most that a name, a realm or a hash may need in UTF-8. */
+  /** The longest name, realm or hash in UTF-8. */
   public static final int MAX_NAME_BYTES = 4 << 10;
 
   public static final int MAX_CONTENT_BYTES = 16 << 20;
 
   /**
-   * @throws Malformed if something is too large, or is text that has no UTF-8: what cannot be
-   *     written down exactly could be taken for something else
+   * @throws Malformed if a field is too long or isn't valid Unicode
    */
   public Letter {
     requireName(realm, "realm");
@@ -41,7 +41,7 @@ public record Letter(String realm, String from, String to, String hash, Bytes co
     }
   }
 
-  /** Whether it stays in the history of the two, and its repeats are known. */
+  /** Whether it stays in the history after delivery, and repeats are detected. */
   public boolean hasHistory() {
     return !hash.isEmpty();
   }

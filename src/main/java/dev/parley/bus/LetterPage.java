@@ -4,26 +4,26 @@ import dev.parley.protocol.Bytes;
 import java.util.List;
 
 /**
- * Letters between two, newest first: by time, and by id where times are equal.
+ * A page of messages between two users, newest first; by id if times are equal.
  *
  * @param more whether there are older ones
  */
 public record LetterPage(List<Kept> letters, boolean more) {
 
-  /** How far a letter came. */
+  /** The delivery status of a message. */
   public enum Status {
-    /** Its recipient was there. */
+    /** Delivered directly: the recipient was connected. */
     DELIVERED,
-    /** It waits. */
+    /** Waits in the recipient's queue. */
     QUEUED,
-    /** It has waited, and its recipient has it now. */
+    /** Delivered from the queue. */
     SENT
   }
 
   /**
-   * A letter of the history.
+   * A message in the history.
    *
-   * @param record the hash of its entry in the log
+   * @param record the hash of its entry in the audit log
    */
   public record Kept(
       String id,

@@ -5,17 +5,17 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.parley.protocol.Bytes;
 import java.util.List;
 
-/** Something that the mail's writer does, in the order in which it was asked. */
+/** A change for the mail's writer, which applies them in order. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
 @JsonSubTypes({
   @JsonSubTypes.Type(MailChange.Post.class),
-  @JsonSubTypes.Type(MailChange.Missed.class),
-  @JsonSubTypes.Type(MailChange.Taken.class),
-  @JsonSubTypes.Type(MailChange.Know.class)
+  @JsonSubTypes.Type(MailChange.Enqueue.class),
+  @JsonSubTypes.Type(MailChange.Delivered.class),
+  @JsonSubTypes.Type(MailChange.SetValue.class)
 })
 public sealed interface MailChange {
 
-  /** Of the memory that it needs while it waits. */
+  /** The approximate memory of the waiting change. */
   default int bytes() {
     return 64;
   }
@@ -28,18 +28,18 @@ public sealed interface MailChange {
     }
   }
 
-  /** See {@link MailClient#missed}. */
-  record Missed(Letter letter, Posted posted) implements MailChange {
+  /** See {@link MailClient#enqueue}. */
+  record Enqueue(Letter letter, PostResult posted) implements MailChange {
     @Override
     public int bytes() {
       return 256 + letter.content().length();
     }
   }
 
-  /** See {@link MailClient#taken}. */
-  record Taken(String realm, String to, List<Long> sequences) implements MailChange {
+  /** See {@link MailClient#delivered}. */
+  record Delivered(String realm, String to, List<Long> sequences) implements MailChange {
 
-    public Taken {
+    public Delivered {
       Letter.requireName(realm, "realm");
       Letter.requireName(to, "to");
       sequences = List.copyOf(sequences);
@@ -51,10 +51,10 @@ public sealed interface MailChange {
     }
   }
 
-  /** See {@link MailClient#know}. */
-  record Know(String realm, String name, Bytes value) implements MailChange {
+  /** See {@link MailClient#setValue}. */
+  record SetValue(String realm, String name, Bytes value) implements MailChange {
 
-    public Know {
+    public SetValue {
       Letter.requireName(realm, "realm");
       Letter.requireName(name, "name");
     }
@@ -65,7 +65,7 @@ public sealed interface MailChange {
     }
   }
 
-  /** Changes that travel together. */
+  /** Changes that are sent together. */
   record Batch(List<MailChange> changes) {
 
     public Batch {
@@ -73,10 +73,10 @@ public sealed interface MailChange {
     }
   }
 
-  /** The answer to a {@link Batch}, in the same order; of changes but posts it says only that. */
-  record Done(List<Posted> posted) {
+  /** The results of a {@link Batch}, in its order; {@link #NOTHING} for all but posts. */
+  record Done(List<PostResult> posted) {
 
-    public static final Posted NOTHING = Posted.refused(null);
+    public static final PostResult NOTHING = PostResult.refused(null);
 
     public Done {
       posted = List.copyOf(posted);

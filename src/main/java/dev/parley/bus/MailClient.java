@@ -1,8 +1,8 @@
 package dev.parley.bus;
 
+import dev.parley.base.Malformed;
 import dev.parley.bus.MailChange.Done;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Malformed;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -13,24 +13,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The mail of the Demos servers, as one verticle uses it: letters that wait for their recipients,
- * the history of conversations, the log of all letters, and a few facts about names. It is in the
- * same process always. What is changed within one turn of the event loop travels as one message;
- * all that waits when the writer gets to work is one write and one sync.
+ * Client for the store of the Demos servers, called mail: a queue for each recipient, the history
+ * of conversations, an audit log of all messages, and one value for each name. The mail is always
+ * in the same process. Changes of one event loop turn are sent together, and the writer commits all
+ * waiting changes with one sync.
  *
- * <p>Changes are done, and their futures completed, in the order in which they were asked for.
- * Futures fail with {@link Refusal#OVERLOADED} if too much waits, and with {@link
- * Refusal#UNAVAILABLE} if the disk is full or failing; then nothing has changed.
+ * <p>Changes are applied, and their futures completed, in order. Futures fail with {@link
+ * Refusal#OVERLOADED} if too much waits, and with {@link Refusal#UNAVAILABLE} if the disk is full
+ * or failing; then nothing has changed.
  *
  * <p>For use on one context only.
  */
 public final class MailClient {
 
-  /** The most letters that one question is answered with. */
+  /** The most messages in one answer. */
   public static final int MAX_LETTERS = 500;
 
-  /** The most that may be known of a name. */
-  public static final int MAX_FACT_BYTES = 64 << 10;
+  /** The largest value of a name. */
+  public static final int MAX_VALUE_BYTES = 64 << 10;
 
   private static final DeliveryOptions HERE = new DeliveryOptions().setLocalOnly(true);
 
@@ -38,11 +38,11 @@ public final class MailClient {
   private final Addresses addresses;
   private final int maxInFlight;
   private List<MailChange> changes = new ArrayList<>();
-  private List<Promise<Posted>> promises = new ArrayList<>();
+  private List<Promise<PostResult>> promises = new ArrayList<>();
   private int inFlight;
 
   /**
-   * @param maxInFlight how many changes and questions may wait, each; above it they fail with
+   * @param maxInFlight how many changes and how many queries may wait; above it they fail with
    *     {@link Refusal#OVERLOADED}
    */
   public MailClient(Vertx vertx, Addresses addresses, int maxInFlight) {
@@ -52,89 +52,87 @@ public final class MailClient {
   }
 
   /**
-   * Keeps a letter: it is in the log, in the history if it has one, and in the recipient's queue if
-   * that one is away. Done once it will survive, as far as the durability setting goes.
+   * Stores a message: in the log, in the history if it has one, and in the recipient's queue if
+   * {@code away}. Completes when it is durable, as far as the durability setting goes.
    *
-   * @param away whether the recipient is not there to get it now
-   * @param quota how many letters of the sender may wait in the realm, this one included
+   * @param away whether the recipient isn't connected
+   * @param quota how many messages of the sender may wait in the realm, including this one
    */
-  public Future<Posted> post(Letter letter, boolean away, int quota) {
+  public Future<PostResult> post(Letter letter, boolean away, int quota) {
     return change(new MailChange.Post(letter, away, quota));
   }
 
   /**
-   * Puts a letter that was posted as not {@code away} into the queue after all: its recipient has
-   * left meanwhile, or never confirmed it. No quota is asked: it was accepted already.
+   * Puts a message into the queue that was posted as not {@code away}, because its recipient has
+   * disconnected or not confirmed it. Quotas don't apply, since it was accepted before.
    *
-   * @param posted what posting it was answered with
+   * @param posted the result of posting it
    */
-  public Future<Void> missed(Letter letter, Posted posted) {
-    return change(new MailChange.Missed(letter, posted)).mapEmpty();
+  public Future<Void> enqueue(Letter letter, PostResult posted) {
+    return change(new MailChange.Enqueue(letter, posted)).mapEmpty();
   }
 
   /**
-   * The queue of a recipient, oldest first; fewer than asked for if they are large, but never none
-   * while there are any.
+   * Reads a recipient's queue, oldest first. Large messages make the result shorter, but never
+   * empty while any wait.
    *
-   * @param afterSequence of the last one that is had already, 0 for none
+   * @param afterSequence the sequence of the last message that the caller has, 0 for none
    * @param limit at most {@link #MAX_LETTERS}
    */
-  public Future<List<Waiting>> waiting(String realm, String to, long afterSequence, int limit) {
+  public Future<List<WaitingLetter>> waiting(
+      String realm, String to, long afterSequence, int limit) {
     return this.<MailQuery.Letters>ask(new MailQuery.Queue(realm, to, afterSequence, limit))
         .map(MailQuery.Letters::letters);
   }
 
-  /**
-   * Removes letters from a recipient's queue, where alone they are removed, and gives the senders
-   * their quota back. Those that are not there are passed over.
-   */
-  public Future<Void> taken(String realm, String to, List<Long> sequences) {
-    return change(new MailChange.Taken(realm, to, sequences)).mapEmpty();
+  /** Removes delivered messages from a queue and frees their senders' quota. */
+  public Future<Void> delivered(String realm, String to, List<Long> sequences) {
+    return change(new MailChange.Delivered(realm, to, sequences)).mapEmpty();
   }
 
   /**
-   * The letters between two, in both directions, newest first.
+   * Reads the messages between two users, in both directions, newest first.
    *
-   * @param beforeMs only letters before this time; {@link Long#MAX_VALUE} for all
-   * @param beforeId the id of the last letter that is had already, if it is of this time: only
-   *     letters of this time behind it then, and earlier ones; null for only earlier ones
-   * @param limit at most {@link #MAX_LETTERS}; fewer come if they are large
+   * @param beforeMs only messages before this time; {@link Long#MAX_VALUE} for all
+   * @param beforeId the id of the last message that the caller has, if its time is {@code
+   *     beforeMs}: the page continues after it; null otherwise
+   * @param limit at most {@link #MAX_LETTERS}; large messages make the page shorter
    */
   public Future<LetterPage> history(
       String realm, String one, String other, long beforeMs, String beforeId, int limit) {
     return ask(new MailQuery.History(realm, one, other, beforeMs, beforeId, limit));
   }
 
-  /** What was said to be known of a name last. */
-  public Future<Optional<Bytes>> known(String realm, String name) {
-    return this.<MailQuery.Fact>ask(new MailQuery.Known(realm, name))
+  /** The value last stored for a name. */
+  public Future<Optional<Bytes>> value(String realm, String name) {
+    return this.<MailQuery.NameValue>ask(new MailQuery.ValueOf(realm, name))
         .map(fact -> Optional.ofNullable(fact.value()));
   }
 
   /**
-   * Remembers something about a name. There is a bound on names in a realm: above it the one whose
-   * fact was set longest ago is forgotten, names that letters wait for last.
+   * Stores a value for a name, replacing the old one. The number of names in a realm is limited:
+   * above it the oldest value is evicted, preferably of a name without waiting messages.
    *
-   * @param name as letters call it
-   * @param value at most {@link #MAX_FACT_BYTES}, instead of what was known
+   * @param name as in {@link Letter}
+   * @param value at most {@link #MAX_VALUE_BYTES}
    */
-  public Future<Void> know(String realm, String name, Bytes value) {
-    if (value.length() > MAX_FACT_BYTES) {
-      throw new Malformed("value", "must be at most " + MAX_FACT_BYTES + " bytes");
+  public Future<Void> setValue(String realm, String name, Bytes value) {
+    if (value.length() > MAX_VALUE_BYTES) {
+      throw new Malformed("value", "must be at most " + MAX_VALUE_BYTES + " bytes");
     }
-    return change(new MailChange.Know(realm, name, value)).mapEmpty();
+    return change(new MailChange.SetValue(realm, name, value)).mapEmpty();
   }
 
   public Future<MailStats> stats() {
     return ask(new MailQuery.Stats());
   }
 
-  private Future<Posted> change(MailChange change) {
+  private Future<PostResult> change(MailChange change) {
     if (inFlight >= maxInFlight) {
-      return Future.failedFuture(Refusal.OVERLOADED.toException("too many letters wait"));
+      return Future.failedFuture(Refusal.OVERLOADED.toException("too many messages wait"));
     }
     inFlight++;
-    Promise<Posted> promise = Promise.promise();
+    Promise<PostResult> promise = Promise.promise();
     changes.add(change);
     promises.add(promise);
     if (changes.size() == 1) {
@@ -144,7 +142,7 @@ public final class MailClient {
   }
 
   private void send() {
-    List<Promise<Posted>> waiting = promises;
+    List<Promise<PostResult>> waiting = promises;
     MailChange.Batch batch = new MailChange.Batch(changes);
     changes = new ArrayList<>();
     promises = new ArrayList<>();
@@ -167,7 +165,7 @@ public final class MailClient {
 
   private <T> Future<T> ask(MailQuery query) {
     if (inFlight >= maxInFlight) {
-      return Future.failedFuture(Refusal.OVERLOADED.toException("too many questions wait"));
+      return Future.failedFuture(Refusal.OVERLOADED.toException("too many queries wait"));
     }
     inFlight++;
     return vertx

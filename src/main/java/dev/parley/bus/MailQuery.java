@@ -3,7 +3,7 @@ package dev.parley.bus;
 import dev.parley.protocol.Bytes;
 import java.util.List;
 
-/** A question to the mail's readers; see {@link MailClient}. */
+/** A query to the mail; see {@link MailClient}. */
 public sealed interface MailQuery {
 
   /** Answered by {@link Letters}. */
@@ -13,20 +13,20 @@ public sealed interface MailQuery {
   record History(String realm, String one, String other, long beforeMs, String beforeId, int limit)
       implements MailQuery {}
 
-  /** Answered by {@link Fact}. */
-  record Known(String realm, String name) implements MailQuery {}
+  /** Answered by {@link NameValue}. */
+  record ValueOf(String realm, String name) implements MailQuery {}
 
   /** Answered by {@link MailStats}. */
   record Stats() implements MailQuery {}
 
-  /** Letters of a queue. */
-  record Letters(List<Waiting> letters) {
+  /** Messages of a queue. */
+  record Letters(List<WaitingLetter> letters) {
 
     public Letters {
       letters = List.copyOf(letters);
     }
   }
 
-  /** What is known of a name, null for nothing. */
-  record Fact(Bytes value) {}
+  /** The value stored for a name, or null. */
+  record NameValue(Bytes value) {}
 }

@@ -3,15 +3,15 @@ package dev.parley.bus;
 import java.util.List;
 
 /**
- * What the mail of the Demos servers holds.
+ * Statistics of the mail of the Demos servers.
  *
- * @param letters kept, waiting or in a history; about
- * @param waiting letters in queues; about
- * @param logged entries of the log since it began
- * @param diskBytes of its tables and logs
+ * @param letters stored messages, waiting or in a history; approximate
+ * @param waiting messages in queues; approximate
+ * @param logged entries of the audit log since its beginning
+ * @param diskBytes the size of its files
  * @param queued changes that wait for the writer
- * @param writable whether letters are taken: false while the disk is full or failing
- * @param warnings what an operator must look after
+ * @param writable false while the disk is full or failing
+ * @param warnings problems for the operator
  */
 public record MailStats(
     long letters,

@@ -5,8 +5,8 @@ import dev.parley.protocol.Hash;
 import java.util.List;
 
 /**
- * Asks the mesh for records that this node has not got yet; what comes is verified and stored.
- * Answered by {@link Outcomes}: those that came, which may be none.
+ * Asks the mesh for records that this node does not have yet, to verify and store them. Answered by
+ * the {@link Outcomes} of those that arrived, perhaps none.
  */
 public record MeshQuery(Domain domain, List<Hash> keys) {
 

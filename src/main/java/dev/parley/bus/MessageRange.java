@@ -4,23 +4,30 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hlc;
 
 /**
- * A range of a chat's messages in the order of their stamps.
+ * Selects a range of a chat's messages, which are ordered by their HLC timestamps.
  *
  * @param after a cursor: only later messages; null for no bound
  * @param before a cursor: only earlier messages; null for no bound
- * @param fromMs only messages stamped at this time or later
- * @param toMs only messages stamped at this time or earlier
+ * @param fromMs only messages from this time on
+ * @param toMs only messages up to this time
  * @param ascending oldest first, instead of newest first
- * @param limit how many messages at most
+ * @param limit the most messages
+ * @param parts the parts of files instead of all other messages
  */
 public record MessageRange(
-    Bytes after, Bytes before, long fromMs, long toMs, boolean ascending, int limit) {
+    Bytes after,
+    Bytes before,
+    long fromMs,
+    long toMs,
+    boolean ascending,
+    int limit,
+    boolean parts) {
 
-  /** {@code hlc[8] seq[4]}: a message's place in its chat. */
+  /** {@code hlc[8] seq[4]}: a message's position in its chat. */
   public static final int CURSOR_LENGTH = 12;
 
   /** The latest {@code limit} messages. */
   public static MessageRange latest(int limit) {
-    return new MessageRange(null, null, 0, Hlc.physicalMs(Long.MAX_VALUE), false, limit);
+    return new MessageRange(null, null, 0, Hlc.physicalMs(Long.MAX_VALUE), false, limit, false);
   }
 }

@@ -15,24 +15,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Asks the peer-to-peer side from one verticle, wherever it runs. For use on one context only.
+ * Client of the peer-to-peer verticles on the event bus. For use on one context only.
  *
- * <p>What it knows is kept for a second, so that no crowd of clients reaches the loop of gossip.
+ * <p>The state is cached for a second, so that many clients cost the loop of gossip nothing.
  */
 public final class NetworkClient {
 
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Together less than the two seconds that a read of a record that is not here may take. */
-  private static final long STATE_PATIENCE_MS = 400;
+  /** Both timeouts together are shorter than the two seconds that a read may wait for a record. */
+  private static final long STATE_TIMEOUT_MS = 400;
 
-  private static final long FETCH_PATIENCE_MS = 1_500;
+  private static final long FETCH_TIMEOUT_MS = 1_500;
 
-  /** Questions to the whole mesh at the same time: who asks for more is told that nothing came. */
+  /** Queries to the mesh at the same time; further ones end at once without a record. */
   private static final int MAX_FETCHES = 8;
 
   private final Vertx vertx;
-  private final String address;
+  private final Addresses addresses;
   private final LongSupplier nanoTime;
   private final Map<Hash, Future<Boolean>> fetches = new HashMap<>();
   private NetworkState known;
@@ -41,13 +41,13 @@ public final class NetworkClient {
 
   public NetworkClient(Vertx vertx, Addresses addresses, LongSupplier nanoTime) {
     this.vertx = vertx;
-    this.address = addresses.network();
+    this.addresses = addresses;
     this.nanoTime = nanoTime;
   }
 
   /**
-   * The network as it was at most a second ago; as it was last known while the peer-to-peer side is
-   * too busy to say, and {@link NetworkState#ALONE} if there is none. Never fails.
+   * The state of the network, at most a second old. It may be older while the verticle is busy, and
+   * is {@link NetworkState#ALONE} if there is no such verticle. Never fails.
    */
   public Future<NetworkState> state() {
     if (asking != null) {
@@ -57,16 +57,16 @@ public final class NetworkClient {
       return Future.succeededFuture(known);
     }
     asking =
-        this.<NetworkState>ask(new NetworkQuery(), STATE_PATIENCE_MS)
+        this.<NetworkState>ask(addresses.network(), new NetworkQuery(), STATE_TIMEOUT_MS)
             .otherwise(this::withoutAnswer)
             .onSuccess(this::remember);
     return asking;
   }
 
   private NetworkState withoutAnswer(Throwable failure) {
-    boolean nobody =
+    boolean noVerticle =
         failure instanceof ReplyException reply && reply.failureType() == ReplyFailure.NO_HANDLERS;
-    return nobody || known == null ? NetworkState.ALONE : known;
+    return noVerticle || known == null ? NetworkState.ALONE : known;
   }
 
   private void remember(NetworkState state) {
@@ -76,10 +76,10 @@ public final class NetworkClient {
   }
 
   /**
-   * Asks the mesh for a record that is not here. Nobody is asked unless the node is catching up: a
-   * node in sync has what there is.
+   * Asks the mesh for a record that this node does not have. Does nothing unless the node is
+   * catching up, because a node in sync has all records.
    *
-   * @return whether it came and may be read now; never fails
+   * @return whether the record arrived and can be read now; never fails
    */
   public Future<Boolean> fetch(Domain domain, Hash key) {
     return state()
@@ -96,20 +96,20 @@ public final class NetworkClient {
       return Future.succeededFuture(false);
     }
     Future<Boolean> fetch =
-        this.<Outcomes>ask(new MeshQuery(domain, List.of(key)), FETCH_PATIENCE_MS)
-            .map(NetworkClient::anyIsHere)
+        this.<Outcomes>ask(addresses.mesh(), new MeshQuery(domain, List.of(key)), FETCH_TIMEOUT_MS)
+            .map(NetworkClient::isStored)
             .otherwise(false);
     fetches.put(key, fetch);
     return fetch.onSuccess(came -> fetches.remove(key));
   }
 
-  private static boolean anyIsHere(Outcomes answer) {
+  private static boolean isStored(Outcomes answer) {
     return answer.outcomes().stream()
         .anyMatch(outcome -> outcome.status() != Outcome.Status.REFUSED);
   }
 
-  private <T> Future<T> ask(Object question, long patienceMs) {
-    DeliveryOptions options = new DeliveryOptions().setSendTimeout(patienceMs);
+  private <T> Future<T> ask(String address, Object question, long timeoutMs) {
+    DeliveryOptions options = new DeliveryOptions().setSendTimeout(timeoutMs);
     return vertx.eventBus().<T>request(address, question, options).map(Message::body);
   }
 }

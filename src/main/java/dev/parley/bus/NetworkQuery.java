@@ -1,4 +1,4 @@
 package dev.parley.bus;
 
-/** Asks what the node knows of its network; answered by {@link NetworkState}. */
+/** Asks for the {@link NetworkState}. */
 public record NetworkQuery() {}

@@ -3,12 +3,11 @@ package dev.parley.bus;
 import java.util.List;
 
 /**
- * What a node knows of its network at a moment, for operators. Times are milliseconds since 1970, 0
- * for never.
+ * The network as a node sees it, for operators. Times are milliseconds since 1970, 0 for never.
  *
- * @param addresses where peers reach this node, with its name
- * @param catchingUp whether there are peers and none has been found to hold the same yet
- * @param peers the connected ones
+ * @param addresses the addresses of this node, each with its peer id
+ * @param catchingUp whether there are peers, but none was found to have the same records yet
+ * @param peers the connected peers
  * @param gossip counters since the start
  * @param sync counters since the start
  */
@@ -20,7 +19,7 @@ public record NetworkState(
     Sync sync,
     Discovery discovery) {
 
-  /** A node that talks to nobody. */
+  /** The state of a node without peers. */
   public static final NetworkState ALONE =
       new NetworkState(List.of(), false, List.of(), Gossip.NONE, Sync.NONE, Discovery.NONE);
 
@@ -32,22 +31,28 @@ public record NetworkState(
   /**
    * A connected peer.
    *
-   * @param outbound whether this node dialled
-   * @param agent what the peer says of its program
+   * @param connectedAt when the connection was opened
+   * @param outbound whether this node dialled the peer
+   * @param agent name and version of its program, as it says itself
    * @param roundTripMs -1 before the first measurement
-   * @param score what the pubsub of this node makes of it
-   * @param mesh the topics in whose mesh both are
-   * @param domains what sync found, one a domain; empty before the first session
+   * @param clockMs how far its clock is ahead of this node's; null if unknown
+   * @param score its score in gossip
+   * @param mesh the topics in whose mesh it is
+   * @param silentMs how long it has not answered in gossip; 0 if it answers
+   * @param domains what the last sync session found in each domain; empty before the first
    * @param lastSession how the last session ended, empty before the first
    */
   public record Peer(
       String id,
       String address,
+      long connectedAt,
       boolean outbound,
       String agent,
       long roundTripMs,
+      Long clockMs,
       double score,
       List<String> mesh,
+      long silentMs,
       List<DomainState> domains,
       String lastSession) {
 
@@ -60,22 +65,26 @@ public record NetworkState(
   /**
    * What the last session with a peer found in a domain.
    *
-   * @param equalAt when both last held the same
-   * @param missingHere how many records the peer had more
-   * @param missingThere how many this node had more
+   * @param equalAt when both nodes last had the same records
+   * @param missingHere how many records only the peer had
+   * @param missingThere how many records only this node had
    */
   public record DomainState(String domain, long equalAt, long missingHere, long missingThere) {}
 
   /**
-   * @param published messages of this node, a batch being one
+   * Counters since the start.
+   *
+   * @param published messages of this node; a batch counts as one
    * @param announced records in them
-   * @param received messages of others
-   * @param records in those that were valid
-   * @param rejected messages that no honest node sends
-   * @param ignored messages that were early, late, or meant nothing to this node
-   * @param dropped records that could not be announced or stored: sync brings them
-   * @param commitP50Micros median time from a message's arrival to its commit, of the last minutes
-   * @param commitP99Micros the same of the slowest hundredth
+   * @param received messages of other nodes
+   * @param records stored records of other nodes
+   * @param rejected invalid messages
+   * @param ignored messages that were too early, too late or unknown
+   * @param dropped records that could not be published or stored; sync exchanges them later
+   * @param reconnects connections replaced because the peer did not answer in gossip any more
+   * @param commitP50Micros median time from the arrival of a message to its commit, in the last two
+   *     minutes
+   * @param commitP99Micros the 99th percentile of it
    */
   public record Gossip(
       long published,
@@ -85,24 +94,27 @@ public record NetworkState(
       long rejected,
       long ignored,
       long dropped,
+      long reconnects,
       long commitP50Micros,
       long commitP99Micros) {
 
-    public static final Gossip NONE = new Gossip(0, 0, 0, 0, 0, 0, 0, 0, 0);
+    public static final Gossip NONE = new Gossip(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
   }
 
   /**
-   * @param sessions that this node asked for and that ended well
-   * @param failures sessions that did not
-   * @param equal comparisons of a domain that found nothing to do
+   * Counters since the start.
+   *
+   * @param sessions successful sessions that this node began
+   * @param failures failed ones
+   * @param equal comparisons of a domain without a difference
    * @param missingHere records that were missing here
    * @param missingThere records that were missing at peers
-   * @param stored records that came and were new
-   * @param refused records that came and that no honest node sends
-   * @param pushed records that went and were new there
-   * @param bytes that sessions moved, both ways
-   * @param roundTrips that they took
-   * @param signatureChecks of gossip and sync together
+   * @param stored new records from peers
+   * @param refused forged records from peers
+   * @param pushed records that were new at the peer
+   * @param bytes sent and received in these sessions
+   * @param roundTrips how often they waited for an answer
+   * @param signatureChecks verified signatures, of gossip and sync together
    */
   public record Sync(
       long sessions,
@@ -121,17 +133,52 @@ public record NetworkState(
   }
 
   /**
-   * @param known peers that could be dialled
-   * @param routingTable peers in the table of Kademlia
-   * @param mode how this node takes part in Kademlia
-   * @param warnings what an operator must look after, at most one for each code
+   * A peer that this node always dials.
+   *
+   * @param id its peer id
+   * @param addresses where it is dialled, without its peer id
+   * @param fixed whether the settings name it; otherwise an operator has added it
+   * @param failure why the last dial failed, empty if it did not
    */
-  public record Discovery(int known, int routingTable, String mode, List<Warning> warnings) {
+  public record Bootstrap(
+      String id, List<String> addresses, boolean connected, boolean fixed, String failure) {
 
-    public static final Discovery NONE = new Discovery(0, 0, "off", List.of());
+    public Bootstrap {
+      addresses = List.copyOf(addresses);
+    }
+  }
+
+  /**
+   * A peer that this node never talks to.
+   *
+   * @param fixed whether the settings name it; otherwise an operator has blocked it
+   */
+  public record Blocked(String id, boolean fixed) {}
+
+  /**
+   * @param known peers with a known address
+   * @param routingTable peers in the routing table of Kademlia
+   * @param mode the mode of this node in Kademlia
+   * @param reachability whether peers could dial this node: {@code reachable}, {@code unreachable}
+   *     or {@code unknown}
+   * @param warnings problems that an operator must solve, at most one for each code
+   */
+  public record Discovery(
+      int known,
+      int routingTable,
+      String mode,
+      String reachability,
+      List<Warning> warnings,
+      List<Bootstrap> bootstrap,
+      List<Blocked> blocked) {
+
+    public static final Discovery NONE =
+        new Discovery(0, 0, "off", "unknown", List.of(), List.of(), List.of());
 
     public Discovery {
       warnings = List.copyOf(warnings);
+      bootstrap = List.copyOf(bootstrap);
+      blocked = List.copyOf(blocked);
     }
   }
 }

@@ -3,16 +3,16 @@ package dev.parley.bus;
 import dev.parley.protocol.Hash;
 
 /**
- * What became of one submitted record.
+ * The result of one submitted record.
  *
  * @param status whether it was new
  * @param key the record's id or key
- * @param hlc the stamp of the copy that the store holds now, 0 if refused
+ * @param hlc the HLC timestamp of the stored copy, 0 if refused
  * @param refusal why it was refused, null otherwise
  */
 public record Outcome(Status status, Hash key, long hlc, Refusal refusal) {
 
-  /** New, held already (or held in a better version), or refused. */
+  /** New, already stored (or a newer version is), or refused. */
   public enum Status {
     STORED,
     KNOWN,

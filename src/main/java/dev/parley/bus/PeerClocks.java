@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.function.LongPredicate;
 
 /**
- * What the clocks of peers say. Only peers that this node dialled count, if there are any: others
- * can come in crowds to tell it a wrong time.
+ * What the clocks of peers show. Only outbound peers count, if there are any, because inbound ones
+ * are cheap for an attacker who wants to set this node's time.
  *
- * @param peers how many could tell the time
- * @param aheadMs of those that did, by how much their clocks are ahead of this node's, at least
+ * @param peers how many peers can tell the time
+ * @param aheadMs how far the clocks of those that did are ahead of this node's, at least
  */
 public record PeerClocks(int peers, List<Long> aheadMs) {
 
@@ -16,14 +16,14 @@ public record PeerClocks(int peers, List<Long> aheadMs) {
     aheadMs = List.copyOf(aheadMs);
   }
 
-  /** Whether most peers have this node's time, give or take so much. */
+  /** Whether the clocks of most peers differ from this node's by at most {@code distanceMs}. */
   public boolean mostWithin(long distanceMs) {
     return most(ahead -> ahead >= -distanceMs && ahead <= distanceMs);
   }
 
   /**
-   * By how much the clocks of most peers are ahead of this node's, or behind it if negative; 0 if
-   * that is not more than {@code toleratedMs} for most of them.
+   * How far the clocks of most peers are ahead of this node's; negative if they are behind it, and
+   * 0 if the difference is at most {@code toleratedMs}.
    */
   public long mostAhead(long toleratedMs) {
     if (most(ahead -> ahead > toleratedMs) || most(ahead -> ahead < -toleratedMs)) {

@@ -1,28 +1,46 @@
 package dev.parley.bus;
 
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.Signed;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The beginning of a message, as an inbox shows it: a page of 500 long ones must not fill the
- * memory.
+ * The beginning of a message, so that an inbox page needs little memory.
+ *
+ * @param text at most 140 characters
+ * @param control empty if there is none, or if it was omitted
+ * @param controlOmitted whether there is a control that is too long for a preview
  */
-public record Preview(Hash id, Address author, long ts, long hlc, int type, String text) {
+public record Preview(
+    Hash id,
+    Address author,
+    long ts,
+    long hlc,
+    int type,
+    String text,
+    Bytes control,
+    boolean controlOmitted) {
 
   private static final int CHARACTERS = 140;
 
+  /** Has room for a short message that is encrypted for some members of a group. */
+  public static final int CONTROL_BYTES = 2_048;
+
   public static Preview of(Message message) {
     Signed signed = message.signed();
+    boolean omitted = message.control().length() > CONTROL_BYTES;
     return new Preview(
         message.key(),
         signed.author(),
         signed.originTs(),
         signed.hlc(),
         message.type(),
-        beginning(message.textUtf8()));
+        beginning(message.textUtf8()),
+        omitted ? Bytes.EMPTY : message.control(),
+        omitted);
   }
 
   private static String beginning(byte[] utf8) {

@@ -12,6 +12,7 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
+import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
@@ -19,7 +20,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.function.Function;
 
-/** How Jackson writes the protocol's values: as byte strings, records by their own encoding. */
+/** Jackson serializers: ids as byte strings, records in their own encoding. */
 final class ProtocolModule extends SimpleModule {
 
   private static final long serialVersionUID = 1;
@@ -29,6 +30,7 @@ final class ProtocolModule extends SimpleModule {
     bytes(Address.class, Bytes::view, Address::of);
     bytes(Hash.class, Bytes::view, Hash::of);
     bytes(SignedRecord.class, ProtocolModule::encode, ProtocolModule::decode);
+    bytes(MemberOp.class, ProtocolModule::encode, bytes -> (MemberOp) decode(bytes));
     bytes(Message.class, ProtocolModule::encode, bytes -> (Message) decode(bytes));
     bytes(Identity.class, ProtocolModule::encode, bytes -> (Identity) decode(bytes));
   }

@@ -5,29 +5,31 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.InboxFilter;
 
-/** A question to the store's read side. */
+/** A query to the store. */
 public sealed interface Query
     permits Query.Messages,
         Query.Conversations,
         Query.Members,
+        Query.GroupOps,
         Query.KindOf,
         Query.IdentityOf,
         Query.Stats,
+        Query.Condition,
         SyncQuery {
 
   /**
    * Messages of a chat, answered by {@link MessagesPage}. Fails with {@link Refusal#NOT_MEMBER} if
    * the reader may not see the group, whether or not it exists.
    *
-   * @param reader who asks
+   * @param reader the user who asks
    * @param chat which chat
-   * @param group whether it is a group or channel; the reader of a dialog is one of its two users
+   * @param peer the other user of a dialog, null for a group or channel
    * @param range which of its messages
    */
-  record Messages(Address reader, Hash chat, boolean group, MessageRange range) implements Query {}
+  record Messages(Address reader, Hash chat, Address peer, MessageRange range) implements Query {}
 
   /**
-   * A user's conversations by latest activity, answered by {@link ConversationsPage}.
+   * A user's conversations, latest activity first, answered by {@link ConversationsPage}.
    *
    * @param only which of them
    * @param after the cursor of an earlier page, null for the first
@@ -42,12 +44,23 @@ public sealed interface Query
    */
   record Members(Address reader, Hash chat, int limit, Address after) implements Query {}
 
-  /** A group's kind, answered by {@link Answer.Kind}. */
+  /**
+   * The ops of a group that matter to clients, answered by {@link GroupOpsPage}. Fails with {@link
+   * Refusal#NOT_MEMBER} as {@link Messages} does.
+   *
+   * @param after the {@link GroupOpsPage#next} of an earlier page, 0 for the first
+   */
+  record GroupOps(Address reader, Hash chat, int limit, long after) implements Query {}
+
+  /** A group's kind, answered by {@link OptionalAnswer.Kind}. */
   record KindOf(Hash chat) implements Query {}
 
-  /** A user's identity, answered by {@link Answer.Profile}. */
+  /** A user's identity, answered by {@link OptionalAnswer.Profile}. */
   record IdentityOf(Address user) implements Query {}
 
-  /** What the store holds, answered by {@link StoreStats}. */
+  /** Statistics of the store, answered by {@link StoreStats}. */
   record Stats() implements Query {}
+
+  /** The condition of the store, answered by {@link StoreCondition}. */
+  record Condition() implements Query {}
 }

@@ -12,13 +12,13 @@ import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import java.util.List;
 
-/** Asks the store's read side from one verticle. For use on one context only. */
+/** Client for queries to the store. For use on one context only. */
 public final class ReaderClient {
 
-  /** A mail that is busy must not keep others from learning about the store. */
+  /** A busy mail must not delay the statistics of the store. */
   private static final DeliveryOptions SOON = new DeliveryOptions().setSendTimeout(400);
 
-  /** More than the largest record has. */
+  /** Larger than any record. */
   private static final int RECORD_BYTES = 1024 * 1024;
 
   private final Vertx vertx;
@@ -50,19 +50,23 @@ public final class ReaderClient {
     return ask(query);
   }
 
+  public Future<GroupOpsPage> ops(Query.GroupOps query) {
+    return ask(query);
+  }
+
   /** The kind of a group, null if there is no such group. */
   public Future<ChatKind> kindOf(Query.KindOf query) {
-    return this.<Answer.Kind>ask(query).map(Answer.Kind::kind);
+    return this.<OptionalAnswer.Kind>ask(query).map(OptionalAnswer.Kind::kind);
   }
 
   /** A user's identity, null if none was published. */
   public Future<Identity> identityOf(Query.IdentityOf query) {
-    return this.<Answer.Profile>ask(query).map(Answer.Profile::identity);
+    return this.<OptionalAnswer.Profile>ask(query).map(OptionalAnswer.Profile::identity);
   }
 
   /** A record by its id or key, null if the store does not have it. */
   public Future<SignedRecord> record(Domain domain, Hash key) {
-    return this.<SyncFound.Records>ask(new SyncQuery.ByKey(domain, List.of(key), RECORD_BYTES))
+    return this.<SyncAnswer.Records>ask(new SyncQuery.ByKey(domain, List.of(key), RECORD_BYTES))
         .map(
             found ->
                 found.records().isEmpty()
@@ -70,7 +74,7 @@ public final class ReaderClient {
                     : RecordCodec.decode(domain, found.records().get(0)));
   }
 
-  /** What the store holds, with the warnings of the mail of the Demos servers if there is one. */
+  /** Statistics of the store, with the warnings of the Demos servers' mail if there is one. */
   public Future<StoreStats> stats() {
     Future<List<Warning>> mail =
         vertx
@@ -80,6 +84,11 @@ public final class ReaderClient {
             .otherwise(List.of());
     return this.<StoreStats>ask(new Query.Stats())
         .compose(stats -> mail.map(warnings -> stats.and(warnings)));
+  }
+
+  /** The condition of the store; fails if it does not answer. */
+  public Future<StoreCondition> condition() {
+    return ask(new Query.Condition());
   }
 
   private <T> Future<T> ask(Query query) {

@@ -5,21 +5,19 @@ import io.vertx.core.eventbus.ReplyFailure;
 
 /** Why the store refuses a record or a query. The ordinal travels as a reply's failure code. */
 public enum Refusal {
-  /** The op cannot be valid, whoever signs it. */
+  /** The op is invalid, whoever signs it. */
   INVALID,
-  /** The op creates a group that there is. */
+  /** The op creates a group that exists already. */
   EXISTS,
-  /** The op is for a group, and the chat is a channel, or the reverse. */
-  OTHER_KIND,
+  /** The op names others that the node lacks, or does not name all that it has to. */
+  STALE_PREV,
   NOT_MEMBER,
   NOT_ADMIN,
   NOT_FOUND,
-  /** So long has passed since the author signed that other nodes would not take the record. */
+  /** The record was signed so long ago that other nodes would refuse it. */
   STALE,
-  /** A read position that is later than now. */
+  /** The read position is in the future. */
   NOT_YET_READ,
-  /** What the record builds on is stamped later than now, by a clock that was ahead. */
-  TOO_EARLY,
   /** A queue is full: try again. */
   OVERLOADED,
   /** The disk is full, read-only or failing, or the node is stopping. */
@@ -27,12 +25,12 @@ public enum Refusal {
 
   private static final Refusal[] ALL = values();
 
-  /** The failure as it travels on the bus. */
+  /** The failure to reply with on the bus. */
   public ReplyException toException(String detail) {
     return new ReplyException(ReplyFailure.RECIPIENT_FAILURE, ordinal(), detail);
   }
 
-  /** What a failed request to the store means; anything unforeseen means {@link #UNAVAILABLE}. */
+  /** The reason of a failed request to the store; {@link #UNAVAILABLE} for unexpected failures. */
   public static Refusal of(Throwable failure) {
     if (failure instanceof ReplyException reply
         && reply.failureType() == ReplyFailure.RECIPIENT_FAILURE

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What the store holds.
+ * Statistics of the store.
  *
- * @param records held in each domain, by the domain's number
- * @param diskBytes of the data directory's tables and logs
- * @param memoryBytes that RocksDB uses outside the Java heap
+ * @param records the number of records in each domain, by the domain's number
+ * @param diskBytes the size of the database's files
+ * @param memoryBytes RocksDB's memory outside the Java heap
  * @param queued records that wait for the writer
- * @param writable whether writes are taken: false while the disk is full or failing
- * @param warnings what an operator must look after, at most one for each code
+ * @param writable false while the disk is full or failing
+ * @param warnings problems for the operator, at most one for each code
  */
 public record StoreStats(
     List<Long> records,
@@ -26,7 +26,7 @@ public record StoreStats(
     warnings = List.copyOf(warnings);
   }
 
-  /** The same with further warnings. */
+  /** A copy with more warnings. */
   StoreStats and(List<Warning> more) {
     if (more.isEmpty()) {
       return this;

@@ -6,33 +6,41 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import java.util.List;
 
-/** What anti-entropy asks of the store's read side; answered by {@link SyncFound}. */
-public sealed interface SyncQuery extends Query {
+/**
+ * What sync asks of the store.
+ *
+ * @param <A> the type of the answer
+ */
+public sealed interface SyncQuery<A extends SyncAnswer> extends Query {
 
-  /** The moment before which messages are gone. */
-  record Cutoff() implements SyncQuery {}
+  /** The time before which messages are deleted. */
+  record Cutoff() implements SyncQuery<SyncAnswer.Cutoff> {}
 
   /** The roots and counts of all trees. */
-  record Roots() implements SyncQuery {}
+  record Roots() implements SyncQuery<SyncAnswer.Roots> {}
 
-  /** The inner nodes of a tree. */
-  record Level1(Domain domain) implements SyncQuery {}
-
-  /** The leaves under some inner nodes, a byte each. */
-  record Leaves(Domain domain, Bytes parents) implements SyncQuery {}
+  /** The 256 inner nodes of a tree. */
+  record Level1(Domain domain) implements SyncQuery<SyncAnswer.Hashes> {}
 
   /**
-   * The items in some buckets, without messages from before the cutoff, and without what is ahead.
+   * The 256 leaves below each of some inner nodes.
+   *
+   * @param parents numbers of the inner nodes, one byte each
    */
-  record Items(Domain domain, List<Integer> buckets, long cutoffMs) implements SyncQuery {
+  record Leaves(Domain domain, Bytes parents) implements SyncQuery<SyncAnswer.Hashes> {}
+
+  /** The items in some buckets, without messages from before the cutoff or from the future. */
+  record Items(Domain domain, List<Integer> buckets, long cutoffMs)
+      implements SyncQuery<SyncAnswer.Items> {
 
     public Items {
       buckets = List.copyOf(buckets);
     }
   }
 
-  /** Whole records, as many of the keys as are there and fit. */
-  record ByKey(Domain domain, List<Hash> keys, int maxBytes) implements SyncQuery {
+  /** Records by key, as many as exist and fit into {@code maxBytes}. */
+  record ByKey(Domain domain, List<Hash> keys, int maxBytes)
+      implements SyncQuery<SyncAnswer.Records> {
 
     public ByKey {
       keys = List.copyOf(keys);
@@ -40,10 +48,11 @@ public sealed interface SyncQuery extends Query {
   }
 
   /** The digests of the days in a span. */
-  record Days(Domain domain, Span span) implements SyncQuery {}
+  record Days(Domain domain, Span span) implements SyncQuery<SyncAnswer.Days> {}
 
-  /** The salted short keys of what some days hold within a span. */
-  record ShortKeys(Domain domain, List<Integer> days, Span span, Bytes salt) implements SyncQuery {
+  /** The short keys, salted, of the records that some days have within a span. */
+  record ShortKeys(Domain domain, List<Integer> days, Span span, Bytes salt)
+      implements SyncQuery<SyncAnswer.ShortKeys> {
 
     public ShortKeys {
       days = List.copyOf(days);
@@ -51,11 +60,11 @@ public sealed interface SyncQuery extends Query {
   }
 
   /**
-   * Whole records by salted short key, in (hlc, key) order from some place on and then from the
-   * beginning.
+   * Records by short key, in (hlc, key) order. The search begins behind {@code after} and goes on
+   * from the start.
    *
-   * @param keyBits how many of the highest bits of the keys are given, the others being zero
-   * @param after hlc and key of the record behind which they are looked for first, empty for none
+   * @param keyBits how many of the highest bits of the keys are given; the others are zero
+   * @param after hlc and key of a record, empty for none
    */
   record ByShortKey(
       Domain domain,
@@ -66,7 +75,7 @@ public sealed interface SyncQuery extends Query {
       int keyBits,
       Bytes after,
       int maxBytes)
-      implements SyncQuery {
+      implements SyncQuery<SyncAnswer.Records> {
 
     public ByShortKey {
       days = List.copyOf(days);
@@ -74,24 +83,25 @@ public sealed interface SyncQuery extends Query {
   }
 
   /**
-   * Whole records of a day in (hlc, key) order.
+   * The records of a day in (hlc, key) order.
    *
-   * @param after hlc and key of the last one that is there already, empty for none
+   * @param after hlc and key of the record behind which the answer begins, empty for none
    */
-  record Day(Domain domain, int day, Span span, Bytes after, int maxBytes) implements SyncQuery {}
+  record Day(Domain domain, int day, Span span, Bytes after, int maxBytes)
+      implements SyncQuery<SyncAnswer.Records> {}
 
-  /** Where the newest record of a span stands. */
-  record Newest(Domain domain, Span span) implements SyncQuery {}
+  /** The position of the newest record of a span. */
+  record Newest(Domain domain, Span span) implements SyncQuery<SyncAnswer.Newest> {}
 
-  /** Stamps from one moment up to but without another, in milliseconds. */
+  /** Stamps from one time up to another, which is excluded. */
   record Span(long fromMs, long toMs) {
 
-    /** What of it is compared in a domain: only messages age. */
+    /** The part of the span that is compared in a domain: only messages expire. */
     public Span in(Domain domain) {
       return domain == Domain.MESSAGES ? this : new Span(0, toMs);
     }
 
-    public boolean holds(long hlc) {
+    public boolean contains(long hlc) {
       long ms = Hlc.physicalMs(hlc);
       return ms >= fromMs && ms < toMs;
     }

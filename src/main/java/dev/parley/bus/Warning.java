@@ -3,26 +3,26 @@ package dev.parley.bus;
 import java.util.Locale;
 
 /**
- * Something that an operator must look after, while the node goes on.
+ * A problem that an operator should fix; the node keeps running.
  *
- * @param code one of a fixed set, for alerts
- * @param detail for people: what is wrong, and what to do
+ * @param code the kind of problem, for alerts
+ * @param detail what is wrong and what to do, for people
  */
 public record Warning(Code code, String detail) {
 
   /** The codes; in health, metrics and {@code GET /node} they are written in lower case. */
   public enum Code {
-    /** The clock has jumped, and nothing confirms the new time yet. */
+    /** The clock has jumped, and no other source has confirmed the new time yet. */
     CLOCK_UNCONFIRMED,
-    /** The clock differs from those of most peers. */
+    /** The clock differs from the clocks of most peers. */
     CLOCK_DIFFERS,
-    /** Records that were acknowledged are not there any more. */
+    /** Acknowledged records were lost. */
     RECORDS_MISSING,
     /** A part of the database cannot be read. */
     TABLE_DAMAGED,
-    /** No peer is connected, though there should be some. */
+    /** No peer is connected, although some are expected. */
     NO_PEERS,
-    /** Another peer answers at the address of a bootstrap peer. */
+    /** A bootstrap address belongs to a peer with another id. */
     WRONG_PEER;
 
     private final String text = name().toLowerCase(Locale.ROOT);

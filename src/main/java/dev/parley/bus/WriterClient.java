@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Hands records to the writer from one verticle. What is submitted within one turn of its event
- * loop travels as one message, so a busy node pays for the bus once per turn and not per record.
+ * Client that submits records to the writer. The records of one event loop turn are sent as one
+ * message, to save work under load.
  *
  * <p>For use on one context only.
  */
@@ -40,8 +40,8 @@ public final class WriterClient {
   /**
    * Submits one record.
    *
-   * @param untilDurable as in {@link Submission}
-   * @return what became of it; failed with a {@link Refusal} if the writer could not take it
+   * @param untilDurable see {@link Submission}
+   * @return the outcome; fails with a {@link Refusal} if the writer is overloaded or unavailable
    */
   public Future<Outcome> submit(SignedRecord record, boolean untilDurable) {
     if (inFlight >= maxInFlight) {

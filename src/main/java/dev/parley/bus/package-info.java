@@ -1,5 +1,2 @@
-/**
- * What the verticles of a node say to each other on the event bus: addresses, immutable messages,
- * their codecs, and the small clients that send them.
- */
+/** The event bus of a node: addresses, immutable messages, codecs, and clients. */
 package dev.parley.bus;

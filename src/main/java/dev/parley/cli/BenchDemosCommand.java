@@ -1,10 +1,10 @@
 package dev.parley.cli;
 
-import dev.parley.cli.load.DemosPlan;
-import dev.parley.cli.load.DemosPlan.Protocol;
-import dev.parley.cli.load.DemosReport;
-import dev.parley.cli.load.DemosRun;
-import dev.parley.cli.load.SpawnedNode;
+import dev.parley.load.DemosPlan;
+import dev.parley.load.DemosPlan.Protocol;
+import dev.parley.load.DemosReport;
+import dev.parley.load.DemosRun;
+import dev.parley.load.SpawnedNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -15,20 +15,21 @@ import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code parley bench demos}: clients in great number on a Demos server. */
+/** {@code parley bench demos}: load on a Demos server by many clients. */
 @Command(
     name = "demos",
     showDefaultValues = true,
     sortOptions = false,
-    description = "Fill a Demos messaging server with clients that write to each other.")
+    description = "Measure a Demos messaging server with clients that write to each other.")
 final class BenchDemosCommand implements Callable<Integer> {
 
-  /** All clients come from one address. */
+  /** Raised limits for the spawned node, since all clients have the same IP address. */
   private static final List<String> LIMITS =
       List.of(
           "CONNECTIONS=60000",
@@ -42,10 +43,10 @@ final class BenchDemosCommand implements Callable<Integer> {
   private Target target;
 
   private static final class Target {
-    @Option(names = "--server", paramLabel = "URL", description = "A server that runs.")
+    @Option(names = "--server", paramLabel = "URL", description = "The URL of a running server.")
     private URI url;
 
-    @Option(names = "--spawn", description = "A server of its own, on a temporary directory.")
+    @Option(names = "--spawn", description = "Start a server in a temporary directory.")
     private boolean spawn;
   }
 
@@ -55,63 +56,44 @@ final class BenchDemosCommand implements Callable<Integer> {
       description = "${COMPLETION-CANDIDATES}")
   private Protocol protocol;
 
-  @Option(names = "--clients", defaultValue = "5000", description = "Registered at once.")
+  @Option(names = "--clients", defaultValue = "5000", description = "Number of connected clients.")
   private int clients;
 
   @Option(
       names = "--rate",
       defaultValue = "0",
-      description = "Messages a second at fixed times; 0: as many as arrive.")
+      description = "Messages per second; 0: as many as possible.")
   private int rate;
 
-  @Option(names = "--in-flight", defaultValue = "512", description = "On their way at once.")
+  @Option(
+      names = "--in-flight",
+      defaultValue = "512",
+      description = "At rate 0, the messages in flight.")
   private int inFlight;
 
-  @Option(names = "--seconds", defaultValue = "10", description = "To measure.")
-  private int seconds;
-
-  @Option(names = "--warmup", defaultValue = "5", description = "Seconds before it.")
-  private int warmup;
-
-  @Option(names = "--size", defaultValue = "256", description = "Characters of ciphertext.")
+  @Option(
+      names = "--size",
+      defaultValue = "256",
+      description = "Characters of ciphertext in each message.")
   private int size;
 
-  @Option(names = "--network", defaultValue = "bench", description = "Of l2ps.")
+  @Option(
+      names = "--network",
+      defaultValue = "bench",
+      description = "The network's name, for l2ps.")
   private String network;
 
-  @Option(
-      names = "--jvm",
-      paramLabel = "FLAGS",
-      defaultValue = "",
-      description = "With --spawn: the node's JVM flags, separated by spaces.")
-  private String jvm;
-
-  @Option(
-      names = "--set",
-      paramLabel = "PARLEY_NAME=VALUE",
-      description = "With --spawn: a setting of the node, as in its environment.")
-  private List<String> settings = new ArrayList<>();
-
-  @Option(
-      names = "--pid",
-      defaultValue = "0",
-      showDefaultValue = picocli.CommandLine.Help.Visibility.NEVER,
-      description = "With --server: its process, to measure its CPU time and memory.")
-  private long pid;
-
-  @Option(names = "--json", description = "Print the result as one JSON object.")
-  private boolean json;
+  @Mixin private BenchOptions bench;
 
   @Override
   public Integer call() throws IOException, InterruptedException {
     DemosPlan plan = plan();
     if (!target.spawn) {
-      load(plan, target.url, pid == 0 ? OptionalLong.empty() : OptionalLong.of(pid), "");
+      load(plan, target.url, bench.process(), "");
       return 0;
     }
     String role = "demos-" + protocol.name().toLowerCase(Locale.ROOT);
-    List<String> flags = jvm.isBlank() ? List.of() : List.of(jvm.strip().split("\\s+"));
-    try (SpawnedNode node = SpawnedNode.start(flags, nodeSettings(), role)) {
+    try (SpawnedNode node = SpawnedNode.start(bench.jvmFlags(), nodeSettings(), role)) {
       load(plan, node.url(), OptionalLong.of(node.pid()), node.command());
     }
     return 0;
@@ -124,20 +106,19 @@ final class BenchDemosCommand implements Callable<Integer> {
     try (DemosRun run = new DemosRun(plan, url, process, err)) {
       report = run.run();
     }
-    String own =
-        "parley " + String.join(" ", command.root().commandLine().getParseResult().originalArgs());
     PrintWriter out = command.commandLine().getOut();
-    if (json) {
-      out.println(report.json(own, nodeCommand).encode());
+    if (bench.json()) {
+      out.println(report.json(bench.ownCommand(), nodeCommand).encode());
     } else {
-      report.print(out, own, nodeCommand);
+      report.print(out, bench.ownCommand(), nodeCommand);
     }
     out.flush();
   }
 
   private DemosPlan plan() {
     try {
-      return new DemosPlan(protocol, clients, rate, inFlight, seconds, warmup, size, network);
+      return new DemosPlan(
+          protocol, clients, rate, inFlight, bench.seconds(), bench.warmup(), size, network);
     } catch (IllegalArgumentException e) {
       throw new ParameterException(command.commandLine(), e.getMessage(), e);
     }
@@ -152,13 +133,7 @@ final class BenchDemosCommand implements Callable<Integer> {
       all.add(prefix + "NETWORKS=" + network);
       all.add(prefix + "REGISTRATIONS_PER_MINUTE=0");
     }
-    for (String setting : settings) {
-      if (!setting.startsWith("PARLEY_") || setting.indexOf('=') < 0) {
-        throw new ParameterException(
-            command.commandLine(), "--set takes PARLEY_NAME=VALUE, not " + setting);
-      }
-      all.add(setting);
-    }
+    bench.addSettings(all::add);
     return all;
   }
 }

@@ -1,15 +1,13 @@
 package dev.parley.cli;
 
-import dev.parley.cli.load.BenchReport;
-import dev.parley.cli.load.LoadPlan;
-import dev.parley.cli.load.LoadPlan.Mode;
-import dev.parley.cli.load.LoadReport;
-import dev.parley.cli.load.LoadRun;
-import dev.parley.cli.load.SpawnedNode;
-import dev.parley.client.ClientOptions;
-import dev.parley.client.Delivery;
-import dev.parley.crypto.SigningKey;
-import dev.parley.protocol.PeerId;
+import dev.parley.client.WriteConcern;
+import dev.parley.load.BenchReport;
+import dev.parley.load.LoadPlan;
+import dev.parley.load.LoadPlan.Mode;
+import dev.parley.load.LoadReport;
+import dev.parley.load.LoadRun;
+import dev.parley.load.SpawnedNode;
+import dev.parley.protocol.NodeId;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -19,6 +17,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -29,7 +28,7 @@ import picocli.CommandLine.Spec;
     name = "http",
     showDefaultValues = true,
     sortOptions = false,
-    description = "Load a node over HTTP and print what it and its machine made of it.")
+    description = "Measure a node's throughput and latency over HTTP.")
 final class BenchHttpCommand implements Callable<Integer> {
 
   @Spec private CommandSpec command;
@@ -38,10 +37,10 @@ final class BenchHttpCommand implements Callable<Integer> {
   private Target target;
 
   private static final class Target {
-    @Option(names = "--node", paramLabel = "URL", description = "A node that runs.")
+    @Option(names = "--node", paramLabel = "URL", description = "The URL of a running node.")
     private URI url;
 
-    @Option(names = "--spawn", description = "A node of its own, on a temporary directory.")
+    @Option(names = "--spawn", description = "Start a node in a temporary directory.")
     private boolean spawn;
   }
 
@@ -51,92 +50,65 @@ final class BenchHttpCommand implements Callable<Integer> {
   @Option(
       names = "--wait",
       defaultValue = "accepted",
-      description = "What a send waits for: ${COMPLETION-CANDIDATES}")
-  private Delivery wait;
+      description = "When a send is answered: ${COMPLETION-CANDIDATES}")
+  private WriteConcern wait;
 
-  @Option(names = "--connections", defaultValue = "64", description = "Kept alive at once.")
+  @Option(names = "--connections", defaultValue = "64", description = "Number of connections.")
   private int connections;
 
   @Option(
       names = "--rate",
       defaultValue = "0",
-      description = "Requests a second at fixed times; 0: as many as are answered.")
+      description = "Requests per second; 0: as many as possible.")
   private int rate;
 
-  @Option(names = "--seconds", defaultValue = "10", description = "To measure.")
-  private int seconds;
-
-  @Option(names = "--warmup", defaultValue = "5", description = "Seconds before it.")
-  private int warmup;
-
-  @Option(names = "--users", defaultValue = "1000", description = "Who talk with each other.")
+  @Option(names = "--users", defaultValue = "1000", description = "Number of users.")
   private int users;
 
-  @Option(
-      names = "--chats",
-      defaultValue = "1000",
-      description = "Dialogs that are filled and read.")
+  @Option(names = "--chats", defaultValue = "1000", description = "Number of dialogs between them.")
   private int chats;
 
-  @Option(names = "--size", defaultValue = "256", description = "Of a message, in bytes.")
+  @Option(names = "--size", defaultValue = "256", description = "Bytes of text in each message.")
   private int size;
 
   @Option(
       names = "--binary",
-      description = "Messages of random bytes, which nothing compresses, instead of random text.")
+      description = "Send random bytes, which can't be compressed, instead of random text.")
   private boolean binary;
 
-  @Option(names = "--prefill", defaultValue = "0", description = "Messages to send first.")
-  private int prefill;
+  @Option(
+      names = "--prefill",
+      description =
+          "Messages to send first. Default: 50 a chat if a node of its own is read, otherwise 0.")
+  private Integer prefill;
 
   @Option(
       names = "--ceiling",
       defaultValue = "15000",
-      description = "At rate 0, requests to prepare for each second.")
+      description = "At rate 0, the requests to sign in advance for each second.")
   private int ceiling;
 
   @Option(
       names = "--seed",
       defaultValue = "1",
-      description = "Makes the users: the same ones for the same seed.")
+      description = "Seed for the users' keys: the same seed gives the same users.")
   private long seed;
-
-  @Option(
-      names = "--jvm",
-      paramLabel = "FLAGS",
-      defaultValue = "",
-      description = "With --spawn: the node's JVM flags, separated by spaces.")
-  private String jvm;
 
   @Option(
       names = "--durability",
       description = "With --spawn: the node's durability, always, interval or never.")
   private String durability;
 
-  @Option(
-      names = "--set",
-      paramLabel = "PARLEY_NAME=VALUE",
-      description = "With --spawn: a setting of the node, as in its environment.")
-  private List<String> settings = new ArrayList<>();
-
-  @Option(
-      names = "--pid",
-      defaultValue = "0",
-      showDefaultValue = picocli.CommandLine.Help.Visibility.NEVER,
-      description = "With --node: its process, to measure its CPU time and memory.")
-  private long pid;
-
-  @Option(names = "--json", description = "Print the result as one JSON object.")
-  private boolean json;
+  @Mixin private BenchOptions bench;
 
   @Override
   public Integer call() throws IOException, InterruptedException {
     LoadPlan plan = plan();
     if (!target.spawn) {
-      load(plan, target.url, pid == 0 ? OptionalLong.empty() : OptionalLong.of(pid), "");
+      load(plan, target.url, bench.process(), "");
       return 0;
     }
-    try (SpawnedNode node = SpawnedNode.start(jvmFlags(), nodeSettings())) {
+    try (SpawnedNode node = SpawnedNode.start(bench.jvmFlags(), nodeSettings())) {
       load(plan, node.url(), OptionalLong.of(node.pid()), node.command());
     }
     return 0;
@@ -146,11 +118,9 @@ final class BenchHttpCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     PrintWriter err = command.commandLine().getErr();
     LoadReport report = new LoadRun(plan, url, peerId(url), process, err).run();
-    String ownCommand =
-        "parley " + String.join(" ", command.root().commandLine().getParseResult().originalArgs());
-    BenchReport printed = new BenchReport(plan, report, ownCommand, nodeCommand);
+    BenchReport printed = new BenchReport(plan, report, bench.ownCommand(), nodeCommand);
     PrintWriter out = command.commandLine().getOut();
-    if (json) {
+    if (bench.json()) {
       out.println(printed.json().encode());
     } else {
       printed.print(out);
@@ -162,8 +132,8 @@ final class BenchHttpCommand implements Callable<Integer> {
     }
   }
 
-  private static PeerId peerId(URI url) {
-    try (Link link = Link.open(ClientOptions.of(url, SigningKey.random()))) {
+  private static NodeId peerId(URI url) {
+    try (BlockingClient link = BlockingClient.anonymous(url)) {
       return link.await(link.client().node()).peerId();
     }
   }
@@ -172,40 +142,38 @@ final class BenchHttpCommand implements Callable<Integer> {
     try {
       return new LoadPlan(
           mode,
-          wait == Delivery.COMMITTED,
+          wait == WriteConcern.COMMITTED,
           connections,
           rate,
           ceiling,
-          seconds,
-          warmup,
+          bench.seconds(),
+          bench.warmup(),
           users,
           chats,
           size,
           binary,
-          prefill,
+          prefill == null ? messagesToRead() : prefill,
           seed);
     } catch (IllegalArgumentException e) {
       throw new ParameterException(command.commandLine(), e.getMessage(), e);
     }
   }
 
-  private List<String> jvmFlags() {
-    return jvm.isBlank() ? List.of() : List.of(jvm.strip().split("\\s+"));
+  /** A new node has nothing to read: its pages would be empty. */
+  private int messagesToRead() {
+    return target.spawn && (mode == Mode.READS || mode == Mode.MIXED)
+        ? LoadPlan.PAGE * Math.min(chats, 20_000)
+        : 0;
   }
 
   private List<String> nodeSettings() {
-    // Limits would be what is measured; --set comes later and can bring them back.
+    // The node's rate limits are off, since they would limit the result. --set comes later and can
+    // set them.
     List<String> all = new ArrayList<>(LoadReport.LIMITS_OFF);
     if (durability != null) {
       all.add("PARLEY_STORE_DURABILITY=" + durability);
     }
-    for (String setting : settings) {
-      if (!setting.startsWith("PARLEY_") || setting.indexOf('=') < 0) {
-        throw new ParameterException(
-            command.commandLine(), "--set takes PARLEY_NAME=VALUE, not " + setting);
-      }
-      all.add(setting);
-    }
+    bench.addSettings(all::add);
     return all;
   }
 }

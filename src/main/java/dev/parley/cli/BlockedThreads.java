@@ -10,20 +10,17 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Reports threads that make no progress in words for an operator, at most once a minute. The stack
- * traces that Vert.x would log are for developers, at debug level.
- */
+/** Logs a warning about blocked threads, at most once a minute; stack traces at debug level. */
 final class BlockedThreads {
 
   private static final Logger LOG = LoggerFactory.getLogger(BlockedThreads.class);
 
-  /** Below that the metric of the event loops' delay is enough. */
-  private static final long WORTH_TELLING = TimeUnit.SECONDS.toNanos(1);
+  /** Shorter delays are only visible in the metrics. */
+  private static final long MIN_DELAY = TimeUnit.SECONDS.toNanos(1);
 
-  private static final long SILENCE = TimeUnit.MINUTES.toNanos(1);
+  private static final long INTERVAL = TimeUnit.MINUTES.toNanos(1);
 
-  private final AtomicLong lastTold = new AtomicLong(System.nanoTime() - SILENCE);
+  private final AtomicLong lastWarning = new AtomicLong(System.nanoTime() - INTERVAL);
 
   BlockedThreads() {}
 
@@ -38,17 +35,17 @@ final class BlockedThreads {
       LOG.debug("{} is blocked in {}", event.thread().getName(), stack);
     }
     long now = System.nanoTime();
-    long last = lastTold.get();
-    if (event.duration() < WORTH_TELLING
-        || now - last < SILENCE
-        || !lastTold.compareAndSet(last, now)) {
+    long last = lastWarning.get();
+    if (event.duration() < MIN_DELAY
+        || now - last < INTERVAL
+        || !lastWarning.compareAndSet(last, now)) {
       return;
     }
     double seconds = event.duration() / 1e9;
     LOG.warn(
         event.thread().getName().contains("eventloop")
-            ? "clients and peers have been waiting for {} s: the machine is overloaded, or was suspended"
-            : "the disk or the processor has kept a task waiting for {} s: the machine is overloaded",
+            ? "clients and peers had to wait for {} s: the machine is overloaded, or was suspended"
+            : "a task had to wait for the disk or the CPU for {} s: the machine is overloaded",
         String.format(Locale.ROOT, "%.1f", seconds));
   }
 }

@@ -1,23 +1,34 @@
 package dev.parley.cli;
 
+import dev.parley.cli.screen.LocalFile;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.ConversationPage;
-import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.Delivery;
 import dev.parley.client.Draft;
+import dev.parley.client.LiveEvent;
+import dev.parley.client.LiveEvent.Interrupted;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage;
-import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.e2ee.EncryptedClient.Fallback;
+import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.client.e2ee.FileUpload;
+import dev.parley.client.e2ee.MissingKeysException;
+import dev.parley.client.e2ee.NoEncryptionException;
+import dev.parley.client.e2ee.ReadPage;
+import dev.parley.client.history.Answer;
+import dev.parley.client.history.HistoryClient;
+import dev.parley.client.history.LocalHistory;
+import dev.parley.crypto.SigningKey;
+import dev.parley.node.FailureText;
 import dev.parley.protocol.Hlc;
-import dev.parley.protocol.InboxFilter;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.ReadPosition;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -29,143 +40,161 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/** {@code parley chat}: a client of a node, for people and for scripts. */
+/** {@code parley chat}: sends and reads messages through a node. */
 @Command(
     name = "chat",
-    description = "Talk through a node: interactively, or with one of the commands below.",
-    subcommands = {GroupCommand.class, IdentityCommand.class})
+    description = "Send and read messages, interactively or with the commands below.",
+    addMethodSubcommands = false)
 final class ChatCommand implements Callable<Integer> {
+
+  /** Further commands, beside the methods of this class; {@link Main} adds those that it needs. */
+  static final List<Class<?>> COMMANDS =
+      List.of(
+          GroupCommand.class,
+          NameCommand.class,
+          ChatKeysCommand.class,
+          SafetyCommand.class,
+          InboxCommand.class,
+          SaveCommand.class,
+          SearchCommand.class,
+          ForgetCommand.class);
 
   static final String RECIPIENT = "PEER_OR_GROUP";
 
-  private static final int NEWEST_REQUESTS = 10;
-
   @Spec private CommandSpec command;
 
-  @Mixin private KeyFile keyFile;
+  @Mixin private UserKeyFile keyFile;
 
   @Option(
       names = "--node",
       paramLabel = "URL",
       defaultValue = "http://127.0.0.1:3000",
       scope = ScopeType.INHERIT,
-      description = "The node, by default ${DEFAULT-VALUE}.")
-  private URI node;
+      description = {
+        "The node, by default ${DEFAULT-VALUE}.",
+        "If it stands several times, the next one is used when one fails."
+      })
+  private List<URI> nodes;
 
   @Option(
       names = "--json",
       scope = ScopeType.INHERIT,
-      description = "Print JSON, one object a line.")
+      description = "Print JSON, one object per line.")
   private boolean json;
 
+  @Mixin private InteractiveChat interactive;
+
+  private SigningKey key;
+
   @Override
-  public Integer call() throws InterruptedException {
-    try (Link link = open();
-        Screen screen = Screen.of(command, Conversing.NAMES)) {
-      return new Conversing(link, screen).call();
-    }
+  public Integer call() throws InterruptedException, IOException {
+    return interactive.run(command, options(), keyFile);
   }
 
   @Command(description = "Send a message.")
   void send(
       @Parameters(paramLabel = RECIPIENT) Recipient to,
-      @Parameters(paramLabel = "TEXT", description = "`-` reads it from standard input.")
+      @Parameters(
+              paramLabel = "TEXT",
+              arity = "0..1",
+              description = "`-` reads it from standard input.")
           String text,
-      @Option(names = "--committed", description = "Wait until it is safe on the node's disk.")
-          boolean committed) {
-    String words = text.equals("-") ? Main.terminal(command).readAll() : text;
-    try (Link link = open()) {
-      Delivery delivery = committed ? Delivery.COMMITTED : Delivery.ACCEPTED;
-      print(link.await(link.client().send(to, Draft.text(words), delivery)));
+      @Option(
+              names = "--file",
+              paramLabel = "PATH",
+              description = "Send this file with it, of at most 2 MB. Then TEXT may be missing.")
+          Path file,
+      @Option(names = "--committed", description = "Wait until the node has written it to disk.")
+          boolean committed,
+      @Option(
+              names = "--unencrypted",
+              description = {
+                "If it can't be encrypted for all its readers, send it so that every node can read"
+                    + " it.",
+                "With somebody who never had a key, this counts from then on."
+              })
+          boolean plain)
+      throws IOException {
+    if (text == null && file == null) {
+      throw new ParameterException(command.commandLine(), "Missing required parameter: 'TEXT'");
+    }
+    String words = "-".equals(text) ? Main.terminal(command).readAll() : text == null ? "" : text;
+    FileUpload upload = file == null ? null : new LocalFile(file, words).read();
+    try (BlockingClient link = open()) {
+      WriteConcern delivery = committed ? WriteConcern.COMMITTED : WriteConcern.ACCEPTED;
+      Fallback fallback = plain ? Fallback.PLAIN_TEXT : Fallback.NONE;
+      EncryptedClient client = link.encrypted();
+      print(
+          link.await(
+              upload == null
+                  ? client.send(to, Draft.text(words), delivery, fallback)
+                  : client.send(to, upload, words, delivery, fallback)));
+    } catch (MissingKeysException | NoEncryptionException e) {
+      throw EncryptionFormat.advise(e, "--unencrypted");
     }
   }
 
-  @Command(description = "Show a chat's latest messages, the oldest of them first.")
+  private void print(Sent sent) {
+    if (json) {
+      JsonObject line = ChatJson.receipt(sent.receipt()).put("encrypted", sent.isEncrypted());
+      out().println(line.put("excluded", EncryptionFormat.list(sent.excluded())).encode());
+      out().flush();
+      return;
+    }
+    print(sent.receipt());
+    EncryptionFormat.remarks(sent).forEach(err()::println);
+  }
+
+  @Command(
+      description = {
+        "Show the latest messages of a chat, oldest first.",
+        "Those that you have read before are there without a node, and for longer than nodes keep"
+            + " them."
+      })
   void read(
       @Parameters(paramLabel = RECIPIENT) Recipient with,
       @Option(
               names = "--limit",
               paramLabel = "N",
               defaultValue = "50",
-              description = "At most so many, 1 to 500.")
+              description = "Number of messages, 1 to 500.")
           int limit,
       @Option(
               names = "--after",
               paramLabel = "CURSOR",
-              description = "The messages that come after the cursor that a longer chat ends with.")
+              description = "Continue after this cursor, which is printed when there is more.")
           String after) {
-    try (Link link = open()) {
+    try (BlockingClient link = open()) {
       MessageFilter latest = MessageFilter.latest(limit);
       MessageFilter filter = after == null ? latest : latest.next(after);
-      print(link.await(link.client().messages(with, filter)), new ChatFormat(link.client()));
-    }
-  }
-
-  private void print(MessagePage page, ChatFormat format) {
-    for (Rejected rejected : page.rejected()) {
+      HistoryClient client = HistoryClient.of(link.encrypted(), history());
+      Answer<ReadPage> answer = link.await(client.messages(with, filter));
+      explain(answer);
+      ReadPage page = answer.page();
       if (json) {
-        JsonObject line = new JsonObject().put("rejected", rejected.id());
-        out().println(line.put("reason", rejected.reason()).encode());
+        ChatJson.page(page).forEach(line -> out().println(line.encode()));
       } else {
-        out().println(format.rejected(rejected));
+        // When the peer read earlier messages is not known, only when he read the last one.
+        ReadPosition peerRead = after == null ? page.page().peerRead() : null;
+        new ChatFormat(link).dated(page, peerRead).forEach(out()::println);
       }
-    }
-    List<Message> chronological = new ArrayList<>(page.messages());
-    Collections.reverse(chronological);
-    for (Message message : chronological) {
-      out().println(json ? ChatJson.message(message).encode() : format.dated(message));
-    }
-    if (page.next() != null) {
-      err().println("There are earlier ones: --after " + Printable.of(page.next()));
-    }
-    out().flush();
-  }
-
-  @Command(
-      description = {
-        "List the conversations, the latest activity first.",
-        "Those that others began and you have not answered come behind, the newest ten of them."
-      })
-  void inbox(
-      @Option(
-              names = "--limit",
-              paramLabel = "N",
-              defaultValue = "50",
-              description = "At most so many, 1 to 500.")
-          int limit,
-      @Option(
-              names = "--after",
-              paramLabel = "CURSOR",
-              description = "The list after the cursor that a longer one ends with.")
-          String after,
-      @Option(names = "--requests", description = "Only what you have not answered.")
-          boolean requests) {
-    try (Link link = open()) {
-      List<Conversation> lines = new ArrayList<>();
-      if (!requests) {
-        lines.addAll(list(link, InboxFilter.ACCEPTED, limit, after));
-      }
-      if (requests) {
-        lines.addAll(list(link, InboxFilter.REQUESTS, limit, after));
-      } else if (after == null) {
-        lines.addAll(list(link, InboxFilter.REQUESTS, Math.min(limit, NEWEST_REQUESTS), null));
-      }
-      if (json) {
-        lines.forEach(line -> out().println(ChatJson.conversation(line).encode()));
-      } else {
-        new ChatFormat(link.client()).inbox(lines).forEach(out()::println);
+      if (page.next() != null) {
+        err().println("There are earlier ones: --after " + Printable.of(page.next()));
       }
       out().flush();
     }
   }
 
-  private List<Conversation> list(Link link, InboxFilter only, int limit, String after) {
-    ConversationPage page = link.await(link.client().conversations(only, limit, after));
-    if (page.next() != null) {
-      String more = only == InboxFilter.REQUESTS ? "more requests: --requests" : "more:";
-      err().println("There are " + more + " --after " + Printable.of(page.next()));
+  /** Says if there is only what this device has kept, or if it could not keep something. */
+  void explain(Answer<?> answer) {
+    if (answer.failure() != null) {
+      String reason = Printable.of(FailureText.of(answer.failure()));
+      err()
+          .println(
+              answer.isLocal()
+                  ? reason + " This is what you have read before."
+                  : "Not kept for later: " + reason);
     }
-    return page.conversations();
   }
 
   @Command(description = "Mark a chat as read.")
@@ -174,15 +203,42 @@ final class ChatCommand implements Callable<Integer> {
       @Parameters(
               paramLabel = "POSITION",
               arity = "0..1",
-              description = "The hlc of the last message read, by default the latest.")
+              description =
+                  "The hlc of the last message that you have read, by default the latest.")
           String position) {
-    try (Link link = open()) {
+    try (BlockingClient link = open()) {
       long read = position == null ? latest(link, with) : Hlc.parse(position, "POSITION");
       print(link.await(link.client().markRead(with, read)));
     }
   }
 
-  private static long latest(Link link, Recipient with) {
+  @Command(
+      description = {
+        "Print what happens in your chats as it happens, one JSON object per line, until Ctrl-C.",
+        "Each line has the cursor from which --after goes on."
+      })
+  void events(
+      @Option(
+              names = "--after",
+              paramLabel = "CURSOR",
+              description = "Begin with what came after this event instead of now.")
+          String after)
+      throws InterruptedException {
+    try (BlockingClient link = openWithEvents();
+        BlockingEvents events = link.events(after)) {
+      while (true) {
+        LiveEvent event = events.next();
+        if (event instanceof Interrupted lost) {
+          err().println(Printable.of(lost.reason()) + "; trying again");
+        } else {
+          link.await(link.encrypted().note(event));
+          out().println(EventJson.of(event, link).encode());
+        }
+      }
+    }
+  }
+
+  private static long latest(BlockingClient link, Recipient with) {
     MessagePage page = link.await(link.client().messages(with, MessageFilter.latest(1)));
     if (page.messages().isEmpty()) {
       throw new Failure("there is no message to mark as read");
@@ -191,14 +247,45 @@ final class ChatCommand implements Callable<Integer> {
   }
 
   /** Connects as the key file's user. */
-  Link open() {
-    ClientOptions options;
+  BlockingClient open() {
+    ClientOptions options = options();
+    return BlockingClient.blocking(options, keyFile.deviceStore(options.key()));
+  }
+
+  private BlockingClient openWithEvents() {
+    ClientOptions options = options();
+    return BlockingClient.open(options, keyFile.deviceStore(options.key()));
+  }
+
+  /** What this user has read on this device. It needs no node. */
+  LocalHistory history() {
+    return keyFile.history(key());
+  }
+
+  /** Asks the user; throws unless he agrees. */
+  void confirm(String question) {
+    err().print(question + " [y/N] ");
+    err().flush();
+    String answer = Main.terminal(command).readLine();
+    if (answer == null || !answer.strip().equalsIgnoreCase("y")) {
+      throw new Failure("nothing was changed");
+    }
+  }
+
+  /** Asks for the passphrase once. */
+  private SigningKey key() {
+    if (key == null) {
+      key = keyFile.unlock();
+    }
+    return key;
+  }
+
+  private ClientOptions options() {
     try {
-      options = ClientOptions.of(node, keyFile.unlock());
+      return ClientOptions.of(nodes, key());
     } catch (IllegalArgumentException e) {
       throw new ParameterException(command.commandLine(), e.getMessage(), e);
     }
-    return Link.open(options);
   }
 
   boolean json() {
@@ -214,7 +301,7 @@ final class ChatCommand implements Callable<Integer> {
     out().flush();
   }
 
-  private PrintWriter err() {
+  PrintWriter err() {
     return command.commandLine().getErr();
   }
 }

@@ -11,7 +11,7 @@ import java.net.URI;
 import java.time.Instant;
 import java.util.function.Consumer;
 
-/** How people and scripts see what two nodes do not share. */
+/** Formats the differences between two nodes, as text or JSON. */
 final class ComparisonFormat {
 
   private final URI node;

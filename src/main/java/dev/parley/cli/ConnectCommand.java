@@ -9,15 +9,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code parley connect}: talks directly with somebody who listens. */
+/** {@code parley connect}: opens a direct session with a listening peer. */
 @Command(
     name = "connect",
-    description = "Connect to somebody who listens with Parley or p2p-chat, and talk.")
+    description = "Connect to somebody who listens with Parley or p2p-chat, and chat directly.")
 final class ConnectCommand implements Callable<Integer> {
 
   @Mixin private DirectFlags flags;
 
-  @Parameters(paramLabel = "ADDRESS", description = "HOST:PORT, HOST, or PORT of this machine.")
+  @Parameters(paramLabel = "ADDRESS", description = "HOST:PORT, HOST, or PORT on this machine.")
   private String address;
 
   @Override
@@ -25,8 +25,8 @@ final class ConnectCommand implements Callable<Integer> {
     HostPort where = flags.address(address);
     Nickname nickname = flags.nickname();
     DirectOptions options = flags.options();
-    Vertx vertx = Waiting.vertx();
-    try (Screen screen = flags.screen()) {
+    Vertx vertx = Await.vertx();
+    try (ChatScreen screen = flags.screen()) {
       DirectChat chat = new DirectChat(screen, nickname, false);
       String there = HostPort.inUrl(where.host()) + ":" + where.port();
       chat.join(

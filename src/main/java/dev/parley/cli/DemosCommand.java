@@ -1,6 +1,6 @@
 package dev.parley.cli;
 
-import dev.parley.client.demos.Sending;
+import dev.parley.client.demos.SendResult;
 import dev.parley.client.demos.SignalingClient;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
@@ -16,16 +16,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code parley demos}: talking to people on Demos messaging servers. */
+/** {@code parley demos}: a client of Demos messaging servers. */
 @Command(
     name = "demos",
-    description = "Talk to people on a Demos messaging server.",
+    description = "Send and receive messages on a Demos messaging server.",
     subcommands = {DemosKeysCommand.class, DemosL2psCommand.class, DemosLogCommand.class})
 final class DemosCommand {
 
   @Spec private CommandSpec command;
 
-  @Command(description = "List who is there.")
+  @Command(description = "List who is connected.")
   void peers(@Mixin DemosTarget target) {
     print(target.peers(), target::isUser, output(target.json()));
   }
@@ -48,21 +48,21 @@ final class DemosCommand {
     String words = text.equals("-") ? Main.terminal(command).readAll() : text;
     DemosOutput output = output(target.json());
     try (DemosLink<SignalingClient> link = target.open(output, nobody -> false)) {
-      output.say(sent(peer, Waiting.await(link.client().send(peer, words)), target.json()));
+      output.say(sent(peer, Await.await(link.client().send(peer, words)), target.json()));
     }
   }
 
-  static String sent(String peer, Sending sending, boolean json) {
+  static String sent(String peer, SendResult sending, boolean json) {
     if (json) {
       String status = sending.name().toLowerCase(Locale.ROOT);
       return new JsonObject().put("to", peer).put("status", status).encode();
     }
-    return sending == Sending.QUEUED
-        ? "queued: " + Printable.of(peer) + " is away, the server keeps it"
+    return sending == SendResult.QUEUED
+        ? "queued: " + Printable.of(peer) + " is offline, the server will deliver it later"
         : "sent";
   }
 
-  @Command(description = "Print what arrives, until Ctrl-C.")
+  @Command(description = "Print incoming messages, until Ctrl-C.")
   void listen(@Mixin DemosTarget target, @Mixin Until until) throws InterruptedException {
     DemosOutput output = output(target.json()).reading();
     try (DemosLink<SignalingClient> link = target.open(output, nobody -> false)) {
@@ -70,21 +70,21 @@ final class DemosCommand {
     }
   }
 
-  /** When listening ends. */
+  /** Options that end listening. */
   static final class Until {
 
     @Option(
         names = "--count",
         paramLabel = "N",
         defaultValue = "0",
-        description = "End after so many messages.")
+        description = "Stop after this number of messages.")
     private long count;
 
     @Option(
         names = "--seconds",
         paramLabel = "N",
         defaultValue = "0",
-        description = "End after so long.")
+        description = "Stop after this number of seconds.")
     private long seconds;
 
     void print(DemosMail mail) throws InterruptedException {
@@ -100,21 +100,21 @@ final class DemosCommand {
     }
   }
 
-  @Command(description = "Talk interactively: lines you type are sent, what arrives is printed.")
+  @Command(description = "Chat interactively: send typed lines, show incoming messages.")
   int chat(
       @Mixin DemosTarget target,
-      @Parameters(paramLabel = "PEER", arity = "0..1", description = "To whom, at first.")
+      @Parameters(paramLabel = "PEER", arity = "0..1", description = "The first recipient.")
           String peer)
       throws InterruptedException {
     AtomicReference<String> partner = new AtomicReference<>(peer);
-    try (Screen screen =
+    try (ChatScreen screen =
         target.json()
-            ? new Screen.Plain(Main.terminal(command), command.commandLine().getOut())
-            : Screen.of(command, DemosConversation.NAMES)) {
+            ? new ChatScreen.Plain(Main.terminal(command), command.commandLine().getOut())
+            : ChatScreen.of(command, DemosChatSession.NAMES)) {
       DemosOutput output = new DemosOutput(screen::show, target.json()).reading();
       try (DemosLink<SignalingClient> link =
           target.open(output, left -> left.equals(partner.get()))) {
-        return new DemosConversation(link, partner, screen, output).call();
+        return new DemosChatSession(link, partner, screen, output).call();
       }
     }
   }
@@ -123,7 +123,7 @@ final class DemosCommand {
     return output(command, json);
   }
 
-  /** Standard output. A line that cannot be written fails, so that nobody takes it for read. */
+  /** Throws if a line can't be written, so that the message doesn't count as read. */
   static DemosOutput output(CommandSpec command, boolean json) {
     PrintWriter out = command.commandLine().getOut();
     return new DemosOutput(

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Predicate;
 
-/** What comes from a signaling server, as lines: what peers write is theirs, so made harmless. */
+/** Turns events of a signaling server into lines of output. */
 final class DemosEvents implements SignalingListener {
 
   private static final Duration RECENT = Duration.ofMinutes(1);
@@ -21,7 +21,7 @@ final class DemosEvents implements SignalingListener {
   private final Predicate<String> missed;
 
   /**
-   * @param missed whose leaving is told: a server tells that of everybody
+   * @param missed selects the peers whose disconnection is shown, since a server reports all
    */
   DemosEvents(DemosOutput output, DemosMail mail, Predicate<String> missed) {
     this.output = output;
@@ -46,7 +46,7 @@ final class DemosEvents implements SignalingListener {
     return mail.arrived(json, message.retained());
   }
 
-  /** A message as it is shown, of its JSON. */
+  /** Formats a message for output. */
   static Line line(JsonObject json) {
     if (json.getString("event").equals("unreadable")) {
       String from = Printable.of(json.getString("peer"));
@@ -57,7 +57,7 @@ final class DemosEvents implements SignalingListener {
     return new Line(time(json) + from + "> " + Printable.of(json.getString("text")), json);
   }
 
-  /** When it was written, if that is a while ago. */
+  /** The time of an older message, otherwise an empty string. */
   private static String time(JsonObject json) {
     String stored = json.getString("stored");
     boolean old = stored != null && Instant.parse(stored).isBefore(Instant.now().minus(RECENT));
@@ -67,7 +67,7 @@ final class DemosEvents implements SignalingListener {
   @Override
   public void queued(String peer) {
     output.notice(
-        "-- " + Printable.of(peer) + " is away; the server keeps your message",
+        "-- " + Printable.of(peer) + " is offline; the server will deliver your message later",
         event("queued", peer));
   }
 

@@ -1,6 +1,6 @@
 package dev.parley.cli;
 
-import dev.parley.crypto.OwnerOnlyFile;
+import dev.parley.base.SecretFile;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -18,18 +18,18 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * Messages that wait on this machine until they are shown. The original servers forget a message as
- * soon as they have sent it, also to a command that only wanted to send one. Each message is a
- * file, for its owner only, which is deleted once it has been printed.
+ * Received messages that were not shown yet, one file each. The original servers delete a message
+ * as soon as they have sent it, even to a command that only wanted to send one. A file is deleted
+ * when its message was printed.
  */
 final class DemosInbox {
 
   private static final long MAX_BYTES = 64L * 1024 * 1024;
 
-  /** What a small file takes, so that small messages are bounded too. */
+  /** The disk space of a small file. */
   private static final long BLOCK = 4_096;
 
-  /** A message that waits. */
+  /** A stored message. */
   record Kept(Path file, JsonObject message) {
 
     void remove() {
@@ -48,34 +48,35 @@ final class DemosInbox {
   /**
    * The inbox of one account.
    *
-   * @param all the folder with those of all accounts
+   * @param all the folder with the inboxes of all accounts
    */
   DemosInbox(Path all, URI server, String account) {
     String host = server.getHost().equals("localhost") ? "127.0.0.1" : server.getHost();
     String name = host.toLowerCase(Locale.ROOT) + "\n" + server.getPort() + "\n" + account;
-    // A name of fixed length, whatever the account is called.
+    // A hash, since an account's name may be too long for a file name.
     this.folder = all.resolve(UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)) + "");
   }
 
-  /** Keeps a message; it is on the disk when this returns. */
+  /** Stores a message; it is on the disk when this returns. */
   synchronized void keep(JsonObject message) throws IOException {
     byte[] content = message.encode().getBytes(StandardCharsets.UTF_8);
     if (size() + content.length > MAX_BYTES) {
-      throw new IOException("more than 64 MiB of messages wait in " + folder);
+      throw new IOException("there are more than 64 MiB of unread messages in " + folder);
     }
     lastName = Math.max(lastName + 1, System.currentTimeMillis() * 1_000);
-    OwnerOnlyFile.create(folder.resolve(lastName + "-" + UUID.randomUUID()), content);
+    SecretFile.create(folder.resolve(lastName + "-" + UUID.randomUUID()), content);
   }
 
   private long size() throws IOException {
     long size = 0;
     for (Path file : files()) {
-      size += Math.max(BLOCK, Files.exists(file) ? Files.size(file) : 0);
+      // 0 if another process has shown the message meanwhile.
+      size += Math.max(BLOCK, file.toFile().length());
     }
     return size;
   }
 
-  /** The message that has waited longest. */
+  /** The oldest message. */
   synchronized Optional<Kept> oldest() {
     try {
       if (listed.isEmpty()) {
@@ -86,7 +87,7 @@ final class DemosInbox {
         try {
           return Optional.of(new Kept(file, new JsonObject(Files.readString(file))));
         } catch (NoSuchFileException e) {
-          // Another program has shown it meanwhile.
+          // Another process has shown it meanwhile.
         }
       }
       return Optional.empty();
@@ -95,7 +96,7 @@ final class DemosInbox {
     }
   }
 
-  /** Their names begin with the time. */
+  /** The messages in order of time, with which their names begin. */
   private TreeSet<Path> files() throws IOException {
     TreeSet<Path> files = new TreeSet<>();
     if (Files.isDirectory(folder)) {

@@ -17,17 +17,17 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code parley demos keys}: the seed file that all keys come from. */
-@Command(name = "keys", description = "Make and show the keys that you have on Demos servers.")
+/** {@code parley demos keys}: the seed file from which all keys are derived. */
+@Command(name = "keys", description = "Create and show your keys for Demos servers.")
 final class DemosKeysCommand {
 
   @Spec private CommandSpec command;
 
-  @Command(name = "new", description = "Make a seed file; shows your address on L2PS servers.")
+  @Command(name = "new", description = "Create a seed file, and show your address on L2PS servers.")
   void create(@Mixin DemosSeed seed) {
     print(address(seed.create()));
     PrintWriter err = command.commandLine().getErr();
-    err.println("Keep a copy of " + seed.path() + ": your keys are lost with it.");
+    err.println("Keep a copy of " + seed.path() + ": without it, your keys are lost.");
     err.flush();
   }
 
@@ -39,14 +39,14 @@ final class DemosKeysCommand {
     print(json ? publicKeys(keys).encode() : address(keys));
   }
 
-  @Command(description = "List the peers of a server whose keys are known.")
+  @Command(description = "List the peers of a server whose keys are stored.")
   void known(@Mixin DemosSeed seed, @Mixin Server server) {
     for (String peer : ask(seed, server, KnownKeysFile::peers)) {
       print(Printable.of(peer));
     }
   }
 
-  @Command(description = "Forget a peer's key, because it has been replaced.")
+  @Command(description = "Forget a peer's stored key, after the peer has replaced it.")
   void forget(
       @Mixin DemosSeed seed, @Mixin Server server, @Parameters(paramLabel = "PEER") String peer) {
     if (!ask(seed, server, keys -> keys.forget(peer))) {
@@ -56,17 +56,17 @@ final class DemosKeysCommand {
 
   private static <T> T ask(
       DemosSeed seed, Server server, Function<KnownKeysFile, Future<T>> question) {
-    Vertx vertx = Waiting.vertx();
+    Vertx vertx = Await.vertx();
     try {
       KnownKeysFile keys = new KnownKeysFile(vertx, seed.peersPath(), server.url.toString());
-      return Waiting.await(question.apply(keys));
+      return Await.await(question.apply(keys));
     } finally {
-      // Not composed with what it answers on its own loops, which are closed by then.
-      Waiting.await(vertx.close());
+      // Not composed with the answer, whose event loop is closed by then.
+      Await.await(vertx.close());
     }
   }
 
-  /** Whose peers. */
+  /** The server option. */
   private static final class Server {
     @Option(
         names = "--server",

@@ -1,14 +1,18 @@
 package dev.parley.cli;
 
 import dev.parley.cli.DemosOutput.Line;
+import dev.parley.client.demos.ConnectionState;
+import dev.parley.client.demos.DemosException;
 import dev.parley.client.demos.DemosOptions;
 import dev.parley.client.demos.HistoryPage;
 import dev.parley.client.demos.L2psClient;
 import dev.parley.client.demos.L2psLetter;
+import dev.parley.client.demos.L2psListener;
 import dev.parley.client.demos.L2psOptions;
-import dev.parley.client.demos.Sending;
+import dev.parley.client.demos.SendResult;
 import dev.parley.crypto.proof.NetworkKey;
 import dev.parley.crypto.proof.ProofAlgorithm;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
@@ -16,24 +20,27 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
-/** {@code parley demos l2ps}: talking to members of a network on an L2PS server. */
-@Command(name = "l2ps", description = "Talk to members of a network on an L2PS server.")
+/** {@code parley demos l2ps}: a client of L2PS servers. */
+@Command(name = "l2ps", description = "Send and receive messages in a network on an L2PS server.")
 final class DemosL2psCommand {
 
   @Spec private CommandSpec command;
 
-  /** Which server and network a command talks to. */
+  /** The options for server and network. */
   static final class Target {
 
     @Spec(Spec.Target.MIXEE)
@@ -48,16 +55,20 @@ final class DemosL2psCommand {
         description = "The server, by default ${DEFAULT-VALUE}.")
     private URI server;
 
-    @Option(names = "--network", paramLabel = "UID", required = true, description = "Its name.")
+    @Option(
+        names = "--network",
+        paramLabel = "UID",
+        required = true,
+        description = "The network's name.")
     private String network;
 
     @Option(
         names = "--network-key",
         paramLabel = "FILE",
-        description = "64 hex digits that all members share; messages are encrypted with them.")
+        description = "A file with the network's key, 64 hex digits that all members share.")
     private Path keyFile;
 
-    @Option(names = "--json", description = "Print JSON, one object a line.")
+    @Option(names = "--json", description = "Print JSON, one object per line.")
     private boolean json;
 
     private NetworkKey key() {
@@ -88,10 +99,10 @@ final class DemosL2psCommand {
     /**
      * Connects and registers.
      *
-     * @param networkKey null if no message is shown
+     * @param networkKey null if no messages are shown
      */
     private DemosLink<L2psClient> open(DemosOutput output, NetworkKey networkKey) {
-      Vertx vertx = Waiting.vertx();
+      Vertx vertx = Await.vertx();
       try {
         L2psOptions options =
             new L2psOptions(
@@ -107,25 +118,25 @@ final class DemosL2psCommand {
         DemosLink.connect(client::connect, command.commandLine().getErr()::println);
         return new DemosLink<>(vertx, client, mail, client::close);
       } catch (IllegalArgumentException e) {
-        Waiting.await(vertx.close());
+        Await.await(vertx.close());
         throw misused(e.getMessage(), e);
       } catch (RuntimeException e) {
-        Waiting.await(vertx.close());
+        Await.await(vertx.close());
         throw e;
       }
     }
   }
 
-  @Command(description = "List the addresses that are there.")
+  @Command(description = "List the connected addresses.")
   void peers(@Mixin Target target) {
     DemosOutput output = output(target);
     try (DemosLink<L2psClient> link = target.open(output, null)) {
-      List<String> peers = Waiting.await(link.client().discover());
+      List<String> peers = Await.await(link.client().discover());
       DemosCommand.print(peers, link.client().address()::equals, output);
     }
   }
 
-  @Command(description = "Send a message, encrypted with the network's key and signed inside.")
+  @Command(description = "Send a message, signed and encrypted with the network's key.")
   void send(
       @Mixin Target target,
       @Parameters(paramLabel = "ADDRESS") String peer,
@@ -136,12 +147,12 @@ final class DemosL2psCommand {
     String words = text.equals("-") ? Main.terminal(command).readAll() : text;
     DemosOutput output = output(target);
     try (DemosLink<L2psClient> link = target.open(output, key)) {
-      Sending sending = Waiting.await(link.client().send(to, words, key));
+      SendResult sending = Await.await(link.client().send(to, words, key));
       output.say(DemosCommand.sent(to, sending, target.json));
     }
   }
 
-  @Command(description = "Show what was exchanged with an address, the oldest of it first.")
+  @Command(description = "Show the messages exchanged with an address, oldest first.")
   void history(
       @Mixin Target target,
       @Parameters(paramLabel = "ADDRESS") String peer,
@@ -149,19 +160,19 @@ final class DemosL2psCommand {
               names = "--limit",
               paramLabel = "N",
               defaultValue = "50",
-              description = "At most so many, 1 to 50.")
+              description = "Number of messages, 1 to 50.")
           int limit,
       @Option(
               names = "--before",
               paramLabel = "TIME",
               converter = TypedTime.class,
               defaultValue = "1970-01-01T00:00:00Z",
-              description = "Only what is older, such as 2026-11-21T12:00:00Z.")
+              description = "Only messages before this time, such as 2026-11-21T12:00:00Z.")
           Instant before) {
     NetworkKey key = target.key();
     DemosOutput output = output(target);
     try (DemosLink<L2psClient> link = target.open(output, key)) {
-      HistoryPage page = Waiting.await(link.client().history(target.address(peer), before, limit));
+      HistoryPage page = Await.await(link.client().history(target.address(peer), before, limit));
       List<HistoryPage.Entry> entries = new ArrayList<>(page.messages());
       Collections.reverse(entries);
       for (HistoryPage.Entry entry : entries) {
@@ -175,7 +186,7 @@ final class DemosL2psCommand {
     }
   }
 
-  @Command(description = "Print what arrives, until Ctrl-C.")
+  @Command(description = "Print incoming messages, until Ctrl-C.")
   void listen(@Mixin Target target, @Mixin DemosCommand.Until until) throws InterruptedException {
     NetworkKey key = target.key();
     DemosOutput output = output(target).reading();
@@ -187,5 +198,37 @@ final class DemosL2psCommand {
 
   private DemosOutput output(Target target) {
     return DemosCommand.output(command, target.json);
+  }
+
+  /** Parses a time from the command line. */
+  private static final class TypedTime implements ITypeConverter<Instant> {
+
+    @Override
+    public Instant convert(String text) {
+      try {
+        return Instant.parse(text);
+      } catch (DateTimeParseException e) {
+        throw new TypeConversionException(text + " is not a time such as 2026-11-21T12:00:00Z");
+      }
+    }
+  }
+
+  /** Turns events of an L2PS server into output. */
+  private record L2psEvents(DemosOutput output, DemosMail mail) implements L2psListener {
+
+    @Override
+    public Future<Void> message(Arrival message) {
+      return mail.arrived(L2psLine.sealed(message), message.retained());
+    }
+
+    @Override
+    public void connection(ConnectionState state) {
+      output.connection(state);
+    }
+
+    @Override
+    public void complaint(DemosException error) {
+      output.complaint(error);
+    }
   }
 }

@@ -6,36 +6,36 @@ import io.vertx.core.Vertx;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** A connected client of a Demos server, and what arrives over it. */
+/** A connected client of a Demos server, with its incoming messages. */
 final class DemosLink<C> implements AutoCloseable {
 
   private final Vertx vertx;
   private final C client;
   private final DemosMail mail;
   private final Supplier<Future<Void>> closing;
-  private final OnExit exit;
+  private final ShutdownHook exit;
 
   /**
-   * @param closing closes the client; done when all that was sent to it until then is safe
+   * @param closing closes the client; completes when all received messages are stored or shown
    */
   DemosLink(Vertx vertx, C client, DemosMail mail, Supplier<Future<Void>> closing) {
     this.vertx = vertx;
     this.client = client;
     this.mail = mail;
     this.closing = closing;
-    this.exit = new OnExit(this::part);
+    this.exit = new ShutdownHook(this::disconnect);
   }
 
   /**
-   * Waits for a client to connect. If the server has had too many visits, it says for how long to
-   * stay away: a script that sends a hundred messages should be slow then, and not fail.
+   * Waits for a client to connect. If the server limits the rate of connections, this waits and
+   * tries again, so that a script with a hundred messages gets slow but doesn't fail.
    *
-   * @param notices takes the reason for waiting
+   * @param notices receives the reason for waiting
    */
   static void connect(Supplier<Future<Void>> connecting, Consumer<String> notices) {
     while (true) {
       try {
-        Waiting.await(connecting.get());
+        Await.await(connecting.get());
         return;
       } catch (DemosException e) {
         if (e.retryAfter().isZero()) {
@@ -64,15 +64,15 @@ final class DemosLink<C> implements AutoCloseable {
     return mail;
   }
 
-  private void part() {
+  private void disconnect() {
     mail.end();
-    Waiting.await(closing.get());
+    Await.await(closing.get());
   }
 
   @Override
   public void close() {
-    part();
+    disconnect();
     exit.close();
-    Waiting.await(vertx.close());
+    Await.await(vertx.close());
   }
 }

@@ -1,14 +1,14 @@
 package dev.parley.cli;
 
-import dev.parley.libp2p.Malformed;
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PublicKey;
-import dev.parley.libp2p.keys.KeyFile;
+import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.protocol.Bytes;
-import dev.parley.store.LogEntry;
-import dev.parley.store.MailLog;
-import dev.parley.store.MailLog.Head;
-import dev.parley.store.MailLog.Summary;
+import dev.parley.store.AuditEntry;
+import dev.parley.store.AuditLog;
+import dev.parley.store.AuditLog.Head;
+import dev.parley.store.AuditLog.Summary;
 import dev.parley.store.MailOptions;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -26,13 +26,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code parley demos log}: prints and verifies the log of a node's Demos servers. */
+/** {@code parley demos log}: prints and verifies the audit log of a node's Demos servers. */
 @Command(
     name = "log",
     description = {
-      "Show which messages a node's Demos servers accepted: who to whom, when, and the hash of what.",
-      "With --verify, compute every hash and check every signature of it, and name what was changed.",
-      "A node may run on the directory meanwhile; the log is read as of this moment."
+      "Show the audit log of Demos servers: sender, recipient, time and hash of each message.",
+      "With --verify, check every hash and signature, and list what was changed.",
+      "The node may be running; later entries are ignored."
     })
 final class DemosLogCommand implements Callable<Integer> {
 
@@ -40,35 +40,38 @@ final class DemosLogCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Option(names = "--data", paramLabel = "DIR", description = "The node's data (default: ./data).")
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      description = "The node's data directory (default: ./data).")
   private Path data = Path.of("data");
 
-  @Option(names = "--verify", description = "Verify all of it instead of printing entries.")
+  @Option(names = "--verify", description = "Verify the whole log instead of printing entries.")
   private boolean verify;
 
   @Option(
       names = "--signer",
       paramLabel = "PEERID",
-      description = "With --verify: a node whose signatures count, besides that of the directory.")
+      description = "With --verify: the peer id of another node whose signatures are accepted.")
   private Set<String> signers = Set.of();
 
   @Option(
       names = "--noted",
       paramLabel = "N:HASH",
       description =
-          "With --verify: an end that it printed earlier, which must be in the log still.")
+          "With --verify: an end= that was printed earlier, which the log must still contain.")
   private String noted;
 
-  @Option(names = "--from", paramLabel = "N", description = "Begin with entry N.")
+  @Option(names = "--from", paramLabel = "N", description = "Start with entry N.")
   private Long from;
 
   @Option(
       names = "--realm",
       paramLabel = "REALM",
-      description = "Only of this realm: signaling, or l2ps: and the name of a network.")
+      description = "Only entries of this realm: signaling, or l2ps: and the name of a network.")
   private String realm;
 
-  @Option(names = "--json", description = "Print JSON, one object a line.")
+  @Option(names = "--json", description = "Print JSON, one object per line.")
   private boolean json;
 
   private final Set<String> seen = new TreeSet<>();
@@ -79,10 +82,10 @@ final class DemosLogCommand implements Callable<Integer> {
     if (verify ? from != null || realm != null : noted != null || !signers.isEmpty()) {
       throw new ParameterException(
           spec.commandLine(),
-          "--verify goes with --signer and --noted, without it --from and --realm");
+          "--signer and --noted need --verify; --from and --realm can't be used with it");
     }
     PrintWriter out = spec.commandLine().getOut();
-    try (MailLog log = MailLog.open(MailOptions.directory(data))) {
+    try (AuditLog log = AuditLog.open(MailOptions.directory(data))) {
       boolean whole = !verify || verify(log, out);
       if (!verify) {
         log.read(from == null ? 0 : from, entry -> print(entry, out));
@@ -92,14 +95,14 @@ final class DemosLogCommand implements Callable<Integer> {
     }
   }
 
-  private boolean print(LogEntry entry, PrintWriter out) {
+  private boolean print(AuditEntry entry, PrintWriter out) {
     if (realm == null || realm.equals(entry.realm())) {
       out.println(json ? json(entry).encode() : text(entry));
     }
     return true;
   }
 
-  private static String text(LogEntry entry) {
+  private static String text(AuditEntry entry) {
     return "%d %s %s %s -> %s sha256=%s"
         .formatted(
             entry.sequence(),
@@ -110,7 +113,7 @@ final class DemosLogCommand implements Callable<Integer> {
             entry.content());
   }
 
-  private static JsonObject json(LogEntry entry) {
+  private static JsonObject json(AuditEntry entry) {
     return new JsonObject()
         .put("sequence", entry.sequence())
         .put("time_ms", entry.timeMs())
@@ -121,7 +124,7 @@ final class DemosLogCommand implements Callable<Integer> {
         .put("hash", entry.hash().toHex());
   }
 
-  private boolean verify(MailLog log, PrintWriter out) {
+  private boolean verify(AuditLog log, PrintWriter out) {
     trusted = trusted();
     Summary summary =
         log.verify(
@@ -153,7 +156,7 @@ final class DemosLogCommand implements Callable<Integer> {
     return summary.problems() == 0;
   }
 
-  /** Who may sign: the node whose directory it is, and those that were named. */
+  /** The accepted signers: the node to which the directory belongs, and those of --signer. */
   private Set<String> trusted() {
     Set<String> names = new TreeSet<>();
     for (String signer : signers) {
@@ -167,14 +170,13 @@ final class DemosLogCommand implements Callable<Integer> {
     Path key = data.resolve("node.key");
     if (Files.exists(key)) {
       try {
-        names.add(KeyFile.load(key).peerId().toString());
+        names.add(HostKeyFile.load(key).peerId().toString());
       } catch (IOException | Malformed e) {
-        throw new Failure("cannot read whose log this is: " + e.getMessage(), e);
+        throw new Failure("cannot read the node's key: " + e.getMessage(), e);
       }
     }
     if (names.isEmpty()) {
-      throw new Failure(
-          "there is no " + key + " that says whose log this is: name the node with --signer");
+      throw new Failure("there is no " + key + " with the node's key: name the node with --signer");
     }
     return names;
   }
@@ -184,14 +186,14 @@ final class DemosLogCommand implements Callable<Integer> {
     try {
       key = PublicKey.decode(signer.view());
     } catch (Malformed e) {
-      return "names no key that could have made it";
+      return "has an invalid public key";
     }
     String name = key.peerId().toString();
     seen.add(name);
     if (!trusted.contains(name)) {
-      return "is of another node: " + name;
+      return "was made by another node: " + name;
     }
-    return key.verify(message, signature) ? null : "is not right";
+    return key.verify(message, signature) ? null : "is wrong";
   }
 
   private Head head() {

@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Messages on their way from the server to whoever reads them. A command that shows none leaves
- * them on the server. If the server has forgotten them already, they wait in the inbox.
+ * Passes messages from the server to the output. A command that shows no messages leaves them on
+ * the server, or stores them in the inbox if the server has deleted them.
  */
 final class DemosMail {
 
-  /** How often it looks for what other commands have put into the inbox. */
+  /** How often to look for messages that other commands have put into the inbox. */
   private static final long LOOK_MS = 1_000;
 
   private final Vertx vertx;
@@ -31,9 +31,9 @@ final class DemosMail {
   }
 
   /**
-   * Takes a message; the result says whether the server may forget it.
+   * Takes a message; the future succeeds when the server may delete it.
    *
-   * @param retained whether the server still has it
+   * @param retained whether the server still stores it
    */
   Future<Void> arrived(JsonObject message, boolean retained) {
     return retained
@@ -46,18 +46,18 @@ final class DemosMail {
       inbox.keep(message);
       output.wake();
     } catch (IOException e) {
-      // Shown out of turn is better than lost.
+      // Shown in the wrong order is better than lost.
       output.say(format.apply(message));
     }
     return null;
   }
 
-  /** From now on nobody reads. */
+  /** Stops showing messages. */
   void end() {
     output.end();
   }
 
-  /** Prints the next message or notice, if one comes in time; true if it was a message. */
+  /** Waits for the next message or notice and prints it; true if it was a message. */
   boolean print(long millis) throws InterruptedException {
     Optional<Kept> kept = output.isReading() ? inbox.oldest() : Optional.empty();
     if (kept.isPresent()) {

@@ -14,21 +14,21 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * Lines on their way from a client's event loop, which must not wait for a terminal, to the thread
- * that prints them. Of mere notices the server may send more than anybody reads: they are dropped.
+ * A bounded queue of lines from a client's event loop to the thread that prints them, since the
+ * event loop must not wait for a terminal. When it is full, notices are dropped.
  */
 final class DemosOutput {
 
   private static final int MAX_LINES = 1_024;
   private static final long PATIENCE_MS = 1_000;
 
-  /** Something to print, for people and for scripts. */
+  /** A line of output, as text and as JSON. */
   record Line(String text, JsonObject json) {}
 
   /**
-   * A line that waits.
+   * A queued line.
    *
-   * @param done completes once it is printed; null for notices
+   * @param done completes when it was printed; null for notices
    */
   private record Queued(Line line, Promise<Void> done) {}
 
@@ -42,14 +42,14 @@ final class DemosOutput {
   private volatile boolean away;
 
   /**
-   * @param printer prints a line, or fails
+   * @param printer prints a line, or throws
    */
   DemosOutput(Consumer<String> printer, boolean json) {
     this.printer = printer;
     this.json = json;
   }
 
-  /** From now on somebody prints what arrives. */
+  /** Starts to accept messages, which the caller will print. */
   DemosOutput reading() {
     reading = true;
     return this;
@@ -59,11 +59,12 @@ final class DemosOutput {
     return reading;
   }
 
-  /** From now on nobody does; messages that were not printed fail. */
+  /** Stops accepting messages; those that were not printed fail. */
   void end() {
     boolean quiet = false;
     try {
-      // A message that is being printed is also settled, unless nobody reads the output.
+      // Wait for a message that is being printed, but not for ever: the reader of the output may
+      // hang.
       quiet = printing.tryLock(PATIENCE_MS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -82,10 +83,10 @@ final class DemosOutput {
   }
 
   private static Failure unread() {
-    return new Failure("nobody reads messages now");
+    return new Failure("messages are not being read now");
   }
 
-  /** A message; the future says whether it was printed. */
+  /** Queues a message; the future succeeds when it was printed. */
   synchronized Future<Void> message(Line line) {
     if (!reading) {
       return Future.failedFuture(unread());
@@ -93,14 +94,14 @@ final class DemosOutput {
     Promise<Void> done = Promise.promise();
     Queued message = new Queued(line, done);
     if (!lines.offer(message)) {
-      // Notices have filled it. The next message comes when this one is printed.
+      // The queue is full of notices. The next message comes only after this one was printed.
       lines.poll();
       lines.add(message);
     }
     return done.future();
   }
 
-  /** A notice: nobody waits for it. */
+  /** Queues a notice, or drops it if the queue is full. */
   void notice(String text, JsonObject object) {
     lines.offer(new Queued(new Line(text, object), null));
   }
@@ -108,7 +109,7 @@ final class DemosOutput {
   void connection(ConnectionState state) {
     if (state == ConnectionState.LOST) {
       away = true;
-      notice("-- connection lost, trying again", new JsonObject().put("event", "connection_lost"));
+      notice("-- connection lost, reconnecting", new JsonObject().put("event", "connection_lost"));
     } else if (state == ConnectionState.REGISTERED && away) {
       away = false;
       notice("-- connected again", new JsonObject().put("event", "connected_again"));
@@ -124,12 +125,12 @@ final class DemosOutput {
             .put("details", error.details()));
   }
 
-  /** Ends the waiting of {@link #print}. */
+  /** Makes {@link #print} return. */
   void wake() {
     lines.offer(WAKE);
   }
 
-  /** Prints the next line, if one comes in time; true if it was a message. */
+  /** Waits for the next line and prints it; true if it was a message. */
   boolean print(long millis) throws InterruptedException {
     Queued next = lines.poll(millis, TimeUnit.MILLISECONDS);
     if (next == null || next == WAKE) {
@@ -147,16 +148,16 @@ final class DemosOutput {
   }
 
   /**
-   * Prints a message, if somebody reads.
+   * Prints a message, unless the output has stopped.
    *
-   * @param settle keeps it from being shown again
+   * @param markShown marks the message as shown
    */
-  boolean show(Line message, Runnable settle) {
+  boolean show(Line message, Runnable markShown) {
     printing.lock();
     try {
       if (reading) {
         say(message);
-        settle.run();
+        markShown.run();
         return true;
       }
       return false;

@@ -3,7 +3,7 @@ package dev.parley.cli;
 import dev.parley.crypto.HexSecretFile;
 import dev.parley.crypto.InvalidKey;
 import dev.parley.crypto.proof.ProofKeys;
-import dev.parley.node.Reason;
+import dev.parley.node.FailureText;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import picocli.CommandLine.Option;
 
-/** The file with the seed of all keys that a user has on Demos servers. */
+/** The option for the seed file, from which all keys for Demos servers are derived. */
 final class DemosSeed {
 
   @Option(
@@ -25,12 +25,12 @@ final class DemosSeed {
     return file;
   }
 
-  /** Where the keys of others are kept. */
+  /** The file with the keys of peers. */
   Path peersPath() {
     return file.resolveSibling(file.getFileName() + ".peers");
   }
 
-  /** Where messages wait that a server has forgotten. */
+  /** The folder of received messages that were not shown yet. */
   Path inboxPath() {
     return file.resolveSibling(file.getFileName() + ".inbox");
   }
@@ -39,9 +39,10 @@ final class DemosSeed {
     try {
       return ProofKeys.fromMaster(secret(file));
     } catch (NoSuchFileException e) {
-      throw new Failure("there is no seed file " + file + "; `parley demos keys new` makes one", e);
+      throw new Failure(
+          "there is no seed file " + file + "; create one with `parley demos keys new`", e);
     } catch (IllegalArgumentException e) {
-      throw new Failure(file + " is no seed file: " + e.getMessage(), e);
+      throw new Failure(file + " is not a seed file: " + e.getMessage(), e);
     }
   }
 
@@ -52,13 +53,13 @@ final class DemosSeed {
       HexSecretFile.create(file, master);
       return ProofKeys.fromMaster(master);
     } catch (FileAlreadyExistsException e) {
-      throw new Failure("the seed file " + file + " exists already and is never overwritten", e);
+      throw new Failure("the seed file " + file + " exists already and is not overwritten", e);
     } catch (IOException e) {
-      throw new Failure("cannot write the seed file " + file + ": " + Reason.of(e), e);
+      throw new Failure("cannot write the seed file " + file + ": " + FailureText.of(e), e);
     }
   }
 
-  /** What a file of hex digits holds, or in one line why not. */
+  /** Reads a secret from a file of hex digits. */
   static byte[] secret(Path file) throws NoSuchFileException {
     try {
       return HexSecretFile.read(file);
@@ -67,7 +68,7 @@ final class DemosSeed {
     } catch (InvalidKey e) {
       throw new Failure(e.getMessage(), e);
     } catch (IOException e) {
-      throw new Failure("cannot read " + file + ": " + Reason.of(e), e);
+      throw new Failure("cannot read " + file + ": " + FailureText.of(e), e);
     }
   }
 }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Which signaling server a command talks to, and as whom. */
+/** The options for the signaling server and the user's name. */
 final class DemosTarget {
 
   static final String SERVER = "ws://127.0.0.1:3005";
@@ -67,7 +67,7 @@ final class DemosTarget {
     return keys.signing(ProofAlgorithm.ED25519);
   }
 
-  /** Whether a peer is the user; nobody is who has no name and no keys yet. */
+  /** Whether a peer is the user. False without a name and keys. */
   boolean isUser(String peer) {
     return (name != null || Files.exists(seed.path())) && peer.equals(id());
   }
@@ -81,30 +81,30 @@ final class DemosTarget {
     return keys.signing(
         ProofAlgorithm.named(proof)
             .orElseThrow(
-                () -> misused("--proof is ml-dsa, falcon or ed25519, not " + proof, null)));
+                () -> misused("--proof must be ml-dsa, falcon or ed25519, not " + proof, null)));
   }
 
-  /** Who is there. Does not register: that would make the server deliver what waits. */
+  /** Lists the connected peers, without registering: the server would deliver waiting messages. */
   List<String> peers() {
     DemosOptions options = options();
-    Vertx vertx = Waiting.vertx();
+    Vertx vertx = Await.vertx();
     try {
-      return Waiting.await(SignalingClient.discover(vertx, options));
+      return Await.await(SignalingClient.discover(vertx, options));
     } finally {
-      Waiting.await(vertx.close());
+      Await.await(vertx.close());
     }
   }
 
   /**
    * Connects and registers.
    *
-   * @param missed whose leaving is told
+   * @param missed selects the peers whose disconnection is shown
    */
   DemosLink<SignalingClient> open(DemosOutput output, Predicate<String> missed) {
     DemosOptions connection = options();
     ProofKeys keys = seed.read();
     ProofKey signing = signing(keys);
-    Vertx vertx = Waiting.vertx();
+    Vertx vertx = Await.vertx();
     try {
       SignalingOptions options =
           new SignalingOptions(
@@ -120,10 +120,10 @@ final class DemosTarget {
       DemosLink.connect(client::connect, command.commandLine().getErr()::println);
       return new DemosLink<>(vertx, client, mail, client::close);
     } catch (IllegalArgumentException e) {
-      Waiting.await(vertx.close());
+      Await.await(vertx.close());
       throw misused(e.getMessage(), e);
     } catch (RuntimeException e) {
-      Waiting.await(vertx.close());
+      Await.await(vertx.close());
       boolean strict =
           e instanceof DemosException error && error.details().endsWith("challenge required");
       throw strict ? new Failure(e.getMessage() + ": leave out --as", e) : e;

@@ -3,7 +3,7 @@ package dev.parley.cli;
 import dev.parley.bridge.direct.DirectEnd;
 import dev.parley.bridge.direct.DirectEvent;
 import dev.parley.bridge.direct.DirectSession;
-import dev.parley.cli.Screen.Input;
+import dev.parley.cli.ChatScreen.Input;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -14,40 +14,39 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A person, or a script, in direct sessions one after the other. One thread does everything in the
- * order in which it happened; a side that is faster has to wait.
+ * An interactive chat over direct sessions, one after the other. One thread handles all events in
+ * order; both inputs have bounded queues.
  */
 final class DirectChat {
 
   private static final int LINES_AHEAD = 8;
   private static final int EVENTS_AHEAD = 64;
-  private static final long PARTING_SECONDS = 3;
+  private static final long GOODBYE_SECONDS = 3;
 
-  /** What the thread has to do next. */
-  private sealed interface Happening {
-    record Entered(Input input) implements Happening {}
+  /** An event for the thread. */
+  private sealed interface Event {
+    record Entered(Input input) implements Event {}
 
-    record Joined(DirectSession session) implements Happening {}
+    record Joined(DirectSession session) implements Event {}
 
-    record Told(DirectSession session, DirectEvent event) implements Happening {}
+    record Received(DirectSession session, DirectEvent event) implements Event {}
 
-    record Said(String line) implements Happening {}
+    record Output(String line) implements Event {}
 
-    record Closed(DirectSession session, DirectEnd end) implements Happening {}
+    record Closed(DirectSession session, DirectEnd end) implements Event {}
   }
 
-  private final Screen screen;
+  private final ChatScreen screen;
   private final boolean keep;
-  private final BlockingQueue<Happening> happenings = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
   private final Semaphore lines = new Semaphore(LINES_AHEAD);
-  private final Thread parting = new Thread(this::part, "direct-parting");
 
-  private final DirectOrders orders;
+  private final DirectInput commands;
   private volatile DirectSession session;
   private int eventsAhead;
   private boolean inputEnded;
 
-  /** What a script said before there was somebody to hear it. */
+  /** Input that arrived before the first session. */
   private final Deque<Input> early = new ArrayDeque<>();
 
   private int code;
@@ -55,39 +54,38 @@ final class DirectChat {
   private boolean done;
   private Future<Void> lastSent = Future.succeededFuture();
 
-  DirectChat(Screen screen, Nickname nickname, boolean keep) {
+  DirectChat(ChatScreen screen, Nickname nickname, boolean keep) {
     this.screen = screen;
-    orders =
-        new DirectOrders(
-            screen, nickname, line -> happenings.add(new Happening.Said(line)), this::quit);
+    commands =
+        new DirectInput(screen, nickname, line -> events.add(new Event.Output(line)), this::quit);
     this.keep = keep;
   }
 
-  /** Takes a session, from any thread. */
+  /** Adds a new session. Thread-safe. */
   void join(DirectSession joined) {
-    happenings.add(new Happening.Joined(joined));
-    joined.closed().onComplete(end -> happenings.add(new Happening.Closed(joined, end.result())));
+    events.add(new Event.Joined(joined));
+    joined.closed().onComplete(end -> events.add(new Event.Closed(joined, end.result())));
   }
 
-  /** Talks until it is over; answers the exit code. */
+  /** Runs until the user quits; returns the exit code. */
   int run() {
-    Runtime.getRuntime().addShutdownHook(parting);
+    ShutdownHook exit = new ShutdownHook(this::sayGoodbye);
     screen.read(this::enter);
     try {
       while (!done) {
-        happen(happenings.take());
+        handle(events.take());
       }
       return code;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return Screen.INTERRUPTED;
+      return ChatScreen.INTERRUPTED;
     } finally {
-      unhook();
+      exit.close();
     }
   }
 
   void say(String text) {
-    screen.show(DirectOrders.notice(text));
+    screen.show(DirectInput.notice(text));
   }
 
   <T> T await(Future<T> future, String what) {
@@ -98,39 +96,31 @@ final class DirectChat {
     }
   }
 
-  /** Runs when the process is told to end. */
-  private void part() {
+  /** Shutdown hook: says goodbye to the peer. */
+  private void sayGoodbye() {
     DirectSession left = session;
     if (left != null) {
       try {
-        left.leave(orders.farewell()).await(PARTING_SECONDS, TimeUnit.SECONDS);
+        left.leave(commands.farewell()).await(GOODBYE_SECONDS, TimeUnit.SECONDS);
       } catch (Exception e) {
-        // It ends in any case.
+        // The process ends in any case.
       }
     }
     screen.close();
   }
 
-  private void unhook() {
-    try {
-      Runtime.getRuntime().removeShutdownHook(parting);
-    } catch (IllegalStateException e) {
-      // It is running.
-    }
-  }
-
   private void enter(Input input) {
     try {
       lines.acquire();
-      happenings.add(new Happening.Entered(input));
+      events.add(new Event.Entered(input));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  /** On the session's event loop: what the thread does not keep up with stays in the socket. */
-  private synchronized void tell(DirectSession from, DirectEvent event) {
-    happenings.add(new Happening.Told(from, event));
+  /** Called on the session's event loop. When the queue is full, the socket is paused. */
+  private synchronized void receive(DirectSession from, DirectEvent event) {
+    events.add(new Event.Received(from, event));
     if (++eventsAhead == EVENTS_AHEAD) {
       from.pause();
     }
@@ -142,36 +132,36 @@ final class DirectChat {
     }
   }
 
-  private void happen(Happening happening) {
-    if (happening instanceof Happening.Entered entered) {
+  private void handle(Event event) {
+    if (event instanceof Event.Entered entered) {
       if (session == null && !screen.isAttended() && !isQuit(entered.input())) {
         early.add(entered.input());
       } else {
-        enteredSafely(entered.input());
+        handleInput(entered.input());
       }
-    } else if (happening instanceof Happening.Joined joined) {
+    } else if (event instanceof Event.Joined joined) {
       begin(joined.session());
-    } else if (happening instanceof Happening.Told told) {
-      show(told.session(), told.event());
-      caughtUp(told.session());
-    } else if (happening instanceof Happening.Said said) {
-      screen.show(said.line());
-    } else if (happening instanceof Happening.Closed closed) {
+    } else if (event instanceof Event.Received received) {
+      show(received.session(), received.event());
+      caughtUp(received.session());
+    } else if (event instanceof Event.Output output) {
+      screen.show(output.line());
+    } else if (event instanceof Event.Closed closed) {
       end(closed.end());
     }
   }
 
   private void begin(DirectSession joined) {
     session = joined;
-    orders.turnTo(joined);
+    commands.switchTo(joined);
     String address = DirectFormat.address(joined.remoteAddress());
     say("Connected with " + address + ", encrypted." + hint());
-    joined.handler(event -> tell(joined, event));
+    joined.handler(event -> receive(joined, event));
     if (inputEnded && !keep) {
-      leaveSilently();
+      closeSilently();
     }
     while (!early.isEmpty()) {
-      enteredSafely(early.remove());
+      handleInput(early.remove());
     }
   }
 
@@ -185,7 +175,7 @@ final class DirectChat {
 
   private void end(DirectEnd end) {
     session = null;
-    orders.turnTo(null);
+    commands.switchTo(null);
     screen.progress("");
     if (!keep && !ending && !end.orderly()) {
       throw new Failure(end.text());
@@ -193,14 +183,14 @@ final class DirectChat {
     if (end.orderly()) {
       say(end == DirectEnd.LEFT ? "Disconnected" : "Disconnected: " + end.text());
     } else {
-      complain("Disconnected: " + end.text());
+      showError("Disconnected: " + end.text());
     }
     done = ending || !keep;
   }
 
   private void show(DirectSession from, DirectEvent event) {
     if (event instanceof DirectEvent.Proven proof) {
-      orders.proven(proof.address());
+      commands.proven(proof.address());
     }
     if (event instanceof DirectEvent.Progress progress) {
       screen.progress(DirectFormat.bar(progress));
@@ -212,33 +202,33 @@ final class DirectChat {
     screen.show(DirectFormat.of(event, from));
   }
 
-  private void complain(String text) {
-    screen.show(DirectOrders.complaint(text));
+  private void showError(String text) {
+    screen.show(DirectInput.error(text));
   }
 
-  private void enteredSafely(Input input) {
+  private void handleInput(Input input) {
     Future<Void> sent = Future.succeededFuture();
     try {
-      sent = entered(input);
+      sent = execute(input);
     } catch (RuntimeException e) {
-      complain(String.valueOf(e.getMessage()));
+      showError(String.valueOf(e.getMessage()));
     }
     if (screen.isAttended()) {
-      // Who types must be able to leave a side that does not read.
+      // Doesn't wait for a person's lines, who must be able to quit when the peer doesn't read.
       lines.release();
     } else {
       sent.onComplete(written -> lines.release());
     }
   }
 
-  private Future<Void> entered(Input input) {
+  private Future<Void> execute(Input input) {
     if (input instanceof Input.Typed typed) {
-      lastSent = orders.obey(typed.line());
+      lastSent = commands.execute(typed.line());
       return lastSent;
     } else if (input instanceof Input.TooLong) {
-      complain("that is too long for a message: not sent");
+      showError("not sent: the line is too long for a message");
     } else if (input instanceof Input.Interrupted) {
-      code = Screen.INTERRUPTED;
+      code = ChatScreen.INTERRUPTED;
       ending = true;
       quit();
     } else if (screen.isAttended()) {
@@ -246,25 +236,25 @@ final class DirectChat {
     } else {
       inputEnded = true;
       if (!keep && session != null) {
-        leaveSilently();
+        closeSilently();
       }
     }
     return Future.succeededFuture();
   }
 
-  /** The end of this session; where others may follow, not of the program. */
+  /** Ends this session, and the program unless it waits for others. */
   private void quit() {
     DirectSession current = session;
     if (current == null) {
       done = true;
     } else {
       say("Disconnecting...");
-      current.leave(orders.farewell());
+      current.leave(commands.farewell());
     }
   }
 
-  /** At the end of a script, as p2p-chat does it: no last words, but everything before them. */
-  private void leaveSilently() {
+  /** Ends at the end of a script, after all lines were sent. As in p2p-chat, without a goodbye. */
+  private void closeSilently() {
     DirectSession current = session;
     lastSent.eventually(current::withoutFiles).eventually(current::close);
   }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What both ends of a direct session can be told. */
+/** The options of both ends of a direct session. */
 final class DirectFlags {
 
   private static final int PORT = 5555;
@@ -25,13 +25,13 @@ final class DirectFlags {
       names = "--nick",
       paramLabel = "NAME",
       defaultValue = "friend",
-      description = "The name that stands before your lines, by default ${DEFAULT-VALUE}.")
+      description = "Your nickname, by default ${DEFAULT-VALUE}.")
   private String nick;
 
   @Option(
       names = "--key",
       paramLabel = "FILE",
-      description = "Prove the address of this key file to the other side, if it is a Parley.")
+      description = "Prove your address to the peer with this key file, if the peer runs Parley.")
   private Path key;
 
   @Option(
@@ -46,20 +46,22 @@ final class DirectFlags {
       names = "--downloads",
       paramLabel = "DIR",
       defaultValue = ".",
-      description = "Where files go that you /accept, by default the working directory.")
+      description = "The folder for received files, by default the working directory.")
   private Path downloads;
 
   @Option(
       names = "--max-file",
       paramLabel = "SIZE",
       defaultValue = "1g",
-      description = "The largest file that may be offered: 500k, 20m, 1g; 0 takes none.")
+      description = "The largest file that a peer may offer: 500k, 20m, 1g; 0 for none.")
   private String maxFile;
 
-  @Option(names = "--plain", description = "Lines in and lines out, even on a terminal.")
+  @Option(
+      names = "--plain",
+      description = "Plain input and output without a line editor, even on a terminal.")
   private boolean plain;
 
-  /** Where to listen or connect. Whoever names no host means this machine. */
+  /** Parses the address to listen on or to connect to. Without a host it is this machine. */
   HostPort address(String text) {
     if (text == null) {
       return new HostPort(LOOPBACK, PORT);
@@ -80,7 +82,7 @@ final class DirectFlags {
   DirectOptions options() {
     DirectOptions options = DirectOptions.DEFAULT;
     if (key != null) {
-      options = options.withIdentity(new KeyFile(command, key, passphraseFile).unlock());
+      options = options.withIdentity(new UserKeyFile(command, key, passphraseFile).unlock());
     }
     long largest = size(maxFile);
     return largest == 0 ? options : options.withDownloads(downloads, largest);
@@ -101,10 +103,10 @@ final class DirectFlags {
         .orElseThrow(() -> wrong("--nick must be 1 to " + Nickname.MAX_BYTES + " bytes of text"));
   }
 
-  Screen screen() {
+  ChatScreen screen() {
     return plain
-        ? new Screen.Plain(Main.terminal(command), command.commandLine().getOut())
-        : Screen.of(command, DirectOrders.NAMES);
+        ? new ChatScreen.Plain(Main.terminal(command), command.commandLine().getOut())
+        : ChatScreen.of(command, DirectInput.NAMES);
   }
 
   private ParameterException wrong(String why) {

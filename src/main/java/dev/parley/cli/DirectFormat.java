@@ -20,9 +20,8 @@ import io.vertx.core.net.SocketAddress;
 import java.util.List;
 
 /**
- * Events of a direct session for people. Each line shows by its beginning who speaks, which nothing
- * that the other side sends can change: {@code <} is the other side, {@code --} this program,
- * {@code !!} a warning.
+ * Formats events of a direct session. The beginning of each line shows where it comes from, and a
+ * peer can't fake it: {@code <} is the peer, {@code --} this program, {@code !!} a warning.
  */
 final class DirectFormat {
 
@@ -98,7 +97,7 @@ final class DirectFormat {
             : "The other side has proven that it is " + proven);
   }
 
-  /** HOST:PORT as it can be typed again, {@code [::1]:5555} for instance. */
+  /** HOST:PORT in the form that users type, such as {@code [::1]:5555}. */
   static String address(SocketAddress address) {
     byte[] ip = NetUtil.createByteArrayFromIpAddressString(address.hostAddress());
     return HostPort.inUrl(NetUtil.bytesToIpAddress(ip)) + ":" + address.port();
@@ -109,6 +108,6 @@ final class DirectFormat {
   }
 
   private static String bytes(long size) {
-    return Quantity.number(size) + "B";
+    return ShortNumber.number(size) + "B";
   }
 }

@@ -1,6 +1,6 @@
 package dev.parley.cli;
 
-/** A command cannot do what was asked; the message is all that its user needs. */
+/** Ends a command with an error message for the user. */
 final class Failure extends RuntimeException {
 
   private static final long serialVersionUID = 1;

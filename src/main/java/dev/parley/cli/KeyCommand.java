@@ -1,13 +1,15 @@
 package dev.parley.cli;
 
+import dev.parley.base.Malformed;
+import dev.parley.client.e2ee.OwnKeys;
+import dev.parley.client.e2ee.SecretCopy;
 import dev.parley.crypto.Mnemonic;
 import dev.parley.crypto.SigningKey;
 import dev.parley.crypto.Wallet;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Malformed;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.jackson.JacksonCodec;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -19,17 +21,17 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code parley key}: the file with a user's key, encrypted as Ethereum's wallets do it. */
-@Command(name = "key", description = "Make, show, import and export the key file.")
+/** {@code parley key}: manages the key file, an encrypted Ethereum keystore. */
+@Command(name = "key", description = "Create, show, import and export your key file.")
 final class KeyCommand {
 
   private static final int HEX_LENGTH = 64;
 
   @Spec private CommandSpec command;
 
-  @Mixin private KeyFile keyFile;
+  @Mixin private UserKeyFile keyFile;
 
-  @Command(name = "new", description = "Make a key file; shows its mnemonic once.")
+  @Command(name = "new", description = "Create a key file, and show its mnemonic once.")
   void create(
       @Option(
               names = "--words",
@@ -42,17 +44,19 @@ final class KeyCommand {
     Mnemonic mnemonic = Mnemonic.random(words, new SecureRandom());
     SigningKey key = mnemonic.key(0);
     keyFile.create(key, cost(light));
+    OwnKeys.create(keyFile.deviceStore(key), new SecureRandom());
     try {
       out().println(key.address());
       out().println(mnemonic.words());
       out().flush();
     } catch (StandardOutput.Broken e) {
       keyFile.delete();
-      throw new Failure("no key was made, because its words could not be shown: " + e.reason(), e);
+      throw new Failure(
+          "no key was created, because its mnemonic could not be shown: " + e.reason(), e);
     }
     PrintWriter err = command.commandLine().getErr();
     err.println(
-        "Write these words down: whoever has them has the key, and nobody shows them again.");
+        "Write these words down and keep them secret: they are your key, and never shown again.");
     err.flush();
   }
 
@@ -64,13 +68,13 @@ final class KeyCommand {
 
   @Command(
       name = "import",
-      description = "Make a key file of a mnemonic or a hex key read from standard input.")
+      description = "Create a key file from a mnemonic or a hex key on standard input.")
   void importKey(
       @Option(
               names = "--index",
               paramLabel = "N",
               defaultValue = "0",
-              description = "Which of the mnemonic's accounts, by default ${DEFAULT-VALUE}.")
+              description = "The number of the mnemonic's account, by default ${DEFAULT-VALUE}.")
           int index,
       @Option(names = "--light", description = LIGHT) boolean light) {
     keyFile.requireAbsent();
@@ -84,22 +88,44 @@ final class KeyCommand {
     out().flush();
   }
 
-  @Command(description = "Print the key file, encrypted as it is; or the bare private key.")
+  @Command(
+      description = {
+        "Print the encrypted key file, or the private key.",
+        "The file also has the secret for encrypted messages. So with a copy of it, another device",
+        "reads what this one can."
+      })
   void export(
-      @Option(
-              names = "--private-key",
-              description = "The private key in hex: whoever sees it has it.")
+      @Option(names = "--private-key", description = "Print the private key in hex, unencrypted.")
           boolean privateKey) {
     out()
         .println(
             privateKey
-                ? HexFormat.of().formatHex(keyFile.unlock().privateKey())
-                : new String(keyFile.content(), StandardCharsets.UTF_8).strip());
+                ? HexFormat.of().formatHex(keyFile.unlockWithPassphrase().privateKey())
+                : copy());
     out().flush();
   }
 
+  private String copy() {
+    if (!keyFile.hasDeviceStore()) {
+      return new String(keyFile.content(), StandardCharsets.UTF_8).strip();
+    }
+    SigningKey key = keyFile.unlock();
+    JsonObject json = keyFile.json();
+    SecretCopy.of(keyFile.deviceStore(key), key, new SecureRandom())
+        .ifPresent(copy -> json.put(SecretCopy.MEMBER, copy));
+    return new JacksonCodec().toString(json);
+  }
+
+  @Command(description = "Forget all unlocked keys: the next command asks for the passphrase.")
+  void lock() throws IOException {
+    Optional<UnlockedKeys> kept = UnlockedKeys.of(Main.terminal(command));
+    if (kept.isPresent()) {
+      kept.get().forget();
+    }
+  }
+
   private static final String LIGHT =
-      "A passphrase check for small machines, cheaper to guess against.";
+      "Use less memory and CPU to check the passphrase, which also makes guessing it easier.";
 
   private static Wallet.Cost cost(boolean light) {
     return light ? Wallet.Cost.LIGHT : Wallet.Cost.STANDARD;
@@ -116,18 +142,17 @@ final class KeyCommand {
     try {
       return SigningKey.of(HexFormat.of().parseHex(hex));
     } catch (IllegalArgumentException e) {
-      // Its message would repeat the secret.
-      throw new Failure("a key has 64 hex digits, and something else is among them");
+      // No cause: its message would contain the secret.
+      throw new Failure("a key has 64 hex digits, but this has other characters");
     }
   }
 
-  /** The address that the file states in the clear, if it does. */
+  /** The unencrypted address in the key file, if there is one. */
   private Optional<Address> address() {
     try {
-      JsonObject wallet = new JsonObject(Buffer.buffer(keyFile.content()));
-      String address = wallet.getString("address", "");
+      String address = keyFile.json().getString("address", "");
       return Optional.of(Address.parse(address.startsWith("0x") ? address : "0x" + address));
-    } catch (DecodeException | ClassCastException | Malformed e) {
+    } catch (ClassCastException | Malformed e) {
       return Optional.empty();
     }
   }

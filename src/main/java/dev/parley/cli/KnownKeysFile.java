@@ -23,8 +23,8 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
 /**
- * The encryption keys of the peers of one server, in a file that all servers share: a name means
- * another person on another server. Several programs may use it at once.
+ * Stores the encryption keys of a server's peers. All servers share one file, with a section for
+ * each. Several processes may use it at the same time.
  */
 final class KnownKeysFile implements KnownKeys {
 
@@ -64,7 +64,7 @@ final class KnownKeysFile implements KnownKeys {
         });
   }
 
-  /** Forgets a key that its owner has replaced; false if none was known. */
+  /** Deletes the key of a peer; false if there is none. */
   Future<Boolean> forget(String peer) {
     return work(
         () -> {
@@ -82,7 +82,7 @@ final class KnownKeysFile implements KnownKeys {
     return vertx.executeBlocking(action, true);
   }
 
-  /** The one that was learnt first goes when there are too many. */
+  /** Adds a key and evicts the oldest one if there are too many. */
   private static void put(JsonObject keys, String peer, String text) {
     keys.remove(peer);
     if (keys.size() >= MAX_KEYS) {
@@ -120,10 +120,10 @@ final class KnownKeysFile implements KnownKeys {
   }
 
   private Failure damaged() {
-    return new Failure(file + " is not what it should be; remove it to learn the keys anew");
+    return new Failure(file + " is damaged; delete it to store the peers' keys again");
   }
 
-  /** Whole or not at all, by one thread and one program at a time. */
+  /** Changes the file atomically, by one thread and one process at a time. */
   private void change(Consumer<JsonObject> change) throws IOException {
     synchronized (KnownKeysFile.class) {
       changeLocked(change);
@@ -135,7 +135,7 @@ final class KnownKeysFile implements KnownKeys {
     Path lock = file.resolveSibling(file.getFileName() + ".lock");
     try (FileChannel channel =
         FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-      // The lock ends with the channel.
+      // Closing the channel releases the lock.
       channel.lock();
       JsonObject all = read();
       JsonObject keys = ofServer(all);

@@ -10,9 +10,9 @@ import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 
 /**
- * A message of an L2PS network as it is shown.
+ * Formats a message of an L2PS network.
  *
- * @param failure why it cannot be read, empty if it can
+ * @param failure why it can't be decrypted, otherwise empty
  */
 record L2psLine(String from, L2psLetter letter, String failure) {
 
@@ -24,7 +24,7 @@ record L2psLine(String from, L2psLetter letter, String failure) {
     }
   }
 
-  /** A message as it waits to be shown: still encrypted, since not every command has the key. */
+  /** A message for the inbox, still encrypted, since not every command has the key. */
   static JsonObject sealed(Arrival message) {
     return new JsonObject()
         .put("from", message.from())
@@ -35,9 +35,9 @@ record L2psLine(String from, L2psLetter letter, String failure) {
   }
 
   /**
-   * Opens a sealed message.
+   * Decrypts a stored message.
    *
-   * @param key null if there is none: then it is shown as it is
+   * @param key null if unknown: then the ciphertext is shown
    */
   static Line arrived(JsonObject sealed, String to, NetworkKey key) {
     if (key == null) {

@@ -1,8 +1,8 @@
 package dev.parley.cli;
 
 /**
- * Starts the command, or says which Java it needs. This class alone is compiled for Java 8: an
- * older Java would answer with the version numbers of class files.
+ * Checks the Java version and starts {@link Main}. Only this class is compiled for Java 8, so that
+ * an old Java shows a clear error message.
  */
 public final class Launcher {
 
@@ -22,7 +22,7 @@ public final class Launcher {
               + System.getProperty("java.home"));
       System.exit(1);
     }
-    // Main handles every failure itself.
+    // Main handles all failures itself.
     Class.forName("dev.parley.cli.Main")
         .getMethod("main", String[].class)
         .invoke(null, (Object) args);

@@ -11,10 +11,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code parley listen}: waits for somebody to talk with directly. */
+/** {@code parley listen}: waits for direct sessions. */
 @Command(
     name = "listen",
-    description = "Wait for somebody who connects with Parley or p2p-chat, and talk.")
+    description = "Wait for somebody who connects with Parley or p2p-chat, and chat directly.")
 final class ListenCommand implements Callable<Integer> {
 
   @Mixin private DirectFlags flags;
@@ -23,18 +23,18 @@ final class ListenCommand implements Callable<Integer> {
       paramLabel = "ADDRESS",
       arity = "0..1",
       description =
-          "HOST:PORT, or PORT for this machine only; by default 127.0.0.1:5555. 0.0.0.0:PORT is"
-              + " everywhere, port 0 a free one.")
+          "HOST:PORT, or PORT for this machine only; by default 127.0.0.1:5555. 0.0.0.0:PORT"
+              + " listens on all interfaces, port 0 chooses a free port.")
   private String address;
 
   @ArgGroup private Repetition repetition;
 
-  /** One or the other. */
+  /** Two exclusive options. */
   private static final class Repetition {
-    @Option(names = "--once", description = "End after one session; that is the default.")
+    @Option(names = "--once", description = "Stop after one session (default).")
     private boolean once;
 
-    @Option(names = "--keep", description = "Go on listening after each session.")
+    @Option(names = "--keep", description = "Keep listening after each session.")
     private boolean keep;
   }
 
@@ -43,11 +43,11 @@ final class ListenCommand implements Callable<Integer> {
     HostPort where = flags.address(address);
     Nickname nickname = flags.nickname();
     DirectOptions chosen = flags.options();
-    // One person has one terminal.
+    // One session at a time, since there is one terminal.
     DirectOptions options = chosen.withLimits(chosen.limits().withSessions(1));
     boolean keep = repetition != null && repetition.keep;
-    Vertx vertx = Waiting.vertx();
-    try (Screen screen = flags.screen()) {
+    Vertx vertx = Await.vertx();
+    try (ChatScreen screen = flags.screen()) {
       DirectChat chat = new DirectChat(screen, nickname, keep);
       DirectServer server =
           chat.await(

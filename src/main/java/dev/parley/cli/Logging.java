@@ -10,16 +10,18 @@ import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.AppenderBase;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
+import dev.parley.http.LogControl;
+import java.util.Locale;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The log of a node. It goes to stderr: stdout is for the ready line and for scripts. */
+/** Configures the log, which goes to stderr, since stdout is for output that scripts read. */
 final class Logging {
 
   private static final String TEXT = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %msg%n";
 
-  /** For developers, who want to know which class it was. */
+  /** With the name of the class, for developers. */
   private static final String DETAILED = TEXT.replace("%msg", "%logger{0} %msg");
 
   private static final String CONSOLE = "console";
@@ -27,8 +29,8 @@ final class Logging {
   private Logging() {}
 
   /**
-   * Sets up logging for a command. In code and not by a file on the class path: that would reach
-   * into programs that embed a node, and reading it costs a fifth of a node's start.
+   * Sets up logging for a command. It isn't a file on the class path, which would also configure
+   * programs that embed a node, and takes a fifth of a node's start to read.
    */
   static void configure(String level, boolean json) {
     LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
@@ -45,9 +47,26 @@ final class Logging {
     quieten(context, root.getLevel());
   }
 
+  /** Changes how much the node itself logs; libraries keep their level. */
+  static LogControl control() {
+    LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+    ch.qos.logback.classic.Logger own = context.getLogger("dev.parley");
+    return new LogControl() {
+      @Override
+      public String level() {
+        return own.getEffectiveLevel().toString().toLowerCase(Locale.ROOT);
+      }
+
+      @Override
+      public void level(String level) {
+        own.setLevel(Level.toLevel(level));
+      }
+    };
+  }
+
   /**
-   * Hands over each {@link Error} that is logged, before it is printed. Libraries log one and go
-   * on, where nobody will ever finish what it has interrupted.
+   * Calls {@code watcher} for each {@link Error} before it is logged. Libraries catch and log
+   * errors such as out of memory, after which the node can't run reliably.
    */
   static void watchErrors(Consumer<Error> watcher) {
     LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
@@ -56,7 +75,7 @@ final class Logging {
         new AppenderBase<>() {
           @Override
           protected void append(ILoggingEvent event) {
-            // At lower levels, libraries tell of substitutes for what they cannot load.
+            // At lower levels, libraries log optional classes that they can't load.
             if (event.getLevel() == Level.ERROR
                 && event.getThrowableProxy() instanceof ThrowableProxy logged
                 && logged.getThrowable() instanceof Error error) {
@@ -72,15 +91,15 @@ final class Logging {
     root.addAppender(console);
   }
 
-  /** Libraries that tell operators much that they need not know. */
+  /** Limits the log of libraries that write much. */
   private static void quieten(LoggerContext context, Level level) {
     System.setProperty("hazelcast.logging.type", "slf4j");
     if (level.isGreaterOrEqual(Level.INFO)) {
       context.getLogger("com.hazelcast").setLevel(Level.WARN);
       context.getLogger("com.hazelcast.cp").setLevel(Level.ERROR);
-      // With a trace for each connection that is refused.
+      // It logs a stack trace for each refused connection.
       context.getLogger("com.hazelcast.internal.server.tcp").setLevel(Level.ERROR);
-      // BlockedThreads says it in words.
+      // BlockedThreads logs the same in plain words.
       context.getLogger("io.vertx.core.internal.threadchecker").setLevel(Level.OFF);
       context.getLogger("io.vertx.core.impl.BlockedThreadChecker").setLevel(Level.OFF);
     }

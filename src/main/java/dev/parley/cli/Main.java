@@ -1,12 +1,19 @@
 package dev.parley.cli;
 
+import dev.parley.base.Malformed;
+import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.client.Recipient;
+import dev.parley.node.FailureText;
 import dev.parley.node.Parley;
-import dev.parley.node.Reason;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Malformed;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -25,24 +32,33 @@ import picocli.CommandLine.UnmatchedArgumentException;
     name = "parley",
     description = "A peer-to-peer messenger node, and the tools around it.",
     footer = {"", "Without a command: the same as `parley node`."},
-    versionProvider = Main.Version.class,
-    subcommands = {
-      NodeCommand.class,
-      KeyCommand.class,
-      ChatCommand.class,
-      ListenCommand.class,
-      ConnectCommand.class,
-      DemosCommand.class,
-      VerifyCommand.class,
-      RepairCommand.class,
-      StatsCommand.class,
-      BenchCommand.class,
-      SimCommand.class,
-      VersionCommand.class
-    })
+    versionProvider = Main.Version.class)
 public final class Main {
 
   private static final int FAILURE = 1;
+
+  private static final List<AnnotatedElement> COMMANDS =
+      List.of(
+          NodeCommand.class,
+          KeyCommand.class,
+          ChatCommand.class,
+          ListenCommand.class,
+          ConnectCommand.class,
+          WebCommand.class,
+          DemosCommand.class,
+          VerifyCommand.class,
+          RepairCommand.class,
+          StatsCommand.class,
+          DoctorCommand.class,
+          BenchCommand.class,
+          DocsCommand.class,
+          CompletionCommand.class,
+          VersionCommand.class);
+
+  /** The commands of {@code chat} that verify many signatures. */
+  private static final Set<String> VERIFYING = Set.of("read", "events");
+
+  private static final String VERTX_LOGGER = "vertx.logger-delegate-factory-class-name";
 
   private final Terminal terminal;
 
@@ -71,10 +87,10 @@ public final class Main {
   }
 
   public static void main(String[] args) {
-    // Some versions of Java report a console where there is none.
+    // Some versions of Java return a console without a terminal.
     System.setProperty("jdk.console", "java.base");
     if ("?".equals(System.getProperty("user.home"))) {
-      // A container may run as a user that the system does not know.
+      // In a container, the user may have no entry in the system.
       System.setProperty("user.home", System.getenv().getOrDefault("HOME", "/"));
     }
     int code;
@@ -91,23 +107,27 @@ public final class Main {
     }
   }
 
-  /** Ends the process at once: threads that run already would keep it alive, and useless. */
+  /** Ends the process at once, since running threads would keep it alive. */
   static void end(Throwable error) {
     System.err.println("parley: " + oneLine(error));
     Runtime.getRuntime().halt(FAILURE);
   }
 
   private static int run(String[] words) {
-    Logging.configure("warn", false);
-    NativeLibraries.unpackTo(NativeLibraries.TEMPORARY);
-    CommandLine line = commandLine(Terminal.system());
+    if (words.length == 1 && words[0].equals("--version")) {
+      // Scripts ask often, and a tenth of a second is enough without the command line.
+      StandardOutput.writer(Terminal.charset()).println("parley " + Parley.version());
+      return 0;
+    }
+    CommandLine line = commandLine(Terminal.system(), List.of(words));
+    line.setExecutionStrategy(Main::prepareAndExecute);
     line.setOut(StandardOutput.writer(Terminal.charset()));
     int code = line.execute(words);
     line.getOut().flush();
     return code;
   }
 
-  /** Reports that a command's output is lost. A closed pipe needs no words: nobody reads on. */
+  /** Reports that the output can't be written, unless the reader has closed the pipe. */
   static int outputFailed(String command, StandardOutput.Broken failure) {
     if (!failure.isClosedPipe()) {
       System.err.println(command + ": " + oneLine(failure));
@@ -115,9 +135,20 @@ public final class Main {
     return FAILURE;
   }
 
-  /** The whole command line, as {@code main} runs it. */
-  static CommandLine commandLine(Terminal terminal) {
+  /**
+   * The command line for {@code words}. Reading the annotations of all commands takes longer than
+   * most commands do, so it has those that the words name. If they name none, it has all of them,
+   * with a description only.
+   */
+  static CommandLine commandLine(Terminal terminal, List<String> words) {
     CommandLine line = new CommandLine(new Main(terminal));
+    add(line, COMMANDS, words);
+    CommandLine chat = line.getSubcommands().get("chat");
+    if (chat != null && chat.getCommand() instanceof ChatCommand) {
+      List<AnnotatedElement> commands = new ArrayList<>(ChatCommand.COMMANDS);
+      commands.addAll(CommandLine.getCommandMethods(ChatCommand.class, null));
+      add(chat, commands, words);
+    }
     line.registerConverter(Address.class, reading(Address::parse));
     line.registerConverter(Hash.class, reading(Hash::parse));
     line.registerConverter(Recipient.class, reading(Recipient::parse));
@@ -128,7 +159,34 @@ public final class Main {
     return line;
   }
 
-  /** What the user of {@code command} sits at. */
+  private static void add(
+      CommandLine parent, List<? extends AnnotatedElement> commands, List<String> words) {
+    Map<String, AnnotatedElement> byName = new LinkedHashMap<>();
+    for (AnnotatedElement command : commands) {
+      byName.put(name(command), command);
+    }
+    // The names may be in a file: picocli replaces @FILE by its content.
+    boolean isOpen = words.stream().anyMatch(word -> word.startsWith("@"));
+    List<String> named = byName.keySet().stream().filter(n -> isOpen || words.contains(n)).toList();
+    named.forEach(name -> parent.addSubcommand(name, new CommandLine(byName.get(name))));
+    if (named.isEmpty()) {
+      byName.forEach(
+          (name, command) -> {
+            CommandSpec brief = CommandSpec.create().name(name);
+            brief.usageMessage().description(command.getAnnotation(Command.class).description());
+            parent.addSubcommand(name, brief);
+          });
+    }
+  }
+
+  private static String name(AnnotatedElement command) {
+    String name = command.getAnnotation(Command.class).name();
+    return command instanceof Method method && name.equals("<main class>")
+        ? method.getName()
+        : name;
+  }
+
+  /** The terminal of {@code command}. */
   static Terminal terminal(CommandSpec command) {
     return ((Main) command.root().userObject()).terminal;
   }
@@ -143,7 +201,32 @@ public final class Main {
     };
   }
 
-  /** Help is written outside of any command, so its failure has no handler. */
+  /** Most of what a short command would cost is the preparation that only others need. */
+  private static int prepareAndExecute(ParseResult parsed) {
+    boolean asksForHelp =
+        parsed.asCommandLineList().stream()
+            .anyMatch(line -> line.isUsageHelpRequested() || line.isVersionHelpRequested());
+    if (asksForHelp || !parsed.hasSubcommand()) {
+      return execute(parsed);
+    }
+    ParseResult command = parsed.subcommand();
+    String name = command.commandSpec().name();
+    boolean isChat = name.equals("chat") && command.hasSubcommand();
+    if (isChat && !VERIFYING.contains(command.subcommand().commandSpec().name())) {
+      System.setProperty(Secp256k1.PORTABLE, "true");
+    } else if (!name.equals("node") && !name.equals("version")) {
+      NativeLibraries.loadSignatures();
+    }
+    // A single request to a node uses nothing that writes a log.
+    if (isChat || name.equals("key")) {
+      System.setProperty(VERTX_LOGGER, "io.vertx.core.logging.JULLogDelegateFactory");
+    } else if (!name.equals("version")) {
+      Logging.configure("warn", false);
+    }
+    return execute(parsed);
+  }
+
+  /** Picocli's failure handler doesn't cover the output of help. */
   private static int execute(ParseResult parsed) {
     try {
       return new CommandLine.RunLast().execute(parsed);
@@ -184,7 +267,7 @@ public final class Main {
   }
 
   private static String oneLine(Throwable failure) {
-    return Printable.of(Reason.of(failure));
+    return Printable.of(FailureText.of(failure));
   }
 
   /** The version that the build wrote into the jar. */

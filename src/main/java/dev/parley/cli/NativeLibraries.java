@@ -1,21 +1,22 @@
 package dev.parley.cli;
 
+import dev.parley.base.secp256k1.Secp256k1;
+import dev.parley.node.NodeFiles;
 import dev.parley.store.NativeDirectory;
+import io.netty.channel.epoll.Epoll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.conscrypt.Conscrypt;
 
 /**
- * Where this process unpacks native libraries for signatures, encryption and sockets. Each has a
- * slower substitute in Java, so a process runs without them.
+ * Loads the native libraries for signatures, encryption and sockets, and deletes their files at
+ * once, so that even a killed process leaves none behind. Each library has a slower substitute in
+ * Java, so a process runs without them.
  */
 final class NativeLibraries {
 
-  private static final Logger LOG = LoggerFactory.getLogger(NativeLibraries.class);
-
-  static final Path TEMPORARY = Path.of(System.getProperty("java.io.tmpdir"));
+  private static final Path TEMPORARY = Path.of(System.getProperty("java.io.tmpdir"));
 
   private static final List<String> PROPERTIES =
       List.of(
@@ -23,30 +24,38 @@ final class NativeLibraries {
 
   private NativeLibraries() {}
 
-  /** Whether a directory was chosen, here or by an operator. */
-  static boolean areUnpacked() {
-    return PROPERTIES.stream().anyMatch(name -> System.getProperty(name) != null);
+  /** Loads what every command needs that signs or verifies. */
+  static void loadSignatures() {
+    loadFrom(TEMPORARY, Secp256k1::load);
   }
 
-  /** Chooses a directory in {@code parent}, if libraries can be loaded from there. */
-  static void unpackTo(Path parent) {
-    if (areUnpacked()) {
-      return;
+  /** Loads all, from {@code data} if nothing can be executed in the temporary directory. */
+  static void loadAll(Path data) {
+    Runnable all =
+        () -> {
+          Secp256k1.load();
+          Epoll.isAvailable();
+          Conscrypt.isAvailable();
+        };
+    if (!loadFrom(TEMPORARY, all)) {
+      NodeFiles.requireDirectory(data);
+      loadFrom(data, all);
     }
-    try {
-      NativeDirectory directory = NativeDirectory.in(parent);
+  }
+
+  /** Whether libraries can be loaded from {@code parent}, or an operator chose another place. */
+  private static boolean loadFrom(Path parent, Runnable loading) {
+    if (PROPERTIES.stream().anyMatch(name -> System.getProperty(name) != null)) {
+      return true;
+    }
+    try (NativeDirectory directory = NativeDirectory.in(parent)) {
       PROPERTIES.forEach(name -> System.setProperty(name, directory.path().toString()));
-      Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(directory), "parley-native"));
+      loading.run();
+      return true;
     } catch (IOException e) {
-      LOG.info("native libraries cannot be unpacked: {}", e.getMessage());
-    }
-  }
-
-  private static void delete(NativeDirectory directory) {
-    try {
-      directory.close();
-    } catch (IOException e) {
-      // The next process deletes it.
+      return false;
+    } finally {
+      PROPERTIES.forEach(System::clearProperty);
     }
   }
 }

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** A node and its peers on a screen of 80 columns. What others wrote is made {@link Printable}. */
+/** Formats a node and its peers for 80 columns. Text from others is made {@link Printable}. */
 final class NetworkView {
 
   private static final int WIDTH = 79;
@@ -25,7 +25,7 @@ final class NetworkView {
     this.peers = objects(network.getJsonArray("peers"));
   }
 
-  /** The lines for what {@code GET /node} answered. */
+  /** Formats an answer of {@code GET /node}. */
   static List<String> of(JsonObject node) {
     try {
       NetworkView view = new NetworkView(node);
@@ -34,7 +34,8 @@ final class NetworkView {
       view.totals();
       return view.lines;
     } catch (ClassCastException | NullPointerException e) {
-      throw new Failure("the node does not tell of its network: is it of another version?", e);
+      throw new Failure(
+          "the node's answer lacks the network state: does it run another version?", e);
     }
   }
 
@@ -47,7 +48,7 @@ final class NetworkView {
     for (Object address : node.getJsonArray("addresses")) {
       line(INDENT + ((String) address).replace("/p2p/" + node.getString("peer_id"), ""));
     }
-    line(INDENT + standing());
+    line(INDENT + peerSummary());
     line("");
     objects(node.getJsonArray("warnings")).forEach(this::warning);
   }
@@ -66,7 +67,7 @@ final class NetworkView {
     line("");
   }
 
-  private String standing() {
+  private String peerSummary() {
     int connected = node.getInteger("peers");
     if (connected == 0) {
       return "no peers";
@@ -74,10 +75,18 @@ final class NetworkView {
     if (network.getBoolean("catching_up")) {
       return count(connected, "peer") + ", none of which holds the same yet: catching up";
     }
+    if (!isNamed()) {
+      return count(connected, "peer");
+    }
     long meshed = peers.stream().filter(NetworkView::isInMesh).count();
     long equal = peers.stream().filter(NetworkView::isEqual).count();
     return count(connected, "peer")
         + ", %d in the mesh, %d found equal by the last comparison".formatted(meshed, equal);
+  }
+
+  /** Whether the node says who its peers are. */
+  private boolean isNamed() {
+    return peers.stream().allMatch(peer -> peer.containsKey("peer_id"));
   }
 
   private static boolean isInMesh(JsonObject peer) {
@@ -97,6 +106,13 @@ final class NetworkView {
 
   private void mesh() {
     if (peers.isEmpty()) {
+      return;
+    }
+    if (!isNamed()) {
+      long equal = peers.stream().filter(NetworkView::isEqual).count();
+      line("%d of %s hold the same".formatted(equal, count(peers.size(), "peer")));
+      line("who they are is for operators: add --data DIR, or --key FILE");
+      line("");
       return;
     }
     line(ROW.formatted("[node]", "", "score", "rtt", "message", "member", "identity", "read"));
@@ -125,8 +141,8 @@ final class NetworkView {
         ROW.formatted(
             "  +" + link + arrow,
             ".." + id.substring(Math.max(0, id.length() - 11)),
-            Quantity.score(peer.getDouble("score")),
-            Quantity.time(peer.getLong("round_trip_ms")),
+            ShortNumber.score(peer.getDouble("score")),
+            ShortNumber.time(peer.getLong("round_trip_ms")),
             cell(domains, 0),
             cell(domains, 1),
             cell(domains, 2),
@@ -136,6 +152,10 @@ final class NetworkView {
     domains.stream()
         .filter(domain -> !holdsSame(domain))
         .forEach(domain -> line(indent + words(domain)));
+    long silent = peer.getLong("silent_ms");
+    if (silent > 0) {
+      line(indent + "has not answered in gossip for " + ShortNumber.age(silent));
+    }
     String session = peer.getString("last_session");
     if (session.startsWith("failed")) {
       line(indent + "last comparison " + session);
@@ -146,11 +166,11 @@ final class NetworkView {
     for (JsonObject domain : domains) {
       if (domain.getString("domain").equals(DOMAINS.get(number))) {
         return holdsSame(domain)
-            ? "=" + Quantity.age(domain.getLong("equal_ms_ago"))
+            ? "=" + ShortNumber.age(domain.getLong("equal_ms_ago"))
             : "-%s +%s"
                 .formatted(
-                    Quantity.number(domain.getLong("missing_here")),
-                    Quantity.number(domain.getLong("missing_there")));
+                    ShortNumber.number(domain.getLong("missing_here")),
+                    ShortNumber.number(domain.getLong("missing_there")));
       }
     }
     return "?";
@@ -163,7 +183,7 @@ final class NetworkView {
             domain.getString("domain"),
             domain.getLong("missing_here"),
             domain.getLong("missing_there"),
-            equal == null ? "never known equal" : "equal " + Quantity.age(equal) + " ago");
+            equal == null ? "never known equal" : "equal " + ShortNumber.age(equal) + " ago");
   }
 
   private void totals() {
@@ -181,8 +201,12 @@ final class NetworkView {
                 number(gossip, "rejected"),
                 number(gossip, "ignored"),
                 number(gossip, "dropped"),
-                Quantity.micros(gossip.getLong("commit_p50_us")),
-                Quantity.micros(gossip.getLong("commit_p99_us"))));
+                ShortNumber.micros(gossip.getLong("commit_p50_us")),
+                ShortNumber.micros(gossip.getLong("commit_p99_us"))));
+    long reconnects = gossip.getLong("reconnects");
+    if (reconnects > 0) {
+      line("        connected again to silent peers: " + count(reconnects, "time"));
+    }
     JsonObject sync = network.getJsonObject("sync");
     line(
         "sync    %s sessions, %s failed; %s records in, %s out, %s refused; %sB, %s trips"
@@ -201,10 +225,19 @@ final class NetworkView {
                 number(discovery, "known"),
                 number(discovery, "routing_table"),
                 discovery.getString("mode")));
+    line("reach   " + reachability(discovery.getString("reachability")));
+  }
+
+  private static String reachability(String found) {
+    return switch (found) {
+      case "reachable" -> "peers can dial this node";
+      case "unreachable" -> "peers cannot dial this node";
+      default -> "not known whether peers can dial this node";
+    };
   }
 
   private static String number(JsonObject object, String field) {
-    return Quantity.number(object.getLong(field));
+    return ShortNumber.number(object.getLong(field));
   }
 
   private static String count(long number, String what) {

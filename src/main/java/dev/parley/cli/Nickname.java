@@ -3,12 +3,12 @@ package dev.parley.cli;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** The name that a p2p-chat puts before each line. Nobody vouches for it. */
+/** The name that p2p-chat puts before each line. It isn't verified. */
 record Nickname(String name) {
 
   static final int MAX_BYTES = 64;
 
-  /** The name without the blanks around it; none if it is empty, long, or would not be shown. */
+  /** The trimmed name; none if it is empty, too long, or not printable. */
   static Optional<Nickname> of(String typed) {
     String name = typed.strip();
     boolean fits = !name.isEmpty() && name.getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES;

@@ -1,9 +1,9 @@
 package dev.parley.cli;
 
-import dev.parley.node.DemosOptions;
+import dev.parley.base.secp256k1.Secp256k1;
+import dev.parley.node.DemosServerOptions;
 import dev.parley.node.HostPort;
 import dev.parley.node.NodeConfig;
-import dev.parley.node.NodeFiles;
 import dev.parley.node.NodeRole;
 import dev.parley.node.Parley;
 import dev.parley.node.cluster.Cluster;
@@ -25,13 +25,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code parley node}: runs a node until it is told to stop. */
+/** {@code parley node}: runs a node until it is stopped. */
 @Command(name = "node", description = "Run a node.", mixinStandardHelpOptions = false)
 final class NodeCommand implements Callable<Integer> {
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeCommand.class);
 
-  /** What the command returns when it has started a node, which runs on. */
+  /** The command's result when the node has started and keeps running. */
   static final int RUNS_ON = -1;
 
   private static final int SHUTDOWN_SECONDS = 30;
@@ -43,34 +43,34 @@ final class NodeCommand implements Callable<Integer> {
   @Option(
       names = "--config",
       paramLabel = "FILE",
-      description = "Settings (default: conf/node.toml, if there is one).")
+      description = "The configuration file (default: conf/node.toml, if it exists).")
   private Path config;
 
-  @Option(names = "--data", paramLabel = "DIR", description = "Where the node keeps its data.")
+  @Option(names = "--data", paramLabel = "DIR", description = "The node's data directory.")
   private String data;
 
   @Option(
       names = "--http",
       paramLabel = "HOST:PORT",
-      description = "Where to serve clients; port 0 takes a free one.")
+      description = "The address for clients; port 0 chooses a free port.")
   private String http;
 
   @Option(
       names = "--p2p",
       paramLabel = "MULTIADDR",
-      description = "Where peers can come in; repeatable. Port 0 takes a free one.")
+      description = "An address for peers; repeatable. Port 0 chooses a free port.")
   private List<String> p2p;
 
   @Option(
       names = "--bootstrap",
       paramLabel = "MULTIADDR",
-      description = "A peer of the network to enter, with its /p2p/…; repeatable.")
+      description = "The address of a first peer, with its /p2p/…; repeatable.")
   private List<String> bootstrap;
 
   @Option(
       names = "--roles",
       paramLabel = "ROLE,…",
-      description = "What this process does: store, http, p2p, demos-signaling, demos-l2ps.")
+      description = "The services of this process: store, http, p2p, demos-signaling, demos-l2ps.")
   private String roles;
 
   @Override
@@ -78,16 +78,14 @@ final class NodeCommand implements Callable<Integer> {
     NodeConfig settings = NodeConfig.load(config, System.getenv(), flags());
     Logging.configure(settings.logLevel(), settings.jsonLog());
     Logging.watchErrors(this::endUnlessStarted);
-    if (!NativeLibraries.areUnpacked()) {
-      NodeFiles.requireDirectory(settings.options().data());
-      NativeLibraries.unpackTo(settings.options().data());
-    }
+    NativeLibraries.loadAll(settings.options().data());
+    LOG.info("signatures by {}", Secp256k1.load().name());
     Vertx vertx = vertx(settings).await(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
     BlockedThreads.report(vertx);
     vertx.exceptionHandler(this::unhandled);
     Parley node;
     try {
-      node = Parley.create(vertx, settings.options()).await();
+      node = Parley.create(vertx, settings.options().withLog(Logging.control())).await();
     } catch (Exception e) {
       vertx.close().await(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
       throw e;
@@ -95,11 +93,12 @@ final class NodeCommand implements Callable<Integer> {
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(vertx, node), "parley-stop"));
     started = true;
     announce("ready" + addresses(settings, node));
+    inviteOperator(settings, node);
     return RUNS_ON;
   }
 
   private void unhandled(Throwable failure) {
-    LOG.error("a fault of the software, please report it", failure);
+    LOG.error("this is a bug, please report it", failure);
   }
 
   private void endUnlessStarted(Error error) {
@@ -108,7 +107,7 @@ final class NodeCommand implements Callable<Integer> {
     }
   }
 
-  /** A node whose output nobody takes serves its users all the same. */
+  /** Prints the ready line. If that fails, the node runs all the same. */
   private void announce(String ready) {
     try {
       spec.commandLine().getOut().println(ready);
@@ -116,6 +115,19 @@ final class NodeCommand implements Callable<Integer> {
     } catch (StandardOutput.Broken e) {
       LOG.warn("the node runs, but {}: {}", e.getMessage(), ready);
     }
+  }
+
+  private static void inviteOperator(NodeConfig settings, Parley node) {
+    if (node.operatorCode() != null) {
+      LOG.info(
+          "become this node's operator: open {}/#operator and enter {}",
+          url(settings, node),
+          node.operatorCode());
+    }
+  }
+
+  private static String url(NodeConfig settings, Parley node) {
+    return "http://" + HostPort.inUrl(settings.options().http().host()) + ":" + node.httpPort();
   }
 
   private Map<String, String> flags() {
@@ -147,7 +159,7 @@ final class NodeCommand implements Callable<Integer> {
     VertxOptions options =
         new VertxOptions()
             .setPreferNativeTransport(true)
-            // Nothing is read through it, and its cache would need the temporary directory.
+            // Vert.x's file cache isn't needed, and would use the temporary directory.
             .setFileSystemOptions(
                 new FileSystemOptions()
                     .setFileCachingEnabled(false)
@@ -161,14 +173,13 @@ final class NodeCommand implements Callable<Integer> {
   }
 
   private static String addresses(NodeConfig settings, Parley node) {
-    String host = HostPort.inUrl(settings.options().http().host());
-    String listening = node.httpPort() < 0 ? "" : " http=http://" + host + ":" + node.httpPort();
+    String listening = node.httpPort() < 0 ? "" : " http=" + url(settings, node);
     String met = node.peerAddresses().isEmpty() ? "" : " p2p=" + node.peerAddresses().get(0);
     return listening + met + demos(settings, node) + " node=" + node.peerId();
   }
 
   private static String demos(NodeConfig settings, Parley node) {
-    DemosOptions demos = settings.options().demos();
+    DemosServerOptions demos = settings.options().demos();
     return demos(node, NodeRole.DEMOS_SIGNALING, demos.signaling().sockets().host())
         + demos(node, NodeRole.DEMOS_L2PS, demos.l2ps().sockets().host());
   }
@@ -178,17 +189,17 @@ final class NodeCommand implements Callable<Integer> {
     return port == null ? "" : " " + role.wireName() + "=ws://" + HostPort.inUrl(host) + ":" + port;
   }
 
-  /** Runs when the process is told to end. Ending in order is success, whatever asked for it. */
+  /** Shutdown hook: stops the node. The exit code is 0 after a clean stop, whatever the signal. */
   private static void stop(Vertx vertx, Parley node) {
     int code = 0;
     try {
       node.close().eventually(vertx::close).await(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
     } catch (Exception e) {
-      System.err.println("parley node: did not stop in order: " + e.getMessage());
+      System.err.println("parley node: did not stop cleanly: " + e.getMessage());
       code = 1;
     } catch (LinkageError e) {
       System.err.println(
-          "parley node: did not stop in order, because its jar was replaced while it ran");
+          "parley node: did not stop cleanly, because its jar was replaced while it ran");
       code = 1;
     }
     Runtime.getRuntime().halt(code);

@@ -1,5 +1,6 @@
 package dev.parley.cli;
 
+import dev.parley.base.Malformed;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.NodeInfo;
 import dev.parley.client.ParleyClient;
@@ -8,7 +9,6 @@ import dev.parley.libp2p.Host;
 import dev.parley.libp2p.HostOptions;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.Libp2p;
-import dev.parley.libp2p.Malformed;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PrivateKey;
@@ -29,13 +29,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/**
- * Meets two running nodes as a peer that keeps nothing and that nobody can dial, and compares what
- * they hold. Nobody but these two is dialled.
- */
+/** Compares the records of two running nodes, as a peer that stores nothing. */
 final class NodeComparison {
 
-  /** What a node announces is tried as far as this; a dial tries no more either. */
+  /** The most addresses to try, as many as one dial tries. */
   private static final int MAX_ADDRESSES = 8;
 
   private static final long LIFETIME_MILLIS = 60_000;
@@ -48,9 +45,9 @@ final class NodeComparison {
     this.against = against;
   }
 
-  /** Whether both hold the same. */
+  /** Runs the comparison; true if both have the same records. */
   boolean run(ComparisonFormat format) {
-    try (Link link = Link.anonymous(node)) {
+    try (BlockingClient link = BlockingClient.anonymous(node)) {
       ParleyClient second =
           ParleyClient.create(link.vertx(), ClientOptions.of(against, SigningKey.random()));
       NodeInfo one = link.await(link.client().node());
@@ -71,7 +68,7 @@ final class NodeComparison {
   }
 
   private Future<Result> compare(
-      Link link, Host host, NodeInfo one, NodeInfo other, ComparisonFormat format) {
+      BlockingClient link, Host host, NodeInfo one, NodeInfo other, ComparisonFormat format) {
     return on(
         host,
         () ->
@@ -82,7 +79,7 @@ final class NodeComparison {
                 found -> link.vertx().executeBlocking(() -> print(format, found))));
   }
 
-  /** Not on the loop: whoever reads this may take his time, and peers want answers meanwhile. */
+  /** Not on the event loop, since the reader of the output may be slow. */
   private static Void print(ComparisonFormat format, List<Difference> found) {
     found.forEach(format::print);
     return null;
@@ -111,8 +108,8 @@ final class NodeComparison {
   }
 
   /**
-   * Where to try: at the machine that answered HTTP, which may be behind a name or a network that
-   * the node knows nothing of, and where the node says.
+   * The addresses to dial: first the host of the URL, which the node itself may not know, then the
+   * addresses that the node announces.
    */
   static List<Multiaddr> addresses(URI url, NodeInfo node) {
     List<Multiaddr> announced = new ArrayList<>();
@@ -151,7 +148,7 @@ final class NodeComparison {
     return PeerId.parse(node.peerId().toString());
   }
 
-  /** Does something on the host's loop. */
+  /** Runs an action on the host's event loop. */
   private static <T> Future<T> on(Host host, Supplier<Future<T>> action) {
     Promise<T> promise = Promise.promise();
     host.loop().execute(() -> action.get().onComplete(promise));

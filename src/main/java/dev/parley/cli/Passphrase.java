@@ -1,6 +1,6 @@
 package dev.parley.cli;
 
-import dev.parley.node.Reason;
+import dev.parley.node.FailureText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Where a key file's passphrase comes from: never from the command line, which others can see. */
+/**
+ * Reads the passphrase of a key file: from a file, the environment or a prompt. Never from the
+ * command line, which other users can see.
+ */
 final class Passphrase {
 
   static final String VARIABLE = "PARLEY_PASSPHRASE";
@@ -24,16 +27,14 @@ final class Passphrase {
     this.file = file;
   }
 
-  /** The passphrase of a key file that is there. */
+  /** The passphrase of an existing key file. */
   char[] existing() {
-    return provided()
-        .or(() -> terminal.secret("Passphrase: "))
-        .orElseThrow(Passphrase::nobodyToAsk);
+    return provided().or(() -> terminal.secret("Passphrase: ")).orElseThrow(Passphrase::noTerminal);
   }
 
-  /** A passphrase for a key file to be made: prompted for twice, never empty. */
+  /** The passphrase for a new key file: prompted for twice, never empty. */
   char[] chosen() {
-    char[] passphrase = provided().or(this::prompted).orElseThrow(Passphrase::nobodyToAsk);
+    char[] passphrase = provided().or(this::prompted).orElseThrow(Passphrase::noTerminal);
     if (passphrase.length == 0) {
       throw new Failure("the passphrase must not be empty");
     }
@@ -43,7 +44,7 @@ final class Passphrase {
   private Optional<char[]> prompted() {
     Optional<char[]> first = terminal.secret("New passphrase: ");
     if (first.isPresent()
-        && !Arrays.equals(first.get(), terminal.secret("The same again: ").orElse(null))) {
+        && !Arrays.equals(first.get(), terminal.secret("Repeat the passphrase: ").orElse(null))) {
       throw new Failure("the two passphrases differ");
     }
     return first;
@@ -61,12 +62,12 @@ final class Passphrase {
       byte[] content = in.readNBytes(MAX_BYTES);
       return new String(content, StandardCharsets.UTF_8).lines().findFirst().orElse("");
     } catch (IOException e) {
-      throw new Failure("cannot read the passphrase file " + file + ": " + Reason.of(e), e);
+      throw new Failure("cannot read the passphrase file " + file + ": " + FailureText.of(e), e);
     }
   }
 
-  private static Failure nobodyToAsk() {
+  private static Failure noTerminal() {
     return new Failure(
-        "no passphrase: there is no terminal to ask at; use --passphrase-file or " + VARIABLE);
+        "no passphrase: there is no terminal for a prompt; use --passphrase-file or " + VARIABLE);
   }
 }

@@ -13,28 +13,31 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code parley repair}: makes sound databases of what can be read in damaged ones. */
+/** {@code parley repair}: builds new databases from the readable data of damaged ones. */
 @Command(
     name = "repair",
     description = {
-      "Make a new database of everything that can be read in a damaged one, which is kept.",
-      "The node must be stopped. When it runs again, it gets what is missing from its peers."
+      "Build a new database from all readable data of a damaged one, which is kept.",
+      "The node must be stopped. When it runs again, it gets missing records from its peers."
     })
 final class RepairCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Option(names = "--data", paramLabel = "DIR", description = "The node's data (default: ./data).")
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      description = "The node's data directory (default: ./data).")
   private Path data = Path.of("data");
 
   @Option(
       names = "--rebuild",
-      description = "Do it even if no file is damaged, to derive all indexes anew.")
+      description = "Rebuild even if no file is damaged, to create all indexes again.")
   private boolean rebuild;
 
   @Option(
       names = "--accept-loss",
-      description = "Repair nothing; stop saying that records are missing.")
+      description = "Don't repair; only remove the warning that records are missing.")
   private boolean acceptLoss;
 
   @Override

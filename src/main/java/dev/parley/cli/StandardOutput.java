@@ -9,15 +9,15 @@ import java.io.PrintWriter;
 import java.nio.charset.Charset;
 
 /**
- * Standard output that reports its failures. {@code System.out} ignores them, so that a command on
- * a full disk would print half a key and succeed.
+ * Standard output that throws when writing fails. {@code System.out} ignores failures, so a command
+ * could print half a key on a full disk and succeed.
  *
- * <p>A failed write throws {@link Broken} in the main thread, and ends the process in any other: a
- * command that nobody reads any more must not run on.
+ * <p>A failed write throws {@link Broken} in the main thread, and ends the process in any other
+ * one, since nobody reads the output any more.
  */
 final class StandardOutput extends OutputStream {
 
-  /** Nothing can be written to standard output any more. */
+  /** Writing to standard output has failed. */
   static final class Broken extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -30,7 +30,7 @@ final class StandardOutput extends OutputStream {
       return getCause().getMessage();
     }
 
-    /** Whether the reader has closed the pipe, as {@code head} does when it has seen enough. */
+    /** Whether the reader has closed the pipe, as {@code head} does. */
     boolean isClosedPipe() {
       return String.valueOf(reason()).contains("Broken pipe");
     }

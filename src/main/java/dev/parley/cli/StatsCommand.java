@@ -2,7 +2,10 @@ package dev.parley.cli;
 
 import dev.parley.bus.StoreStats;
 import dev.parley.bus.Warning;
+import dev.parley.client.ClientOptions;
 import dev.parley.client.UnreachableException;
+import dev.parley.client.e2ee.DeviceStore;
+import dev.parley.crypto.SigningKey;
 import dev.parley.node.ParleyOptions;
 import dev.parley.protocol.Domain;
 import dev.parley.store.StoreInspection;
@@ -15,37 +18,35 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/**
- * {@code parley stats}: what a data directory holds, or what a running node sees of its network.
- */
+/** {@code parley stats}: shows statistics of a data directory, or a node's network state. */
 @Command(
     name = "stats",
     description = {
-      "Show what a data directory holds: records, digests, bytes.",
-      "A node may run on it meanwhile.",
-      "With --node, show what a running node sees of its network: peers, mesh, sync."
+      "Show statistics of a data directory: records, digests, bytes.",
+      "The node may be running.",
+      "With --node, show the network state of a running node: peers, mesh, sync."
     })
 final class StatsCommand implements Callable<Integer> {
 
-  /** To the upper left, and nothing below. */
+  /** Moves the cursor to the top left and clears the screen. */
   private static final String CLEAR = "\u001b[H\u001b[2J";
 
   @Spec private CommandSpec spec;
 
-  @Option(names = "--data", paramLabel = "DIR", description = "The node's data (default: ./data).")
-  private Path data;
+  @Mixin private OperatorKeyFile operator;
 
   @Option(
       names = "--compact",
-      description = "Merge all tables first, so that the size is what the records need.")
+      description = "Compact the database first, to see the size without deleted data.")
   private boolean compact;
 
-  @Option(names = "--node", paramLabel = "URL", description = "A running node.")
+  @Option(names = "--node", paramLabel = "URL", description = "The URL of a running node.")
   private URI node;
 
   @Option(
@@ -53,21 +54,21 @@ final class StatsCommand implements Callable<Integer> {
       paramLabel = "SECONDS",
       arity = "0..1",
       fallbackValue = "2",
-      description = "With --node: look again so often (${FALLBACK-VALUE}), until interrupted.")
+      description =
+          "With --node: refresh after this number of seconds (${FALLBACK-VALUE}), until Ctrl-C.")
   private Integer watch;
 
-  @Option(names = "--json", description = "Print JSON, one object a line.")
+  @Option(names = "--json", description = "Print JSON, one object per line.")
   private boolean json;
 
   @Override
   public Integer call() throws InterruptedException {
-    if (node == null ? watch != null : data != null || compact) {
+    if (node == null ? watch != null || operator.hasUserKey() : compact) {
       throw new ParameterException(
-          spec.commandLine(),
-          "--node goes with --watch and --json, --data with --compact and --json");
+          spec.commandLine(), "use --watch and --key with --node, and --compact without");
     }
     if (watch != null && watch < 1) {
-      throw new ParameterException(spec.commandLine(), "--watch takes at least a second");
+      throw new ParameterException(spec.commandLine(), "--watch needs at least one second");
     }
     if (node == null) {
       ofData();
@@ -79,17 +80,17 @@ final class StatsCommand implements Callable<Integer> {
   }
 
   private void ofNode() throws InterruptedException {
-    try (Link link = Link.anonymous(node)) {
+    try (BlockingClient link = client()) {
       if (watch == null) {
-        show(link.await(link.client().status()));
+        show(link.await(link.client().signedStatus()));
         return;
       }
       while (true) {
         spec.commandLine().getOut().print(json ? "" : CLEAR);
         try {
-          show(link.await(link.client().status()));
+          show(link.await(link.client().signedStatus()));
         } catch (UnreachableException e) {
-          // It may be coming back.
+          // The node may be restarting.
           spec.commandLine().getErr().println(Printable.of(e.getMessage()));
         }
         TimeUnit.SECONDS.sleep(watch);
@@ -97,6 +98,12 @@ final class StatsCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), e.getMessage(), e);
     }
+  }
+
+  /** Operators see who the peers are, others only how many there are and what they hold. */
+  private BlockingClient client() {
+    SigningKey key = operator.find().orElseGet(SigningKey::random);
+    return BlockingClient.open(ClientOptions.of(node, key), DeviceStore.inMemory());
   }
 
   private void show(JsonObject status) {
@@ -111,7 +118,8 @@ final class StatsCommand implements Callable<Integer> {
 
   private void ofData() {
     StoreOptions options =
-        StoreOptions.at(ParleyOptions.database(data == null ? Path.of("data") : data));
+        StoreOptions.at(
+            ParleyOptions.database(operator.data() == null ? Path.of("data") : operator.data()));
     if (compact) {
       StoreInspection.compact(options);
     }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** What a command may read of its user: lines, secrets that are not echoed, the environment. */
+/** The input of a command: standard input, prompts for secrets, environment variables. */
 final class Terminal {
 
   private static final int MAX_LINE = 64 * 1024;
@@ -21,7 +21,7 @@ final class Terminal {
   private final Map<String, String> environment;
 
   /**
-   * @param secrets prompts for a secret; null where nobody can be asked
+   * @param secrets prompts for a secret; null without a terminal
    */
   Terminal(BufferedReader in, Function<String, char[]> secrets, Map<String, String> environment) {
     this.in = in;
@@ -37,7 +37,7 @@ final class Terminal {
         System.getenv());
   }
 
-  /** Of the terminal; what a pipe brings or takes is UTF-8, whatever the locale says. */
+  /** The terminal's encoding; UTF-8 for pipes and files, whatever the locale. */
   static Charset charset() {
     Console console = System.console();
     return console == null ? StandardCharsets.UTF_8 : console.charset();
@@ -47,7 +47,7 @@ final class Terminal {
     return Optional.ofNullable(environment.get(name));
   }
 
-  /** A line of standard input, null at its end; what exceeds 64 KiB is refused. */
+  /** Reads a line of standard input, null at its end; throws if it is longer than 64 KiB. */
   String readLine() {
     try {
       StringBuilder line = new StringBuilder();
@@ -69,7 +69,7 @@ final class Terminal {
     }
   }
 
-  /** Passes over what {@link #readLine} has refused. */
+  /** Skips the rest of a line that was too long for {@link #readLine}. */
   void skipLine() {
     try {
       int c = in.read();
@@ -81,7 +81,7 @@ final class Terminal {
     }
   }
 
-  /** All that is left of standard input, if it fits into a message. */
+  /** Reads the rest of standard input; throws if it is too long for a message. */
   String readAll() {
     StringBuilder text = new StringBuilder();
     for (String line = readLine(); line != null; line = readLine()) {
@@ -93,7 +93,7 @@ final class Terminal {
     return text.toString();
   }
 
-  /** Asks for a secret; empty if there is nobody to ask. */
+  /** Prompts for a secret; empty without a terminal. */
   Optional<char[]> secret(String prompt) {
     if (secrets == null) {
       return Optional.empty();

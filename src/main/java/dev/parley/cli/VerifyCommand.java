@@ -1,6 +1,6 @@
 package dev.parley.cli;
 
-import dev.parley.crypto.Secp256k1;
+import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.crypto.Signatures;
 import dev.parley.node.ParleyOptions;
 import dev.parley.store.StoreOptions;
@@ -16,16 +16,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/**
- * {@code parley verify}: recomputes what a data directory derives, or compares two running nodes,
- * and names what disagrees.
- */
+/** {@code parley verify}: checks a data directory, two running nodes, or what one serves. */
 @Command(
     name = "verify",
     description = {
-      "Recompute every derived index and digest of a data directory and name each disagreement.",
-      "A node may run on it meanwhile; it is verified as of this moment.",
-      "With --node and --against, compare two running nodes and name each record that differs."
+      "Check all indexes and digests of a data directory, and list every error.",
+      "The node may be running; later changes are ignored.",
+      "With --node and --against, compare two running nodes and list each record that differs.",
+      "With --client, compare the web client that a node serves with that of this program."
     })
 final class VerifyCommand implements Callable<Integer> {
 
@@ -33,34 +31,43 @@ final class VerifyCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Option(names = "--data", paramLabel = "DIR", description = "The node's data (default: ./data).")
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      description = "The node's data directory (default: ./data).")
   private Path data;
 
   @Option(
       names = "--signatures",
-      description = "Verify every signature too: some 50 microseconds a record.")
+      description = "Also verify every signature, which takes about 50 microseconds per record.")
   private boolean signatures;
 
-  @Option(names = "--node", paramLabel = "URL", description = "A running node.")
+  @Option(names = "--node", paramLabel = "URL", description = "The URL of a running node.")
   private URI node;
 
-  @Option(
-      names = "--against",
-      paramLabel = "URL",
-      description = "Another one; its peer-to-peer address is asked of it.")
+  @Option(names = "--against", paramLabel = "URL", description = "The URL of the other node.")
   private URI against;
 
-  @Option(names = "--json", description = "Print JSON, one object a line.")
+  @Option(
+      names = "--client",
+      paramLabel = "URL",
+      description = "The URL of a node whose web client to compare.")
+  private URI client;
+
+  @Option(names = "--json", description = "Print JSON, one object per line.")
   private boolean json;
 
   @Override
   public Integer call() {
-    boolean running = node != null || against != null;
-    if (running && (node == null || against == null || data != null || signatures)) {
+    boolean ofData = data != null || signatures;
+    boolean ofNodes = node != null || against != null;
+    if (ofNodes && (node == null || against == null || ofData || client != null)
+        || ofData && client != null) {
       throw new ParameterException(
-          spec.commandLine(), "--node and --against go together, and without the other options");
+          spec.commandLine(),
+          "choose one: --data with --signatures, --node with --against, or --client");
     }
-    boolean agrees = running ? compare() : verify();
+    boolean agrees = ofNodes || client != null ? compare() : verify();
     spec.commandLine().getOut().flush();
     return agrees ? 0 : DISAGREES;
   }
@@ -68,6 +75,9 @@ final class VerifyCommand implements Callable<Integer> {
   private boolean compare() {
     try {
       PrintWriter out = spec.commandLine().getOut();
+      if (client != null) {
+        return ClientComparison.of(client, json, out::println);
+      }
       ComparisonFormat format = new ComparisonFormat(node, against, json, out::println);
       return new NodeComparison(node, against).run(format);
     } catch (IllegalArgumentException e) {

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code parley version}, as p2p-chat has it. */
+/** {@code parley version}: prints the version, as in p2p-chat. */
 @Command(name = "version", description = "Show the version; the same as --version.")
 final class VersionCommand implements Runnable {
 

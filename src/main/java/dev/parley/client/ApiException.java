@@ -3,10 +3,10 @@ package dev.parley.client;
 import java.time.Duration;
 import java.util.List;
 
-/** The node answered with an error. */
+/** An error response of the node. */
 public final class ApiException extends RuntimeException {
 
-  /** One field of the request that the node refuses. */
+  /** An invalid field of the request. */
   public record FieldError(String field, String message) {}
 
   private static final long serialVersionUID = 1;
@@ -32,24 +32,29 @@ public final class ApiException extends RuntimeException {
     return status;
   }
 
-  /** The protocol's stable name for the error; empty if something else than a node answered. */
+  /** The stable error code of the API; empty if something else than a node responded. */
   public String code() {
     return code;
+  }
+
+  /** Whether the node would refuse the same request again. */
+  boolean isFinal() {
+    return status / 100 == 4 && !code.isEmpty() && status != 408 && status != 429;
   }
 
   public String detail() {
     return detail;
   }
 
-  /** The fields at fault, if the code is {@code validation}. */
+  /** The invalid fields, if the code is {@code validation}. */
   public List<FieldError> errors() {
     return errors == null ? List.of() : errors;
   }
 
   /**
    * How far the node's clock is ahead of this machine's, to the second; null unless the code is
-   * {@code stale_timestamp}. Nothing is corrected silently: what a user signs carries the user's
-   * time, and a clock that is off by half a minute wants setting.
+   * {@code stale_timestamp}. It was more than {@link ClientOptions#maxClockCorrection}: set the
+   * clock.
    */
   public Duration clockSkew() {
     return clockSkew;

@@ -2,27 +2,27 @@ package dev.parley.client;
 
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.PeerId;
+import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.SigningString;
 import java.util.function.Function;
 
-/** Signs records and requests of one user for one node. */
+/** Signs the records and requests of one user for one node. */
 public final class Author {
 
-  /** Stands in while the content is hashed, which does not depend on it. */
+  /** A placeholder while the content is hashed, which does not depend on the signature. */
   private static final Signature UNSIGNED = Signature.of(new byte[Signature.LENGTH]);
 
   private final SigningKey key;
   private final int version;
-  private final PeerId node;
+  private final NodeId node;
 
   /**
    * @param version see {@link SigningString}
    */
-  public Author(SigningKey key, int version, PeerId node) {
+  public Author(SigningKey key, int version, NodeId node) {
     this.key = key;
     this.version = version;
     this.node = node;
@@ -32,7 +32,16 @@ public final class Author {
     return key.address();
   }
 
-  /** Signs what {@code content} makes of authorship at {@code ts}. */
+  /** The node that the signatures are for. */
+  NodeId node() {
+    return node;
+  }
+
+  /**
+   * Signs a record.
+   *
+   * @param content creates the record from its author, time and signature
+   */
   public <R extends SignedRecord> R record(long ts, Function<Signed, R> content) {
     Signed unsigned = signed(ts, UNSIGNED);
     byte[] text = SigningString.ofRecord(content.apply(unsigned));

@@ -1,66 +1,97 @@
 package dev.parley.client;
 
+import dev.parley.base.Records;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.SigningString;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 
 /**
- * How a client reaches its node, and as whom.
+ * Options of a {@link ParleyClient}.
  *
- * @param url the node's base, {@code http://host:port} or {@code https://host:port}
- * @param key signs everything that the client sends
- * @param signatureVersion how: see {@link SigningString}
- * @param connectTimeout for a new connection
- * @param requestTimeout from the request to the end of its answer
- * @param clock where the signed times come from
+ * @param nodes the URLs of one or more nodes, {@code http://host:port} or {@code
+ *     https://host:port}. The client uses the first, and moves on to the next when a node fails.
+ * @param key the user's key, which signs all requests
+ * @param signatureVersion 1 or 2, see {@link SigningString}
+ * @param connectTimeout limit for opening a connection
+ * @param requestTimeout limit from the request to the end of its response. Several nodes share it.
+ * @param clock gives the signed times
+ * @param maxClockCorrection If a node refuses the signed time, the client corrects it by the node's
+ *     clock, but not by more than this. A dishonest node can date what the user signs through it
+ *     wrongly by as much.
  */
 public record ClientOptions(
-    URI url,
+    List<URI> nodes,
     SigningKey key,
     int signatureVersion,
     Duration connectTimeout,
     Duration requestTimeout,
-    InstantSource clock) {
+    InstantSource clock,
+    Duration maxClockCorrection) {
+
+  private static final int MAX_NODES = 16;
 
   public ClientOptions {
-    requireBase(url);
+    nodes = List.copyOf(nodes);
+    if (nodes.isEmpty() || nodes.size() > MAX_NODES) {
+      throw new IllegalArgumentException("a client needs 1 to " + MAX_NODES + " nodes");
+    }
+    nodes.forEach(ClientOptions::requireBase);
     if (signatureVersion != SigningString.PLAIN
         && signatureVersion != SigningString.PERSONAL_SIGN) {
       throw new IllegalArgumentException("the signature version must be 1 or 2");
     }
   }
 
-  /** Plain signatures, 5 s to connect, 30 s to answer, the system's clock. */
-  public static ClientOptions of(URI url, SigningKey key) {
+  /** For a client of one node. */
+  public static ClientOptions of(URI node, SigningKey key) {
+    return of(List.of(node), key);
+  }
+
+  /**
+   * Plain signatures, 5 s to connect, 30 s to respond, the system's clock, corrected by 2 hours at
+   * most: that is enough for one that missed the change to summer time.
+   */
+  public static ClientOptions of(List<URI> nodes, SigningKey key) {
     return new ClientOptions(
-        url,
+        nodes,
         key,
         SigningString.PLAIN,
         Duration.ofSeconds(5),
         Duration.ofSeconds(30),
-        InstantSource.system());
+        InstantSource.system(),
+        Duration.ofHours(2));
   }
 
-  public ClientOptions withSignatureVersion(int version) {
-    return new ClientOptions(url, key, version, connectTimeout, requestTimeout, clock);
+  public ClientOptions withSignatureVersion(int signatureVersion) {
+    return Records.with(this, "signatureVersion", signatureVersion);
   }
 
-  public ClientOptions withTimeouts(Duration connect, Duration request) {
-    return new ClientOptions(url, key, signatureVersion, connect, request, clock);
+  public ClientOptions withTimeouts(Duration connectTimeout, Duration requestTimeout) {
+    return Records.with(this, "connectTimeout", connectTimeout, "requestTimeout", requestTimeout);
   }
 
-  public ClientOptions withClock(InstantSource source) {
-    return new ClientOptions(url, key, signatureVersion, connectTimeout, requestTimeout, source);
+  public ClientOptions withClock(InstantSource clock) {
+    return Records.with(this, "clock", clock);
   }
 
-  /** The path is signed as it is sent, so a base path that a proxy strips could never verify. */
+  public ClientOptions withMaxClockCorrection(Duration maxClockCorrection) {
+    return Records.with(this, "maxClockCorrection", maxClockCorrection);
+  }
+
+  /** The share of one node in {@link #requestTimeout}. */
+  Duration nodeTimeout() {
+    return requestTimeout.dividedBy(nodes.size());
+  }
+
+  /** A base path is refused: a proxy would strip it, and the path is part of what is signed. */
   private static void requireBase(URI url) {
     boolean http = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
-    boolean bare =
+    boolean noPath =
         url.getRawPath() == null || url.getRawPath().isEmpty() || url.getRawPath().equals("/");
-    if (!http || url.getHost() == null || !bare || url.getRawQuery() != null) {
+    if (!http || url.getHost() == null || !noPath || url.getRawQuery() != null) {
       throw new IllegalArgumentException(
           "the node's address must look like http://host:port, not " + url);
     }

@@ -1,9 +1,10 @@
 package dev.parley.client;
 
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
 
 /**
- * A message before it is signed.
+ * The content of a message to send.
  *
  * @param text may be empty if there is control
  * @param type 0 for a regular message
@@ -14,6 +15,11 @@ public record Draft(String text, int type, Bytes control) {
   /** A regular message. */
   public static Draft text(String text) {
     return new Draft(text, 0, Bytes.EMPTY);
+  }
+
+  /** Tells a group that it goes on as another one. */
+  public static Draft moved(Hash chat) {
+    return new Draft("This group goes on as " + chat, GroupClient.MOVED, chat);
   }
 
   /** A message of {@code type} without text. */

@@ -1,14 +1,13 @@
 package dev.parley.client;
 
 /**
- * Which messages of a chat.
+ * Selects messages of a chat.
  *
- * @param limit how many at most, 1 to 500
- * @param after only those behind this one, in the order asked for: the {@code next} of an earlier
- *     page, or a stamp in decimal; null for the first page
- * @param fromMs only those stamped at this time or later
- * @param toMs only those stamped at this time or earlier; {@link Long#MAX_VALUE} for no bound
- * @param oldestFirst instead of newest first
+ * @param limit maximum number of messages, 1 to 500
+ * @param after the {@code next} of the previous page, or an hlc in decimal; null for the first page
+ * @param fromMs earliest time of the hlc, in Unix milliseconds
+ * @param toMs latest time of the hlc; {@link Long#MAX_VALUE} for no limit
+ * @param oldestFirst the order; otherwise newest first
  */
 public record MessageFilter(int limit, String after, long fromMs, long toMs, boolean oldestFirst) {
 
@@ -16,12 +15,12 @@ public record MessageFilter(int limit, String after, long fromMs, long toMs, boo
     return new MessageFilter(limit, null, 0, Long.MAX_VALUE, false);
   }
 
-  /** The oldest messages after {@code cursor}, from the first if it is null. */
+  /** The oldest messages after a cursor, or of the whole chat if it is null. */
   public static MessageFilter since(String cursor, int limit) {
     return new MessageFilter(limit, cursor, 0, Long.MAX_VALUE, true);
   }
 
-  /** The page that follows one whose {@code next} is {@code cursor}. */
+  /** The next page, after one whose {@code next} is {@code cursor}. */
   public MessageFilter next(String cursor) {
     return new MessageFilter(limit, cursor, fromMs, toMs, oldestFirst);
   }

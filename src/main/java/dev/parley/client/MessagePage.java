@@ -1,22 +1,25 @@
 package dev.parley.client;
 
 import dev.parley.protocol.Message;
+import dev.parley.protocol.ReadPosition;
 import java.util.List;
 
 /**
  * A page of messages.
  *
- * @param messages whose id and signature were recomputed and verified here
- * @param rejected what the node sent beside them and nobody should show as anyone's words
- * @param next the cursor of the page that follows, null at the end
+ * @param messages messages whose id and signature this client has verified
+ * @param rejected messages that did not verify; do not show them to users
+ * @param next the cursor of the next page, null at the end
+ * @param peerRead how far the peer of a dialog has read, as the node says; null if unknown and in
+ *     groups
  */
-public record MessagePage(List<Message> messages, List<Rejected> rejected, String next) {
+public record MessagePage(
+    List<Message> messages, List<Rejected> rejected, String next, ReadPosition peerRead) {
 
   /**
-   * Something that is not the message which it claims to be.
+   * A message that does not verify.
    *
-   * @param id that the node claimed for it
-   * @param reason why it does not verify
+   * @param id the id by which the node sent it
    */
   public record Rejected(String id, String reason) {}
 

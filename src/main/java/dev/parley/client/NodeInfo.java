@@ -1,22 +1,20 @@
 package dev.parley.client;
 
-import dev.parley.protocol.PeerId;
+import dev.parley.protocol.NodeId;
 import java.util.List;
 import java.util.Map;
 
 /**
- * What a node says of itself.
+ * What does not change while a node runs, from {@code GET /node}.
  *
- * @param limits by their name in the API
- * @param peers how many it is connected with
+ * @param limits limits by their name in the API
  */
 public record NodeInfo(
-    PeerId peerId,
+    NodeId peerId,
     List<String> addresses,
     String protocol,
     String version,
-    Map<String, Long> limits,
-    int peers) {
+    Map<String, Long> limits) {
 
   public NodeInfo {
     addresses = List.copyOf(addresses);

@@ -1,83 +1,105 @@
 package dev.parley.client;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Identity;
-import dev.parley.protocol.Ids;
 import dev.parley.protocol.InboxFilter;
-import dev.parley.protocol.Limits;
-import dev.parley.protocol.Malformed;
-import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
-import dev.parley.protocol.OpType;
 import dev.parley.protocol.ReadMark;
-import dev.parley.protocol.Role;
 import dev.parley.protocol.Signed;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.security.SecureRandom;
-import java.util.List;
+import io.vertx.core.streams.ReadStream;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.Set;
+import java.util.concurrent.Callable;
 
 /**
- * A user's way to a node. Any thread may use it.
+ * A client for the HTTP API of one or more nodes, for one user. Thread-safe.
  *
- * <p>Failures are {@link ApiException} if the node refuses, {@link UnreachableException} if it does
- * not answer, {@link UntrustedAnswerException} if its answer does not verify, and {@link Malformed}
- * if the protocol does not allow what was asked, which is found out before anything is sent.
+ * <p>Futures fail with {@link ApiException} if the node responds with an error, {@link
+ * UnreachableException} if no node responds, {@link UntrustedAnswerException} if the response is
+ * invalid, and {@link Malformed} if an argument is, before anything is sent. A write whose response
+ * was lost fails with {@link UnconfirmedException}.
  */
 public final class ParleyClient {
 
-  private static final int KNOWN_KINDS = 4_096;
+  /** Null for a blocking client. */
+  private final Vertx vertx;
 
   private final SignedRequests requests;
-  private final SecureRandom random = new SecureRandom();
+  private final GroupClient groups;
 
-  /** What a group is never changes, and every send to it signs it. */
-  private final Cache<Hash, ChatKind> kinds =
-      Caffeine.newBuilder().maximumSize(KNOWN_KINDS).build();
-
-  private ParleyClient(SignedRequests requests) {
+  private ParleyClient(Vertx vertx, SignedRequests requests) {
+    this.vertx = vertx;
     this.requests = requests;
+    this.groups = new GroupClient(requests);
   }
 
-  /** Makes a client; nothing is sent before it is asked something. */
+  /** Creates a client. It connects with the first request. */
   public static ParleyClient create(Vertx vertx, ClientOptions options) {
-    return new ParleyClient(new SignedRequests(vertx, options));
+    return new ParleyClient(vertx, new SignedRequests(new VertxHttp(vertx, options), options));
   }
 
-  /** The user as whom the client signs. */
+  /**
+   * Creates a client without an event loop: each method blocks until the response is there. It
+   * starts much faster, for programs that send a few requests and end. It has no {@link #events}.
+   */
+  public static ParleyClient blocking(ClientOptions options) {
+    return new ParleyClient(null, new SignedRequests(new BlockingHttp(options), options));
+  }
+
+  /** The user's address. */
   public Address address() {
     return requests.address();
   }
 
-  /** The node's description, fetched once. */
+  /** The node's description, cached after the first call. */
   public Future<NodeInfo> node() {
     return requests.node();
   }
 
-  /**
-   * What the node says of itself and of its network now, in the form of {@code GET /node}. Nothing
-   * of it is signed.
-   */
+  /** The current state of the node and its network, as in {@code GET /node}. It is not signed. */
   public Future<JsonObject> status() {
     return requests.status();
   }
 
+  /** The same for an operator of the node, who also sees who its peers are. */
+  public Future<JsonObject> signedStatus() {
+    return requests.get("/node", json -> json);
+  }
+
+  /** The state of the node with its problems and their remedies, for an operator of the node. */
+  public Future<JsonObject> overview() {
+    return requests.get("/operator", json -> json);
+  }
+
   /** Sends a message. */
-  public Future<Receipt> send(Recipient to, Draft draft, Delivery delivery) {
+  public Future<Receipt> send(Recipient to, Draft draft, WriteConcern concern) {
+    boolean controlOnly = draft.type() > 0 && draft.text().isEmpty();
+    JsonObject body = new JsonObject().put("msg_type", draft.type());
+    if (!controlOnly) {
+      body.put("text", draft.text());
+    }
+    if (!draft.control().isEmpty()) {
+      body.put("control", RecordJsonReader.base64(draft.control()));
+    }
+    String path = to.path() + (controlOnly ? "/control" : "/messages");
+    String wait = concern == WriteConcern.COMMITTED ? "?wait=committed" : "";
     return kindOf(to)
-        .compose(kind -> requests.sign(signed -> message(to, kind, draft, signed)))
-        .compose(message -> post(to, message, delivery));
+        .compose(
+            kind ->
+                requests.write(
+                    "POST",
+                    path + wait,
+                    signed -> message(to, kind, draft, signed),
+                    body,
+                    (json, message) -> AnswerReader.receipt(json, "msg_id", message)));
   }
 
   private static Message message(Recipient to, ChatKind kind, Draft draft, Signed signed) {
@@ -88,32 +110,15 @@ public final class ParleyClient {
     return Message.group(chat, kind, draft.type(), draft.text(), draft.control(), signed);
   }
 
-  private Future<Receipt> post(Recipient to, Message message, Delivery delivery) {
-    boolean controlOnly = message.textUtf8().length == 0;
-    JsonObject body = new JsonObject().put("msg_type", message.type());
-    if (!controlOnly) {
-      body.put("text", message.text());
-    }
-    if (!message.control().isEmpty()) {
-      body.put("control", RecordJson.base64(message.control()));
-    }
-    String path = to.path() + (controlOnly ? "/control" : "/messages");
-    String wait = delivery == Delivery.COMMITTED ? "?wait=committed" : "";
-    return requests
-        .write(HttpMethod.POST, path + wait, message, body)
-        .map(json -> Answers.read(json, it -> Answers.receipt(it, "msg_id", message)));
-  }
-
   /**
-   * Whether the node has a message or op of this user. Tells after a lost answer whether to send it
-   * again.
+   * Whether the node has stored a message or op of this user. Useful if the response to a write was
+   * lost.
    *
    * @param id the {@link Receipt#key}, which the author can compute before sending
    */
   public Future<Boolean> isStored(Hash id) {
     return requests
-        .get("/records/" + id)
-        .map(true)
+        .get("/records/" + id, stored -> true)
         .recover(
             failure ->
                 isNotFound(failure) ? Future.succeededFuture(false) : Future.failedFuture(failure));
@@ -123,158 +128,133 @@ public final class ParleyClient {
     return failure instanceof ApiException api && api.code().equals("not_found");
   }
 
-  /** A page of a chat's messages, each of them verified. */
+  /** Lists messages of a chat, and verifies each of them. */
   public Future<MessagePage> messages(Recipient with, MessageFilter filter) {
+    return messages(with, filter.query());
+  }
+
+  /** Lists the parts of files in a chat, which {@link #messages} leaves out. */
+  public Future<MessagePage> parts(Recipient with, MessageFilter filter) {
+    return messages(with, filter.query() + "&only=parts");
+  }
+
+  private Future<MessagePage> messages(Recipient with, String query) {
     Hash chat = with.chat(address());
-    return requests
-        .get(with.path() + "/messages" + filter.query())
-        .compose(
-            json -> requests.compute(() -> Answers.read(json, it -> Answers.messages(it, chat))));
+    return requests.get(
+        with.path() + "/messages" + query, json -> AnswerReader.messages(json, chat));
   }
 
   /**
-   * A page of the user's conversations, the latest activity first.
+   * Lists the user's conversations, latest activity first.
    *
-   * @param after the {@code next} of the page before, null for the first
+   * @param after the {@code next} of the previous page, null for the first
    */
   public Future<ConversationPage> conversations(int limit, String after) {
     return conversations(InboxFilter.ALL, limit, after);
   }
 
-  /** The same of those that the user has accepted, or of the requests of others alone. */
+  /** Lists only accepted conversations, or only requests. */
   public Future<ConversationPage> conversations(InboxFilter only, int limit, String after) {
-    String query = page(limit, after) + (only == InboxFilter.ALL ? "" : "&only=" + only);
+    String query =
+        SignedRequests.page(limit, after) + (only == InboxFilter.ALL ? "" : "&only=" + only);
     return requests
-        .get("/conversations" + query)
-        .map(json -> Answers.read(json, it -> Answers.conversations(it, address())))
+        .get("/conversations" + query, json -> AnswerReader.conversations(json, address()))
         .onSuccess(
             page ->
                 page.conversations().stream()
                     .filter(conversation -> conversation.kind() != ChatKind.DM)
-                    .forEach(group -> kinds.put(group.chat(), group.kind())));
+                    .forEach(group -> groups.learn(group.chat(), group.kind())));
   }
 
   /**
-   * Tells that the user has read up to the message stamped {@code stamp}. If a clock that was ahead
-   * has stamped that, what is older than now counts as read.
+   * Marks all messages up to {@code hlc} as read. If it is in the future, because a node's clock
+   * was ahead, the position is the current time.
    */
-  public Future<Receipt> markRead(Recipient with, long stamp) {
+  public Future<Receipt> markRead(Recipient with, long hlc) {
     Hash chat = with.chat(address());
-    long position = requests.isDue(stamp) ? stamp : Hlc.of(requests.nowMs(), 0);
+    long position = requests.isDue(hlc) ? hlc : Hlc.of(requests.nowMs(), 0);
     JsonObject body = new JsonObject().put("position", Long.toString(position));
-    return requests
-        .sign(signed -> ReadMark.of(chat, position, signed))
-        .compose(
-            mark ->
-                requests
-                    .write(HttpMethod.POST, with.path() + "/messages/read", mark, body)
-                    .map(json -> Answers.read(json, it -> Answers.receipt(it, null, mark))));
+    return requests.write(
+        "POST",
+        with.path() + "/messages/read",
+        signed -> ReadMark.of(chat, position, signed),
+        body,
+        (json, mark) -> AnswerReader.receipt(json, null, mark));
   }
 
-  /** Makes a group or channel; the receipt names its chat. The user becomes its admin. */
-  public Future<Receipt> createGroup(ChatKind kind, String title) {
-    byte[] nonce = new byte[Limits.NONCE_BYTES];
-    random.nextBytes(nonce);
-    Bytes unique = Bytes.of(nonce);
-    Hash chat = Ids.groupChat(address(), unique);
-    kinds.put(chat, kind);
-    return apply(
-        chat,
-        signed ->
-            MemberOp.of(
-                chat,
-                address(),
-                OpType.CREATE,
-                Role.ADMIN,
-                kind,
-                unique,
-                title,
-                MemberOp.NOT_OBSERVED,
-                signed));
-  }
-
-  /** Adds a member, or gives one another role. */
-  public Future<Receipt> add(Hash chat, Address target, Role role) {
-    return kindOf(chat).compose(kind -> apply(chat, op(chat, target, OpType.ADD, role, kind, "")));
-  }
-
-  public Future<Receipt> remove(Hash chat, Address target) {
-    return kindOf(chat)
-        .compose(kind -> apply(chat, op(chat, target, OpType.REMOVE, Role.MEMBER, kind, "")));
-  }
-
-  public Future<Receipt> setTitle(Hash chat, String title) {
-    return kindOf(chat)
-        .compose(
-            kind -> apply(chat, op(chat, address(), OpType.SET_TITLE, Role.MEMBER, kind, title)));
-  }
-
-  /** Removes the user from the group. */
-  public Future<Receipt> leave(Hash chat) {
-    return kindOf(chat)
-        .compose(kind -> requests.sign(op(chat, address(), OpType.REMOVE, Role.MEMBER, kind, "")))
-        .compose(
-            op ->
-                requests
-                    .write(HttpMethod.DELETE, "/groups/" + chat + "/membership", op, null)
-                    .map(json -> Answers.read(json, it -> Answers.receipt(it, "op_id", op))));
-  }
-
-  private static Function<Signed, MemberOp> op(
-      Hash chat, Address target, OpType type, Role role, ChatKind kind, String title) {
-    return signed ->
-        MemberOp.of(
-            chat, target, type, role, kind, Bytes.EMPTY, title, MemberOp.NOT_OBSERVED, signed);
-  }
-
-  private Future<Receipt> apply(Hash chat, Function<Signed, MemberOp> content) {
-    return requests
-        .sign(content)
-        .compose(
-            op ->
-                requests
-                    .post(
-                        "/groups/" + chat + "/ops",
-                        new JsonObject().put("ops", new JsonArray(List.of(RecordJson.op(op)))))
-                    .map(json -> Answers.read(json, it -> Answers.opReceipt(it, op))));
+  /** The groups and channels of the user. */
+  public GroupClient groups() {
+    return groups;
   }
 
   /**
-   * A page of a group's members.
+   * Founds a group again, see {@link GroupClient#renew}, and tells the old one where it went.
    *
-   * @param after the {@code next} of the page before, null for the first
+   * @param without who does not come along
    */
-  public Future<MemberPage> members(Hash chat, int limit, String after) {
-    return requests
-        .get("/groups/" + chat + "/members" + page(limit, after))
-        .map(json -> Answers.read(json, it -> Answers.members(it, chat)))
-        .onSuccess(page -> kinds.put(chat, page.kind()));
+  public Future<Receipt> renewGroup(Hash chat, Set<Address> without) {
+    return groups
+        .renew(chat, without)
+        .compose(
+            made ->
+                send(new Recipient.Group(chat), Draft.moved(made.chat()), WriteConcern.COMMITTED)
+                    .map(made));
   }
 
   /** Publishes the user's identity, at most 128 bytes. */
   public Future<Receipt> putIdentity(Bytes blob) {
-    JsonObject body = new JsonObject().put("blob", RecordJson.base64(blob));
-    return requests
-        .sign(signed -> Identity.of(blob, signed))
-        .compose(
-            identity ->
-                requests
-                    .write(HttpMethod.PUT, "/identity", identity, body)
-                    .map(json -> Answers.read(json, it -> Answers.receipt(it, null, identity))));
+    JsonObject body = new JsonObject().put("blob", RecordJsonReader.base64(blob));
+    return requests.write(
+        "PUT",
+        "/identity",
+        signed -> Identity.of(blob, signed),
+        body,
+        (json, identity) -> AnswerReader.receipt(json, null, identity));
   }
 
-  /** What a user has published, verified; empty if nothing. */
+  /** Gets and verifies a user's identity; empty if there is none. */
   public Future<Optional<Identity>> identity(Address user) {
     return requests
-        .get("/identity/" + user)
-        .compose(
-            json -> requests.compute(() -> Answers.read(json, it -> Answers.identity(it, user))))
-        .map(Optional::of)
+        .get("/identity/" + user, json -> Optional.of(AnswerReader.identity(json, user)))
         .recover(
             failure ->
                 isNotFound(failure)
                     ? Future.succeededFuture(Optional.empty())
                     : Future.failedFuture(failure));
+  }
+
+  /** The events that concern the user, from now on. */
+  public ReadStream<LiveEvent> events() {
+    return events(null);
+  }
+
+  /**
+   * The events that concern the user: messages, changes to groups, read positions and identities,
+   * each of them once. The stream connects when it gets a handler, and disconnects when that is set
+   * to null. It reconnects by itself, also to another node, and goes on where it was. It fails only
+   * if the nodes refuse the user.
+   *
+   * @param after the {@link LiveEvent#cursor} of the last event that the program has handled; null
+   *     to begin now
+   */
+  public ReadStream<LiveEvent> events(String after) {
+    if (vertx == null) {
+      throw new UnsupportedOperationException("a blocking client has no events");
+    }
+    if (after != null && !LiveEventReader.isCursor(after)) {
+      throw new Malformed("cursor", "must be that of an event");
+    }
+    return new EventStream(vertx.getOrCreateContext(), new EventSource(vertx, requests, after));
+  }
+
+  /** The time that this client signs, in Unix milliseconds. */
+  public long nowMs() {
+    return requests.nowMs();
+  }
+
+  /** Runs work that would block an event loop. */
+  public <T> Future<T> compute(Callable<T> work) {
+    return requests.compute(work);
   }
 
   /** Closes the client's connections. */
@@ -284,18 +264,7 @@ public final class ParleyClient {
 
   private Future<ChatKind> kindOf(Recipient to) {
     return to instanceof Recipient.Group group
-        ? kindOf(group.chat())
+        ? groups.kindOf(group.chat())
         : Future.succeededFuture(ChatKind.DM);
-  }
-
-  private Future<ChatKind> kindOf(Hash chat) {
-    ChatKind kind = kinds.getIfPresent(chat);
-    return kind != null
-        ? Future.succeededFuture(kind)
-        : members(chat, 1, null).map(MemberPage::kind);
-  }
-
-  private static String page(int limit, String after) {
-    return "?limit=" + limit + (after == null ? "" : "&after=" + after);
   }
 }

@@ -3,12 +3,12 @@ package dev.parley.client;
 import dev.parley.protocol.Hash;
 
 /**
- * What the node made of a write.
+ * The result of a write.
  *
- * @param key the record's id, computed here and not taken from the node's word
- * @param chat which chat it belongs to; null for an identity
+ * @param key the record's id, as computed by this client
+ * @param chat the chat of the record, null for an identity
  * @param ts the signed time
- * @param hlc the node's stamp, 0 where the node gives none
+ * @param hlc the record's hybrid logical timestamp, 0 for a read position
  * @param status {@code accepted}, {@code committed} or {@code known}
  */
 public record Receipt(Hash key, Hash chat, long ts, long hlc, String status) {}

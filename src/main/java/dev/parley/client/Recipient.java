@@ -1,11 +1,11 @@
 package dev.parley.client;
 
+import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
-import dev.parley.protocol.Malformed;
 
-/** Whom a message is for. */
+/** The recipient of a message: a user, or a group or channel. */
 public sealed interface Recipient {
 
   /** One other user. */
@@ -44,13 +44,13 @@ public sealed interface Recipient {
     }
   }
 
-  /** Where the recipient's endpoints begin. */
+  /** The path prefix of the recipient's endpoints. */
   String path();
 
   /** The chat that {@code self} has with the recipient. */
   Hash chat(Address self);
 
-  /** Reads a user's address or a group's chat id. */
+  /** Parses a user's address or the chat id of a group or channel. */
   static Recipient parse(String text) {
     try {
       return text.startsWith("0x") ? new Peer(Address.parse(text)) : new Group(Hash.parse(text));

@@ -1,120 +1,264 @@
 package dev.parley.client;
 
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.Signed;
 import dev.parley.protocol.SignedRecord;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** One user's requests to one node, signed as the protocol asks. */
+/**
+ * Signs and sends the requests of one user. If a node doesn't answer, the next one gets the
+ * request, signed again for that node. A record keeps its time then, and with it its id, so that it
+ * is stored once wherever it arrived.
+ */
 final class SignedRequests {
 
   private static final byte[] NO_BODY = new byte[0];
 
-  private final Vertx vertx;
+  /** A signed request; the body is null for none. */
+  private record Outgoing(Signed signed, byte[] body) {}
+
   private final ClientOptions options;
-  private final Transport transport;
+  private final HttpTransport transport;
+  private final Map<URI, NodeInfo> descriptions = new ConcurrentHashMap<>();
   private final AtomicLong lastTs = new AtomicLong();
 
-  private volatile NodeInfo known;
+  /** The index of the node that gets the next request. */
+  private volatile int current;
 
-  SignedRequests(Vertx vertx, ClientOptions options) {
-    this.vertx = vertx;
+  /** What is added to this machine's time, because a node refused it. */
+  private volatile Duration correction = Duration.ZERO;
+
+  private volatile boolean closed;
+
+  SignedRequests(HttpTransport.Http http, ClientOptions options) {
     this.options = options;
-    this.transport = new Transport(vertx, options);
+    this.transport = new HttpTransport(http, options);
   }
 
   Address address() {
     return options.key().address();
   }
 
+  int nodes() {
+    return options.nodes().size();
+  }
+
   Future<NodeInfo> node() {
-    NodeInfo info = known;
-    if (info != null) {
-      return Future.succeededFuture(info);
-    }
-    return status()
-        .map(json -> Answers.read(json, Answers::node))
-        .onSuccess(fetched -> known = fetched);
+    return atAnyNode(this::describe);
   }
 
   Future<JsonObject> status() {
-    return transport.send(HttpMethod.GET, "/node", null, null);
+    return atAnyNode(this::status);
   }
 
-  /** Signs a record made by {@code content} with a time that no other record of this user has. */
-  <R extends SignedRecord> Future<R> sign(Function<Signed, R> content) {
-    return author().compose(author -> compute(() -> author.record(nextTs(), content)));
+  private Future<JsonObject> status(URI node) {
+    return transport.send(node, "GET", "/node", null, null);
+  }
+
+  private Future<NodeInfo> describe(URI node) {
+    NodeInfo known = descriptions.get(node);
+    return known != null
+        ? Future.succeededFuture(known)
+        : status(node)
+            .map(json -> AnswerReader.read(json, AnswerReader::node))
+            .onSuccess(description -> descriptions.put(node, description));
+  }
+
+  /** Sends a GET. All parsers run on a worker thread. */
+  <T> Future<T> get(String path, Function<JsonObject, T> parser) {
+    return send(new Attempts(), "GET", path, author -> get(author, path), parser);
+  }
+
+  private Outgoing get(Author author, String path) {
+    return new Outgoing(author.request("GET", path, nowMs(), NO_BODY), null);
+  }
+
+  /** Opens a stream of events at one of the nodes. */
+  Future<HttpClientResponse> open(int node, String path) {
+    URI url = options.nodes().get(node);
+    return signed(
+        url,
+        author ->
+            compute(() -> get(author, path))
+                .compose(request -> transport.open(url, path, request.signed())));
   }
 
   /**
-   * Sends a write, which the record's own signature signs.
+   * Signs a record and sends it. The headers of the request have the signature of the record.
    *
+   * @param content makes the record from its author, time and signature
    * @param body null for none
+   * @param parser gets the response, and the record as it was sent
    */
-  Future<JsonObject> write(HttpMethod method, String path, SignedRecord record, JsonObject body) {
-    Buffer content = body == null ? null : body.toBuffer();
-    return send(method, path, record.signed(), content);
+  <R extends SignedRecord, T> Future<T> write(
+      String method,
+      String path,
+      Function<Signed, R> content,
+      JsonObject body,
+      BiFunction<JsonObject, R, T> parser) {
+    byte[] bytes = body == null ? null : utf8(body);
+    Attempts attempts = new Attempts();
+    AtomicReference<R> last = new AtomicReference<>();
+    Function<Author, Outgoing> signing =
+        author -> {
+          R before = last.get();
+          boolean isNew = before == null || attempts.mayRenew();
+          R record = author.record(isNew ? nextTs() : before.signed().originTs(), content);
+          last.set(record);
+          return new Outgoing(record.signed(), bytes);
+        };
+    return send(attempts, method, path, signing, json -> parser.apply(json, last.get()))
+        .recover(failure -> attempts.fail(() -> last.get().key(), failure));
   }
 
-  Future<JsonObject> get(String pathAndQuery) {
-    return author()
-        .compose(author -> compute(() -> author.request("GET", pathAndQuery, nowMs(), NO_BODY)))
-        .compose(signed -> send(HttpMethod.GET, pathAndQuery, signed, null));
+  /** Signs a record that {@link #post} will send, with a time that no other record has. */
+  <R extends SignedRecord> Future<R> sign(Function<Signed, R> content) {
+    return atAnyNode(
+        node ->
+            describe(node).compose(info -> compute(() -> author(info).record(nextTs(), content))));
   }
 
-  /** Posts what is signed as a request and not as a record. */
-  Future<JsonObject> post(String path, JsonObject body) {
-    Buffer content = body.toBuffer();
-    return author()
-        .compose(author -> compute(() -> author.request("POST", path, nowMs(), content.getBytes())))
-        .compose(signed -> send(HttpMethod.POST, path, signed, content));
+  /**
+   * Sends signed records in the body of a POST, which is signed as a request.
+   *
+   * @param first the id of the first record
+   * @param body makes the body for the node that the author signs for
+   */
+  <T> Future<T> post(
+      String path, Hash first, Function<Author, JsonObject> body, Function<JsonObject, T> parser) {
+    Attempts attempts = new Attempts();
+    Function<Author, Outgoing> signing =
+        author -> {
+          byte[] bytes = utf8(body.apply(author));
+          return new Outgoing(author.request("POST", path, nowMs(), bytes), bytes);
+        };
+    return send(attempts, "POST", path, signing, parser)
+        .recover(failure -> attempts.fail(() -> first, failure));
   }
 
-  /** Runs what takes longer than an event loop should: signing and verifying. */
-  <T> Future<T> compute(Callable<T> work) {
-    return vertx.executeBlocking(work, false);
+  private <T> Future<T> send(
+      Attempts attempts,
+      String method,
+      String path,
+      Function<Author, Outgoing> signing,
+      Function<JsonObject, T> parser) {
+    return atAnyNode(
+        node ->
+            signed(
+                node,
+                author ->
+                    compute(() -> signing.apply(author))
+                        .compose(
+                            request ->
+                                transport
+                                    .send(node, method, path, request.signed(), request.body())
+                                    .compose(json -> compute(() -> AnswerReader.read(json, parser)))
+                                    .onFailure(attempts::failed))));
   }
 
-  Future<Void> close() {
-    return transport.close();
+  /** Tries the nodes in turn, beginning with the current one. */
+  private <T> Future<T> atAnyNode(Function<URI, Future<T>> request) {
+    return atNode(current, nodes() - 1, request);
   }
 
-  private Future<Author> author() {
-    return node().map(node -> new Author(options.key(), options.signatureVersion(), node.peerId()));
-  }
-
-  private Future<JsonObject> send(HttpMethod method, String path, Signed signed, Buffer body) {
-    return transport
-        .send(method, path, signed, body)
-        .onFailure(
+  private <T> Future<T> atNode(int node, int others, Function<URI, Future<T>> request) {
+    return request
+        .apply(options.nodes().get(node))
+        .recover(
             failure -> {
-              // The node came back with another key: the next request asks who it is.
-              if (failure instanceof ApiException api && api.code().equals("wrong_node")) {
-                known = null;
+              if (others == 0 || !Attempts.isFaultOfNode(failure)) {
+                return Future.failedFuture(failure);
               }
+              current = (node + 1) % nodes();
+              return atNode(current, others - 1, request);
             });
   }
 
-  long nowMs() {
-    return options.clock().millis();
+  /** Repeats a request once if the node has another key, or another time, than the client knew. */
+  private <T> Future<T> signed(URI node, Function<Author, Future<T>> request) {
+    return describe(node)
+        .compose(info -> request.apply(author(info)))
+        .recover(
+            failure ->
+                failure instanceof ApiException refusal && learn(node, refusal)
+                    ? describe(node).compose(info -> request.apply(author(info)))
+                    : Future.failedFuture(failure));
   }
 
-  /** Whether a stamp is not later than now, as far as clocks may differ. */
+  private boolean learn(URI node, ApiException refusal) {
+    if (refusal.code().equals("wrong_node")) {
+      descriptions.remove(node);
+      return true;
+    }
+    Duration skew = refusal.clockSkew();
+    if (skew == null || skew.abs().compareTo(options.maxClockCorrection()) > 0) {
+      return false;
+    }
+    correction = skew;
+    return true;
+  }
+
+  private Author author(NodeInfo node) {
+    return new Author(options.key(), options.signatureVersion(), node.peerId());
+  }
+
+  /** Runs signing and verifying on a worker thread, as they would block the event loop. */
+  <T> Future<T> compute(Callable<T> work) {
+    return transport.compute(work);
+  }
+
+  /** The query that asks for a page. */
+  static String page(int limit, String after) {
+    return "?limit=" + limit + (after == null ? "" : "&after=" + after);
+  }
+
+  boolean isClosed() {
+    return closed;
+  }
+
+  Future<Void> close() {
+    closed = true;
+    return transport.close();
+  }
+
+  private static byte[] utf8(JsonObject body) {
+    return HttpTransport.JSON.toString(body).getBytes(StandardCharsets.UTF_8);
+  }
+
+  long nowMs() {
+    return options.clock().instant().plus(correction).toEpochMilli();
+  }
+
+  /** Whether an hlc is not in the future, allowing for the drift of clocks. */
   boolean isDue(long hlc) {
     return Hlc.physicalMs(hlc) <= nowMs() + Limits.MAX_DRIFT_MS;
   }
 
-  /** The same text twice within a millisecond is two messages, so it needs two times. */
+  /**
+   * Returns unique times: two messages with the same text and time would be one. A time far ahead
+   * is from before the clock was corrected.
+   */
   private long nextTs() {
-    return lastTs.updateAndGet(last -> Math.max(last + 1, nowMs()));
+    return lastTs.updateAndGet(
+        last -> {
+          long now = nowMs();
+          boolean isAhead = last >= now && last - now < Limits.REQUEST_WINDOW_MS / 2;
+          return isAhead ? last + 1 : now;
+        });
   }
 }

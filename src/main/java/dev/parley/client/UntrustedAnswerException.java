@@ -1,6 +1,6 @@
 package dev.parley.client;
 
-/** The node's answer does not verify, or is not an answer to what was asked. */
+/** The node's response is invalid, or does not verify. */
 public final class UntrustedAnswerException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -1,5 +1,5 @@
 /**
- * The Java client of a node: signs what it sends, verifies what it reads, trusts the node with
- * nothing but transport.
+ * The Java client for a node's HTTP API. It signs all requests and verifies all records, so it need
+ * not trust the node.
  */
 package dev.parley.client;

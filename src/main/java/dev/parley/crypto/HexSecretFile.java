@@ -1,31 +1,42 @@
 package dev.parley.crypto;
 
+import dev.parley.base.Malformed;
+import dev.parley.base.SecretFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HexFormat;
 
-/** A secret in a file of its own: hex digits, for its owner only. */
+/** A file with one secret in hex, readable only by its owner. */
 public final class HexSecretFile {
 
   private static final int MAX_FILE_BYTES = 4_096;
 
   private HexSecretFile() {}
 
-  /** Makes a file; throws FileAlreadyExistsException rather than replace one. */
+  /** Creates a file; throws FileAlreadyExistsException if it exists. */
   public static void create(Path file, byte[] secret) throws IOException {
     String digits = HexFormat.of().formatHex(secret) + "\n";
-    OwnerOnlyFile.create(file, digits.getBytes(StandardCharsets.US_ASCII));
+    SecretFile.create(file, digits.getBytes(StandardCharsets.US_ASCII));
+  }
+
+  /** The bytes of a key file in any form. */
+  static byte[] content(Path file, int maxLength) throws IOException {
+    try {
+      return SecretFile.read(file, maxLength);
+    } catch (Malformed e) {
+      throw new InvalidKey(e.getMessage());
+    }
   }
 
   /**
-   * Reads a file that others have no access to.
+   * Reads a file; other users must have no access to it.
    *
-   * @throws InvalidKey if they have, or if it holds something else than hex digits
+   * @throws InvalidKey if other users have access, or if it isn't hex
    */
   public static byte[] read(Path file) throws IOException {
-    byte[] content = OwnerOnlyFile.read(file, MAX_FILE_BYTES);
-    if (OwnerOnlyFile.isOpenToOthers(file)) {
+    byte[] content = content(file, MAX_FILE_BYTES);
+    if (SecretFile.isOpenToOthers(file)) {
       throw new InvalidKey(file + " can be read by others: chmod 600 it");
     }
     try {

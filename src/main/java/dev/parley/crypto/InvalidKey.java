@@ -1,6 +1,6 @@
 package dev.parley.crypto;
 
-/** A key, key file, wallet or mnemonic that cannot be used, and why, in words for its owner. */
+/** An invalid key, key file, wallet or mnemonic; the message is for the user. */
 public final class InvalidKey extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -6,8 +6,8 @@ import org.bouncycastle.crypto.generators.SCrypt;
 import org.bouncycastle.crypto.params.KeyParameter;
 
 /**
- * How a passphrase becomes a wallet's keys. The parameters of a foreign file are bounded, or
- * opening it could take all memory or all day.
+ * Derives a wallet's keys from a passphrase. The parameters of foreign files are limited, since
+ * they could use up all memory or CPU time.
  */
 sealed interface KeyDerivation {
 
@@ -18,7 +18,7 @@ sealed interface KeyDerivation {
   /** Memory-hard; {@code 128 * n * r} bytes. */
   record Scrypt(int n, int r, int p, byte[] salt) implements KeyDerivation {
 
-    /** 256 MiB: what the standard parameters of most wallets need. */
+    /** 256 MiB, as the standard parameters of most wallets need. */
     private static final long MAX_BLOCKS = 1 << 21;
 
     private static final long MAX_WORK = 1 << 22;
@@ -39,7 +39,7 @@ sealed interface KeyDerivation {
     }
   }
 
-  /** HMAC-SHA-256, many times. */
+  /** Iterated HMAC-SHA-256. */
   record Pbkdf2(int iterations, byte[] salt) implements KeyDerivation {
 
     private static final int MAX_ITERATIONS = 5_000_000;

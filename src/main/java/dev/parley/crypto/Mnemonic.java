@@ -7,7 +7,7 @@ import java.util.Locale;
 import org.web3j.crypto.Bip32ECKeyPair;
 import org.web3j.crypto.MnemonicUtils;
 
-/** The words that stand for a user's keys: BIP-39, and BIP-44 on the path of Ethereum's wallets. */
+/** Recovery words for a user's keys: BIP-39, with the BIP-44 path of Ethereum wallets. */
 public final class Mnemonic {
 
   private static final int PURPOSE = 44;
@@ -21,18 +21,26 @@ public final class Mnemonic {
     this.words = words;
   }
 
-  /** Fresh words: 12 of them stand for 128 random bits, 24 for 256. */
+  /** Generates 12 words (128 random bits) or 24 words (256 bits). */
   public static Mnemonic random(int count, SecureRandom random) {
     if (count != 12 && count != 24) {
       throw new InvalidKey("a mnemonic has 12 or 24 words");
     }
     byte[] entropy = new byte[count / 3 * 4];
     random.nextBytes(entropy);
+    return of(entropy);
+  }
+
+  /** The words for 16 or 32 bytes. */
+  public static Mnemonic of(byte[] entropy) {
+    if (entropy.length != 16 && entropy.length != 32) {
+      throw new InvalidKey("a mnemonic stands for 16 or 32 bytes");
+    }
     return new Mnemonic(MnemonicUtils.generateMnemonic(entropy));
   }
 
   /**
-   * Reads 12 or 24 English words, however they are spaced and capitalised.
+   * Parses 12 or 24 English words; spacing and case don't matter.
    *
    * @throws InvalidKey if a word is not in the list, or the checksum does not match
    */
@@ -61,6 +69,11 @@ public final class Mnemonic {
     return words;
   }
 
+  /** The bytes that the words stand for. */
+  public byte[] entropy() {
+    return MnemonicUtils.generateEntropy(words);
+  }
+
   /** The key at {@code m/44'/60'/0'/0/index}, without a passphrase. */
   public SigningKey key(int index) {
     return key(index, "");
@@ -79,7 +92,7 @@ public final class Mnemonic {
     return SigningKey.of(Arrays.copyOfRange(padded, 1, padded.length));
   }
 
-  /** Nothing of the words: a log must never see them. */
+  /** Hides the words, so that a log never contains them. */
   @Override
   public String toString() {
     return "Mnemonic";

@@ -1,11 +1,12 @@
 package dev.parley.crypto;
 
+import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Signature;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.SigningString;
 
-/** Who signed what: authorship of records and requests. Safe for any thread. */
+/** Verifies the signatures of records and requests. Safe for any thread. */
 public final class Signatures {
 
   private static final int ADDRESS_OFFSET = Keccak256.LENGTH - Address.LENGTH;
@@ -16,26 +17,26 @@ public final class Signatures {
     this.curve = curve;
   }
 
-  /** Whether the author that {@code record} names signed it. */
+  /** Whether a record was signed by its author. */
   public boolean verify(SignedRecord record) {
     byte[] text = SigningString.ofRecord(record);
     return signedBy(record.author(), record.signed().version(), text, record.signed().signature());
   }
 
   /**
-   * Whether the key behind {@code claimed} signed {@code text}.
+   * Whether a text was signed by the key of an address.
    *
    * @param version {@link SigningString#PLAIN} or {@link SigningString#PERSONAL_SIGN}
    */
   public boolean signedBy(Address claimed, int version, byte[] text, Signature signature) {
     byte[] hash = TextDigest.of(version, text);
     int recoveryId = signature.recoveryId();
-    // Some signers get v wrong, so the other recovery id is tried before saying no.
-    return matches(claimed, curve.recover(hash, signature, recoveryId))
-        || matches(claimed, curve.recover(hash, signature, 1 - recoveryId));
+    // Some signers write a wrong v, so the other recovery id is tried too.
+    return matches(claimed, curve.recover(hash, signature.view(), recoveryId))
+        || matches(claimed, curve.recover(hash, signature.view(), 1 - recoveryId));
   }
 
-  /** Takes the same time wherever the first difference is. */
+  /** Compares in constant time. */
   private static boolean matches(Address claimed, byte[] point) {
     if (point == null) {
       return false;

@@ -1,5 +1,6 @@
 package dev.parley.crypto;
 
+import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Signature;
 import java.security.SecureRandom;
@@ -31,7 +32,7 @@ public final class SigningKey {
   }
 
   public static SigningKey random(SecureRandom random) {
-    return new SigningKey(Secp256k1.load(), PrivateKeys.random(random));
+    return new SigningKey(Secp256k1.load(), PrivateKeyGenerator.random(random));
   }
 
   public static SigningKey random() {
@@ -49,7 +50,7 @@ public final class SigningKey {
    *     dev.parley.protocol.SigningString#PERSONAL_SIGN}
    */
   public Signature sign(int version, byte[] text) {
-    return Signature.of(curve.sign(TextDigest.of(version, text), privateKey));
+    return Signature.of(curve.signRecoverable(TextDigest.of(version, text), privateKey));
   }
 
   /** A copy of the 32 secret bytes. */
@@ -57,7 +58,7 @@ public final class SigningKey {
     return privateKey.clone();
   }
 
-  /** The address: a log must never see the key. */
+  /** The address, so that a log never contains the key. */
   @Override
   public String toString() {
     return "SigningKey[" + address + "]";

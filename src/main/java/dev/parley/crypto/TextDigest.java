@@ -1,10 +1,10 @@
 package dev.parley.crypto;
 
-import dev.parley.protocol.Malformed;
+import dev.parley.base.Malformed;
 import dev.parley.protocol.SigningString;
 import java.nio.charset.StandardCharsets;
 
-/** The hash that ECDSA signs for a text, by signature version. */
+/** Computes the hash that is signed for a text, by signature version. */
 final class TextDigest {
 
   private static final String PERSONAL = "\u0019Ethereum Signed Message:\n";

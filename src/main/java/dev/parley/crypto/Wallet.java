@@ -3,6 +3,8 @@ package dev.parley.crypto;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.base.SecretFile;
+import dev.parley.base.secp256k1.Secp256k1;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -19,8 +21,8 @@ import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * A user's key in a file under a passphrase: Web3 Secret Storage version 3, which Ethereum's
- * wallets read and write too.
+ * A user's key in a file encrypted with a passphrase: Web3 Secret Storage version 3, the format of
+ * Ethereum wallets.
  */
 public final class Wallet {
 
@@ -31,7 +33,7 @@ public final class Wallet {
   private static final int MAX_SALT_LENGTH = 256;
   private static final int CIPHER_KEY_LENGTH = 16;
 
-  /** What a guess at the passphrase costs; a rightful opening costs the same. */
+  /** The cost of trying a passphrase, for attackers and the owner alike. */
   public enum Cost {
     /** About a second, and 256 MiB of memory. */
     STANDARD(1 << 18, 1),
@@ -61,25 +63,29 @@ public final class Wallet {
   public static void create(
       Path file, SigningKey key, char[] passphrase, Cost cost, SecureRandom random)
       throws IOException {
-    OwnerOnlyFile.create(file, encrypt(key, passphrase, cost, random));
+    SecretFile.create(file, encrypt(key, passphrase, cost, random));
   }
 
   /**
-   * Reads a wallet, of this or of another program.
+   * Reads a wallet, also of another program.
    *
    * @throws InvalidKey if the passphrase is wrong, or the file no wallet that can be opened safely
    */
   public static SigningKey read(Path file, char[] passphrase) throws IOException {
-    return decrypt(OwnerOnlyFile.read(file, MAX_FILE_LENGTH), passphrase);
+    return decrypt(HexSecretFile.content(file, MAX_FILE_LENGTH), passphrase);
   }
 
   /** The JSON of a wallet. */
   public static byte[] encrypt(SigningKey key, char[] passphrase, Cost cost, SecureRandom random) {
     byte[] salt = new byte[32];
-    byte[] iv = new byte[16];
     random.nextBytes(salt);
+    return encrypt(key, passphrase, cost.scrypt(salt), random);
+  }
+
+  static byte[] encrypt(
+      SigningKey key, char[] passphrase, KeyDerivation.Scrypt scrypt, SecureRandom random) {
+    byte[] iv = new byte[16];
     random.nextBytes(iv);
-    KeyDerivation.Scrypt scrypt = cost.scrypt(salt);
     byte[] derived = derive(scrypt, passphrase);
     byte[] ciphertext = aesCtr(derived, iv, key.privateKey());
 
@@ -91,7 +97,7 @@ public final class Wallet {
     crypto.putObject("cipherparams").put("iv", HEX.formatHex(iv));
     crypto.put("kdf", "scrypt").put("mac", HEX.formatHex(mac(derived, ciphertext)));
     ObjectNode parameters = crypto.putObject("kdfparams");
-    parameters.put("dklen", KeyDerivation.KEY_LENGTH).put("salt", HEX.formatHex(salt));
+    parameters.put("dklen", KeyDerivation.KEY_LENGTH).put("salt", HEX.formatHex(scrypt.salt()));
     parameters.put("n", scrypt.n()).put("r", scrypt.r()).put("p", scrypt.p());
     return wallet.toString().getBytes(StandardCharsets.UTF_8);
   }

@@ -4,7 +4,7 @@ import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Topic;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hlc;
-import dev.parley.protocol.PeerId;
+import dev.parley.protocol.NodeId;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
 import io.vertx.core.buffer.Buffer;
@@ -17,48 +17,47 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the mesh what this node has written: at once when that was nothing for a while, else what a
- * few milliseconds brought as one batch.
+ * Publishes the records of this node to the mesh. The first record after a pause is sent at once;
+ * later ones are collected for some milliseconds and sent as a batch.
  */
 final class Announcer {
 
   private static final Logger LOG = LoggerFactory.getLogger(Announcer.class);
 
-  /** Between two batches. */
-  private static final long PAUSE_MILLIS = 5;
+  private static final long BATCH_MILLIS = 5;
 
-  /** Below the 64 KiB that many peers accept of an RPC; a single longer record goes alone. */
+  /** Many peers accept 64 KiB in an RPC. A longer record is sent alone. */
   private static final int BATCH_BYTES = 60_000;
 
-  /** Records that wait for a batch; further ones are left to sync. */
+  /** Records that wait for the next batch; further ones reach the peers by sync. */
   private static final int MAX_WAITING = 20_000;
 
-  /** What was stamped before is known to others: it came back by sync after a loss. */
+  /** Older records of this node were lost here and came back by sync, so the others have them. */
   private static final long FRESH_MILLIS = 60_000;
 
   private final Loop loop;
   private final Topic topic;
-  private final PeerId node;
+  private final NodeId node;
   private final LongSupplier clock;
   private final GossipCounters counters;
   private final Map<Domain, List<byte[]>> waiting = new EnumMap<>(Domain.class);
   private int waitingRecords;
-  private long lastAt;
+  private long sentAt;
   private boolean scheduled;
 
-  Announcer(Loop loop, Topic topic, PeerId node, LongSupplier clock, GossipCounters counters) {
+  Announcer(Loop loop, Topic topic, NodeId node, LongSupplier clock, GossipCounters counters) {
     this.loop = loop;
     this.topic = topic;
     this.node = node;
     this.clock = clock;
     this.counters = counters;
-    this.lastAt = loop.now() - PAUSE_MILLIS;
+    this.sentAt = loop.now() - BATCH_MILLIS;
     for (Domain domain : Domain.values()) {
       waiting.put(domain, new ArrayList<>());
     }
   }
 
-  /** Takes what was committed; only this node's own records are its to announce. */
+  /** Publishes those of the records that were written at this node. */
   void committed(List<SignedRecord> records) {
     long fresh = Hlc.of(Math.max(0, clock.getAsLong() - FRESH_MILLIS), 0);
     for (SignedRecord record : records) {
@@ -80,14 +79,14 @@ final class Announcer {
   }
 
   private void schedule() {
-    long pause = lastAt + PAUSE_MILLIS - loop.now();
-    if (pause <= 0) {
+    long delay = sentAt + BATCH_MILLIS - loop.now();
+    if (delay <= 0) {
       send();
       return;
     }
     scheduled = true;
     loop.schedule(
-        pause,
+        delay,
         () -> {
           scheduled = false;
           send();
@@ -95,38 +94,38 @@ final class Announcer {
   }
 
   private void send() {
-    lastAt = loop.now();
+    sentAt = loop.now();
     waitingRecords = 0;
-    batches(Domain.MEMBERS);
-    singly(Domain.IDENTITY);
-    singly(Domain.READS);
-    batches(Domain.MESSAGES);
+    sendBatches(Domain.MEMBERS);
+    sendOneByOne(Domain.IDENTITY);
+    sendOneByOne(Domain.READS);
+    sendBatches(Domain.MESSAGES);
   }
 
-  private void singly(Domain domain) {
+  private void sendOneByOne(Domain domain) {
     List<byte[]> messages = waiting.put(domain, new ArrayList<>());
     messages.forEach(message -> publish(message, 1));
   }
 
-  private void batches(Domain domain) {
+  private void sendBatches(Domain domain) {
     List<byte[]> records = waiting.put(domain, new ArrayList<>());
     int from = 0;
     int bytes = 0;
     for (int i = 0; i < records.size(); i++) {
       int length = records.get(i).length;
       if (i > from && (bytes + length > BATCH_BYTES || i - from == GossipCodec.MAX_RECORDS)) {
-        batch(domain, records.subList(from, i));
+        sendBatch(domain, records.subList(from, i));
         from = i;
         bytes = 0;
       }
       bytes += length;
     }
     if (from < records.size()) {
-      batch(domain, records.subList(from, records.size()));
+      sendBatch(domain, records.subList(from, records.size()));
     }
   }
 
-  private void batch(Domain domain, List<byte[]> records) {
+  private void sendBatch(Domain domain, List<byte[]> records) {
     publish(GossipCodec.encodeBatch(domain, records), records.size());
   }
 
@@ -141,7 +140,7 @@ final class Announcer {
         .onFailure(
             failure -> {
               counters.dropped += records;
-              LOG.debug("not published records={} reason={}", records, failure.getMessage());
+              LOG.debug("{} records were not published: {}", records, failure.getMessage());
             });
   }
 }

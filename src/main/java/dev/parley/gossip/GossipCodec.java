@@ -1,28 +1,28 @@
 package dev.parley.gossip;
 
+import dev.parley.base.Malformed;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.CborReader;
 import dev.parley.protocol.CborWriter;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
-import dev.parley.protocol.Malformed;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The CBOR message set of the topics: a map of one entry, whose key names the variant. */
+/** Encodes the messages of the topics in CBOR: a map of one entry, whose key is the variant. */
 final class GossipCodec {
 
-  /** What the topics carry at most. */
+  /** The largest message of a topic. */
   static final int MAX_BYTES = (1 << 20) - 1_024;
 
-  /** Keys of one query: what an answer can hold when records are small. */
+  /** Keys of one query: an answer has room for as many small records. */
   static final int MAX_KEYS = 1_000;
 
-  /** Records of one batch: a record has at least some 250 bytes, so no honest batch is cut. */
+  /** Records of one batch. Each has at least some 250 bytes, so no honest batch is longer. */
   static final int MAX_RECORDS = 4_096;
 
   private static final int MAX_VARIANT = 64;
@@ -44,7 +44,7 @@ final class GossipCodec {
     return new CborWriter(encoded.length + 32).map(1).text(variant).raw(encoded).toArray();
   }
 
-  /** Encodes a batch of encoded records of a domain that has batches. */
+  /** Encodes a batch of encoded records; only messages and membership operations have batches. */
   static byte[] encodeBatch(Domain domain, List<byte[]> records) {
     String variant = domain == Domain.MESSAGES ? "PutMessageBatch" : "MembershipOpBatch";
     int size = records.stream().mapToInt(record -> record.length).sum();

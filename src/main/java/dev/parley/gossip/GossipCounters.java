@@ -4,17 +4,20 @@ import dev.parley.bus.NetworkState;
 import dev.parley.libp2p.Loop;
 import org.HdrHistogram.Histogram;
 
-/** What gossip counts. Only for the loop's thread. */
+/** Counters of gossip, and how long records take from arrival to commit. For its loop only. */
 final class GossipCounters {
 
   private static final long WINDOW_MILLIS = 60_000;
-  private static final long LONGEST_MICROS = 60_000_000;
+  private static final long MAX_MICROS = 60_000_000;
   private static final int DIGITS = 2;
 
   private final Loop loop;
   private Histogram recent = histogram();
-  private Histogram former = histogram();
-  private long since;
+
+  /** Of the window before, so that quantiles do not start anew with each window. */
+  private Histogram previous = histogram();
+
+  private long windowStart;
   long published;
   long announced;
   long received;
@@ -25,33 +28,33 @@ final class GossipCounters {
 
   GossipCounters(Loop loop) {
     this.loop = loop;
-    this.since = loop.now();
+    this.windowStart = loop.now();
   }
 
   private static Histogram histogram() {
-    return new Histogram(LONGEST_MICROS, DIGITS);
+    return new Histogram(MAX_MICROS, DIGITS);
   }
 
   void committedAfter(long nanos) {
-    turn();
-    recent.recordValue(Math.min(LONGEST_MICROS, nanos / 1_000));
+    rotate();
+    recent.recordValue(Math.min(MAX_MICROS, nanos / 1_000));
   }
 
-  private void turn() {
+  private void rotate() {
     long now = loop.now();
-    if (now - since >= WINDOW_MILLIS) {
-      Histogram older = former;
-      former = recent;
+    if (now - windowStart >= WINDOW_MILLIS) {
+      Histogram older = previous;
+      previous = recent;
       older.reset();
       recent = older;
-      since = now;
+      windowStart = now;
     }
   }
 
-  NetworkState.Gossip state() {
-    turn();
+  NetworkState.Gossip state(long reconnects) {
+    rotate();
     Histogram both = histogram();
-    both.add(former);
+    both.add(previous);
     both.add(recent);
     return new NetworkState.Gossip(
         published,
@@ -61,6 +64,7 @@ final class GossipCounters {
         rejected,
         ignored,
         dropped,
+        reconnects,
         both.getValueAtPercentile(50),
         both.getValueAtPercentile(99));
   }

@@ -6,7 +6,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.SignedRecord;
 import java.util.List;
 
-/** One message of a topic, decoded; what it says is not verified yet. */
+/** A decoded message of a topic; its records are not verified yet. */
 sealed interface GossipMessage {
 
   /** New records of one domain. */
@@ -27,7 +27,7 @@ sealed interface GossipMessage {
     }
   }
 
-  /** What a node found for a {@link Query}. */
+  /** The records that a node has of those in a {@link Query}. */
   record QueryResponse(Bytes id, Domain domain, List<SignedRecord> records)
       implements GossipMessage {
 
@@ -36,6 +36,6 @@ sealed interface GossipMessage {
     }
   }
 
-  /** A variant that means nothing to a full replica, or that a later version brought. */
+  /** A variant that this version does not know. */
   record Ignored(String variant) implements GossipMessage {}
 }

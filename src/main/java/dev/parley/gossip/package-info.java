@@ -1,2 +1,5 @@
-/** Records to the mesh and from it: what this node writes is told, what others tell is verified. */
+/**
+ * New records by gossip: {@link dev.parley.gossip.GossipVerticle} publishes what this node wrote,
+ * and verifies and stores what other nodes publish.
+ */
 package dev.parley.gossip;

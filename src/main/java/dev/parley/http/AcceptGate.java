@@ -9,9 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Backpressure for the thread that accepts connections: it stops while the event loops have too
- * many new ones to open. Without it, a crowd that connects at once would fill the heap with
- * connections before the first of them is counted. The others wait in the kernel's queue.
+ * Applies backpressure to the thread that accepts connections: it pauses while the event loops have
+ * many new connections to open. Otherwise a flood of them would fill the heap before {@link
+ * OpenConnections} counts the first one. Meanwhile the others wait in the kernel's queue.
  */
 final class AcceptGate extends ChannelInboundHandlerAdapter {
 
@@ -20,14 +20,14 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
   private static final AttributeKey<Boolean> INSTALLED =
       AttributeKey.valueOf(AcceptGate.class, "installed");
 
-  private static final int MOST = 128;
+  private static final int MAX_UNOPENED = 128;
 
   private final AtomicInteger unopened = new AtomicInteger();
 
   private AcceptGate() {}
 
-  /** Sees to the server whose connection this is; the first one installs it. */
-  static void watch(Channel connection) {
+  /** Installs the gate at the server of a connection, unless it is installed. */
+  static void install(Channel connection) {
     Channel server = connection.parent();
     if (server != null && server.attr(INSTALLED).setIfAbsent(Boolean.TRUE) == null) {
       server.pipeline().addFirst(new AcceptGate()).addLast(new Failures());
@@ -42,35 +42,35 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
     if (!connection.isOpen()) {
       return;
     }
-    if (unopened.incrementAndGet() == MOST) {
+    if (unopened.incrementAndGet() == MAX_UNOPENED) {
       server.config().setAutoRead(false);
-      if (unopened.get() <= MOST / 2) {
-        // They were opened meanwhile, and nobody else will go on.
+      if (unopened.get() <= MAX_UNOPENED / 2) {
+        // The event loops opened them meanwhile, and will not resume reading again.
         server.config().setAutoRead(true);
       }
     }
-    // Runs when its event loop has opened it, and all that came before it.
+    // Runs after the event loop has opened this connection and all earlier ones.
     connection.eventLoop().execute(() -> opened(server));
   }
 
   private void opened(Channel server) {
-    if (unopened.decrementAndGet() == MOST / 2) {
+    if (unopened.decrementAndGet() == MAX_UNOPENED / 2) {
       server.config().setAutoRead(true);
     }
   }
 
-  /** Says once in words what Netty would say each second with a trace. It tries again by itself. */
+  /** Logs failures to accept once a minute; Netty would log a stack trace each second. */
   private static final class Failures extends ChannelInboundHandlerAdapter {
 
-    private static final long AGAIN_NANOS = 60_000_000_000L;
+    private static final long LOG_PERIOD_NANOS = 60_000_000_000L;
 
-    private long toldAt = System.nanoTime() - AGAIN_NANOS;
+    private long loggedAt = System.nanoTime() - LOG_PERIOD_NANOS;
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      if (System.nanoTime() - toldAt >= AGAIN_NANOS) {
-        toldAt = System.nanoTime();
-        LOG.warn("clients wait to be accepted: {}", cause.getMessage());
+      if (System.nanoTime() - loggedAt >= LOG_PERIOD_NANOS) {
+        loggedAt = System.nanoTime();
+        LOG.warn("connections cannot be accepted now: {}", cause.getMessage());
       }
     }
   }

@@ -4,16 +4,17 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Collects bodies up to a limit. How long a body may take is the business of {@link SlowSenders},
- * and how many may arrive at once that of {@link MemoryBudget}.
+ * Reads request bodies up to a size limit. {@link RequestTimeoutHandler} limits how long a body may
+ * take, and {@link MemoryBudget} how many may arrive at once.
  */
 final class BodyReader {
 
-  /** A sender that brings less than this between two looks has stalled. */
-  private static final int PROGRESS = 16 * 1024;
+  /** A sender makes progress with every so many bytes. */
+  private static final int PROGRESS_BYTES = 16 * 1024;
 
   private final int maxBytes;
 
@@ -21,7 +22,7 @@ final class BodyReader {
     this.maxBytes = maxBytes;
   }
 
-  /** The length that a body may have, as far as its head tells. */
+  /** The declared length of the body, or the limit if it comes in chunks. */
   long expectedLength(HttpServerRequest request) {
     long declared = declaredLength(request);
     return declared > 0 || !hasBody(request) ? declared : maxBytes;
@@ -47,28 +48,35 @@ final class BodyReader {
   /** Throws unless the body is declared to be JSON and within the limit. */
   void requireAcceptable(HttpServerRequest request) {
     if (!isJson(request.headers().get(HttpHeaders.CONTENT_TYPE))) {
-      throw Refused.because(Code.UNSUPPORTED_MEDIA_TYPE, "Content-Type must be application/json");
+      throw HttpError.because(
+          ErrorCode.UNSUPPORTED_MEDIA_TYPE, "Content-Type must be application/json");
     }
     if (declaredLength(request) > maxBytes) {
       throw tooLarge();
     }
   }
 
-  /** Reads the body of a call, then goes on with it. */
-  void read(Call call, Runnable whenComplete) {
-    HttpServerRequest request = call.request();
+  /** Reads the body of a request, and passes it on when it is complete. */
+  void read(HttpExchange exchange, Consumer<byte[]> whenComplete) {
+    HttpServerRequest request = exchange.request();
     if ("100-continue".equalsIgnoreCase(request.headers().get(HttpHeaders.EXPECT))) {
-      call.response().writeContinue();
+      exchange.response().writeContinue();
     }
-    call.receiving();
-    Body body = new Body(call, whenComplete);
+    exchange
+        .memory()
+        .startTransfer(
+            () ->
+                exchange.fail(
+                    HttpError.because(
+                        ErrorCode.OVERLOADED, "others wait for memory: send faster")));
+    Body body = new Body(exchange, whenComplete);
     request.handler(body::add);
     request.endHandler(end -> body.complete());
     request.exceptionHandler(gone -> body.abandon());
   }
 
-  private Refused tooLarge() {
-    return Refused.because(Code.TOO_LARGE, "a body may have at most " + maxBytes + " bytes");
+  private HttpError tooLarge() {
+    return HttpError.because(ErrorCode.TOO_LARGE, "a body may have at most " + maxBytes + " bytes");
   }
 
   private static boolean isJson(String contentType) {
@@ -87,58 +95,54 @@ final class BodyReader {
 
   private final class Body {
 
-    private final Call call;
-    private final Runnable whenComplete;
+    private final HttpExchange exchange;
+    private final Consumer<byte[]> whenComplete;
     private Buffer content;
     private int size;
-    private int pieces;
+    private int chunks;
     private int progress;
 
-    Body(Call call, Runnable whenComplete) {
-      this.call = call;
+    Body(HttpExchange exchange, Consumer<byte[]> whenComplete) {
+      this.exchange = exchange;
       this.whenComplete = whenComplete;
     }
 
     void add(Buffer chunk) {
-      if (call.isAnswered()) {
+      if (exchange.hasEnded()) {
         return;
       }
       if (size + chunk.length() > maxBytes) {
-        give(tooLarge());
+        content = null;
+        exchange.fail(tooLarge());
         return;
       }
       size += chunk.length();
-      if (size - progress >= PROGRESS) {
+      if (size - progress >= PROGRESS_BYTES) {
         progress = size;
-        call.moved();
+        exchange.memory().progress();
       }
       if (content == null) {
-        // Most bodies come in one piece, which is not copied.
+        // Most bodies come in one chunk, which is not copied.
         content = chunk;
       } else {
-        content = pieces++ == 0 ? Buffer.buffer().appendBuffer(content) : content;
+        content = chunks++ == 0 ? Buffer.buffer().appendBuffer(content) : content;
         content.appendBuffer(chunk);
       }
     }
 
     void complete() {
-      if (!call.isAnswered()) {
-        call.received();
-        call.body(content == null ? new byte[0] : content.getBytes());
+      if (!exchange.hasEnded()) {
+        exchange.memory().endTransfer();
+        byte[] complete = content == null ? new byte[0] : content.getBytes();
         content = null;
-        whenComplete.run();
+        whenComplete.accept(complete);
       }
     }
 
     void abandon() {
-      if (!call.isAnswered()) {
-        call.abandon();
+      if (!exchange.hasEnded()) {
+        exchange.abandon();
       }
-    }
-
-    private void give(Refused refused) {
-      content = null;
-      call.refuse(refused);
     }
   }
 }

@@ -7,10 +7,10 @@ import io.vertx.core.net.SocketAddress;
 import java.util.Arrays;
 import java.util.List;
 
-/** Under which key a request's IP address is limited. */
+/** The key under which limits count a client: its IPv4 address, or its IPv6 network. */
 final class ClientIp {
 
-  /** One subscriber of IPv6 holds at least this many leading bytes' worth of addresses. */
+  /** Bytes of the network: one IPv6 subscriber has at least a /64. */
   private static final int IPV6_PREFIX = 8;
 
   private final boolean trustForwardedFor;
@@ -24,7 +24,7 @@ final class ClientIp {
     return ip == null ? of(request.connection().remoteAddress()) : key(ip);
   }
 
-  /** The key of whoever is at the other end of a connection, a proxy perhaps. */
+  /** The key of the other end of a connection, which may be a proxy. */
   static Object of(SocketAddress remote) {
     return remote == null || remote.hostAddress() == null ? "" : key(remote.hostAddress());
   }
@@ -33,7 +33,7 @@ final class ClientIp {
     return ip.indexOf(':') < 0 ? ip : network(ip);
   }
 
-  /** What the nearest proxy appended; everything before it is the client's own claim. */
+  /** The address that the nearest proxy appended. A client can forge everything before it. */
   private static String forwarded(HttpServerRequest request) {
     List<String> values = request.headers().getAll("x-forwarded-for");
     if (values.isEmpty()) {

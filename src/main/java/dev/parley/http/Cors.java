@@ -4,10 +4,14 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
-import java.util.HashSet;
+import java.util.Collection;
 import java.util.Set;
 
-/** Which pages' scripts may call the node. No cookies are used, so credentials need no consent. */
+/**
+ * Sets the CORS headers. vertx-web's handler does not fit: it refuses requests from origins that
+ * are not allowed, also those from the node's own pages and preflights whose error a page should
+ * read.
+ */
 final class Cors {
 
   private static final CharSequence ORIGIN = HttpHeaders.createOptimized("origin");
@@ -24,49 +28,52 @@ final class Cors {
       HttpHeaders.createOptimized("access-control-request-method");
   private static final CharSequence RESOURCE_POLICY =
       HttpHeaders.createOptimized("cross-origin-resource-policy");
+
+  /** The origin of sandboxed pages: the node's reference of the API, or anybody's. */
+  static final String SANDBOX = "null";
+
   private static final CharSequence SAME_ORIGIN = HttpHeaders.createOptimized("same-origin");
 
   private final Set<String> origins;
+  private final boolean local;
   private final boolean any;
 
-  Cors(Iterable<String> allowed) {
-    Set<String> all = new HashSet<>();
-    allowed.forEach(all::add);
-    this.any = all.contains("*");
-    this.origins = Set.copyOf(all);
+  /**
+   * @param allowed origins, {@code *} for all; none for the default
+   * @param local whether the node serves this machine only: then the default is its own pages
+   */
+  Cors(Collection<String> allowed, boolean local) {
+    this.any = allowed.contains("*") || allowed.isEmpty() && !local;
+    this.origins = Set.copyOf(allowed);
+    this.local = local;
   }
 
-  /** Keeps an answer from the pages of all other origins. */
+  /** Whether pages of an origin may call the node. */
+  boolean allows(String origin) {
+    return any || origins.contains(origin) || local && LocalMachine.isOrigin(origin);
+  }
+
+  /** Hides a response from pages of other origins. */
   static void forbid(HttpServerResponse response) {
     response.putHeader(RESOURCE_POLICY, SAME_ORIGIN);
   }
 
-  /** Adds what a browser wants to see in any answer. */
+  /** Adds the headers of a response that is no preflight. */
   void allow(HttpServerRequest request, HttpServerResponse response) {
     String origin = request.headers().get(ORIGIN);
     if (!any) {
-      String others = response.headers().get(HttpHeaders.VARY);
-      response.putHeader(HttpHeaders.VARY, others == null ? ORIGIN : others + ", origin");
+      String vary = response.headers().get(HttpHeaders.VARY);
+      response.putHeader(HttpHeaders.VARY, vary == null ? ORIGIN : vary + ", origin");
     }
     if (origin == null
-        || !any && !origins.contains(origin)
-        || response.headers().contains(RESOURCE_POLICY)) {
+        || !allows(origin) && !(local && origin.equals(SANDBOX))
+        || response.headers().contains(RESOURCE_POLICY)
+        || response.headers().contains(ALLOW_ORIGIN)) {
       return;
     }
     response.putHeader(ALLOW_ORIGIN, any ? ANY : origin).putHeader(EXPOSE, EXPOSED);
   }
 
-  /** Whether a page asks that is neither this node's own nor of an origin that was named. */
-  boolean isForeign(HttpServerRequest request) {
-    String origin = request.headers().get(ORIGIN);
-    if (origin == null || origins.contains(origin)) {
-      return false;
-    }
-    int host = origin.indexOf("://") + 3;
-    return host < 3 || !origin.substring(host).equals(request.headers().get(HttpHeaders.HOST));
-  }
-
-  /** Whether a browser asks if a page may send a request. */
   static boolean isPreflight(HttpServerRequest request) {
     return HttpMethod.OPTIONS.equals(request.method())
         && request.headers().contains(REQUEST_METHOD)
@@ -74,8 +81,7 @@ final class Cors {
   }
 
   /**
-   * Lets the real request come, whatever its path: a page can read the error that it gets, but not
-   * one that answers the preflight.
+   * Allows the request, whatever its path: a page can read an error, but not that of a preflight.
    */
   static void answerPreflight(HttpServerResponse response) {
     response

@@ -1,10 +1,10 @@
 package dev.parley.http;
 
+import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;
-import dev.parley.protocol.Malformed;
-import dev.parley.protocol.PeerId;
+import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
 import dev.parley.protocol.SigningString;
@@ -12,15 +12,17 @@ import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 
 /**
- * What the five signature headers claim: well-formed and for this node, not yet proven.
+ * The values of the five signature headers. They are well-formed and for this node, but the
+ * signature is not verified yet.
  *
- * @param receivedMs the node's time when they came
+ * @param receivedMs the node's time when the request arrived
  */
 record Credentials(
-    Address user, long ts, PeerId node, int version, Signature signature, long receivedMs) {
+    Address user, long ts, NodeId node, int version, Signature signature, long receivedMs) {
 
   static final String ALLOWED_HEADERS =
-      "X-User, X-Ts, X-Node, X-Sig, X-Sig-Version, Content-Type, If-None-Match, X-Request-Id";
+      "X-User, X-Ts, X-Node, X-Sig, X-Sig-Version, Content-Type, If-None-Match, Last-Event-ID,"
+          + " X-Request-Id, X-Page-Code";
 
   private static final CharSequence X_USER = HttpHeaders.createOptimized("X-User");
   private static final CharSequence X_TS = HttpHeaders.createOptimized("X-Ts");
@@ -28,7 +30,12 @@ record Credentials(
   private static final CharSequence X_SIG = HttpHeaders.createOptimized("X-Sig");
   private static final CharSequence X_SIG_VERSION = HttpHeaders.createOptimized("X-Sig-Version");
 
-  static Credentials of(MultiMap headers, PeerId thisNode, long nowMs) {
+  /** Whether a request without a need for it claims to be signed. */
+  static boolean areIn(MultiMap headers) {
+    return headers.contains(X_SIG);
+  }
+
+  static Credentials of(MultiMap headers, NodeId thisNode, long nowMs) {
     String user = required(headers, X_USER);
     String ts = required(headers, X_TS);
     String node = required(headers, X_NODE);
@@ -40,28 +47,28 @@ record Credentials(
     Signature parsedSignature = signature(signature);
     int parsedVersion = version(version);
     if (!node.equals(thisNode.toString())) {
-      throw Refused.because(Code.WRONG_NODE, "X-Node must be " + thisNode);
+      throw HttpError.because(ErrorCode.WRONG_NODE, "X-Node must be " + thisNode);
     }
     return new Credentials(address, time, thisNode, parsedVersion, parsedSignature, nowMs);
   }
 
-  /** Whether they were signed near the time at which they came. */
+  /** Whether the signed time is near the time of arrival. */
   boolean isFresh() {
     return isFresh(ts, receivedMs);
   }
 
-  /** Whether they may be a repeat: a record that is stored already is known however old it is. */
+  /** Whether the signed time is too old. Such a record is accepted if it is stored already. */
   boolean isLate() {
     return ts < receivedMs && !isFresh();
   }
 
-  /** Whether a signed time is close enough to now. */
+  /** Whether a signed time is within the window around now. */
   static boolean isFresh(long ts, long nowMs) {
-    // Both are positive, so that the difference cannot overflow.
+    // Both are positive, so the difference cannot overflow.
     return Math.abs(ts - nowMs) <= Limits.REQUEST_WINDOW_MS;
   }
 
-  /** These claims as those of a record without a stamp. */
+  /** The same for a record that has no hlc yet. */
   Signed toSigned() {
     return new Signed(user, ts, node, version, signature, 0);
   }
@@ -69,7 +76,7 @@ record Credentials(
   private static String required(MultiMap headers, CharSequence name) {
     String value = headers.get(name);
     if (value == null) {
-      throw Refused.because(Code.MISSING_HEADER, name + " is missing");
+      throw HttpError.because(ErrorCode.MISSING_HEADER, name + " is missing");
     }
     return value;
   }
@@ -78,7 +85,7 @@ record Credentials(
     try {
       return Address.parse(text);
     } catch (Malformed malformed) {
-      throw Refused.invalid(X_USER.toString(), malformed.reason());
+      throw HttpError.invalid(X_USER.toString(), malformed.reason());
     }
   }
 
@@ -86,7 +93,7 @@ record Credentials(
     try {
       return Hlc.parse(text, X_TS.toString());
     } catch (Malformed malformed) {
-      throw Refused.invalid(X_TS.toString(), "must be milliseconds since the epoch");
+      throw HttpError.invalid(X_TS.toString(), "must be milliseconds since the epoch");
     }
   }
 
@@ -94,7 +101,7 @@ record Credentials(
     try {
       return Signature.parse(text);
     } catch (Malformed malformed) {
-      throw Refused.because(Code.BAD_SIGNATURE, "X-Sig " + malformed.reason());
+      throw HttpError.because(ErrorCode.BAD_SIGNATURE, "X-Sig " + malformed.reason());
     }
   }
 
@@ -103,17 +110,18 @@ record Credentials(
       case "1" -> SigningString.PLAIN;
       case "2" -> SigningString.PERSONAL_SIGN;
       default ->
-          throw Refused.because(Code.UNSUPPORTED_SIG_VERSION, "X-Sig-Version must be 1 or 2");
+          throw HttpError.because(
+              ErrorCode.UNSUPPORTED_SIG_VERSION, "X-Sig-Version must be 1 or 2");
     };
   }
 
-  /** Refuses a request because of its time. */
-  Refused stale() {
-    return Refused.because(
-        Code.STALE_TIMESTAMP,
+  /** The error for a signed time outside the window. */
+  HttpError stale() {
+    return HttpError.because(
+        ErrorCode.STALE_TIMESTAMP,
         "X-Ts must be within "
             + Limits.REQUEST_WINDOW_MS / 1_000
-            + " s of this node's clock, which says "
+            + " s of this node's time, "
             + receivedMs);
   }
 }

@@ -3,7 +3,7 @@ package dev.parley.http;
 import io.vertx.core.http.HttpMethod;
 import java.util.Set;
 
-/** Every path and method that the node answers: the one table behind routes, metrics and tests. */
+/** All endpoints: the table for routing, authentication, metrics and tests. */
 public enum Endpoint {
   SEND_TO_DIALOG(HttpMethod.POST, "/dialogs/{peer}/messages", Access.RECORD, "wait"),
   READ_DIALOG(HttpMethod.GET, "/dialogs/{peer}/messages", Access.REQUEST, Range.NAMES),
@@ -15,38 +15,58 @@ public enum Endpoint {
   MARK_GROUP(HttpMethod.POST, "/groups/{chat_id}/messages/read", Access.RECORD, "wait"),
   CONVERSATIONS(HttpMethod.GET, "/conversations", Access.REQUEST, "limit", "after", "only"),
   OPS(HttpMethod.POST, "/groups/{chat_id}/ops", Access.REQUEST, "wait"),
-  LEAVE(HttpMethod.DELETE, "/groups/{chat_id}/membership", Access.RECORD, "wait"),
+  READ_OPS(HttpMethod.GET, "/groups/{chat_id}/ops", Access.REQUEST, "limit", "after"),
+  LEAVE(HttpMethod.DELETE, "/groups/{chat_id}/membership", Access.RECORD, "wait", "prev"),
   MEMBERS(HttpMethod.GET, "/groups/{chat_id}/members", Access.REQUEST, "limit", "after"),
   PUBLISH_IDENTITY(HttpMethod.PUT, "/identity", Access.RECORD, "wait"),
   IDENTITY(HttpMethod.GET, "/identity/{address}", Access.REQUEST),
   RECORD(HttpMethod.GET, "/records/{record_id}", Access.REQUEST),
+  EVENTS(HttpMethod.GET, "/events", Access.REQUEST, "after"),
+  SUBSCRIPTIONS(HttpMethod.GET, "/push", Access.REQUEST),
+  SUBSCRIBE(HttpMethod.POST, "/push", Access.REQUEST),
+  UNSUBSCRIBE(HttpMethod.DELETE, "/push/{id}", Access.REQUEST),
   NODE(HttpMethod.GET, "/node", Access.OPEN),
+  OPERATOR(HttpMethod.GET, "/operator", Access.REQUEST),
+  OPERATOR_CODE(HttpMethod.POST, "/operator/code", Access.REQUEST),
+  OPERATOR_COMPARISON(HttpMethod.POST, "/operator/comparison", Access.REQUEST),
+  ADD_BOOTSTRAP(HttpMethod.POST, "/operator/bootstrap", Access.REQUEST),
+  REMOVE_BOOTSTRAP(HttpMethod.DELETE, "/operator/bootstrap/{peer_id}", Access.REQUEST),
+  BLOCK(HttpMethod.POST, "/operator/blocked", Access.REQUEST),
+  UNBLOCK(HttpMethod.DELETE, "/operator/blocked/{peer_id}", Access.REQUEST),
+  CHECK_STORE(HttpMethod.POST, "/operator/check", Access.REQUEST),
+  LOG_LEVEL(HttpMethod.POST, "/operator/log", Access.REQUEST),
+  OPERATOR_REPORT(HttpMethod.GET, "/operator/report", Access.REQUEST),
   LIVE(HttpMethod.GET, "/health/live", Access.OPEN),
   READY(HttpMethod.GET, "/health/ready", Access.OPEN),
   METRICS(HttpMethod.GET, "/metrics", Access.OPEN),
   OPENAPI(HttpMethod.GET, "/openapi.json", Access.PAGE),
   REFERENCE(HttpMethod.GET, "/api", Access.PAGE),
   REFERENCE_SCRIPT(HttpMethod.GET, "/api/scalar.js", Access.PAGE),
+  REFERENCE_SIGNER(HttpMethod.GET, "/api/try.js", Access.PAGE),
   DOCS(HttpMethod.GET, "/docs", Access.PAGE),
-  DOCS_PAGE(HttpMethod.GET, "/docs/{page}", Access.PAGE),
+  DOCS_PAGE(HttpMethod.GET, "/docs/{chapter}/{page}", Access.PAGE),
+  DOCS_SCRIPT(HttpMethod.GET, "/docs.js", Access.PAGE),
+  DOCS_SEARCH(HttpMethod.GET, "/docs-search.js", Access.PAGE),
   HOME(HttpMethod.GET, "/", Access.PAGE),
+  CLIENT(HttpMethod.GET, "/client/{file}", Access.PAGE),
+  WORKER(HttpMethod.GET, "/worker.js", Access.PAGE),
   STYLE(HttpMethod.GET, "/style.css", Access.PAGE),
   ICON(HttpMethod.GET, "/favicon.svg", Access.PAGE);
 
-  /** What a request must prove. */
+  /** What a request must be signed with. */
   public enum Access {
     /** Nothing. */
     OPEN,
-    /** Nothing; the answer is a file that changes only with the software. */
+    /** Nothing. The endpoint serves a page or file. */
     PAGE,
-    /** That the user signed this very request. */
+    /** A signature of the request by the user. */
     REQUEST,
-    /** That the user signed the record that the request makes. */
+    /** A signature of the record that the request creates. */
     RECORD
   }
 
   private static final class Range {
-    static final String[] NAMES = {"limit", "after", "from_ts", "to_ts", "order"};
+    static final String[] NAMES = {"limit", "after", "from_ts", "to_ts", "order", "only"};
   }
 
   private final HttpMethod method;
@@ -65,7 +85,7 @@ public enum Endpoint {
     return method;
   }
 
-  /** The path, its parameters in braces. */
+  /** The path, with parameters in braces. */
   public String template() {
     return template;
   }
@@ -74,7 +94,7 @@ public enum Endpoint {
     return access;
   }
 
-  /** The names of the query parameters that it knows. */
+  /** The names of the allowed query parameters. */
   public Set<String> query() {
     return query;
   }
@@ -92,9 +112,9 @@ public enum Endpoint {
   }
 
   /**
-   * Whether an answer has texts of people who must not learn each other's. It is never compressed:
-   * whoever writes to a user and watches the lengths of encrypted answers could guess the rest
-   * (BREACH). In one chat all have the same texts.
+   * Whether a response has texts from several chats. It is never compressed, because of the BREACH
+   * attack: somebody who writes to a user and sees the length of the encrypted responses could
+   * guess what others wrote. Within one chat, everybody knows all texts.
    */
   boolean mixesSecrets() {
     return this == CONVERSATIONS;

@@ -1,23 +1,24 @@
 package dev.parley.http;
 
+import dev.parley.base.Records;
 import java.time.Duration;
 
 /**
- * What clients may ask of the process as a whole; the instances share it out. Immutable.
+ * Limits of the HTTP server, for all event loops together. Immutable.
  *
- * @param bodyBytes of one request, 256 KiB; above it 413
- * @param memoryBytes of requests and answers, from a body's first byte until the client has taken
- *     the answer, a fifth of the heap; above it requests wait, for 5 s at most, then 503
- * @param inFlight complete requests without an answer, 2 400; above it 503
- * @param connections open at once, 20 000, and fewer if the heap is small; above it an idle one is
- *     closed for each new one
- * @param connectionsPerIp the same for one IP address (of IPv6: one /64), 1 000; not for a trusted
+ * @param bodyBytes maximum size of a request body, 256 KiB; above it 413
+ * @param memoryBytes memory for requests and responses, from a body's first byte until the client
+ *     has the response, a fifth of the heap; above it requests wait for up to 5 s, then 503
+ * @param inFlight complete requests without a response, 2 400; above it 503
+ * @param connections open connections, 20 000, or fewer if the heap is small; above it a new one
+ *     replaces an idle one
+ * @param connectionsPerIp the same for one IPv4 address or IPv6 /64, 1 000; not behind a trusted
  *     proxy
- * @param headerBytes of one request, 8 KiB; above it 431
- * @param uriBytes of the request line, 4 KiB; above it 414
- * @param backlog connections that the kernel holds for us, 4 096
- * @param idle how long a connection may be silent, 30 s
- * @param request how long a request may take to arrive, 10 s; then 408 and close
+ * @param headerBytes maximum size of the headers, 8 KiB; above it 431
+ * @param uriBytes maximum length of the request line, 4 KiB; above it 414
+ * @param backlog connections that wait in the kernel to be accepted, 4 096
+ * @param idle time after which a silent connection is closed, 30 s
+ * @param request time that a request may take to arrive, 10 s; then 408
  */
 public record HttpLimits(
     int bodyBytes,
@@ -31,8 +32,8 @@ public record HttpLimits(
     Duration idle,
     Duration request) {
 
-  /** What an idle connection takes of the heap. */
-  public static final int CONNECTION_BYTES = 10 * 1024;
+  /** Heap that an idle connection takes, also one with an event stream. */
+  public static final int CONNECTION_BYTES = 6 * 1024;
 
   private static final long HEAP = Runtime.getRuntime().maxMemory();
 
@@ -63,77 +64,27 @@ public record HttpLimits(
         Duration.ofSeconds(10));
   }
 
-  public HttpLimits withBodyBytes(int bytes) {
-    return new HttpLimits(
-        bytes,
-        memoryBytes,
-        inFlight,
-        connections,
-        connectionsPerIp,
-        headerBytes,
-        uriBytes,
-        backlog,
-        idle,
-        request);
+  public HttpLimits withBodyBytes(int bodyBytes) {
+    return Records.with(this, "bodyBytes", bodyBytes);
   }
 
-  public HttpLimits withInFlight(int requests) {
-    return new HttpLimits(
-        bodyBytes,
-        memoryBytes,
-        requests,
-        connections,
-        connectionsPerIp,
-        headerBytes,
-        uriBytes,
-        backlog,
-        idle,
-        request);
+  public HttpLimits withInFlight(int inFlight) {
+    return Records.with(this, "inFlight", inFlight);
   }
 
-  public HttpLimits withMemoryBytes(long bytes) {
-    return new HttpLimits(
-        bodyBytes,
-        bytes,
-        inFlight,
-        connections,
-        connectionsPerIp,
-        headerBytes,
-        uriBytes,
-        backlog,
-        idle,
-        request);
+  public HttpLimits withMemoryBytes(long memoryBytes) {
+    return Records.with(this, "memoryBytes", memoryBytes);
   }
 
-  public HttpLimits withConnections(int open, int ofIp) {
-    return new HttpLimits(
-        bodyBytes,
-        memoryBytes,
-        inFlight,
-        open,
-        ofIp,
-        headerBytes,
-        uriBytes,
-        backlog,
-        idle,
-        request);
+  public HttpLimits withConnections(int connections, int connectionsPerIp) {
+    return Records.with(this, "connections", connections, "connectionsPerIp", connectionsPerIp);
   }
 
-  public HttpLimits withTimes(Duration newIdle, Duration newRequest) {
-    return new HttpLimits(
-        bodyBytes,
-        memoryBytes,
-        inFlight,
-        connections,
-        connectionsPerIp,
-        headerBytes,
-        uriBytes,
-        backlog,
-        newIdle,
-        newRequest);
+  public HttpLimits withTimes(Duration idle, Duration request) {
+    return Records.with(this, "idle", idle, "request", request);
   }
 
-  /** One instance's share of a limit, at least 1. */
+  /** The share of one event loop, at least 1. */
   static int share(int limit, int instances) {
     return Math.max(1, (limit + instances - 1) / instances);
   }

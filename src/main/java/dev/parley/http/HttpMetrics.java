@@ -1,7 +1,9 @@
 package dev.parley.http;
 
+import dev.parley.bus.StoreCondition;
 import dev.parley.bus.StoreStats;
 import dev.parley.bus.Warning;
+import dev.parley.http.health.Observation.Incidents;
 import dev.parley.protocol.Domain;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -16,11 +18,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * What is counted, shared by all instances. Every label comes from a closed set, so that no client
- * can make the node keep more series.
+ * Metrics of the HTTP server, shared by all event loops. Every label has a fixed set of values, so
+ * clients cannot create new time series.
  */
 final class HttpMetrics {
 
@@ -29,7 +32,7 @@ final class HttpMetrics {
 
   private static final int STATUSES = 600;
 
-  /** What is shown while the store does not answer. */
+  /** Shown while the store does not answer. */
   static final StoreStats NO_STORE =
       new StoreStats(List.of(0L, 0L, 0L, 0L), 0, 0, 0, false, List.of());
 
@@ -37,43 +40,44 @@ final class HttpMetrics {
   private final Timer[] timers = new Timer[Endpoint.values().length + 1];
   private final AtomicReferenceArray<Counter> statuses =
       new AtomicReferenceArray<>(timers.length * STATUSES);
-  private final Counter[] refusals = new Counter[Code.values().length];
+  private final Counter[] refusals = new Counter[ErrorCode.values().length];
   private final AtomicInteger inFlight = new AtomicInteger();
   private final AtomicInteger connections = new AtomicInteger();
-  private final Counter gaveWay;
-  private final Counter turnedAway;
+  private final Counter replaced;
+  private final Counter refusedConnections;
   private final MemoryBudget.Gauges memory = new MemoryBudget.Gauges();
   private volatile StoreStats store = NO_STORE;
+  private volatile StoreCondition condition = StoreCondition.UNKNOWN;
   private volatile List<Warning> network = List.of();
 
   /**
-   * @param memoryBytes what all requests and answers may take
+   * @param memoryBytes the limit for all requests and responses
    */
   HttpMetrics(MeterRegistry registry, long memoryBytes) {
     this.registry = registry;
     for (int i = 0; i < timers.length; i++) {
       timers[i] = timer(i);
     }
-    for (Code code : Code.values()) {
+    for (ErrorCode code : ErrorCode.values()) {
       refusals[code.ordinal()] =
           Counter.builder("parley.http.refusals")
-              .description("Requests answered with an error, by code")
+              .description("Error responses by code")
               .tag("code", code.toString())
               .register(registry);
     }
-    gauge("parley.http.in.flight", "Requests that wait for an answer", inFlight);
+    gauge("parley.http.in.flight", "Requests without a response yet", inFlight);
     gauge("parley.http.connections", "Open connections", connections);
-    gaveWay = closed("idle");
-    turnedAway = closed("new");
+    replaced = closed("idle");
+    refusedConnections = closed("new");
     Gauge.builder("parley.http.memory.limit", () -> memoryBytes)
-        .description("Bytes that requests and answers may take")
+        .description("Limit of the memory for requests and responses, in bytes")
         .register(registry);
     Gauge.builder("parley.http.memory", memory.used(), AtomicLong::get)
-        .description("Bytes set aside for requests and answers")
+        .description("Memory of requests and responses, in bytes")
         .register(registry);
     gauge("parley.http.memory.waiting", "Requests that wait for memory", memory.waiting());
     FunctionCounter.builder("parley.http.memory.refused", memory.refused(), AtomicLong::get)
-        .description("Requests that got no memory in time")
+        .description("Requests that got no memory within 5 seconds")
         .register(registry);
     storeGauges();
   }
@@ -90,13 +94,21 @@ final class HttpMetrics {
     counter.increment();
   }
 
-  void refused(Code code) {
+  void refused(ErrorCode code) {
     refusals[code.ordinal()].increment();
   }
 
-  /** Counts a request that did not arrive in time: there is no call for it. */
-  void tooSlow() {
-    refused(Code.REQUEST_TIMEOUT);
+  /** The counters that tell of problems. */
+  Incidents incidents() {
+    return new Incidents(
+        count(ErrorCode.OVERLOADED),
+        count(ErrorCode.RATE_LIMITED),
+        count(ErrorCode.INTERNAL),
+        (long) (replaced.count() + refusedConnections.count()));
+  }
+
+  private long count(ErrorCode code) {
+    return (long) refusals[code.ordinal()].count();
   }
 
   MemoryBudget.Gauges memory() {
@@ -111,31 +123,33 @@ final class HttpMetrics {
     return connections;
   }
 
-  /** Counts an idle connection that was closed for a new one. */
-  void connectionGaveWay() {
-    gaveWay.increment();
+  /** Counts an idle connection that a new one replaced. */
+  void connectionReplaced() {
+    replaced.increment();
   }
 
-  /** Counts a new connection that was closed, as there were too many and none was idle. */
+  /** Counts a new connection that was closed, because no other was idle. */
   void connectionRefused() {
-    turnedAway.increment();
+    refusedConnections.increment();
   }
 
   private Counter closed(String which) {
     return Counter.builder("parley.http.connections.closed")
-        .description("Connections closed because there were too many")
+        .description(
+            "Connections closed at the limit of open ones: an idle one for a new one, or the new one if none was idle")
         .tag("which", which)
         .register(registry);
   }
 
-  /** Takes what the store said of itself, for the next scrape. */
-  void store(StoreStats stats) {
+  /** Sets the values of the store for the next scrape. */
+  void store(StoreStats stats, StoreCondition newCondition) {
     this.store = stats;
+    this.condition = newCondition;
   }
 
   private Timer timer(int row) {
     return Timer.builder("parley.http.requests")
-        .description("Time from a request's head to its answer")
+        .description("Time from a request's head to its response")
         .tag("endpoint", label(row))
         .serviceLevelObjectives(
             Duration.ofMillis(1),
@@ -148,7 +162,7 @@ final class HttpMetrics {
 
   private Counter statusCounter(int row, int status) {
     return Counter.builder("parley.http.responses")
-        .description("Answers by endpoint and status")
+        .description("Responses by endpoint and status")
         .tag("endpoint", label(row))
         .tag("status", Integer.toString(status))
         .register(registry);
@@ -163,24 +177,50 @@ final class HttpMetrics {
   private void storeGauges() {
     for (Domain domain : Domain.values()) {
       Gauge.builder("parley.store.records", this, own -> own.store.records().get(domain.ordinal()))
-          .description("Records held, by domain")
+          .description("Stored records")
           .tag("domain", domain.kind())
           .register(registry);
     }
-    store("parley.store.disk", "Bytes of tables and logs", StoreStats::diskBytes);
-    store("parley.store.memory", "Bytes outside the heap", StoreStats::memoryBytes);
-    store("parley.store.queued", "Records that wait for the writer", StoreStats::queued);
+    store("parley.store.disk", "Bytes of tables and logs on the disk", StoreStats::diskBytes);
     store(
-        "parley.store.writable", "1 while writes are taken", stats -> stats.writable() ? 1.0 : 0.0);
+        "parley.store.memory",
+        "Bytes that the database uses outside of the Java heap",
+        StoreStats::memoryBytes);
+    store("parley.store.queued", "Records waiting for the writer", StoreStats::queued);
+    store(
+        "parley.store.writable",
+        "1 while the store accepts writes",
+        stats -> stats.writable() ? 1.0 : 0.0);
+    condition("parley.store.disk.free", "Free bytes on the disk", StoreCondition::freeBytes);
+    condition(
+        "parley.store.disk.free.min",
+        "Writes are refused with fewer free bytes",
+        StoreCondition::minFreeBytes);
+    commits("0.5", StoreCondition::commitP50Micros);
+    commits("0.99", StoreCondition::commitP99Micros);
     for (Warning.Code code : Warning.Code.values()) {
       Gauge.builder("parley.warnings", this, own -> own.warns(code) ? 1 : 0)
-          .description("1 while the node shows this warning")
+          .description("1 while the node has this warning")
           .tag("code", code.toString())
           .register(registry);
     }
   }
 
-  /** Takes the warnings of the peer-to-peer side, for the next scrape. */
+  private void condition(String name, String description, ToLongFunction<StoreCondition> value) {
+    Gauge.builder(name, this, own -> value.applyAsLong(own.condition))
+        .description(description)
+        .register(registry);
+  }
+
+  private void commits(String quantile, ToLongFunction<StoreCondition> micros) {
+    Gauge.builder("parley.store.commit", this, own -> micros.applyAsLong(own.condition) / 1e6)
+        .description("Time that records wait for their commit, in the last minutes")
+        .baseUnit("seconds")
+        .tag("quantile", quantile)
+        .register(registry);
+  }
+
+  /** Sets the warnings of the network for the next scrape. */
   void network(List<Warning> warnings) {
     this.network = warnings;
   }

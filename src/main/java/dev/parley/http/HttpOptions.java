@@ -1,35 +1,44 @@
 package dev.parley.http;
 
+import dev.parley.base.Records;
+import dev.parley.http.push.PushOptions;
 import java.util.List;
 
 /**
- * How a node serves HTTP. Immutable; start from {@link #defaults()}.
+ * Options of the HTTP server. Immutable; start from {@link #defaults()}.
  *
  * @param host the interface to listen on, 127.0.0.1
- * @param port 3000; 0 takes a free one
- * @param instances verticles that share the port, one for each core, fewer if the heap is small
- * @param limits what a client may ask of the node
- * @param perAddress how often one authenticated user may call, 200/s and 1 000 at once
- * @param perIp how often one IP address (of IPv6: one /64) may call, 2 000/s and 10 000 at once
- * @param trustForwardedFor whether the last entry of X-Forwarded-For is the client's address; only
- *     behind a proxy that appends it, off
- * @param corsOrigins origins whose pages may call the API, {@code *} for all
- * @param operations a separate listener for health and metrics, null to serve them with the API
+ * @param port 3000; 0 for a free one
+ * @param instances event loops that share the port: one per core, or fewer if the heap is small
+ * @param limits sizes, counts and times
+ * @param streams limits of event streams
+ * @param perAddress rate limit of one user, 200/s and 1 000 at once
+ * @param perIp rate limit of one IPv4 address or IPv6 /64, 2 000/s and 10 000 at once
+ * @param trustForwardedFor whether the last entry of X-Forwarded-For is the client's address, off;
+ *     only safe behind a proxy that appends it
+ * @param corsOrigins origins whose pages may call the API, {@code *} for all; none: all, or only
+ *     this machine's if the server {@linkplain #isLocal is local}
+ * @param showPeers whether {@code GET /node} and the metrics tell everybody who the peers are; off
+ * @param push notifications of browsers whose page is closed
+ * @param operations a separate port for health and metrics, null to serve them with the API
  */
 public record HttpOptions(
     String host,
     int port,
     int instances,
     HttpLimits limits,
+    StreamLimits streams,
     RateLimit perAddress,
     RateLimit perIp,
     boolean trustForwardedFor,
     List<String> corsOrigins,
+    boolean showPeers,
+    PushOptions push,
     OperationsListener operations) {
 
   private static final long INSTANCE_HEAP = 64 << 20;
 
-  /** Where health and metrics are served apart from the API; port 0 takes a free one. */
+  /** The separate port for health and metrics; 0 for a free one. */
   public record OperationsListener(String host, int port) {
 
     public OperationsListener {
@@ -51,69 +60,71 @@ public record HttpOptions(
         3000,
         instancesByDefault(),
         HttpLimits.defaults(),
+        StreamLimits.defaults(),
         new RateLimit(200, 1_000),
         new RateLimit(2_000, 10_000),
         false,
-        List.of("*"),
+        List.of(),
+        false,
+        PushOptions.DEFAULT,
         null);
   }
 
-  /** Each instance needs some memory for long answers: a small heap is not divided further. */
+  /** Each event loop needs memory for long responses, so a small heap has fewer of them. */
   private static int instancesByDefault() {
     Runtime java = Runtime.getRuntime();
     return (int)
         Math.max(1, Math.min(java.availableProcessors(), java.maxMemory() / INSTANCE_HEAP));
   }
 
-  public HttpOptions listenOn(String newHost, int newPort) {
-    return new HttpOptions(
-        newHost,
-        newPort,
-        instances,
-        limits,
-        perAddress,
-        perIp,
-        trustForwardedFor,
-        corsOrigins,
-        operations);
+  /** Whether only programs of this machine are served, and no proxy stands in between. */
+  public boolean isLocal() {
+    return LocalMachine.isHost(host) && !trustForwardedFor;
   }
 
-  public HttpOptions withInstances(int count) {
-    return new HttpOptions(
-        host, port, count, limits, perAddress, perIp, trustForwardedFor, corsOrigins, operations);
+  /** Whether whoever reads the metrics may know who the peers are. */
+  boolean showPeersInMetrics() {
+    return showPeers || operations != null;
   }
 
-  public HttpOptions withLimits(HttpLimits newLimits) {
-    return new HttpOptions(
-        host,
-        port,
-        instances,
-        newLimits,
-        perAddress,
-        perIp,
-        trustForwardedFor,
-        corsOrigins,
-        operations);
+  public HttpOptions listenOn(String host, int port) {
+    return Records.with(this, "host", host, "port", port);
   }
 
-  public HttpOptions withRates(RateLimit ofAddress, RateLimit ofIp) {
-    return new HttpOptions(
-        host, port, instances, limits, ofAddress, ofIp, trustForwardedFor, corsOrigins, operations);
+  public HttpOptions withInstances(int instances) {
+    return Records.with(this, "instances", instances);
   }
 
-  public HttpOptions withTrustForwardedFor(boolean trust) {
-    return new HttpOptions(
-        host, port, instances, limits, perAddress, perIp, trust, corsOrigins, operations);
+  public HttpOptions withLimits(HttpLimits limits) {
+    return Records.with(this, "limits", limits);
   }
 
-  public HttpOptions withCorsOrigins(List<String> origins) {
-    return new HttpOptions(
-        host, port, instances, limits, perAddress, perIp, trustForwardedFor, origins, operations);
+  public HttpOptions withStreams(StreamLimits streams) {
+    return Records.with(this, "streams", streams);
   }
 
-  public HttpOptions withOperations(OperationsListener listener) {
-    return new HttpOptions(
-        host, port, instances, limits, perAddress, perIp, trustForwardedFor, corsOrigins, listener);
+  public HttpOptions withRates(RateLimit perAddress, RateLimit perIp) {
+    return Records.with(this, "perAddress", perAddress, "perIp", perIp);
+  }
+
+  public HttpOptions withTrustForwardedFor(boolean trustForwardedFor) {
+    return Records.with(this, "trustForwardedFor", trustForwardedFor);
+  }
+
+  public HttpOptions withCorsOrigins(List<String> corsOrigins) {
+    return Records.with(this, "corsOrigins", corsOrigins);
+  }
+
+  public HttpOptions withShowPeers(boolean showPeers) {
+    return Records.with(this, "showPeers", showPeers);
+  }
+
+  public HttpOptions withPush(PushOptions push) {
+    return Records.with(this, "push", push);
+  }
+
+  public HttpOptions withOperations(OperationsListener operations) {
+    return Records.with(this, "operations", operations);
   }
 
   private static void checkPort(int port) {

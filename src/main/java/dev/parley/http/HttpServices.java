@@ -2,7 +2,7 @@ package dev.parley.http;
 
 import dev.parley.bus.Addresses;
 import dev.parley.crypto.Signatures;
-import dev.parley.protocol.PeerId;
+import dev.parley.protocol.NodeId;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.ext.web.Router;
 import java.time.InstantSource;
@@ -10,24 +10,24 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * What the HTTP side needs of its node.
+ * What the HTTP server needs from its node.
  *
- * @param options how to serve
- * @param addresses where the writer, the reader and the peer-to-peer side listen
- * @param node which node this is: requests are signed for it
- * @param signatures verifies users' signatures
- * @param clock what signed times are compared with
- * @param meters where requests are counted, and what {@code /metrics} prints
- * @param version of the software
- * @param routes adds routes of a program that embeds the node, once for each instance; they are
- *     asked before the node's own. Null for none: then no router stands before the API
- * @param listening ports of the process's other servers by name, for {@code /health/ready}
+ * @param addresses event bus addresses of the writer, the reader and the network
+ * @param node the peer id for which requests are signed
+ * @param operators who may operate the node
+ * @param clock the clock with which signed times are compared
+ * @param meters the metrics that {@code /metrics} serves
+ * @param version the version of the software
+ * @param routes adds the routes of an embedding program, once per event loop; they come before the
+ *     node's own. Null for none
+ * @param listening ports of other servers in the process by name, for {@code /health/ready}
  */
 public record HttpServices(
     HttpOptions options,
     Addresses addresses,
-    PeerId node,
+    NodeId node,
     Signatures signatures,
+    OperatorOptions operators,
     InstantSource clock,
     PrometheusMeterRegistry meters,
     String version,

@@ -1,24 +1,47 @@
 package dev.parley.http;
 
-/** What the instances of one node have in common. */
+import dev.parley.http.pages.Pages;
+import dev.parley.http.push.WebPush;
+import io.vertx.core.Vertx;
+import java.util.UUID;
+
+/** The state that all HTTP event loops of one node share. */
 record HttpShared(
     HttpServices services,
     HttpMetrics metrics,
     NetworkMetrics network,
+    StreamQuota streams,
+    StreamMetrics streamMetrics,
     RateLimiter perIp,
     RateLimiter perAddress,
     Cors cors,
+    ForeignPages foreignPages,
+    Operators operators,
+    RepeatGuard repeats,
+    LogLevel logLevel,
+    WebPush push,
     Pages pages) {
 
-  static HttpShared of(HttpServices services) {
+  /** Blocks on the disk. */
+  static HttpShared of(Vertx vertx, HttpServices services) {
     HttpOptions options = services.options();
+    StreamQuota streams = new StreamQuota(options.streams(), options.limits().connections());
+    Cors cors = new Cors(options.corsOrigins(), options.isLocal());
+    String pageCode = UUID.randomUUID().toString();
     return new HttpShared(
         services,
         new HttpMetrics(services.meters(), options.limits().memoryBytes()),
-        new NetworkMetrics(services.meters(), services.clock()),
+        new NetworkMetrics(services.meters(), services.clock(), options.showPeersInMetrics()),
+        streams,
+        new StreamMetrics(services.meters(), streams),
         new RateLimiter("ip", options.perIp(), System::nanoTime),
         new RateLimiter("address", options.perAddress(), System::nanoTime),
-        new Cors(options.corsOrigins()),
-        Pages.load(services.node(), services.version()));
+        cors,
+        new ForeignPages(options.isLocal(), cors, pageCode),
+        Operators.load(services.operators()),
+        new RepeatGuard(services.clock().millis()),
+        new LogLevel(vertx, services.operators().log()),
+        WebPush.load(options.push()),
+        Pages.load(pageCode));
   }
 }

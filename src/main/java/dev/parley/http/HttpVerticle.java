@@ -18,20 +18,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * One of the instances that share a node's port. Deploy all of them in one deployment, by {@link
- * HttpRoom}.
+ * One event loop of the HTTP server. All instances share a port: {@link HttpService} deploys them.
  */
 final class HttpVerticle extends VerticleBase {
+
+  /** A client whose network is gone is given up after so long, and does not count any more. */
+  private static final int UNACKNOWLEDGED_MS = 60_000;
 
   private final HttpShared shared;
   private final HttpOptions options;
   private final int instance;
   private final int listenOn;
   private OpenConnections connections;
+  private EventStreams streams;
   private HttpServer server;
 
   /**
-   * @param listenOn the port, or a negative number for a free one that all instances share
+   * @param listenOn the port, or a negative number: all instances with that number share a free
+   *     port
    */
   HttpVerticle(HttpShared shared, int instance, int listenOn) {
     this.shared = shared;
@@ -44,80 +48,114 @@ final class HttpVerticle extends VerticleBase {
   public Future<?> start() {
     LoopDelay.measure(vertx, instance, shared.services().meters());
     HttpLimits limits = options.limits();
-    int ofAddress = options.trustForwardedFor() ? limits.connections() : limits.connectionsPerIp();
+    int perIp = options.trustForwardedFor() ? limits.connections() : limits.connectionsPerIp();
     connections =
         new OpenConnections(
             HttpLimits.share(limits.connections(), options.instances()),
-            HttpLimits.share(ofAddress, options.instances()),
+            HttpLimits.share(perIp, options.instances()),
             shared.metrics());
-    Front front = new Front(vertx, shared, actions());
+    streams = new EventStreams(vertx, shared);
+    RequestPipeline pipeline = new RequestPipeline(vertx, shared, shared.foreignPages(), actions());
     server =
         vertx
-            .createHttpServer(serverOptions(options))
+            .createHttpServer(serverOptions(options).setStrictThreadMode(isAlone()))
             .connectionHandler(this::opened)
-            .invalidRequestHandler(front::refuseInvalid)
-            .requestHandler(handler(front));
-    return server.listen(listenOn, options.host());
+            .invalidRequestHandler(pipeline::refuseInvalid)
+            .requestHandler(entry(pipeline));
+    return streams.start().compose(listening -> server.listen(listenOn, options.host()));
   }
 
-  private Handler<HttpServerRequest> handler(Front front) {
-    Consumer<Router> routes = shared.services().routes();
-    if (routes == null) {
-      return front::handle;
+  @Override
+  public Future<?> stop() {
+    streams.stop();
+    return Future.succeededFuture();
+  }
+
+  /** Whether there are no routes of an embedding program. */
+  private boolean isAlone() {
+    return shared.services().routes() == null;
+  }
+
+  /** The router, on which the routes of an embedding program come before the node's own. */
+  private Handler<HttpServerRequest> entry(RequestPipeline pipeline) {
+    if (isAlone()) {
+      return pipeline::handle;
     }
     Router router = Router.router(vertx);
-    routes.accept(router);
-    router.route().last().handler(context -> front.handle(context.request()));
-    return router;
+    router.route().handler(EmbeddedPages::confine);
+    shared.services().routes().accept(router);
+    router.route().last().handler(context -> pipeline.handle(EmbeddedPages.release(context)));
+    return request -> {
+      String path = request.path();
+      if (path != null && path.startsWith("/") && !pipeline.mustAnswer(request)) {
+        router.handle(request);
+      } else {
+        // Such as "*". The router would answer it without the headers and limits of the node.
+        pipeline.handle(request);
+      }
+    };
   }
 
-  /** Where it listens. */
   int port() {
     return server.actualPort();
   }
 
-  private Map<Endpoint, Consumer<Call>> actions() {
+  private Map<Endpoint, Consumer<HttpCall>> actions() {
     HttpServices services = shared.services();
     int inFlight = HttpLimits.share(options.limits().inFlight(), options.instances());
-    // Each call asks the store at most once at a time, and a batch of ops brings many records.
+    // A call has at most one query at a time, but a batch of ops has many records.
     ReaderClient reader = new ReaderClient(vertx, services.addresses(), 2 * inFlight);
     WriterClient writer =
         new WriterClient(
             vertx, services.addresses(), Source.LOCAL, inFlight + 10 * OpsBody.MAX_OPS);
+    WriterClient undoing =
+        new WriterClient(vertx, services.addresses(), Source.UNDO, 10 * OpsBody.MAX_OPS);
     NetworkClient network = new NetworkClient(vertx, services.addresses(), System::nanoTime);
-    Authority authority = new Authority(services.signatures(), shared.perAddress());
-    Writes writes = new Writes(authority, writer, reader);
-    GroupKinds kinds = new GroupKinds(authority, reader);
+    Authenticator authenticator = new Authenticator(services.signatures(), shared.perAddress());
+    RecordSubmitter submitter = new RecordSubmitter(authenticator, writer, reader);
+    GroupKindCache kinds = new GroupKindCache(authenticator, reader);
 
-    Map<Endpoint, Consumer<Call>> actions = new EnumMap<>(Endpoint.class);
-    new MessagesApi(authority, reader, writes, kinds).addTo(actions);
-    new GroupsApi(authority, reader, writes, kinds).addTo(actions);
-    new OpsApi(vertx, authority, writer, writes, services.clock()).addTo(actions);
-    new RecordsApi(authority, reader).addTo(actions);
-    new UsersApi(authority, reader, network, writes).addTo(actions);
-    new NodeApi(services, shared.cors(), network, reader).addTo(actions);
-    shared.pages().addTo(actions, vertx);
+    Map<Endpoint, Consumer<HttpCall>> actions = new EnumMap<>(Endpoint.class);
+    new MessagesApi(authenticator, reader, submitter, kinds).addTo(actions);
+    new GroupsApi(authenticator, reader, submitter, kinds).addTo(actions);
+    new OpsApi(vertx, authenticator, writer, undoing, submitter, services.clock()).addTo(actions);
+    new RecordsApi(authenticator, reader).addTo(actions);
+    ClientIp clientIp = new ClientIp(options.trustForwardedFor());
+    new EventsApi(authenticator, clientIp, streams).addTo(actions);
+    new UsersApi(authenticator, reader, network, submitter).addTo(actions);
+    new PushApi(shared, authenticator).addTo(actions);
+    new NodeApi(shared, authenticator, network, reader).addTo(actions);
+    OperatorAccess access =
+        new OperatorAccess(authenticator, shared.operators(), shared.repeats(), services.clock());
+    new OperatorApi(vertx, shared, authenticator, access).addTo(actions);
+    new OperatorPeersApi(vertx, services, access).addTo(actions);
+    new PagesApi(vertx, shared.pages(), options.isLocal() && !options.host().equals("::1"))
+        .addTo(actions);
     if (options.operations() == null) {
-      new Operations(vertx, shared, reader, network).addTo(actions);
+      new OperationsApi(vertx, shared, reader, network).addTo(actions);
     }
     return actions;
   }
 
   private void opened(HttpConnection connection) {
-    ConnectionActivity activity =
-        ConnectionRules.apply(connection, options.limits(), shared.metrics());
-    connections.opened(connection, ClientIp.of(connection.remoteAddress()), activity);
+    RequestTimeoutHandler timeout =
+        ConnectionSettings.apply(connection, options.limits(), shared.metrics());
+    connections.opened(connection, ClientIp.of(connection.remoteAddress()), timeout);
   }
 
   static HttpServerOptions serverOptions(HttpOptions options) {
     HttpLimits limits = options.limits();
     HttpServerOptions server = new HttpServerOptions();
     server.setAcceptBacklog(limits.backlog()).setTcpNoDelay(true);
+    server.setTcpUserTimeout(UNACKNOWLEDGED_MS);
     server.setIdleTimeout((int) limits.idle().toMillis()).setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
     server.setMaxHeaderSize(limits.headerBytes()).setMaxInitialLineLength(limits.uriBytes());
-    // HTTP/1.1 alone: one connection is one client's, and there are no streams to reset in floods.
+    // Only HTTP/1.1: floods of reset streams are an attack on HTTP/2.
     server.setHttp2ClearTextEnabled(false);
-    // Its negotiation would sit in every connection's pipeline, and close those that pipeline far.
+    // Otherwise each connection has a queue of 5 KiB for what other threads write.
+    server.setStrictThreadMode(true);
+    // Otherwise each connection has a handler for it, which closes those that pipeline many
+    // requests.
     server.setPerMessageWebSocketCompressionSupported(false);
     server.setPerFrameWebSocketCompressionSupported(false);
     return server;

@@ -5,14 +5,18 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import dev.parley.base.Malformed;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hlc;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
+import java.util.function.Function;
 
 /**
- * Reads the one JSON object of a body, field by field and strictly: no unknown or repeated fields,
- * no other types than those asked for, nothing behind it. Errors name the field's path.
+ * Reads a JSON object from a request body, field by field. Refuses unknown and repeated fields,
+ * wrong types, and anything after the object. Errors name the path of the field.
  */
 final class JsonReader implements AutoCloseable {
 
@@ -22,7 +26,7 @@ final class JsonReader implements AutoCloseable {
   private static final JsonFactory JSON =
       JsonFactory.builder()
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          // Names come from strangers: they must not stay in memory.
+          // Interned names from clients would fill the memory.
           .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
           .streamReadConstraints(
               StreamReadConstraints.builder()
@@ -44,7 +48,7 @@ final class JsonReader implements AutoCloseable {
   static JsonReader open(byte[] body) {
     // Jackson would take UTF-16 and UTF-32 too; JSON in UTF-8 begins with two ASCII characters.
     if (body.length < 2 || body[0] <= 0 || body[1] == 0) {
-      throw Refused.invalid("body", "must be a JSON object in UTF-8");
+      throw HttpError.invalid("body", "must be a JSON object in UTF-8");
     }
     try {
       JsonReader reader = new JsonReader(JSON.createParser(body));
@@ -55,7 +59,7 @@ final class JsonReader implements AutoCloseable {
     }
   }
 
-  /** The next field's name; null at the end of the object, after which nothing may follow. */
+  /** The name of the next field, null at the end of the object. */
   String nextField() {
     JsonToken token = next();
     if (token == JsonToken.FIELD_NAME) {
@@ -63,7 +67,7 @@ final class JsonReader implements AutoCloseable {
       return name;
     }
     if (prefix.isEmpty() && next() != null) {
-      throw Refused.invalid("body", "must be one JSON object and nothing else");
+      throw HttpError.invalid("body", "must be one JSON object and nothing else");
     }
     return null;
   }
@@ -88,8 +92,38 @@ final class JsonReader implements AutoCloseable {
     name = arrayName;
   }
 
+  /** Reads an array of at most {@code max} strings. */
+  <T> List<T> strings(int max, Function<String, T> parser) {
+    expect(next(), JsonToken.START_ARRAY, "must be an array");
+    List<T> items = new ArrayList<>();
+    for (JsonToken token = next(); token != JsonToken.END_ARRAY; token = next()) {
+      expect(token, JsonToken.VALUE_STRING, "must have strings only");
+      if (items.size() == max) {
+        throw invalid("must have at most " + max + " entries");
+      }
+      try {
+        items.add(parser.apply(text()));
+      } catch (Malformed malformed) {
+        throw invalid("has an entry that " + malformed.reason());
+      }
+    }
+    return items;
+  }
+
+  boolean bool() {
+    JsonToken token = next();
+    if (token != JsonToken.VALUE_TRUE && token != JsonToken.VALUE_FALSE) {
+      throw invalid("must be true or false");
+    }
+    return token == JsonToken.VALUE_TRUE;
+  }
+
   String string() {
     expect(next(), JsonToken.VALUE_STRING, "must be a string");
+    return text();
+  }
+
+  private String text() {
     try {
       return parser.getText();
     } catch (IOException e) {
@@ -97,7 +131,7 @@ final class JsonReader implements AutoCloseable {
     }
   }
 
-  /** An integer, which JSON may also write as {@code 1.0}. */
+  /** An integer, also if written as {@code 1.0}. */
   long number(long min, long max) {
     JsonToken token = next();
     try {
@@ -106,7 +140,7 @@ final class JsonReader implements AutoCloseable {
         if (Math.rint(value) != value) {
           throw invalid("must be an integer");
         }
-        // Beyond 2^53 a double has lost bits of what was sent.
+        // A double beyond 2^53 is not exact.
         if (Math.abs(value) <= MAX_EXACT && value >= min && value <= max) {
           return (long) value;
         }
@@ -145,20 +179,20 @@ final class JsonReader implements AutoCloseable {
     throw invalid("must be padded base64");
   }
 
-  /** Refuses the current field: it is not known here. */
-  Refused unknown() {
+  /** The error for an unknown field. */
+  HttpError unknown() {
     return invalid("is not a field of this request");
   }
 
-  /** Refuses the current field's value. */
-  Refused invalid(String message) {
-    return Refused.invalid(prefix + name, message);
+  /** The error for an invalid value of the current field. */
+  HttpError invalid(String message) {
+    return HttpError.invalid(prefix + name, message);
   }
 
-  /** The value of a field that must be there. */
+  /** Returns the value of a required field, or throws if it is null. */
   <T> T required(T value, String field) {
     if (value == null) {
-      throw Refused.invalid(prefix + field, "is required");
+      throw HttpError.invalid(prefix + field, "is required");
     }
     return value;
   }
@@ -199,7 +233,7 @@ final class JsonReader implements AutoCloseable {
     }
   }
 
-  private static Refused notJson() {
-    return Refused.invalid("body", "must be well-formed JSON, without repeated fields");
+  private static HttpError notJson() {
+    return HttpError.invalid("body", "must be well-formed JSON, without repeated fields");
   }
 }

@@ -5,7 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Vertx;
 import java.util.concurrent.TimeUnit;
 
-/** How late the timers of one event loop are: what blocks it delays all of its connections. */
+/** Measures how late the timers of an event loop run. Blocking code delays all its connections. */
 final class LoopDelay {
 
   private static final long PERIOD_MS = 1_000;
@@ -14,27 +14,32 @@ final class LoopDelay {
   private long dueNanos;
 
   private LoopDelay() {
-    plan();
+    schedule();
   }
 
-  /** Measures the event loop of the caller until its verticle is undeployed. */
+  /** Measures the caller's event loop until its verticle is undeployed. */
   static void measure(Vertx vertx, int instance, MeterRegistry registry) {
-    LoopDelay delay = new LoopDelay();
+    LoopDelay delay = register(instance, registry);
     vertx.setPeriodic(PERIOD_MS, timer -> delay.fired());
+  }
+
+  static LoopDelay register(int instance, MeterRegistry registry) {
+    LoopDelay delay = new LoopDelay();
     Gauge.builder("parley.event.loop.delay", delay, own -> own.delayNanos / 1e9)
         .description("How late the last timer of an HTTP event loop was")
         .baseUnit("seconds")
         .tag("loop", Integer.toString(instance))
         .strongReference(true)
         .register(registry);
+    return delay;
   }
 
   private void fired() {
     delayNanos = Math.max(0, System.nanoTime() - dueNanos);
-    plan();
+    schedule();
   }
 
-  private void plan() {
+  private void schedule() {
     dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PERIOD_MS);
   }
 }

@@ -12,54 +12,53 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * The memory that the requests and answers of one event loop may take together. Who does not get
- * any waits, and addresses and users take turns.
+ * Limits the memory that requests and responses of one event loop take together. Requests that get
+ * none wait in a fair queue: round robin by IP address, and by user within an address.
  *
- * <p>Nobody has a fixed share. An IP address may take as much as it leaves free, and each of its
- * users as much as the address may still take (dynamic thresholds). So one address alone gets half,
- * and however many are greedy, something is free for a small request.
+ * <p>Shares are dynamic thresholds: an IP address may take as much as it leaves free, and each of
+ * its users as much as the address may still take. So one address alone gets half of the memory,
+ * and some is always free for a small request.
  */
 final class MemoryBudget {
 
-  /** What a request takes at least: its head, and what the server keeps of it. */
-  static final int LEAST = 16 * 1024;
+  /** The smallest lease: a request's head, and the server's objects for it. */
+  static final int MIN_BYTES = 16 * 1024;
 
-  /** How long a request waits for memory at most. */
-  private static final long PATIENCE_NANOS = 5_000_000_000L;
+  private static final long MAX_WAIT_NANOS = 5_000_000_000L;
 
-  /** How long a client may send or take nothing worth mentioning while others wait for memory. */
-  private static final long STALLED_NANOS = 2_000_000_000L;
+  /** A client without progress for so long is disconnected if others wait for memory. */
+  private static final long STALL_NANOS = 2_000_000_000L;
 
-  /** Who holds less is not worth a closed connection. */
-  private static final int WORTH_CLOSING = 4 * LEAST;
+  /** Clients are not disconnected for less memory than this. */
+  private static final int MIN_STALLED_BYTES = 4 * MIN_BYTES;
 
-  /** How many are asked in a row whether there is enough for them. */
-  private static final int ASKED_AT_ONCE = 32;
+  /** Waiting requests that are tried at once when memory becomes free. */
+  private static final int MAX_TRIED = 32;
 
   private final long total;
-  private final int least;
+  private final int minBytes;
   private final int maxWaiting;
   private final LongSupplier nanoTime;
   private final Gauges gauges;
   private final Map<Object, Address> addresses = new HashMap<>();
 
-  /** Addresses of which requests wait, in the order of their turns. */
+  /** Addresses with waiting requests, in round-robin order. */
   private final Deque<Address> turns = new ArrayDeque<>();
 
-  /** What waits, in the order of arrival, and what no longer does. */
+  /** Waiting leases in the order of arrival. Those that no longer wait are removed later. */
   private final Deque<Lease> arrivals = new ArrayDeque<>();
 
-  /** What depends on the speed of a client: the one with the oldest progress first. */
-  private final Set<Lease> atClients = new LinkedHashSet<>();
+  /** Leases that depend on the speed of a client, oldest progress first. */
+  private final Set<Lease> transfers = new LinkedHashSet<>();
 
   private long used;
 
-  /** What is used for long bodies that are not here yet. */
+  /** Memory for long bodies that have not arrived yet. */
   private long arriving;
 
   private int waiting;
 
-  /** What monitoring sees, of all event loops together. */
+  /** Metrics of all event loops together. */
   record Gauges(AtomicLong used, AtomicInteger waiting, AtomicLong refused) {
 
     Gauges() {
@@ -68,30 +67,30 @@ final class MemoryBudget {
   }
 
   /**
-   * @param maxWaiting how many requests may wait; then those of the address with the most give way
+   * @param maxWaiting how many requests may wait; above it the address with the most loses one
    */
   MemoryBudget(long total, int maxWaiting, LongSupplier nanoTime, Gauges gauges) {
     this.total = total;
-    this.least = (int) Math.max(LEAST, total / 2_048);
+    this.minBytes = (int) Math.max(MIN_BYTES, total / 2_048);
     this.maxWaiting = maxWaiting;
     this.nanoTime = nanoTime;
     this.gauges = gauges;
   }
 
   /**
-   * Takes memory at once.
+   * Takes memory without waiting.
    *
-   * @param ip who asks, as far as is certain
-   * @param user who asks, as far as is claimed; null if nobody says so
-   * @param bytes at most as many as will be needed
-   * @param body whether a body is to come: long ones get half of all memory, as slow senders would
-   *     keep it from those who read
-   * @return null if there is not enough, or others of this user wait
+   * @param ip the client's IP address
+   * @param user whom the client claims to be, null for nobody
+   * @param bytes a lower estimate
+   * @param body whether a body is to arrive. Long bodies get at most half of all memory, so that
+   *     slow senders cannot keep it from readers
+   * @return null if there is not enough, or other requests of this user wait
    */
   Lease take(Object ip, Object user, long bytes, boolean body) {
-    User one = user(ip, user);
-    Lease lease = new Lease(one, bytes, body, null, null);
-    if (one.waiting.isEmpty() && fits(lease)) {
+    User owner = user(ip, user);
+    Lease lease = new Lease(owner, bytes, body, null, null);
+    if (owner.waiting.isEmpty() && fits(lease)) {
       lease.hold();
       return lease;
     }
@@ -102,14 +101,14 @@ final class MemoryBudget {
   /**
    * Waits for memory.
    *
-   * @param granted is run when there is enough
-   * @param refused is run if there is not enough in time, or too many wait
+   * @param granted run when there is enough
+   * @param refused run if there is not enough in time, or too many requests wait
    */
   Lease queue(
       Object ip, Object user, long bytes, boolean body, Runnable granted, Runnable refused) {
-    User one = user(ip, user);
-    Lease lease = new Lease(one, bytes, body, granted, refused);
-    if (waiting < maxWaiting || makesRoom(one)) {
+    User owner = user(ip, user);
+    Lease lease = new Lease(owner, bytes, body, granted, refused);
+    if (waiting < maxWaiting || makesRoom(owner)) {
       enqueue(lease);
     } else {
       lease.refuse();
@@ -122,11 +121,11 @@ final class MemoryBudget {
     return address.users.computeIfAbsent(user, key -> new User(address, key));
   }
 
-  /** To be called some times a second: refuses who waited too long, and closes who stalls. */
+  /** Refuses requests that waited too long, and disconnects stalled clients. Call it regularly. */
   void tick() {
     long now = nanoTime.getAsLong();
     while (!arrivals.isEmpty()
-        && (!arrivals.peek().waits || now - arrivals.peek().since > PATIENCE_NANOS)) {
+        && (!arrivals.peek().waits || now - arrivals.peek().since > MAX_WAIT_NANOS)) {
       Lease oldest = arrivals.poll();
       if (oldest.waits) {
         dequeue(oldest);
@@ -145,7 +144,7 @@ final class MemoryBudget {
     return used;
   }
 
-  /** How many addresses are known: those that hold or want something. */
+  /** Number of IP addresses that have or wait for memory. */
   int addresses() {
     return addresses.size();
   }
@@ -193,9 +192,9 @@ final class MemoryBudget {
     gauges.waiting.decrementAndGet();
   }
 
-  /** Gives what is free to those who wait: each address in turn, and of an address each user. */
+  /** Gives free memory to waiting requests: each address in turn, and within it each user. */
   private void serve() {
-    for (int asked = 0; waiting > 0 && asked < ASKED_AT_ONCE; asked++) {
+    for (int tried = 0; waiting > 0 && tried < MAX_TRIED; tried++) {
       Address address = turns.poll();
       turns.add(address);
       User user = address.turns.poll();
@@ -208,7 +207,7 @@ final class MemoryBudget {
     }
   }
 
-  /** Refuses the last request of who has most waiting, if that is not the one who asks. */
+  /** Refuses the last waiting request of the user with the most, unless that user is asking. */
   private boolean makesRoom(User asking) {
     Address most = asking.address;
     for (Address address : turns) {
@@ -229,11 +228,11 @@ final class MemoryBudget {
 
   private void closeStalled(long now) {
     int closing = waiting;
-    Iterator<Lease> oldestFirst = atClients.iterator();
+    Iterator<Lease> oldestFirst = transfers.iterator();
     Deque<Lease> stalled = new ArrayDeque<>();
     while (closing-- > 0 && oldestFirst.hasNext()) {
       Lease oldest = oldestFirst.next();
-      if (now - oldest.since < STALLED_NANOS) {
+      if (now - oldest.since < STALL_NANOS) {
         break;
       }
       stalled.add(oldest);
@@ -245,7 +244,7 @@ final class MemoryBudget {
     }
   }
 
-  /** What one IP address holds and wants. */
+  /** Memory and waiting requests of one IP address. */
   private static final class Address {
 
     private final Object key;
@@ -259,7 +258,7 @@ final class MemoryBudget {
     }
   }
 
-  /** What one user of an address holds and wants. */
+  /** Memory and waiting requests of one user of an address. */
   private static final class User {
 
     private final Address address;
@@ -274,7 +273,7 @@ final class MemoryBudget {
     }
   }
 
-  /** Memory of one request, or the place in the queue for it. */
+  /** Memory of one request, or its place in the queue. */
   final class Lease {
 
     private final User user;
@@ -290,19 +289,19 @@ final class MemoryBudget {
     private Lease(User user, long bytes, boolean body, Runnable granted, Runnable refused) {
       user.leases++;
       this.user = user;
-      this.bytes = Math.max(least, bytes);
-      this.arriving = body && bytes >= WORTH_CLOSING;
+      this.bytes = Math.max(minBytes, bytes);
+      this.arriving = body && bytes >= MIN_STALLED_BYTES;
       this.granted = granted;
       this.refused = refused;
     }
 
-    /** Corrects the estimate, when it is known what is needed. Never waits. */
+    /** Replaces the estimate by the actual size. Never waits. */
     void resize(long needed) {
       if (holds) {
         arrived();
-        long now = Math.max(least, needed);
-        take(now - bytes);
-        bytes = now;
+        long actual = Math.max(minBytes, needed);
+        take(actual - bytes);
+        bytes = actual;
         if (waiting > 0) {
           serve();
         }
@@ -310,38 +309,38 @@ final class MemoryBudget {
     }
 
     /**
-     * From now on a client decides how long this is held.
+     * From now on the lease depends on the speed of the client.
      *
-     * @param close is run if nothing moves while others wait
+     * @param onStall run if the client makes no progress while others wait
      */
-    void atClient(Runnable close) {
-      if (holds && bytes >= WORTH_CLOSING) {
-        stalled = close;
-        moved();
+    void startTransfer(Runnable onStall) {
+      if (holds && bytes >= MIN_STALLED_BYTES) {
+        stalled = onStall;
+        progress();
       }
     }
 
-    /** The client has sent or taken a good part. */
-    void moved() {
+    /** The client has sent or received a good part. */
+    void progress() {
       if (stalled != null) {
         since = nanoTime.getAsLong();
-        atClients.remove(this);
-        atClients.add(this);
+        transfers.remove(this);
+        transfers.add(this);
       }
     }
 
-    /** The client has sent all: now it is the node that takes its time. */
-    void atNode() {
+    /** The client has sent everything. */
+    void endTransfer() {
       arrived();
       if (stalled != null) {
         stalled = null;
-        atClients.remove(this);
+        transfers.remove(this);
       }
     }
 
-    /** Gives everything back, or the place in the queue. A second time does nothing. */
+    /** Returns the memory, or leaves the queue. A second call does nothing. */
     void release() {
-      atNode();
+      endTransfer();
       if (waits) {
         dequeue(this);
         leave();
@@ -354,6 +353,11 @@ final class MemoryBudget {
           serve();
         }
       }
+    }
+
+    /** Takes memory for another response to the same client; null if there is not enough. */
+    Lease again() {
+      return MemoryBudget.this.take(user.address.key, user.key, 0, false);
     }
 
     private void hold() {
@@ -380,7 +384,7 @@ final class MemoryBudget {
       decide(refused);
     }
 
-    /** It stays among the arrivals for a while, and must not keep the request there. */
+    /** Runs a callback and forgets both: the lease stays in {@link #arrivals} for a while. */
     private void decide(Runnable next) {
       granted = null;
       refused = null;

@@ -3,7 +3,7 @@ package dev.parley.http;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Limits;
 
-/** The content of a message as a client sends it. */
+/** The JSON body of a request to send a message. */
 record MessageBody(int type, String text, Bytes control) {
 
   /** Reads {@code {text, msg_type?, control?}}. */
@@ -37,7 +37,7 @@ record MessageBody(int type, String text, Bytes control) {
         }
       }
       if (in.required(control, "control").isEmpty()) {
-        throw Refused.invalid("control", "must not be empty");
+        throw HttpError.invalid("control", "must not be empty");
       }
       return new MessageBody(in.required(type, "msg_type").intValue(), "", control);
     }

@@ -1,15 +1,15 @@
 package dev.parley.http;
 
+import dev.parley.base.Malformed;
 import dev.parley.bus.MessageRange;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Malformed;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 
 /**
- * A message's place in its chat, as text: its hlc and the first 8 digits of its id, such as {@code
- * 115816896929660933-589dbbff}. The hlc alone stands for all messages that have it.
+ * Formats and parses cursors for messages: the hlc and the first 8 digits of the id, such as {@code
+ * 115816896929660933-589dbbff}. An hlc alone stands for all messages that have it.
  */
 final class MessageCursor {
 
@@ -18,14 +18,14 @@ final class MessageCursor {
   private MessageCursor() {}
 
   static String format(Bytes cursor) {
-    ByteBuffer place = ByteBuffer.wrap(cursor.view());
-    return place.getLong() + "-" + HexFormat.of().toHexDigits(place.getInt());
+    ByteBuffer bytes = ByteBuffer.wrap(cursor.view());
+    return bytes.getLong() + "-" + HexFormat.of().toHexDigits(bytes.getInt());
   }
 
   /**
-   * Reads a cursor, null for none.
+   * Parses a cursor, null for none.
    *
-   * @param ascending whether a bare hlc means the end of its messages, and not their beginning
+   * @param ascending whether an hlc alone means the end of its messages, and not their beginning
    */
   static Bytes parse(String text, boolean ascending) {
     if (text == null) {
@@ -38,14 +38,14 @@ final class MessageCursor {
       if (dash >= 0) {
         byte[] digits = HexFormat.of().parseHex(text, dash + 1, text.length());
         if (digits.length != ID_BYTES) {
-          throw new IllegalArgumentException("of another length");
+          throw new IllegalArgumentException("length");
         }
         id = ByteBuffer.wrap(digits).getInt();
       }
-      ByteBuffer place = ByteBuffer.allocate(MessageRange.CURSOR_LENGTH).putLong(hlc).putInt(id);
-      return Bytes.of(place.array());
+      ByteBuffer bytes = ByteBuffer.allocate(MessageRange.CURSOR_LENGTH).putLong(hlc).putInt(id);
+      return Bytes.of(bytes.array());
     } catch (Malformed | IllegalArgumentException notCursor) {
-      throw Refused.invalid("after", "must be the next of an earlier page, or an hlc");
+      throw HttpError.invalid("after", "must be the next of the previous page, or an hlc");
     }
   }
 }

@@ -10,6 +10,7 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
+import dev.parley.protocol.JsonWriter;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.Signed;
@@ -19,87 +20,110 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Messages of dialogs, groups and channels, and how far they are read. */
+/** Endpoints for messages and read positions of dialogs, groups and channels. */
 final class MessagesApi {
 
-  /** A page ends early rather than hold up its event loop: 500 messages may be 64 MiB. */
+  /** Long pages would block the event loop: 500 messages may have 64 MiB. */
   private static final int MAX_PAGE_BYTES = 1024 * 1024;
 
-  private final Authority authority;
+  private final Authenticator authenticator;
   private final ReaderClient reader;
-  private final Writes writes;
-  private final GroupKinds kinds;
+  private final RecordSubmitter submitter;
+  private final GroupKindCache groupKinds;
 
-  MessagesApi(Authority authority, ReaderClient reader, Writes writes, GroupKinds kinds) {
-    this.authority = authority;
+  MessagesApi(
+      Authenticator authenticator,
+      ReaderClient reader,
+      RecordSubmitter submitter,
+      GroupKindCache groupKinds) {
+    this.authenticator = authenticator;
     this.reader = reader;
-    this.writes = writes;
-    this.kinds = kinds;
+    this.submitter = submitter;
+    this.groupKinds = groupKinds;
   }
 
-  void addTo(Map<Endpoint, Consumer<Call>> actions) {
+  void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
     actions.put(Endpoint.SEND_TO_DIALOG, call -> toDialog(call, MessageBody::ofMessage));
     actions.put(Endpoint.CONTROL_DIALOG, call -> toDialog(call, MessageBody::ofControl));
     actions.put(Endpoint.SEND_TO_GROUP, call -> toGroup(call, MessageBody::ofMessage));
     actions.put(Endpoint.CONTROL_GROUP, call -> toGroup(call, MessageBody::ofControl));
-    actions.put(Endpoint.READ_DIALOG, call -> read(call, MessagesApi::dialog, false));
-    actions.put(Endpoint.READ_GROUP, call -> read(call, Call::chatParameter, true));
+    actions.put(Endpoint.READ_DIALOG, this::readDialog);
+    actions.put(Endpoint.READ_GROUP, this::readGroup);
     actions.put(Endpoint.MARK_DIALOG, this::markDialog);
     actions.put(Endpoint.MARK_GROUP, this::markGroup);
   }
 
-  private void toDialog(Call call, Function<byte[], MessageBody> parser) {
+  private void toDialog(HttpCall call, Function<byte[], MessageBody> parser) {
     Address peer = call.addressParameter("peer");
     MessageBody body = parser.apply(call.body());
     Message message =
         Message.dialog(
             peer, body.type(), body.text(), body.control(), call.credentials().toSigned());
-    writes.submit(call, message, sent(message));
+    submitter.submit(call, message, sent(message));
   }
 
-  private void toGroup(Call call, Function<byte[], MessageBody> parser) {
+  private void toGroup(HttpCall call, Function<byte[], MessageBody> parser) {
     Hash chat = call.chatParameter();
     MessageBody body = parser.apply(call.body());
     Signed signed = call.credentials().toSigned();
-    kinds.prove(
+    groupKinds.prove(
         call,
         chat,
         kind -> Message.group(chat, kind, body.type(), body.text(), body.control(), signed),
-        message -> writes.submitProven(call, message, sent(message)));
+        message -> submitter.submitProven(call, message, sent(message)));
   }
 
   private static BiConsumer<JsonWriter, Outcome> sent(Message message) {
     return (json, outcome) -> {
       json.field("msg_id", message.key()).field("chat_id", message.chat());
-      json.name("ts").number(message.signed().originTs());
+      json.field("ts", message.signed().originTs());
       json.name("hlc").decimal(outcome.hlc());
     };
   }
 
-  private void read(Call call, Function<Call, Hash> chatOf, boolean group) {
-    authority.requireRequest(call);
-    Hash chat = chatOf.apply(call);
+  private void readDialog(HttpCall call) {
+    authenticator.requireRequest(call);
+    read(call, dialog(call), call.addressParameter("peer"));
+  }
+
+  private void readGroup(HttpCall call) {
+    authenticator.requireRequest(call);
+    read(call, call.chatParameter(), null);
+  }
+
+  private void read(HttpCall call, Hash chat, Address peer) {
     MessageRange range = call.query().range();
     call.then(
-        reader.messages(new Query.Messages(call.credentials().user(), chat, group, range)),
+        reader.messages(new Query.Messages(call.credentials().user(), chat, peer, range)),
         page -> call.answer(200, json(page)));
   }
 
   private static JsonWriter json(MessagesPage page) {
-    JsonWriter json = new JsonWriter(64 + 768 * page.messages().size());
+    JsonWriter json = new JsonWriter(expectedSize(page));
     json.object().name("messages").array();
     Bytes next = page.next();
     int written = 0;
     for (Message message : page.messages()) {
-      RecordJson.message(json, message);
+      RecordJsonWriter.message(json, message);
       written++;
       if (json.size() > MAX_PAGE_BYTES && written < page.messages().size()) {
         next = cursor(message);
         break;
       }
     }
-    json.endArray().name("next");
+    json.endArray();
+    RecordJsonWriter.read(json, "peer_read", page.peerRead());
+    json.name("next");
     return (next == null ? json.nothing() : json.string(MessageCursor.format(next))).end();
+  }
+
+  /** A little more than needed: a page that grows is copied to twice its size. */
+  private static int expectedSize(MessagesPage page) {
+    int size = 64;
+    for (Message message : page.messages()) {
+      size += 640 + message.textUtf8().length + 4 * message.control().length() / 3;
+    }
+    return size;
   }
 
   private static Bytes cursor(Message message) {
@@ -108,27 +132,27 @@ final class MessagesApi {
     return Bytes.of(cursor.array());
   }
 
-  private static Hash dialog(Call call) {
+  private static Hash dialog(HttpCall call) {
     return Ids.dmChat(call.credentials().user(), call.addressParameter("peer"));
   }
 
-  private void markDialog(Call call) {
+  private void markDialog(HttpCall call) {
     mark(call, markOf(call, dialog(call)));
   }
 
-  private void markGroup(Call call) {
+  private void markGroup(HttpCall call) {
     ReadMark mark = markOf(call, call.chatParameter());
-    kinds.with(call, mark.chat(), kind -> mark(call, mark));
+    groupKinds.with(call, mark.chat(), kind -> mark(call, mark));
   }
 
-  private ReadMark markOf(Call call, Hash chat) {
+  private ReadMark markOf(HttpCall call, Hash chat) {
     ReadMark mark = ReadMark.of(chat, position(call.body()), call.credentials().toSigned());
-    authority.requireRecord(call, mark);
+    authenticator.requireRecord(call, mark);
     return mark;
   }
 
-  private void mark(Call call, ReadMark mark) {
-    writes.store(
+  private void mark(HttpCall call, ReadMark mark) {
+    submitter.store(
         call,
         mark,
         outcome -> {
@@ -142,8 +166,8 @@ final class MessagesApi {
         });
   }
 
-  private void answer(Call call, Outcome outcome, ReadMark stored) {
-    writes.answer(call, outcome, json -> json.name("position").decimal(stored.position()));
+  private void answer(HttpCall call, Outcome outcome, ReadMark stored) {
+    submitter.answer(call, outcome, json -> json.name("position").decimal(stored.position()));
   }
 
   private static long position(byte[] body) {

@@ -3,25 +3,25 @@ package dev.parley.http;
 import dev.parley.bus.NetworkState;
 import dev.parley.bus.NetworkState.DomainState;
 import dev.parley.bus.NetworkState.Peer;
+import dev.parley.protocol.JsonWriter;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Comparator;
 import java.util.List;
 
-/** How {@code /node} tells what the node knows of its network. */
+/** Writes the state of the network for {@code GET /node}. */
 final class NetworkJson {
 
-  /** Some 60 KB: anybody may ask, and a client asks before it can sign. */
+  /** About 60 KB: everybody may ask, without a signature. */
   static final int MAX_PEERS = 100;
 
   private final long nowMs;
 
-  /**
-   * @param nowMs what the times of the state are before
-   */
   NetworkJson(long nowMs) {
     this.nowMs = nowMs;
   }
 
-  /** A connected peer's neighbourhood matters most, so those of the mesh come first. */
+  /** The peers to show, those of the gossip mesh first. */
   static List<Peer> shown(NetworkState state) {
     return state.peers().stream()
         .sorted(Comparator.comparing((Peer peer) -> peer.mesh().isEmpty()))
@@ -29,64 +29,85 @@ final class NetworkJson {
         .toList();
   }
 
+  /**
+   * @param withPeers whether to tell who the peers are, and not only what they have
+   */
   JsonWriter write(JsonWriter json, NetworkState state, boolean withPeers) {
-    json.object().name("catching_up").bool(state.catchingUp());
-    if (withPeers) {
-      json.name("peers").array();
-      shown(state).forEach(peer -> peer(json, peer));
-      json.endArray();
-    }
+    json.object().field("catching_up", state.catchingUp());
+    json.name("peers").array();
+    shown(state).forEach(peer -> peer(json, peer, withPeers));
+    json.endArray();
     gossip(json.name("gossip").object(), state.gossip()).end();
     sync(json.name("sync").object(), state.sync()).end();
     NetworkState.Discovery discovery = state.discovery();
-    json.name("discovery").object().name("known").number(discovery.known());
-    json.name("routing_table").number(discovery.routingTable());
-    return json.field("mode", discovery.mode()).end().end();
+    json.name("discovery").object().field("known", discovery.known());
+    json.field("routing_table", discovery.routingTable());
+    return json.field("mode", discovery.mode())
+        .field("reachability", discovery.reachability())
+        .end()
+        .end();
   }
 
-  private void peer(JsonWriter json, Peer peer) {
-    json.object().field("peer_id", peer.id()).field("address", peer.address());
+  private void peer(JsonWriter json, Peer peer, boolean named) {
+    json.object();
+    if (named) {
+      itself(json, peer);
+    }
+    json.name("sync").array();
+    peer.domains().forEach(state -> domain(json, state));
+    json.endArray().end();
+  }
+
+  private static void itself(JsonWriter json, Peer peer) {
+    json.field("peer_id", peer.id()).field("address", peer.address());
     json.field("direction", peer.outbound() ? "outbound" : "inbound").field("agent", peer.agent());
     json.name("round_trip_ms");
     (peer.roundTripMs() < 0 ? json.nothing() : json.number(peer.roundTripMs())).name("score");
-    json.rounded(peer.score()).name("mesh").array();
+    rounded(json, peer.score()).name("mesh").array();
     peer.mesh().forEach(json::string);
-    json.endArray().name("sync").array();
-    peer.domains().forEach(state -> domain(json, state));
-    json.endArray().field("last_session", peer.lastSession()).end();
+    json.endArray().field("silent_ms", peer.silentMs());
+    json.field("last_session", peer.lastSession());
+  }
+
+  /** A number to two decimals; null for what JSON has no number for. */
+  private static JsonWriter rounded(JsonWriter json, double value) {
+    return Double.isFinite(value)
+        ? json.number(
+            BigDecimal.valueOf(value).setScale(2, RoundingMode.HALF_EVEN).stripTrailingZeros())
+        : json.nothing();
   }
 
   private void domain(JsonWriter json, DomainState state) {
     json.object().field("domain", state.domain()).name("equal_ms_ago");
     (state.equalAt() == 0 ? json.nothing() : json.number(Math.max(0, nowMs - state.equalAt())))
-        .name("missing_here")
-        .number(state.missingHere());
-    json.name("missing_there").number(state.missingThere()).end();
+        .field("missing_here", state.missingHere());
+    json.field("missing_there", state.missingThere()).end();
   }
 
   private static JsonWriter gossip(JsonWriter json, NetworkState.Gossip gossip) {
-    json.name("published").number(gossip.published());
-    json.name("announced").number(gossip.announced());
-    json.name("received").number(gossip.received());
-    json.name("records").number(gossip.records());
-    json.name("rejected").number(gossip.rejected());
-    json.name("ignored").number(gossip.ignored());
-    json.name("dropped").number(gossip.dropped());
-    json.name("commit_p50_us").number(gossip.commitP50Micros());
-    return json.name("commit_p99_us").number(gossip.commitP99Micros());
+    json.field("published", gossip.published());
+    json.field("announced", gossip.announced());
+    json.field("received", gossip.received());
+    json.field("records", gossip.records());
+    json.field("rejected", gossip.rejected());
+    json.field("ignored", gossip.ignored());
+    json.field("dropped", gossip.dropped());
+    json.field("reconnects", gossip.reconnects());
+    json.field("commit_p50_us", gossip.commitP50Micros());
+    return json.field("commit_p99_us", gossip.commitP99Micros());
   }
 
   private static JsonWriter sync(JsonWriter json, NetworkState.Sync sync) {
-    json.name("sessions").number(sync.sessions());
-    json.name("failures").number(sync.failures());
-    json.name("equal").number(sync.equal());
-    json.name("missing_here").number(sync.missingHere());
-    json.name("missing_there").number(sync.missingThere());
-    json.name("stored").number(sync.stored());
-    json.name("refused").number(sync.refused());
-    json.name("pushed").number(sync.pushed());
-    json.name("bytes").number(sync.bytes());
-    json.name("round_trips").number(sync.roundTrips());
-    return json.name("signature_checks").number(sync.signatureChecks());
+    json.field("sessions", sync.sessions());
+    json.field("failures", sync.failures());
+    json.field("equal", sync.equal());
+    json.field("missing_here", sync.missingHere());
+    json.field("missing_there", sync.missingThere());
+    json.field("stored", sync.stored());
+    json.field("refused", sync.refused());
+    json.field("pushed", sync.pushed());
+    json.field("bytes", sync.bytes());
+    json.field("round_trips", sync.roundTrips());
+    return json.field("signature_checks", sync.signatureChecks());
   }
 }

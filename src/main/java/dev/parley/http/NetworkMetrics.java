@@ -3,41 +3,59 @@ package dev.parley.http;
 import dev.parley.bus.NetworkState;
 import dev.parley.bus.NetworkState.DomainState;
 import dev.parley.bus.NetworkState.Peer;
+import dev.parley.protocol.Blake3;
+import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
 /**
- * What the node knows of its network, as of the last scrape. Labels come from closed sets, but for
- * the peers' names: of these there are only so many, and those that left are gone.
+ * Metrics of the network, updated at each scrape. Labels have fixed sets of values, except for the
+ * ids of peers: their number is limited, and those of disconnected peers are removed.
  */
 final class NetworkMetrics {
 
-  /** Peers with series of their own, one a domain. */
+  /** Peers with time series of their own, one per domain. */
   static final int MAX_PEERS = 50;
 
   private static final double MICROS = 1e6;
+  private static final int ALIAS_BYTES = 32;
 
   private final MeterRegistry registry;
   private final InstantSource clock;
   private final MultiGauge ages;
+
+  /** Makes other names of peers, for those who must not know them; null to show their ids. */
+  private final byte[] alias;
+
   private volatile NetworkState state = NetworkState.ALONE;
 
-  NetworkMetrics(MeterRegistry registry, InstantSource clock) {
+  /**
+   * @param named whether to tell who the peers are; otherwise they have names that change with each
+   *     start
+   */
+  NetworkMetrics(MeterRegistry registry, InstantSource clock, boolean named) {
     this.registry = registry;
     this.clock = clock;
+    this.alias = named ? null : new byte[ALIAS_BYTES];
+    if (!named) {
+      new SecureRandom().nextBytes(alias);
+    }
     this.ages =
         MultiGauge.builder("parley.sync.equal.age")
-            .description("Time since a peer was last known to hold the same, by domain")
+            .description("Time since a peer last had equal records, by domain")
             .baseUnit("seconds")
             .register(registry);
     peers();
@@ -45,8 +63,8 @@ final class NetworkMetrics {
     sync();
   }
 
-  /** Takes the state for the scrape that follows. Not for event loops. */
-  synchronized void show(NetworkState newState) {
+  /** Sets the state for the next scrape. Blocks for a moment: not for event loops. */
+  synchronized void update(NetworkState newState) {
     state = newState;
     ages.register(ages(newState), true);
   }
@@ -60,65 +78,89 @@ final class NetworkMetrics {
     return rows;
   }
 
-  private static void age(List<MultiGauge.Row<?>> rows, Peer peer, DomainState known, long now) {
+  private String name(Peer peer) {
+    if (alias == null) {
+      return peer.id();
+    }
+    byte[] id = peer.id().getBytes(StandardCharsets.UTF_8);
+    byte[] keyed = Arrays.copyOf(alias, ALIAS_BYTES + id.length);
+    System.arraycopy(id, 0, keyed, ALIAS_BYTES, id.length);
+    return Bytes.of(Arrays.copyOf(Blake3.hash(keyed), 4)).toHex();
+  }
+
+  private void age(List<MultiGauge.Row<?>> rows, Peer peer, DomainState known, long now) {
     if (known.equalAt() > 0) {
-      Tags tags = Tags.of("peer", peer.id(), "domain", known.domain());
+      Tags tags = Tags.of("peer", name(peer), "domain", known.domain());
       rows.add(MultiGauge.Row.of(tags, Math.max(0, now - known.equalAt()) / 1e3));
     }
   }
 
   private void peers() {
     String name = "parley.network.peers";
-    String words = "Connected peers";
-    gauge(name, words, Tags.of("direction", "outbound"), all -> count(all, Peer::outbound));
+    String description = "Connected peers";
+    gauge(name, description, Tags.of("direction", "outbound"), all -> count(all, Peer::outbound));
     gauge(
-        name, words, Tags.of("direction", "inbound"), all -> count(all, peer -> !peer.outbound()));
+        name,
+        description,
+        Tags.of("direction", "inbound"),
+        all -> count(all, peer -> !peer.outbound()));
     gauge(
         "parley.network.mesh.peers",
-        "Peers that messages are exchanged with at once",
+        "Peers in the gossip mesh",
         Tags.empty(),
         all -> count(all, peer -> !peer.mesh().isEmpty()));
     gauge(
+        "parley.network.silent.peers",
+        "Peers in the gossip mesh that do not answer there",
+        Tags.empty(),
+        all -> count(all, peer -> !peer.mesh().isEmpty() && peer.silentMs() > 0));
+    gauge(
         "parley.network.lowest.score",
-        "What the node makes of its worst peer",
+        "Lowest gossipsub score of a peer; negative if it misbehaved",
         Tags.empty(),
         all -> all.peers().stream().mapToDouble(Peer::score).min().orElse(0));
     gauge(
         "parley.network.catching.up",
-        "1 while no peer was found to hold the same yet",
+        "1 while no comparison with a peer has found equal records",
         Tags.empty(),
         all -> all.catchingUp() ? 1 : 0);
     gauge(
         "parley.network.known.peers",
-        "Peers that could be dialled",
+        "Peers whose addresses are known",
         Tags.empty(),
         all -> all.discovery().known());
     gauge(
         "parley.network.routing.table",
-        "Peers in the table of Kademlia",
+        "Peers in the Kademlia routing table",
         Tags.empty(),
         all -> all.discovery().routingTable());
   }
 
   private void gossip() {
     String messages = "parley.gossip.messages";
-    String words = "Messages of gossip, a batch being one";
-    counter(messages, words, outcome("published"), all -> all.gossip().published());
-    counter(messages, words, outcome("received"), all -> all.gossip().received());
-    counter(messages, words, outcome("rejected"), all -> all.gossip().rejected());
-    counter(messages, words, outcome("ignored"), all -> all.gossip().ignored());
+    String description =
+        "Gossip messages, each with one or more records; no honest node sends rejected ones";
+    counter(messages, description, outcome("published"), all -> all.gossip().published());
+    counter(messages, description, outcome("received"), all -> all.gossip().received());
+    counter(messages, description, outcome("rejected"), all -> all.gossip().rejected());
+    counter(messages, description, outcome("ignored"), all -> all.gossip().ignored());
     String records = "parley.gossip.records";
-    String inside = "Records in messages of gossip";
+    String inside = "Records in gossip messages; sync brings dropped ones";
     counter(records, inside, outcome("announced"), all -> all.gossip().announced());
     counter(records, inside, outcome("received"), all -> all.gossip().records());
     counter(records, inside, outcome("dropped"), all -> all.gossip().dropped());
+    counter(
+        "parley.gossip.reconnects",
+        "Connections replaced because a peer did not answer in gossip",
+        Tags.empty(),
+        all -> all.gossip().reconnects());
     commit("0.5", all -> all.gossip().commitP50Micros());
     commit("0.99", all -> all.gossip().commitP99Micros());
   }
 
   private void commit(String quantile, ToLongFunction<NetworkState> micros) {
     Gauge.builder("parley.gossip.commit", this, own -> micros.applyAsLong(own.state) / MICROS)
-        .description("Time from a message's arrival to its commit, of the last minutes")
+        .description("Time from a message's arrival to its commit, in the last minutes")
         .baseUnit("seconds")
         .tag("quantile", quantile)
         .register(registry);
@@ -126,40 +168,52 @@ final class NetworkMetrics {
 
   private void sync() {
     String sessions = "parley.sync.sessions";
-    String words = "Sessions that this node asked for";
-    counter(sessions, words, outcome("done"), all -> all.sync().sessions());
-    counter(sessions, words, outcome("failed"), all -> all.sync().failures());
+    String description = "Sync sessions that this node started";
+    counter(sessions, description, outcome("done"), all -> all.sync().sessions());
+    counter(sessions, description, outcome("failed"), all -> all.sync().failures());
     String differences = "parley.sync.differences";
-    String found = "Records that were found missing, by the side that lacked them";
+    String found = "Missing records that sync found, by the side that lacked them";
     counter(differences, found, side("here"), all -> all.sync().missingHere());
     counter(differences, found, side("there"), all -> all.sync().missingThere());
     String records = "parley.sync.records";
-    String moved = "Records that sessions moved";
+    String moved = "Records that sync sessions transferred; no honest node sends refused ones";
     counter(records, moved, outcome("stored"), all -> all.sync().stored());
     counter(records, moved, outcome("refused"), all -> all.sync().refused());
     counter(records, moved, outcome("pushed"), all -> all.sync().pushed());
     Tags none = Tags.empty();
-    counter("parley.sync.equal", "Comparisons without work", none, all -> all.sync().equal());
-    counter("parley.sync.bytes", "Bytes of sessions, both ways", none, all -> all.sync().bytes());
-    counter("parley.sync.round.trips", "Of sessions", none, all -> all.sync().roundTrips());
+    counter(
+        "parley.sync.equal",
+        "Comparisons that found no difference",
+        none,
+        all -> all.sync().equal());
+    counter(
+        "parley.sync.bytes",
+        "Bytes of sync sessions, sent and received",
+        none,
+        all -> all.sync().bytes());
+    counter(
+        "parley.sync.round.trips",
+        "Round trips of sync sessions",
+        none,
+        all -> all.sync().roundTrips());
     counter(
         "parley.signature.checks",
-        "Signatures of others' records that were checked",
+        "Verified signatures of records from peers",
         none,
         all -> all.sync().signatureChecks());
     for (Domain domain : Domain.values()) {
       missing(domain, "here", DomainState::missingHere);
       missing(domain, "there", DomainState::missingThere);
     }
-    standing("equal", NetworkMetrics::isEqual);
-    standing("different", peer -> !peer.domains().isEmpty() && !isEqual(peer));
-    standing("unknown", peer -> peer.domains().isEmpty());
+    peersIn("equal", NetworkMetrics::isEqual);
+    peersIn("different", peer -> !peer.domains().isEmpty() && !isEqual(peer));
+    peersIn("unknown", peer -> peer.domains().isEmpty());
   }
 
   private void missing(Domain domain, String side, ToLongFunction<DomainState> count) {
     gauge(
         "parley.sync.missing",
-        "Records missing on one side, the most that the last session with any peer found",
+        "Records missing on one side: the maximum over the last sessions with all peers",
         side(side).and("domain", domain.kind()),
         all -> most(all, domain.kind(), count));
   }
@@ -173,15 +227,15 @@ final class NetworkMetrics {
         .orElse(0);
   }
 
-  private void standing(String word, Predicate<Peer> holds) {
+  private void peersIn(String state, Predicate<Peer> matches) {
     gauge(
         "parley.sync.peers",
-        "Peers by what the last session with them found",
-        Tags.of("state", word),
-        all -> count(all, holds));
+        "Peers by the result of the last session",
+        Tags.of("state", state),
+        all -> count(all, matches));
   }
 
-  /** Whether the last session left nothing to do. */
+  /** Whether the last session found all records equal. */
   private static boolean isEqual(Peer peer) {
     return !peer.domains().isEmpty()
         && peer.domains().stream()

@@ -4,36 +4,40 @@ import dev.parley.bus.NetworkClient;
 import dev.parley.bus.NetworkState;
 import dev.parley.bus.ReaderClient;
 import dev.parley.bus.Warning;
+import dev.parley.protocol.JsonWriter;
 import dev.parley.protocol.Limits;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** What a client must know before it can sign, and what the node knows of its network. */
+/** The endpoint {@code GET /node}, which clients call before they can sign. */
 final class NodeApi {
 
   private final HttpServices services;
-  private final Cors cors;
+  private final Authenticator authenticator;
+  private final Operators operators;
   private final NetworkClient network;
   private final StoreWarnings warnings;
-  private NetworkState told;
-  private List<Warning> warned;
+  private NetworkState cachedState;
+  private List<Warning> cachedWarnings;
   private JsonWriter answer;
   private JsonWriter answerWithoutPeers;
 
-  NodeApi(HttpServices services, Cors cors, NetworkClient network, ReaderClient reader) {
-    this.services = services;
-    this.cors = cors;
+  NodeApi(
+      HttpShared shared, Authenticator authenticator, NetworkClient network, ReaderClient reader) {
+    this.services = shared.services();
+    this.operators = shared.operators();
+    this.authenticator = authenticator;
     this.network = network;
     this.warnings = new StoreWarnings(reader, System::nanoTime);
   }
 
-  void addTo(Map<Endpoint, Consumer<Call>> actions) {
+  void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
     actions.put(
         Endpoint.NODE,
         call -> {
-          boolean withPeers = !cors.isForeign(call.request());
+          boolean withPeers = services.options().showPeers() || isOperator(call);
           Future<List<Warning>> known = warnings.latest();
           call.then(
               network.state().compose(state -> known.map(found -> answer(state, found, withPeers))),
@@ -41,20 +45,34 @@ final class NodeApi {
         });
   }
 
-  /** Written once for each state, however many ask: everybody may. */
+  /** Whether an operator signed the request. Others need no signature. */
+  private boolean isOperator(HttpCall call) {
+    if (!Credentials.areIn(call.request().headers())) {
+      return false;
+    }
+    long now = services.clock().millis();
+    Credentials claimed = Credentials.of(call.request().headers(), services.node(), now);
+    if (!claimed.isFresh()) {
+      throw claimed.stale();
+    }
+    authenticator.requireRequest(
+        new HttpCall(call.exchange(), call.endpoint(), null, claimed, call.body()));
+    return operators.contains(claimed.user());
+  }
+
+  /** Cached for each state: everybody may ask, without a signature. */
   private JsonWriter answer(NetworkState state, List<Warning> found, boolean withPeers) {
-    if (state != told || found != warned) {
+    if (state != cachedState || found != cachedWarnings) {
       answer = node(state, found, true);
       answerWithoutPeers = node(state, found, false);
-      told = state;
-      warned = found;
+      cachedState = state;
+      cachedWarnings = found;
     }
     return withPeers ? answer : answerWithoutPeers;
   }
 
   /**
-   * @param withPeers whether to name them: a page that somebody visits must not learn from a node
-   *     on the same machine whom it talks to
+   * @param withPeers whether to tell who they are
    */
   private JsonWriter node(NetworkState state, List<Warning> found, boolean withPeers) {
     JsonWriter json = new JsonWriter(2_048).object();
@@ -62,24 +80,20 @@ final class NodeApi {
     state.addresses().forEach(json::string);
     json.endArray().field("protocol", "p2p-mes-1").field("version", services.version());
     limits(json.name("limits").object()).end();
-    if (withPeers) {
-      StoreWarnings.write(json.name("warnings"), found, state);
-    } else {
-      // They are for the operator, and may name peers.
-      json.name("warnings").array().endArray();
-    }
-    json.name("peers").number(state.peers().size()).name("network");
+    // Warnings may name peers.
+    StoreWarnings.write(json.name("warnings"), found, state, withPeers);
+    json.field("peers", state.peers().size()).name("network");
     return new NetworkJson(services.clock().millis()).write(json, state, withPeers).end();
   }
 
   private JsonWriter limits(JsonWriter json) {
-    json.name("text_bytes").number(Limits.TEXT_BYTES);
-    json.name("control_bytes").number(Limits.CONTROL_BYTES);
-    json.name("title_bytes").number(Limits.TITLE_BYTES);
-    json.name("blob_bytes").number(Limits.BLOB_BYTES);
-    json.name("body_bytes").number(services.options().limits().bodyBytes());
-    json.name("ops").number(OpsBody.MAX_OPS);
-    json.name("page").number(QueryParameters.MAX_PAGE);
-    return json.name("request_window_ms").number(Limits.REQUEST_WINDOW_MS);
+    json.field("text_bytes", Limits.TEXT_BYTES);
+    json.field("control_bytes", Limits.CONTROL_BYTES);
+    json.field("title_bytes", Limits.TITLE_BYTES);
+    json.field("blob_bytes", Limits.BLOB_BYTES);
+    json.field("body_bytes", services.options().limits().bodyBytes());
+    json.field("ops", OpsBody.MAX_OPS);
+    json.field("page", QueryParameters.MAX_PAGE);
+    return json.field("request_window_ms", Limits.REQUEST_WINDOW_MS);
   }
 }

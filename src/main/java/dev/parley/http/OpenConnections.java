@@ -7,23 +7,22 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The open connections of one event loop. When there are too many, of all clients or of one
- * address, an idle one is closed for the new one: its client can open another when it needs one.
+ * Limits the open connections of one event loop, in total and per IP address. At the limit, a new
+ * connection replaces an idle one, whose client can connect again when it needs to.
  */
 final class OpenConnections {
 
-  /** How many are looked at to find one that is idle, the oldest first. */
-  private static final int LOOKED_AT = 32;
+  /** Only the oldest are searched for an idle one. */
+  private static final int MAX_SEARCHED = 32;
 
   private final int max;
-  private final int maxOfAddress;
+  private final int maxPerIp;
   private final HttpMetrics metrics;
   private final Set<Client> all = new LinkedHashSet<>();
-  private final Map<Object, Set<Client>> byAddress = new HashMap<>();
+  private final Map<Object, Set<Client>> byIp = new HashMap<>();
 
-  private record Client(HttpConnection connection, Object address, ConnectionActivity activity) {
+  private record Client(HttpConnection connection, Object ip, RequestTimeoutHandler activity) {
 
-    /** Connections are the same only if they are one. */
     @Override
     public boolean equals(Object other) {
       return other instanceof Client client && client.connection == connection;
@@ -35,42 +34,39 @@ final class OpenConnections {
     }
   }
 
-  OpenConnections(int max, int maxOfAddress, HttpMetrics metrics) {
+  OpenConnections(int max, int maxPerIp, HttpMetrics metrics) {
     this.max = max;
-    this.maxOfAddress = maxOfAddress;
+    this.maxPerIp = maxPerIp;
     this.metrics = metrics;
   }
 
-  /**
-   * Counts a new connection, and closes an idle one for it if need be; the new one itself if none
-   * is idle.
-   */
-  void opened(HttpConnection connection, Object address, ConnectionActivity activity) {
-    Client client = new Client(connection, address, activity);
-    Set<Client> same = byAddress.computeIfAbsent(address, first -> new LinkedHashSet<>());
-    Client givesWay = client;
-    if (same.size() >= maxOfAddress) {
-      givesWay = idle(same);
+  /** Adds a new connection. At a limit this closes an idle one, or the new one if none is idle. */
+  void opened(HttpConnection connection, Object ip, RequestTimeoutHandler activity) {
+    Client client = new Client(connection, ip, activity);
+    Set<Client> same = byIp.computeIfAbsent(ip, first -> new LinkedHashSet<>());
+    Client replaced = client;
+    if (same.size() >= maxPerIp) {
+      replaced = idle(same);
     } else if (all.size() >= max) {
       Set<Client> most = most();
-      givesWay = idle(most.size() > 1 ? most : all);
+      replaced = idle(most.size() > 1 ? most : all);
     }
     all.add(client);
     same.add(client);
     metrics.connections().incrementAndGet();
     connection.closeHandler(closed -> forget(client));
-    if (givesWay == client) {
+    if (replaced == client) {
       return;
     }
-    if (givesWay == null) {
+    if (replaced == null) {
       metrics.connectionRefused();
       forget(client);
       connection.close();
     } else {
-      metrics.connectionGaveWay();
-      // At once, or others that come in this turn of the loop would find it again.
-      forget(givesWay);
-      givesWay.connection.close();
+      metrics.connectionReplaced();
+      // Now, and not when it is closed: the next new connection must not choose it again.
+      forget(replaced);
+      replaced.connection.close();
     }
   }
 
@@ -81,33 +77,33 @@ final class OpenConnections {
   private void forget(Client client) {
     if (all.remove(client)) {
       metrics.connections().decrementAndGet();
-      Set<Client> same = byAddress.get(client.address);
+      Set<Client> same = byIp.get(client.ip);
       same.remove(client);
       if (same.isEmpty()) {
-        byAddress.remove(client.address);
+        byIp.remove(client.ip);
       }
     }
   }
 
-  /** Those of the address that has the most. */
+  /** The connections of the IP address that has the most. */
   private Set<Client> most() {
     Set<Client> most = Set.of();
-    for (Set<Client> same : byAddress.values()) {
+    for (Set<Client> same : byIp.values()) {
       most = same.size() > most.size() ? same : most;
     }
     return most;
   }
 
-  /** The one that was idle for longest, among the oldest; null if they are all busy. */
+  /** Finds the connection that was idle for longest among the oldest ones; null if all are busy. */
   private static Client idle(Set<Client> clients) {
     Client longest = null;
-    int left = LOOKED_AT;
+    int left = MAX_SEARCHED;
     for (Client client : clients) {
       if (left-- == 0) {
         break;
       }
       if (client.activity.isIdle()
-          && (longest == null || client.activity.since() - longest.activity.since() < 0)) {
+          && (longest == null || client.activity.lastStart() - longest.activity.lastStart() < 0)) {
         longest = client;
       }
     }

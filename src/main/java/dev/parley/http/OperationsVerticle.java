@@ -9,10 +9,12 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Health and metrics on a listener of their own, where operators want them off the API's port. */
+/**
+ * Serves health and metrics on a port of their own, for operators who want them apart from the API.
+ */
 final class OperationsVerticle extends VerticleBase {
 
-  private static final int QUERIES = 100;
+  private static final int MAX_QUERIES = 100;
 
   private final HttpShared shared;
   private HttpServer server;
@@ -24,23 +26,24 @@ final class OperationsVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     HttpOptions options = shared.services().options();
-    Map<Endpoint, Consumer<Call>> actions = new EnumMap<>(Endpoint.class);
-    ReaderClient reader = new ReaderClient(vertx, shared.services().addresses(), QUERIES);
+    Map<Endpoint, Consumer<HttpCall>> actions = new EnumMap<>(Endpoint.class);
+    ReaderClient reader = new ReaderClient(vertx, shared.services().addresses(), MAX_QUERIES);
     NetworkClient network =
         new NetworkClient(vertx, shared.services().addresses(), System::nanoTime);
-    new Operations(vertx, shared, reader, network).addTo(actions);
-    Front front = new Front(vertx, shared, actions);
+    new OperationsApi(vertx, shared, reader, network).addTo(actions);
+    ForeignPages foreignPages = shared.foreignPages().forOperations(options);
+    RequestPipeline pipeline = new RequestPipeline(vertx, shared, foreignPages, actions);
     server =
         vertx
             .createHttpServer(HttpVerticle.serverOptions(options))
             .connectionHandler(
-                connection -> ConnectionRules.apply(connection, options.limits(), shared.metrics()))
-            .invalidRequestHandler(front::refuseInvalid)
-            .requestHandler(front::handle);
+                connection ->
+                    ConnectionSettings.apply(connection, options.limits(), shared.metrics()))
+            .invalidRequestHandler(pipeline::refuseInvalid)
+            .requestHandler(pipeline::handle);
     return server.listen(options.operations().port(), options.operations().host());
   }
 
-  /** Where it listens. */
   int port() {
     return server.actualPort();
   }

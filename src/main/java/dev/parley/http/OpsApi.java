@@ -5,9 +5,8 @@ import dev.parley.bus.Refusal;
 import dev.parley.bus.WriterClient;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Ids;
+import dev.parley.protocol.JsonWriter;
 import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.OpType;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -24,51 +23,60 @@ final class OpsApi {
   private static final int OPS_A_TURN = 8;
 
   private final Vertx vertx;
-  private final Authority authority;
-  private final WriterClient writer;
-  private final Writes writes;
+  private final Authenticator authority;
+  private final WriterClient normalWriter;
+  private final WriterClient undoingWriter;
+  private final RecordSubmitter writes;
   private final InstantSource clock;
 
   OpsApi(
-      Vertx vertx, Authority authority, WriterClient writer, Writes writes, InstantSource clock) {
+      Vertx vertx,
+      Authenticator authority,
+      WriterClient normalWriter,
+      WriterClient undoingWriter,
+      RecordSubmitter writes,
+      InstantSource clock) {
     this.vertx = vertx;
     this.authority = authority;
-    this.writer = writer;
+    this.normalWriter = normalWriter;
+    this.undoingWriter = undoingWriter;
     this.writes = writes;
     this.clock = clock;
   }
 
-  void addTo(Map<Endpoint, Consumer<Call>> actions) {
+  void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
     actions.put(Endpoint.OPS, this::apply);
   }
 
-  private void apply(Call call) {
+  private void apply(HttpCall call) {
     authority.requireRequest(call);
     Hash chat = call.chatParameter();
     boolean untilDurable = call.query().untilDurable();
     Address user = call.credentials().user();
-    List<MemberOp> ops = OpsBody.read(call.body(), chat, user, call.credentials().node());
-    if (ops.size() > 1) {
-      authority.charge(call, ops.size() - 1);
+    OpsBody body = OpsBody.read(call.body(), chat, user, call.credentials().node());
+    if (body.ops().size() > 1) {
+      authority.charge(call, body.ops().size() - 1);
     }
-    new Batch(call, ops, untilDurable).verifyFrom(0);
+    new Batch(call, body, untilDurable).verifyFrom(0);
   }
 
   private final class Batch {
 
-    private final Call call;
+    private final HttpCall call;
     private final List<MemberOp> ops;
+    private final WriterClient writer;
     private final boolean untilDurable;
-    private final Refused[] refusals;
+    private final HttpError[] refusals;
     private final Outcome[] outcomes;
     private final Context context = vertx.getOrCreateContext();
     private int waiting;
 
-    Batch(Call call, List<MemberOp> ops, boolean untilDurable) {
+    Batch(HttpCall call, OpsBody body, boolean untilDurable) {
       this.call = call;
-      this.ops = ops;
+      this.ops = body.ops();
+      this.writer = body.undo() ? undoingWriter : normalWriter;
       this.untilDurable = untilDurable;
-      this.refusals = new Refused[ops.size()];
+      this.refusals = new HttpError[ops.size()];
       this.outcomes = new Outcome[ops.size()];
     }
 
@@ -84,14 +92,10 @@ final class OpsApi {
       }
     }
 
-    private Refused refusal(MemberOp op) {
-      if (op.type() == OpType.CREATE && !op.chat().equals(Ids.groupChat(op.author(), op.nonce()))) {
-        return Refused.because(
-            Code.USER_MISMATCH, "chat_id does not derive from the creator and the nonce");
-      }
+    private HttpError refusal(MemberOp op) {
       return authority.isSigned(op)
           ? null
-          : Refused.because(Code.BAD_SIGNATURE, "sig does not sign the op by X-User");
+          : HttpError.because(ErrorCode.BAD_SIGNATURE, "sig does not sign the op by X-User");
     }
 
     /** All in one turn, so that they reach the writer together and in order. */
@@ -119,12 +123,13 @@ final class OpsApi {
 
     private void decided(int index, AsyncResult<Outcome> done) {
       if (done.failed()) {
-        refusals[index] = Refused.by(Refusal.of(done.cause()));
+        refusals[index] = HttpError.by(Refusal.of(done.cause()));
       } else if (done.result() == null) {
         refusals[index] =
-            Refused.because(Code.STALE_TIMESTAMP, "ts of an op is too far from now: sign it again");
+            HttpError.because(
+                ErrorCode.STALE_TIMESTAMP, "ts of an op is too far from now: sign it again");
       } else if (done.result().status() == Outcome.Status.REFUSED) {
-        refusals[index] = Refused.by(done.result().refusal());
+        refusals[index] = HttpError.by(done.result().refusal());
       } else {
         outcomes[index] = done.result();
       }
@@ -134,7 +139,7 @@ final class OpsApi {
     }
 
     private void answer() {
-      Refused first = null;
+      HttpError first = null;
       boolean anyNew = false;
       for (int i = ops.size() - 1; i >= 0; i--) {
         first = refusals[i] == null ? first : refusals[i];
@@ -156,7 +161,7 @@ final class OpsApi {
           json.field("status", "rejected").field("code", refusals[i].code().toString());
         } else {
           json.name("hlc").decimal(outcomes[i].hlc());
-          json.field("status", Writes.word(outcomes[i], untilDurable));
+          json.field("status", RecordSubmitter.word(outcomes[i], untilDurable));
         }
         json.end();
       }

@@ -1,14 +1,14 @@
 package dev.parley.http;
 
+import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
-import dev.parley.protocol.Malformed;
 import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.NodeId;
 import dev.parley.protocol.OpType;
-import dev.parley.protocol.PeerId;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
@@ -18,7 +18,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
 
-/** Reads {@code {ops: [{op, target, role?, kind, nonce?, title?, ts, sig, sig_version?}…]}}. */
+/**
+ * Reads {@code {ops: [{op, target, role?, kind, nonce?, title?, prev?, ts, sig, sig_version?}…],
+ * undo?}}.
+ */
 final class OpsBody {
 
   static final int MAX_OPS = 100;
@@ -27,30 +30,41 @@ final class OpsBody {
 
   private final Hash chat;
   private final Address author;
-  private final PeerId node;
+  private final NodeId node;
   private final List<MemberOp> ops = new ArrayList<>();
+  private boolean undo;
 
-  private OpsBody(Hash chat, Address author, PeerId node) {
+  private OpsBody(Hash chat, Address author, NodeId node) {
     this.chat = chat;
     this.author = author;
     this.node = node;
   }
 
-  /** The ops of a body, each well-formed, none proven. */
-  static List<MemberOp> read(byte[] body, Hash chat, Address author, PeerId node) {
+  /** Reads a body whose ops are well-formed and not proven. */
+  static OpsBody read(byte[] body, Hash chat, Address author, NodeId node) {
     OpsBody parser = new OpsBody(chat, author, node);
     try (JsonReader in = JsonReader.open(body)) {
       for (String field = in.nextField(); field != null; field = in.nextField()) {
         switch (field) {
           case "ops" -> in.objects(MAX_OPS, () -> parser.readOp(in));
+          case "undo" -> parser.undo = in.bool();
           default -> throw in.unknown();
         }
       }
     }
     if (parser.ops.isEmpty()) {
-      throw Refused.invalid("ops", "must have at least one entry");
+      throw HttpError.invalid("ops", "must have at least one entry");
     }
-    return parser.ops;
+    return parser;
+  }
+
+  List<MemberOp> ops() {
+    return ops;
+  }
+
+  /** Whether they take back on purpose what the author has seen. */
+  boolean undo() {
+    return undo;
   }
 
   private void readOp(JsonReader in) {
@@ -60,6 +74,7 @@ final class OpsBody {
     ChatKind kind = null;
     Bytes nonce = Bytes.EMPTY;
     String title = "";
+    List<Hash> prev = List.of();
     Long ts = null;
     Signature signature = null;
     int version = SigningString.PLAIN;
@@ -71,6 +86,7 @@ final class OpsBody {
         case "kind" -> kind = oneOf(in, GROUP_KINDS);
         case "nonce" -> nonce = nonce(in);
         case "title" -> title = in.string();
+        case "prev" -> prev = in.strings(Limits.PREV_OPS, Hash::parse);
         case "ts" -> ts = in.number(0, Long.MAX_VALUE);
         case "sig" -> signature = parsed(in, Signature::parse);
         case "sig_version" -> version = (int) in.number(1, 2);
@@ -81,15 +97,17 @@ final class OpsBody {
     in.required(target, "target");
     in.required(kind, "kind");
     if ((type == OpType.CREATE || type == OpType.SET_TITLE) && !target.equals(author)) {
-      throw Refused.invalid(in.path("target"), "must be yourself in a " + type);
+      throw HttpError.invalid(in.path("target"), "must be yourself in a " + type);
     }
     long time = in.required(ts, "ts");
     Signed signed = new Signed(author, time, node, version, in.required(signature, "sig"), 0);
     try {
-      ops.add(
-          MemberOp.of(chat, target, type, role, kind, nonce, title, MemberOp.NOT_OBSERVED, signed));
+      ops.add(MemberOp.of(chat, target, type, role, kind, nonce, title, prev, signed));
     } catch (Malformed malformed) {
-      throw Refused.invalid(in.path(malformed.field()), malformed.reason());
+      if (malformed.field().equals("chat_id")) {
+        throw HttpError.because(ErrorCode.USER_MISMATCH, "chat_id " + malformed.reason());
+      }
+      throw HttpError.invalid(in.path(malformed.field()), malformed.reason());
     }
   }
 

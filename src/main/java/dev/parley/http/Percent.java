@@ -1,15 +1,15 @@
 package dev.parley.http;
 
-import dev.parley.protocol.Malformed;
+import dev.parley.base.Malformed;
 import dev.parley.protocol.Utf8;
 
-/** Percent-encoding, strictly: a broken escape is refused, not passed through. */
+/** Decodes percent-encoded text. Refuses invalid escapes. */
 final class Percent {
 
   private Percent() {}
 
   /**
-   * @param plusIsSpace whether a plus stands for a space, as it does in a query
+   * @param plusIsSpace whether a plus is a space, as in a query
    */
   static String decode(String text, boolean plusIsSpace, String what) {
     if (text.indexOf('%') < 0 && (!plusIsSpace || text.indexOf('+') < 0)) {
@@ -23,7 +23,7 @@ final class Percent {
         decoded[size++] = (byte) (digit(text, i + 1, what) << 4 | digit(text, i + 2, what));
         i += 2;
       } else if (c > 0x7e) {
-        throw broken(what);
+        throw invalid(what);
       } else {
         decoded[size++] = (byte) (c == '+' && plusIsSpace ? ' ' : c);
       }
@@ -31,7 +31,7 @@ final class Percent {
     try {
       return Utf8.decode(decoded, 0, size, what);
     } catch (Malformed notUtf8) {
-      throw broken(what);
+      throw invalid(what);
     }
   }
 
@@ -39,12 +39,12 @@ final class Percent {
     char c = index < text.length() ? text.charAt(index) : 0;
     int digit = c > 'f' ? -1 : Character.digit(c, 16);
     if (digit < 0) {
-      throw broken(what);
+      throw invalid(what);
     }
     return digit;
   }
 
-  private static Refused broken(String what) {
-    return Refused.invalid(what, "must be properly percent-encoded");
+  private static HttpError invalid(String what) {
+    return HttpError.invalid(what, "must be properly percent-encoded");
   }
 }

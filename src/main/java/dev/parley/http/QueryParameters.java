@@ -1,17 +1,17 @@
 package dev.parley.http;
 
+import dev.parley.base.Malformed;
 import dev.parley.bus.MessageRange;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.InboxFilter;
-import dev.parley.protocol.Malformed;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A query string, strictly: no unknown and no repeated parameters. */
+/** Parses a query string. Refuses unknown and repeated parameters. */
 final class QueryParameters {
 
   static final int MAX_PAGE = 500;
@@ -40,12 +40,12 @@ final class QueryParameters {
     int equals = pair.indexOf('=');
     String name = Percent.decode(equals < 0 ? pair : pair.substring(0, equals), true, "query");
     if (!known.contains(name)) {
-      throw Refused.invalid(
+      throw HttpError.invalid(
           name.length() > 64 ? "query" : name, "is not a query parameter of this request");
     }
     String value = equals < 0 ? "" : Percent.decode(pair.substring(equals + 1), true, name);
     if (values.put(name, value) != null) {
-      throw Refused.invalid(name, "must be there only once");
+      throw HttpError.invalid(name, "must not be repeated");
     }
   }
 
@@ -53,7 +53,7 @@ final class QueryParameters {
   boolean untilDurable() {
     String wait = values.get("wait");
     if (wait != null && !wait.equals("committed")) {
-      throw Refused.invalid("wait", "must be committed");
+      throw HttpError.invalid("wait", "must be committed");
     }
     return wait != null;
   }
@@ -62,7 +62,6 @@ final class QueryParameters {
     return (int) number("limit", DEFAULT_PAGE, 1, MAX_PAGE);
   }
 
-  /** Which conversations {@code only} asks for. */
   InboxFilter only() {
     String only = values.get("only");
     if (only == null) {
@@ -73,7 +72,7 @@ final class QueryParameters {
         return filter;
       }
     }
-    throw Refused.invalid("only", "must be accepted or requests");
+    throw HttpError.invalid("only", "must be accepted or requests");
   }
 
   /** The raw value, null if absent. */
@@ -81,7 +80,7 @@ final class QueryParameters {
     return values.get(name);
   }
 
-  /** A cursor that an earlier page gave, null if absent. */
+  /** The cursor of the previous page, null if absent. */
   Bytes cursor(String name, int bytes) {
     String text = values.get(name);
     if (text == null) {
@@ -94,7 +93,7 @@ final class QueryParameters {
         // Refused below.
       }
     }
-    throw Refused.invalid(name, "must be a cursor of " + 2 * bytes + " hex digits");
+    throw HttpError.invalid(name, "must be a cursor of " + 2 * bytes + " hex digits");
   }
 
   MessageRange range() {
@@ -102,17 +101,30 @@ final class QueryParameters {
     Bytes after = MessageCursor.parse(values.get("after"), ascending);
     long from = number("from_ts", 0, 0, MAX_MS);
     long to = number("to_ts", MAX_MS, 0, MAX_MS);
-    // What comes after a message in the order of the page is earlier if that is newest first.
+    // With the newest first, the next messages of a page are earlier.
     return new MessageRange(
-        ascending ? after : null, ascending ? null : after, from, to, ascending, limit());
+        ascending ? after : null, ascending ? null : after, from, to, ascending, limit(), parts());
+  }
+
+  private boolean parts() {
+    String only = values.get("only");
+    if (only != null && !only.equals("parts")) {
+      throw HttpError.invalid("only", "must be parts");
+    }
+    return only != null;
   }
 
   private boolean ascending() {
     String order = values.getOrDefault("order", "desc");
     if (!order.equals("asc") && !order.equals("desc")) {
-      throw Refused.invalid("order", "must be asc or desc");
+      throw HttpError.invalid("order", "must be asc or desc");
     }
     return order.equals("asc");
+  }
+
+  /** A number that an earlier page gave as its end, 0 if absent. */
+  long number(String name) {
+    return number(name, 0, 0, Long.MAX_VALUE - 1);
   }
 
   private long number(String name, long absent, long min, long max) {
@@ -127,7 +139,7 @@ final class QueryParameters {
       value = -1;
     }
     if (value < min || value > max) {
-      throw Refused.invalid(name, "must be a number from " + min + " to " + max);
+      throw HttpError.invalid(name, "must be a number from " + min + " to " + max);
     }
     return value;
   }

@@ -1,10 +1,10 @@
 package dev.parley.http;
 
 /**
- * A token bucket's size.
+ * The size of a token bucket.
  *
- * @param perSecond how many tokens come back each second; 0 switches the limit off
- * @param burst how many tokens a full bucket holds
+ * @param perSecond tokens added per second; 0 for no limit
+ * @param burst tokens in a full bucket
  */
 public record RateLimit(int perSecond, int burst) {
 

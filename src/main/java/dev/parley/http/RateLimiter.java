@@ -10,14 +10,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * One token bucket a key, shared by all threads without locks. A bucket is a single number: the
- * time at which it will be full again.
+ * Token buckets by key, shared by all threads without locks. A bucket is a single number: the time
+ * at which it will be full again.
  */
 final class RateLimiter {
 
-  /**
-   * A flood of keys pushes out others, which then start with a full bucket: bounded, never shut.
-   */
+  /** A flood of keys evicts others, which start again with a full bucket. */
   static final int MAX_KEYS = 65_536;
 
   private static final CharSequence POLICY = HttpHeaders.createOptimized("ratelimit-policy");
@@ -35,7 +33,7 @@ final class RateLimiter {
   private final long bucketNanos;
 
   /**
-   * @param name of the limit in answers
+   * @param name the name of the limit in responses
    */
   RateLimiter(String name, RateLimit limit, LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
@@ -49,7 +47,7 @@ final class RateLimiter {
     this.fullAt =
         Caffeine.newBuilder()
             .maximumSize(MAX_KEYS)
-            // By then the bucket is full, so that forgetting it changes nothing.
+            // By then the bucket is full, so eviction changes nothing.
             .expireAfterAccess(Duration.ofNanos(bucketNanos + SECOND))
             .executor(Runnable::run)
             .ticker(ticker)
@@ -57,9 +55,9 @@ final class RateLimiter {
   }
 
   /**
-   * Takes tokens of a key's bucket; more than a full bucket holds count as a full bucket.
+   * Takes tokens from the bucket of a key, at most as many as it can hold.
    *
-   * @return 0 if they were there, else how many nanoseconds from now they will be
+   * @return 0 if there were enough, otherwise the nanoseconds until there are
    */
   long take(Object key, int tokens) {
     if (off) {
@@ -80,7 +78,7 @@ final class RateLimiter {
     }
   }
 
-  /** Tells what is left of a key's bucket, in the headers that the IETF drafts for it. */
+  /** Writes the limit and what is left of it into the headers of the IETF's draft. */
   void tell(Object key, HttpServerResponse response) {
     if (off) {
       return;
@@ -96,7 +94,7 @@ final class RateLimiter {
     return (nanos + SECOND - 1) / SECOND;
   }
 
-  /** How many buckets are held, after pending evictions. */
+  /** Number of buckets, after pending evictions. */
   long keys() {
     fullAt.cleanUp();
     return fullAt.estimatedSize();

@@ -4,6 +4,7 @@ import dev.parley.bus.ReaderClient;
 import dev.parley.bus.Refusal;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.JsonWriter;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.SignedRecord;
@@ -11,30 +12,30 @@ import io.vertx.core.Future;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Tells authors whether their messages and ops are stored. */
+/** The endpoint {@code GET /records}, by which authors check whether a message or op is stored. */
 final class RecordsApi {
 
-  private final Authority authority;
+  private final Authenticator authenticator;
   private final ReaderClient reader;
 
-  RecordsApi(Authority authority, ReaderClient reader) {
-    this.authority = authority;
+  RecordsApi(Authenticator authenticator, ReaderClient reader) {
+    this.authenticator = authenticator;
     this.reader = reader;
   }
 
-  void addTo(Map<Endpoint, Consumer<Call>> actions) {
+  void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
     actions.put(Endpoint.RECORD, this::record);
   }
 
-  private void record(Call call) {
-    authority.requireRequest(call);
+  private void record(HttpCall call) {
+    authenticator.requireRequest(call);
     call.query();
     Hash id = call.hashParameter("record_id");
     call.then(
         find(id),
         record -> {
           if (record == null || !record.author().equals(call.credentials().user())) {
-            throw Refused.by(Refusal.NOT_FOUND);
+            throw HttpError.by(Refusal.NOT_FOUND);
           }
           call.answer(200, json(record));
         });
@@ -54,7 +55,7 @@ final class RecordsApi {
     Hash chat = record instanceof Message message ? message.chat() : ((MemberOp) record).chat();
     JsonWriter json = new JsonWriter(256).object();
     json.field("record_id", record.key()).field("kind", record.domain().kind());
-    json.field("chat_id", chat).name("ts").number(record.signed().originTs());
+    json.field("chat_id", chat).field("ts", record.signed().originTs());
     return json.name("hlc").decimal(record.hlc()).end();
   }
 }

@@ -6,8 +6,8 @@ import java.util.HexFormat;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Names a request, so that an operator finds in the log what a client reports. A client or proxy
- * may give the name; what could not stand in a log line is replaced.
+ * The id of a request, by which an operator finds in the log what a client reports. Clients and
+ * proxies may choose it; one that is unsafe in a log line is replaced.
  */
 final class RequestId {
 
@@ -18,15 +18,15 @@ final class RequestId {
   private RequestId() {}
 
   static String of(HttpServerRequest request) {
-    String given = request.headers().get(HEADER);
-    return given != null && isPlain(given) ? given : create();
+    String sent = request.headers().get(HEADER);
+    return sent != null && isSafe(sent) ? sent : create();
   }
 
   static String create() {
     return HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
   }
 
-  private static boolean isPlain(String id) {
+  private static boolean isSafe(String id) {
     return !id.isEmpty()
         && id.length() <= MAX_LENGTH
         && id.chars()

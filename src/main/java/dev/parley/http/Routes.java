@@ -9,10 +9,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds endpoints by path, one look-up a segment. No template has more than one parameter. */
+/**
+ * Finds endpoints by path in a trie, with one lookup per segment. Two parameters of a template
+ * become one, with a slash between them.
+ */
 final class Routes {
 
-  /** What answers a path. */
+  /** A path that exists, and its parameter. */
   record Match(Node node, String parameter) {
 
     /** The endpoint for a method, null if there is none; HEAD is GET without a body. */
@@ -26,7 +29,7 @@ final class Routes {
       return null;
     }
 
-    /** The methods that the path takes, as the Allow header lists them. */
+    /** The value of the Allow header. */
     String allow() {
       return node.endpoints.stream()
           .map(Endpoint::method)
@@ -65,7 +68,7 @@ final class Routes {
     node.endpoints.add(endpoint);
   }
 
-  /** What answers a path, which is still percent-encoded; null if nothing does. */
+  /** Finds a percent-encoded path, null if it does not exist. */
   Match match(String path) {
     if (path.isEmpty() || path.charAt(0) != '/') {
       return null;
@@ -79,7 +82,7 @@ final class Routes {
       Node next = node.literals.get(segment);
       if (next == null) {
         next = node.parameter;
-        parameter = segment;
+        parameter = parameter == null ? segment : parameter + '/' + segment;
       }
       if (next == null || slash == path.length() - 1) {
         return null;

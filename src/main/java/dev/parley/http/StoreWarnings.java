@@ -4,18 +4,20 @@ import dev.parley.bus.NetworkState;
 import dev.parley.bus.ReaderClient;
 import dev.parley.bus.StoreStats;
 import dev.parley.bus.Warning;
+import dev.parley.http.health.Problem;
+import dev.parley.protocol.JsonWriter;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** The store's warnings for {@code GET /node}, where everybody may ask. For use on one context. */
+/** Caches the store's warnings for {@code GET /node}, which everybody may call. For one context. */
 final class StoreWarnings {
 
-  private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** A client must learn who the node is, also while the store is busy. */
-  private static final long PATIENCE_MS = 400;
+  /** Clients need a response from {@code GET /node} also while the store is busy. */
+  private static final long TIMEOUT_MS = 400;
 
   private final ReaderClient reader;
   private final LongSupplier nanoTime;
@@ -28,37 +30,43 @@ final class StoreWarnings {
     this.nanoTime = nanoTime;
   }
 
-  /** The warnings as they were at most a second ago, or as last known. Never fails. */
+  /** The warnings, at most a second old unless the store is busy. Never fails. */
   Future<List<Warning>> latest() {
     long now = nanoTime.getAsLong();
-    if (asked == null || now - askedAt > FRESH_NANOS) {
+    if (asked == null || now - askedAt > MAX_AGE_NANOS) {
       askedAt = now;
       asked =
           reader
               .stats()
-              .timeout(PATIENCE_MS, TimeUnit.MILLISECONDS)
+              .timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
               .map(this::remember)
               .otherwise(failure -> known);
     }
     return asked;
   }
 
-  /** The same list as long as nothing has changed. */
+  /** Returns the same list while nothing changes. */
   private List<Warning> remember(StoreStats stats) {
     known = known.equals(stats.warnings()) ? known : stats.warnings();
     return known;
   }
 
-  /** Writes them with those of the network. */
-  static JsonWriter write(JsonWriter json, List<Warning> warnings, NetworkState state) {
+  /**
+   * Writes the store's and the network's warnings.
+   *
+   * @param withPeers whether to tell who the peers are
+   */
+  static JsonWriter write(
+      JsonWriter json, List<Warning> warnings, NetworkState state, boolean withPeers) {
     json.array();
-    warnings.forEach(warning -> write(json, warning));
-    state.discovery().warnings().forEach(warning -> write(json, warning));
+    warnings.forEach(warning -> write(json, warning, true));
+    state.discovery().warnings().forEach(warning -> write(json, warning, withPeers));
     return json.endArray();
   }
 
-  private static void write(JsonWriter json, Warning warning) {
+  private static void write(JsonWriter json, Warning warning, boolean withPeers) {
+    boolean named = withPeers || warning.code() != Warning.Code.WRONG_PEER;
     json.object().field("code", warning.code().toString());
-    json.field("detail", warning.detail()).end();
+    json.field("detail", named ? warning.detail() : Problem.Code.WRONG_PEER.title()).end();
   }
 }

@@ -9,8 +9,8 @@ import io.netty.handler.codec.http.HttpVersion;
 import java.util.Iterator;
 
 /**
- * Treats heads as malformed that Vert.x would take: versions other than HTTP/1, which it would
- * answer in the version asked for, and HTTP/1.1 without exactly one Host.
+ * Refuses requests that Vert.x would accept: with another version than HTTP/1.0 and 1.1, and with
+ * HTTP/1.1 but not exactly one Host header.
  */
 final class StrictHead extends ChannelInboundHandlerAdapter {
 

@@ -1,7 +1,9 @@
 package dev.parley.http;
 
+import dev.parley.bus.Conversation;
 import dev.parley.bus.ConversationsPage;
 import dev.parley.bus.NetworkClient;
+import dev.parley.bus.Preview;
 import dev.parley.bus.Query;
 import dev.parley.bus.ReaderClient;
 import dev.parley.bus.Refusal;
@@ -10,34 +12,39 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.Ids;
+import dev.parley.protocol.JsonWriter;
 import dev.parley.protocol.Limits;
 import io.vertx.core.Future;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** What belongs to a user: the inbox and the published identity. */
+/** Endpoints for the inbox and for identities. */
 final class UsersApi {
 
-  private final Authority authority;
+  private final Authenticator authenticator;
   private final ReaderClient reader;
   private final NetworkClient network;
-  private final Writes writes;
+  private final RecordSubmitter submitter;
 
-  UsersApi(Authority authority, ReaderClient reader, NetworkClient network, Writes writes) {
-    this.authority = authority;
+  UsersApi(
+      Authenticator authenticator,
+      ReaderClient reader,
+      NetworkClient network,
+      RecordSubmitter submitter) {
+    this.authenticator = authenticator;
     this.reader = reader;
     this.network = network;
-    this.writes = writes;
+    this.submitter = submitter;
   }
 
-  void addTo(Map<Endpoint, Consumer<Call>> actions) {
+  void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
     actions.put(Endpoint.CONVERSATIONS, this::conversations);
     actions.put(Endpoint.PUBLISH_IDENTITY, this::publish);
     actions.put(Endpoint.IDENTITY, this::identity);
   }
 
-  private void conversations(Call call) {
-    authority.requireRequest(call);
+  private void conversations(HttpCall call) {
+    authenticator.requireRequest(call);
     QueryParameters query = call.query();
     Bytes after = query.cursor("after", ConversationsPage.CURSOR_LENGTH);
     call.then(
@@ -47,16 +54,25 @@ final class UsersApi {
   }
 
   private static JsonWriter json(ConversationsPage page) {
-    JsonWriter json = new JsonWriter(64 + 512 * page.conversations().size());
+    JsonWriter json = new JsonWriter(expectedSize(page));
     json.object().name("conversations").array();
-    page.conversations().forEach(one -> RecordJson.conversation(json, one));
+    page.conversations().forEach(one -> RecordJsonWriter.conversation(json, one));
     json.endArray().name("next");
     return (page.next() == null ? json.nothing() : json.hex(page.next())).end();
   }
 
-  private void publish(Call call) {
+  private static int expectedSize(ConversationsPage page) {
+    int size = 64;
+    for (Conversation conversation : page.conversations()) {
+      Preview last = conversation.last();
+      size += 512 + (last == null ? 0 : 4 * last.control().length() / 3);
+    }
+    return size;
+  }
+
+  private void publish(HttpCall call) {
     Identity identity = Identity.of(blob(call.body()), call.credentials().toSigned());
-    writes.submit(call, identity, (json, outcome) -> json.name("hlc").decimal(outcome.hlc()));
+    submitter.submit(call, identity, (json, outcome) -> json.name("hlc").decimal(outcome.hlc()));
   }
 
   private static Bytes blob(byte[] body) {
@@ -72,35 +88,35 @@ final class UsersApi {
     }
   }
 
-  private void identity(Call call) {
-    authority.requireRequest(call);
+  private void identity(HttpCall call) {
+    authenticator.requireRequest(call);
     call.query();
     Address user = call.addressParameter("address");
     call.then(
         identityOf(user),
         identity -> {
           if (identity == null) {
-            throw Refused.by(Refusal.NOT_FOUND);
+            throw HttpError.by(Refusal.NOT_FOUND);
           }
           JsonWriter json = new JsonWriter(640);
-          RecordJson.identity(json, identity);
+          RecordJsonWriter.identity(json, identity);
           call.answer(200, json);
         });
   }
 
-  /** What a node that catches up has not got yet, its peers may have. */
+  /** Asks the peers if the identity is not here: the node may still be catching up. */
   private Future<Identity> identityOf(Address user) {
     Query.IdentityOf query = new Query.IdentityOf(user);
     return reader
         .identityOf(query)
         .compose(
-            here ->
-                here != null
-                    ? Future.succeededFuture(here)
+            stored ->
+                stored != null
+                    ? Future.succeededFuture(stored)
                     : network
                         .fetch(Domain.IDENTITY, Ids.identity(user))
                         .compose(
-                            came ->
-                                came ? reader.identityOf(query) : Future.succeededFuture(null)));
+                            fetched ->
+                                fetched ? reader.identityOf(query) : Future.succeededFuture(null)));
   }
 }

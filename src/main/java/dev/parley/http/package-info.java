@@ -1,5 +1,5 @@
 /**
- * The node's HTTP side: authentication, the signed API, health, metrics and pages. Its verticles
- * know the store by the event bus alone.
+ * The HTTP server: authentication, the signed API, monitoring and pages. It talks to the store over
+ * the event bus only.
  */
 package dev.parley.http;

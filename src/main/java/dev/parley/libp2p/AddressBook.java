@@ -3,18 +3,19 @@ package dev.parley.libp2p;
 import java.util.Collection;
 import java.util.List;
 
-/** Where peers were heard to live, each address for as long as whoever told it deserves. */
+/** The known addresses of peers. Each expires; how soon depends on who reported it. */
 public interface AddressBook {
 
   /** The addresses of a peer that have not expired, without {@code /p2p/…}, the best first. */
   List<Multiaddr> addresses(PeerId peer);
 
-  /** Remembers addresses that somebody told, or remembers them for longer. */
+  /** Adds reported addresses, or extends their lifetime. */
   void add(PeerId peer, Collection<Multiaddr> addresses, long lifetimeMillis);
 
   /**
-   * Remembers what a peer that proved itself says of its own addresses. They come before what
-   * others say of it, and what it said earlier and now leaves out is no better than that.
+   * Adds addresses that a peer reported of itself after it had proved its identity. They come
+   * before addresses from others. Addresses that it reported earlier and now leaves out lose this
+   * rank.
    */
   default void addFromPeer(PeerId peer, Collection<Multiaddr> addresses, long lifetimeMillis) {
     add(peer, addresses, lifetimeMillis);

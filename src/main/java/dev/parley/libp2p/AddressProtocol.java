@@ -1,5 +1,6 @@
 package dev.parley.libp2p;
 
+import dev.parley.base.Malformed;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -82,7 +83,7 @@ public enum AddressProtocol {
     return fixedLength != 0;
   }
 
-  /** The length of the binary value; negative if it is written in front of it. */
+  /** The length of the binary value; negative if the length is written before the value. */
   int fixedLength() {
     return fixedLength;
   }
@@ -149,7 +150,9 @@ public enum AddressProtocol {
     throw new Malformed("a certificate hash is written in base64url with a 'u' in front");
   }
 
-  /** A code, a length and what is so long; which hashes there are is not for an address to know. */
+  /**
+   * Checks the form of a multihash (code, length, digest), not whether the hash function is known.
+   */
   private static byte[] multihash(byte[] value) {
     if (value.length < 2) {
       throw new Malformed("a certificate hash is a multihash");
@@ -164,7 +167,7 @@ public enum AddressProtocol {
     return value.getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Only what is UTF-8: what is read must be written the same again. */
+  /** Accepts valid UTF-8 only, since the value must be written as it was read. */
   private static String text(byte[] value) {
     try {
       String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(value)).toString();

@@ -1,8 +1,10 @@
 package dev.parley.libp2p;
 
+import dev.parley.base.Base58;
+import dev.parley.base.Malformed;
 import java.util.Arrays;
 
-/** The newer text form of peer ids: a CID of version 1, in two of the bases that it may have. */
+/** Reads the newer text form of peer ids: a CID of version 1 in base32 or base58btc. */
 final class Cid {
 
   private static final String BASE32 = "abcdefghijklmnopqrstuvwxyz234567";
@@ -27,7 +29,7 @@ final class Cid {
       return base32(text.substring(1));
     }
     if (text.startsWith("z")) {
-      return Base58.decode(text.substring(1));
+      return Base58.decode(text.substring(1), 2 + PeerId.MAX_LENGTH);
     }
     throw new Malformed("'" + text + "' is not a peer id");
   }

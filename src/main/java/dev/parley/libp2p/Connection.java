@@ -3,10 +3,13 @@ package dev.parley.libp2p;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** A proven connection to a peer, with many streams on it. Only for the loop's thread. */
+/**
+ * A connection to a peer with a proven identity; it carries many streams. Only for the loop's
+ * thread.
+ */
 public interface Connection {
 
-  /** Who is at the other end: proven, not claimed. */
+  /** The proven identity of the other side. */
   PeerId remotePeer();
 
   PublicKey remoteKey();
@@ -26,8 +29,7 @@ public interface Connection {
 
   /**
    * Opens a stream in the first of the protocols that the other side speaks. With a single protocol
-   * the answer is not waited for: what is written travels with the proposal, and a refusal resets
-   * the stream.
+   * the stream is usable at once, without waiting for the answer; a refusal resets it.
    */
   Future<Stream> open(List<String> protocols);
 

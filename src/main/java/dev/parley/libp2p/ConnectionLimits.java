@@ -1,7 +1,9 @@
 package dev.parley.libp2p;
 
+import dev.parley.base.Records;
+
 /**
- * What a host allows its peers before it says no.
+ * Limits on the connections and streams of a host.
  *
  * @param lowWater how many connections are left after a trim
  * @param highWater how many connections start a trim
@@ -32,46 +34,18 @@ public record ConnectionLimits(
   }
 
   public ConnectionLimits withConnections(int lowWater, int highWater, int hardLimit) {
-    return new ConnectionLimits(
-        lowWater,
-        highWater,
-        hardLimit,
-        perAddress,
-        pendingInbound,
-        streamsPerConnection,
-        connectionMemory);
+    return Records.with(this, "lowWater", lowWater, "highWater", highWater, "hardLimit", hardLimit);
   }
 
   public ConnectionLimits withPerAddress(int perAddress) {
-    return new ConnectionLimits(
-        lowWater,
-        highWater,
-        hardLimit,
-        perAddress,
-        pendingInbound,
-        streamsPerConnection,
-        connectionMemory);
+    return Records.with(this, "perAddress", perAddress);
   }
 
   public ConnectionLimits withPendingInbound(int pendingInbound) {
-    return new ConnectionLimits(
-        lowWater,
-        highWater,
-        hardLimit,
-        perAddress,
-        pendingInbound,
-        streamsPerConnection,
-        connectionMemory);
+    return Records.with(this, "pendingInbound", pendingInbound);
   }
 
   public ConnectionLimits withStreamsPerConnection(int streamsPerConnection) {
-    return new ConnectionLimits(
-        lowWater,
-        highWater,
-        hardLimit,
-        perAddress,
-        pendingInbound,
-        streamsPerConnection,
-        connectionMemory);
+    return Records.with(this, "streamsPerConnection", streamsPerConnection);
   }
 }

@@ -1,10 +1,11 @@
 package dev.parley.libp2p;
 
+import dev.parley.base.Records;
 import java.util.List;
 
 /**
- * Whom a host talks to at all, whoever dialled. What is denied stays denied; where something is
- * allowed by name, nothing else is.
+ * Allow and deny lists for peers and networks, in both directions. Deny wins; a non-empty allow
+ * list excludes all others.
  *
  * @param allowedNetworks the only networks to talk to; none to talk to all
  * @param deniedNetworks networks never to talk to
@@ -17,7 +18,7 @@ public record ConnectionRules(
     List<PeerId> allowedPeers,
     List<PeerId> deniedPeers) {
 
-  /** Everybody is welcome. */
+  /** Allows everybody. */
   public static final ConnectionRules NONE =
       new ConnectionRules(List.of(), List.of(), List.of(), List.of());
 
@@ -28,23 +29,23 @@ public record ConnectionRules(
     deniedPeers = List.copyOf(deniedPeers);
   }
 
-  public ConnectionRules withAllowedNetworks(List<IpNetwork> networks) {
-    return new ConnectionRules(networks, deniedNetworks, allowedPeers, deniedPeers);
+  public ConnectionRules withAllowedNetworks(List<IpNetwork> allowedNetworks) {
+    return Records.with(this, "allowedNetworks", allowedNetworks);
   }
 
-  public ConnectionRules withDeniedNetworks(List<IpNetwork> networks) {
-    return new ConnectionRules(allowedNetworks, networks, allowedPeers, deniedPeers);
+  public ConnectionRules withDeniedNetworks(List<IpNetwork> deniedNetworks) {
+    return Records.with(this, "deniedNetworks", deniedNetworks);
   }
 
-  public ConnectionRules withAllowedPeers(List<PeerId> peers) {
-    return new ConnectionRules(allowedNetworks, deniedNetworks, peers, deniedPeers);
+  public ConnectionRules withAllowedPeers(List<PeerId> allowedPeers) {
+    return Records.with(this, "allowedPeers", allowedPeers);
   }
 
-  public ConnectionRules withDeniedPeers(List<PeerId> peers) {
-    return new ConnectionRules(allowedNetworks, deniedNetworks, allowedPeers, peers);
+  public ConnectionRules withDeniedPeers(List<PeerId> deniedPeers) {
+    return Records.with(this, "deniedPeers", deniedPeers);
   }
 
-  /** Whether a machine may be talked to; one without an IP address only where all may. */
+  /** Whether the rules allow an address. An address without an IP needs an empty allow list. */
   public boolean allows(Multiaddr address) {
     IpNetwork ip = IpNetwork.of(address);
     if (ip == null) {

@@ -1,15 +1,17 @@
 package dev.parley.libp2p;
 
+import dev.parley.base.Records;
+
 /**
  * How a host dials.
  *
  * @param parallel how many peers are dialled at a time
- * @param queued how many more may wait for their turn
+ * @param queued how many more may wait in the queue
  * @param addresses how many addresses of a peer are tried
  * @param timeoutMillis how long a dial may take, the handshake and all addresses together
- * @param staggerMillis how long an address has before the next is tried beside it
- * @param firstBackoffMillis how long a peer is left alone after a dial failed; doubled each time
- * @param longestBackoffMillis how long it is left alone at most
+ * @param staggerMillis how long one address is tried before the next is tried in parallel
+ * @param firstBackoffMillis the pause after a failed dial; it doubles with each failure
+ * @param longestBackoffMillis the longest pause
  */
 public record DialOptions(
     int parallel,
@@ -24,29 +26,6 @@ public record DialOptions(
       new DialOptions(32, 1_024, 8, 10_000, 250, 5_000, 300_000);
 
   public DialOptions withParallel(int parallel) {
-    return new DialOptions(
-        parallel,
-        queued,
-        addresses,
-        timeoutMillis,
-        staggerMillis,
-        firstBackoffMillis,
-        longestBackoffMillis);
-  }
-
-  public DialOptions withTimeout(long timeoutMillis) {
-    return new DialOptions(
-        parallel,
-        queued,
-        addresses,
-        timeoutMillis,
-        staggerMillis,
-        firstBackoffMillis,
-        longestBackoffMillis);
-  }
-
-  public DialOptions withBackoff(long firstMillis, long longestMillis) {
-    return new DialOptions(
-        parallel, queued, addresses, timeoutMillis, staggerMillis, firstMillis, longestMillis);
+    return Records.with(this, "parallel", parallel);
   }
 }

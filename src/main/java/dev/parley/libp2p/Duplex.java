@@ -4,20 +4,23 @@ import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
 
 /**
- * Bytes in order, both ways: a link of the network, what a handshake makes of one, or one of the
- * many streams on it. Only for the loop's thread.
+ * A byte channel with two directions: a network link, an encrypted link, or one of the streams on
+ * it. Only for the loop's thread.
  *
  * <p>A reader may leave bytes of a buffer unread. They are kept and offered again, first, when more
- * arrive or another reader is set; so a handshake takes what is its own and the next layer finds
+ * arrive or another reader is set; so a handshake reads its own bytes only, and the next layer gets
  * the rest. A buffer belongs to the duplex and is valid during the call only; a reader copies what
  * it keeps.
  */
 public interface Duplex {
 
-  /** Takes what arrives. Setting a reader, even inside a reader, offers it what is left unread. */
+  /**
+   * Sets the reader of incoming bytes. It is offered unread bytes first; it may be set inside a
+   * reader.
+   */
   void reader(Consumer<ByteBuf> reader);
 
-  /** Stops offering bytes, and after a bounded amount stops the sender too. */
+  /** Stops offering bytes; after a bounded amount this stops the sender too (backpressure). */
   void pause();
 
   /** Offers bytes again, beginning with those that came in the meantime. */
@@ -27,15 +30,12 @@ public interface Duplex {
   void endHandler(Runnable handler);
 
   /**
-   * Called once when both directions are gone, never inside a call into the duplex made by its
-   * user; at once, on the loop's next turn, if they already are. The cause is null after an orderly
-   * close.
+   * Called once when both directions have closed, never inside a call of the user; on the loop's
+   * next turn if they already have. The cause is null after an orderly close.
    */
   void closeHandler(Consumer<Throwable> handler);
 
-  /**
-   * Sends bytes and takes over the buffer. What is written in one turn of the loop goes together.
-   */
+  /** Sends bytes and takes ownership of the buffer. Writes of one loop turn are sent together. */
   void write(ByteBuf bytes);
 
   /** Whether so much waits to be sent that a writer should wait for {@link #drainHandler}. */

@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A stream over a duplex on which both sides have agreed what to speak. What is already there is
- * handed out while {@link #handler}, {@link #resume} or {@link #fetch} is called; until there is a
- * handler the duplex keeps it, and the other side waits.
+ * A Vert.x stream over a duplex with a negotiated protocol. Bytes that have already arrived are
+ * delivered inside {@link #handler}, {@link #resume} or {@link #fetch}; without a handler they wait
+ * in the duplex, and backpressure stops the other side.
  */
 public final class DuplexStream implements Stream {
 
@@ -31,7 +31,7 @@ public final class DuplexStream implements Stream {
   private Handler<Void> drainHandler;
   private long demand = Long.MAX_VALUE;
 
-  /** All writes that wait for room wait for the same moment. */
+  /** Completes when the duplex has room again; shared by all waiting writes. */
   private Promise<Void> room;
 
   private boolean remoteEnded;
@@ -131,7 +131,7 @@ public final class DuplexStream implements Stream {
   @Override
   public Stream fetch(long amount) {
     if (amount < 0) {
-      throw new IllegalArgumentException("nobody can fetch less than nothing");
+      throw new IllegalArgumentException("the amount to fetch must not be negative");
     }
     demand = Long.MAX_VALUE - demand < amount ? Long.MAX_VALUE : demand + amount;
     flow();
@@ -230,7 +230,7 @@ public final class DuplexStream implements Stream {
     tell(closeHandler, why);
   }
 
-  /** A handler that fails costs its stream, and nobody else anything. */
+  /** Resets the stream if its handler throws; other streams go on. */
   private <T> void tell(Handler<T> told, T what) {
     if (told == null) {
       return;
@@ -238,7 +238,7 @@ public final class DuplexStream implements Stream {
     try {
       told.handle(what);
     } catch (RuntimeException e) {
-      log.warn("a fault of the software in {}, please report it", protocol, e);
+      log.warn("a bug in the handler of {}, please report it", protocol, e);
       duplex.close(new Libp2pException(Reason.RESET, "a handler of this side failed", e));
     }
   }

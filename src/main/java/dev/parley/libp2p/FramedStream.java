@@ -1,5 +1,6 @@
 package dev.parley.libp2p;
 
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.wire.Varint;
 import io.netty.buffer.ByteBuf;
@@ -11,9 +12,9 @@ import io.vertx.core.internal.buffer.BufferInternal;
 import java.util.Arrays;
 
 /**
- * Whole messages on a stream, each with its length in front. A length is checked before anything is
- * allocated for it, and then no more is allocated than about twice of what has arrived. What is
- * wrong, and a handler that finds its message {@link Malformed}, resets the stream.
+ * Length-prefixed messages on a stream. The length is checked before memory is allocated, and the
+ * buffer grows with the bytes that have really arrived. A malformed message resets the stream, also
+ * if the handler finds it {@link Malformed}.
  */
 public final class FramedStream {
 
@@ -26,10 +27,10 @@ public final class FramedStream {
   /** A length above 2^28 has a fifth byte, and no message here is that long. */
   private static final int MAX_VARINT = 4;
 
-  /** A shorter message is copied behind its length, a longer one follows it by itself. */
+  /** Up to this length, a message is copied into one buffer with its length. */
   private static final int COPIED = 4 << 10;
 
-  /** The first room for a message that comes in parts. */
+  /** The initial buffer of a message that arrives in parts. */
   private static final int FIRST_ROOM = 512;
 
   private final Stream stream;
@@ -40,10 +41,10 @@ public final class FramedStream {
   private Handler<Long> skipped = length -> {};
   private int maxSkipped;
   private Handler<Void> endHandler;
-  private HalfArrived shared;
+  private PartialMessageBudget shared;
   private ByteBuf unread = Unpooled.EMPTY_BUFFER;
 
-  /** The message that is arriving: as much of it as is here, in room that doubles. */
+  /** The part of the current message that has arrived; the array doubles when it is full. */
   private byte[] message;
 
   private int length;
@@ -64,23 +65,22 @@ public final class FramedStream {
   }
 
   /**
-   * Counts messages that arrive in parts among others; to be called before any does. Whoever owns
-   * the stream {@linkplain #reset() resets} this when it closes, or the part that arrived counts
-   * on.
+   * Counts partial messages against a shared budget; to be called first. The owner of the stream
+   * must call {@link #reset()} when it closes, or the memory stays counted.
    */
-  public FramedStream within(HalfArrived shared) {
+  public FramedStream within(PartialMessageBudget shared) {
     this.shared = shared;
     return this;
   }
 
-  /** Takes each message; it is the handler's to keep. */
+  /** Sets the handler of messages; it may keep the buffers. */
   public FramedStream handler(Handler<Buffer> handler) {
     this.handler = handler;
     stream.handler(this::received);
     return this;
   }
 
-  /** Hears that a message was too long, cut off, or not understood; the stream is reset by then. */
+  /** Called after the stream was reset because a message was too long, cut off or malformed. */
   public FramedStream failureHandler(Handler<Throwable> handler) {
     this.failed = handler;
     return this;
@@ -88,7 +88,7 @@ public final class FramedStream {
 
   /**
    * Skips messages that are too long, up to a length, instead of resetting the stream; the handler
-   * hears how long each one is.
+   * gets the length of each.
    */
   public FramedStream skipLonger(int maxLength, Handler<Long> handler) {
     this.maxSkipped = maxLength;
@@ -96,7 +96,7 @@ public final class FramedStream {
     return this;
   }
 
-  /** Hears that the other side has ended behind a whole message, after all of them. */
+  /** Called when the other side has ended after a complete message. */
   public FramedStream endHandler(Handler<Void> handler) {
     this.endHandler = handler;
     stream.endHandler(
@@ -149,15 +149,13 @@ public final class FramedStream {
     stream.reset();
   }
 
-  /** Throws the stream away for want of room, and says so. */
+  /** Resets the stream because the memory budget is exhausted. */
   void giveUp(String why) {
     reset();
     failed.handle(new Libp2pException(Reason.LIMIT, why));
   }
 
-  /**
-   * Whether a part of a message is here whose rest is not; at the end of a stream that is wrong.
-   */
+  /** Whether a message has arrived in part; at the end of a stream that is an error. */
   public boolean isInsideMessage() {
     return message != null || toSkip > 0 || unread.isReadable();
   }
@@ -170,7 +168,7 @@ public final class FramedStream {
     unread = unread.isReadable() ? joined(unread, arrived) : arrived;
     deliver();
     if (unread.isReadable()) {
-      // What is left is a part of a length, or waits for a handler that has paused.
+      // The rest is an incomplete length, or waits because the handler has paused.
       unread = Unpooled.copiedBuffer(unread);
     } else {
       unread = Unpooled.EMPTY_BUFFER;
@@ -221,7 +219,7 @@ public final class FramedStream {
     }
   }
 
-  /** Goes on with the message that is arriving, or begins one; true when it is whole. */
+  /** Reads more of the current message; true if it is complete. */
   private boolean fill() {
     if (message == null && !begin()) {
       return false;
@@ -236,7 +234,7 @@ public final class FramedStream {
     return account();
   }
 
-  /** Whether the message is whole; while it is not, its room counts. */
+  /** Whether the message is complete; otherwise its buffer is counted. */
   private boolean account() {
     boolean whole = filled == length;
     if (shared != null && whole) {
@@ -266,7 +264,7 @@ public final class FramedStream {
     return true;
   }
 
-  /** Drops what has arrived of a message that is too long; whether that was the rest of it. */
+  /** Drops bytes of a message that is too long; true at its end. */
   private boolean skip() {
     int dropped = (int) Math.min(toSkip, unread.readableBytes());
     unread.skipBytes(dropped);

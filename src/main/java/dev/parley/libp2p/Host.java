@@ -17,7 +17,7 @@ public interface Host {
 
   Loop loop();
 
-  /** Where others can reach this host, without {@code /p2p/…}. */
+  /** The addresses at which others can reach this host, without {@code /p2p/…}. */
   List<Multiaddr> addresses();
 
   AddressBook addressBook();
@@ -31,7 +31,7 @@ public interface Host {
   /** The connection that new streams to a peer use; null if there is none. */
   Connection connection(PeerId peer);
 
-  /** All connections, of which a peer may for a moment have two. */
+  /** All connections. A peer may have two for some seconds. */
   Collection<Connection> connections();
 
   /** Opens a stream to a peer, connecting first where needed. */
@@ -40,20 +40,23 @@ public interface Host {
   /** The round trip to a peer in milliseconds, connecting first where needed. */
   Future<Long> ping(PeerId peer);
 
-  /** Answers streams in a protocol. */
+  /** Registers the handler of a protocol's inbound streams. */
   void handle(String protocol, StreamLimits limits, Handler<Stream> handler);
 
-  /** Answers streams in a protocol no more. */
+  /** Removes the handler of a protocol. */
   void unhandle(String protocol);
 
-  /** The protocols that are answered, in the order in which they were added. */
+  /** The protocols with a handler, in the order in which they were added. */
   List<String> protocols();
 
   void addListener(PeerListener listener);
 
   void removeListener(PeerListener listener);
 
-  /** Keeps the connections of a peer when there are too many, for as long as any tag says so. */
+  /**
+   * Protects the connections of a peer from being closed when there are too many, until every tag
+   * is removed.
+   */
   void protect(PeerId peer, String tag);
 
   void unprotect(PeerId peer, String tag);
@@ -64,9 +67,12 @@ public interface Host {
   /** Closes the connections to a peer and refuses new ones for a while. */
   void ban(PeerId peer, long durationMillis, String reason);
 
-  /** What the host is doing and has done. */
+  /** Replaces the allow and deny lists, and closes the connections that they exclude. */
+  void rules(ConnectionRules rules);
+
+  /** Current numbers and counters. */
   HostStats stats();
 
-  /** Says goodbye to everyone and stops listening. */
+  /** Closes all connections and stops listening. */
   Future<Void> close();
 }

@@ -1,16 +1,17 @@
 package dev.parley.libp2p;
 
+import dev.parley.base.Records;
 import java.util.List;
 
 /**
- * What a host is started with. The defaults suit a node on a small server.
+ * Options of a host. The defaults suit a node on a small server.
  *
- * @param key who the host is
+ * @param key the host's identity
  * @param listen the addresses to listen on; none for a host that only dials
- * @param announce the addresses to tell others instead of those listened on; none to tell those
- * @param agentVersion what identify says of the program
- * @param limits what the host allows its peers
- * @param rules whom the host talks to
+ * @param announce the addresses to announce instead of those listened on; empty for the latter
+ * @param agentVersion the name and version of the program, for identify
+ * @param limits limits for peers
+ * @param rules allow and deny lists
  * @param dialling how the host dials
  */
 public record HostOptions(
@@ -39,26 +40,26 @@ public record HostOptions(
   }
 
   public HostOptions withListen(List<Multiaddr> listen) {
-    return new HostOptions(key, listen, announce, agentVersion, limits, rules, dialling);
+    return Records.with(this, "listen", listen);
   }
 
   public HostOptions withAnnounce(List<Multiaddr> announce) {
-    return new HostOptions(key, listen, announce, agentVersion, limits, rules, dialling);
+    return Records.with(this, "announce", announce);
   }
 
   public HostOptions withAgentVersion(String agentVersion) {
-    return new HostOptions(key, listen, announce, agentVersion, limits, rules, dialling);
+    return Records.with(this, "agentVersion", agentVersion);
   }
 
   public HostOptions withLimits(ConnectionLimits limits) {
-    return new HostOptions(key, listen, announce, agentVersion, limits, rules, dialling);
+    return Records.with(this, "limits", limits);
   }
 
   public HostOptions withRules(ConnectionRules rules) {
-    return new HostOptions(key, listen, announce, agentVersion, limits, rules, dialling);
+    return Records.with(this, "rules", rules);
   }
 
   public HostOptions withDialling(DialOptions dialling) {
-    return new HostOptions(key, listen, announce, agentVersion, limits, rules, dialling);
+    return Records.with(this, "dialling", dialling);
   }
 }

@@ -3,20 +3,20 @@ package dev.parley.libp2p;
 import java.util.Map;
 
 /**
- * What a host is doing and has done, for whoever runs it.
+ * Current numbers and counters of a host.
  *
  * @param inbound connections that others dialled
  * @param outbound connections that this host dialled
- * @param peers how many peers are at the other ends
- * @param streams streams that are open
+ * @param peers connected peers
+ * @param streams open streams
  * @param upgrading accepted links in their handshake
  * @param dialling peers being dialled or waiting for it
  * @param dialled dials that succeeded since the start
  * @param dialsFailed dials that failed since the start
  * @param trimmed connections closed because there were too many
- * @param refused what was refused since the start, by reason
- * @param bytesIn bytes that came in through links since the start
- * @param bytesOut bytes that went out through links since the start
+ * @param refused refusals since the start, by reason
+ * @param bytesIn bytes received since the start
+ * @param bytesOut bytes sent since the start
  */
 public record HostStats(
     int inbound,
@@ -32,27 +32,27 @@ public record HostStats(
     long bytesIn,
     long bytesOut) {
 
-  /** Why a host said no. */
+  /** Why a connection or stream was refused. */
   public enum Refusal {
-    /** The rules of the host keep the machine or the peer out. */
+    /** The rules deny the IP address or the peer. */
     RULES,
     /** The peer is banned. */
     BANNED,
-    /** One machine holds as many connections as it may. */
+    /** An IP address has too many connections. */
     PER_ADDRESS,
-    /** One machine comes again and again. */
+    /** An IP address connects too often. */
     TOO_OFTEN,
-    /** There are as many connections as there may be. */
+    /** The host has too many connections. */
     CONNECTIONS,
-    /** As many links are in their handshake as may be. */
+    /** Too many handshakes are in progress. */
     PENDING,
     /** The handshake failed or took too long. */
     HANDSHAKE,
-    /** The other side left when it saw who this host is: it had expected another. */
+    /** The other side expected another peer and left. */
     UNEXPECTED,
-    /** A peer holds as many streams as it may. */
+    /** A peer has too many open streams. */
     STREAMS,
-    /** Nobody answers streams in what was proposed, or nothing was proposed in time. */
+    /** The proposed protocol has no handler, or none was proposed in time. */
     PROTOCOL
   }
 }

@@ -1,10 +1,11 @@
 package dev.parley.libp2p;
 
+import dev.parley.base.Malformed;
 import io.netty.util.NetUtil;
 
 /**
- * A block of IP addresses, such as {@code 10.0.0.0/8}; a single address is the smallest. An IPv4
- * address is kept as the IPv6 one that stands for it, so the two ways to write it are equal.
+ * A block of IP addresses, such as {@code 10.0.0.0/8}; a single address is a block of one. IPv4
+ * addresses are kept in their IPv4-mapped IPv6 form, so both notations are equal.
  */
 public record IpNetwork(long high, long low, int prefix) {
 
@@ -41,13 +42,13 @@ public record IpNetwork(long high, long low, int prefix) {
     return new IpNetwork(ip.high, ip.low, Integer.parseInt(bits) + 128 - most);
   }
 
-  /** The IP address in front of an address; null if there is a name or nothing. */
+  /** The IP address of a multiaddress; null if it has none. */
   public static IpNetwork of(Multiaddr address) {
     String host = address.host();
     return host == null ? null : ofIp(host);
   }
 
-  /** The single IP address that a text is; null if it is none. */
+  /** Parses a single IP address; null if the text isn't one. */
   public static IpNetwork ofIp(String text) {
     byte[] ip = NetUtil.createByteArrayFromIpAddressString(text);
     if (ip == null) {
@@ -76,7 +77,7 @@ public record IpNetwork(long high, long low, int prefix) {
     return prefix >= IP4_PREFIX && high == 0 && (low & 0xffff_ffff_0000_0000L) == IP4_MARK;
   }
 
-  /** What one customer of a provider usually gets: an IPv4 address, or the /64 of an IPv6 one. */
+  /** The block that one customer usually has: a single IPv4 address, or an IPv6 /64. */
   public IpNetwork ofOneCustomer() {
     return isIp4() ? this : new IpNetwork(high, low, Math.min(prefix, 64));
   }

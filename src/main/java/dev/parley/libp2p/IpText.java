@@ -1,9 +1,10 @@
 package dev.parley.libp2p;
 
+import dev.parley.base.Malformed;
+
 /**
- * IP addresses in text, read here so that no text from outside ever becomes a question to DNS, as
- * it may with Java's own reader. IPv6 is written as RFC 5952 says: the longest run of zeros left
- * out.
+ * Parses and prints IP addresses. Java's own parser may send a DNS query for a malformed address;
+ * this one never does. IPv6 is printed as RFC 5952 says.
  */
 final class IpText {
 
@@ -13,7 +14,7 @@ final class IpText {
 
   private IpText() {}
 
-  /** Four numbers without leading zeros, which some readers would take for octal. */
+  /** Refuses leading zeros, which some parsers take for octal. */
   static byte[] readIp4(String text) {
     String[] numbers = text.split("\\.", IP4_LENGTH + 1);
     if (numbers.length != IP4_LENGTH) {
@@ -37,7 +38,7 @@ final class IpText {
     int gap = text.indexOf("::");
     byte[] head = groups(text, gap < 0 ? text : text.substring(0, gap));
     byte[] tail = groups(text, gap < 0 ? "" : text.substring(gap + 2));
-    // A gap stands for one group at least, and an IPv4 address for the end and nothing else.
+    // "::" replaces at least one group; an IPv4 address may only stand at the end.
     int known = head.length + tail.length;
     boolean fits = gap < 0 ? known == IP6_LENGTH : known <= IP6_LENGTH - 2;
     if (!fits || gap > 0 && text.lastIndexOf('.', gap) >= 0) {
@@ -71,7 +72,7 @@ final class IpText {
     return bytes;
   }
 
-  /** Negative for what is no number of so many digits at most; only ASCII digits are digits. */
+  /** Parses a number of ASCII digits; negative if it is malformed or too long. */
   private static int number(String text, int radix, int maxDigits) {
     if (text.isEmpty() || text.length() > maxDigits) {
       return -1;

@@ -13,7 +13,7 @@ import io.vertx.core.internal.ContextInternal;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Where hosts come from. */
+/** Creates hosts. */
 public final class Libp2p {
 
   private Libp2p() {}
@@ -27,8 +27,8 @@ public final class Libp2p {
   }
 
   /**
-   * Starts a host that is prepared, on its loop, before it listens: protocols and services that are
-   * added then are in the first answer that a peer gets.
+   * Starts a host; {@code prepare} runs on its loop before it listens. Protocols that are added
+   * there are announced to the first peer already.
    */
   public static Future<Host> host(Vertx vertx, HostOptions options, Consumer<Host> prepare) {
     VertxLoop loop = VertxLoop.of(vertx);
@@ -37,7 +37,7 @@ public final class Libp2p {
         .compose(loaded -> onTcp(loop, options, prepare));
   }
 
-  /** Native libraries come from the disk, once a process, and no loop waits for that. */
+  /** Loads native libraries, which blocks on the disk. */
   private static Void load() {
     Noise.load();
     return null;
@@ -61,13 +61,13 @@ public final class Libp2p {
     host.closed().onComplete(closed -> context.removeCloseHook(end));
   }
 
-  /** Starts a host on another network. */
+  /** Starts a host on another transport. */
   public static Future<Host> host(
       Loop loop, Transport transport, Security security, HostOptions options) {
     return host(loop, transport, security, options, host -> {});
   }
 
-  /** Starts a host on another network that is prepared before it listens. */
+  /** Starts a host on another transport; {@code prepare} runs before it listens. */
   public static Future<Host> host(
       Loop loop,
       Transport transport,

@@ -1,25 +1,25 @@
 package dev.parley.libp2p;
 
-/** Something between two peers went wrong, and why, for a person to read. */
+/** A failure between two peers, with a reason for programs and a message for people. */
 public final class Libp2pException extends RuntimeException {
 
-  /** What kind of thing went wrong, for a program to act on. */
+  /** The kind of failure. */
   public enum Reason {
-    /** Nothing answered, or it went away. */
+    /** Nobody answered, or the connection was lost. */
     UNREACHABLE,
-    /** It took too long. */
+    /** The time limit was reached. */
     TIMEOUT,
-    /** The other side is not who was dialled, or cannot prove who it is. */
+    /** The other side is another peer, or cannot prove its identity. */
     IDENTITY,
-    /** No protocol in common. */
+    /** The two sides have no protocol in common. */
     UNSUPPORTED,
     /** The other side broke the rules of the protocol. */
     VIOLATION,
-    /** A limit of this host is reached. */
+    /** This host reached a limit. */
     LIMIT,
-    /** This host's rules or a ban keep the peer out. */
+    /** This host's rules or a ban exclude the peer. */
     DENIED,
-    /** The other side threw the stream away. */
+    /** The other side reset the stream. */
     RESET,
     /** This host or the connection is closed. */
     CLOSED
@@ -32,7 +32,7 @@ public final class Libp2pException extends RuntimeException {
     this(reason, message, null);
   }
 
-  /** Without a stack trace: a peer decides how often it happens, and the place says nothing. */
+  /** Creates no stack trace, since peers can cause many of these. */
   public Libp2pException(Reason reason, String message, Throwable cause) {
     this(reason, message, cause, null);
   }
@@ -43,7 +43,7 @@ public final class Libp2pException extends RuntimeException {
     this.answered = answered;
   }
 
-  /** Another peer lives at an address than the one that was dialled. */
+  /** Another peer answered than the one that was dialled. */
   public static Libp2pException anotherPeer(PeerId answered, PeerId expected) {
     String message = answered + " is there, not " + expected;
     return new Libp2pException(Reason.IDENTITY, message, null, answered);

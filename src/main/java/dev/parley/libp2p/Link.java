@@ -1,6 +1,6 @@
 package dev.parley.libp2p;
 
-/** A connection of the network underneath: bytes between two addresses, not yet proven. */
+/** A raw connection of the transport, before the handshake. */
 public interface Link extends Duplex {
 
   Multiaddr localAddress();

@@ -4,8 +4,8 @@ import java.util.Random;
 import java.util.concurrent.Executor;
 
 /**
- * Where a host lives: one thread, one clock, one source of chance. A real one is an event loop of
- * Vert.x; a simulated one keeps virtual time and draws from a seed, so that a run can be repeated.
+ * The event loop of a host, with its clock and random source. The real one is an event loop of
+ * Vert.x; the simulated one has virtual time and a seeded random source, so runs are reproducible.
  */
 public interface Loop extends Executor {
 
@@ -21,19 +21,19 @@ public interface Loop extends Executor {
 
   /** Runs a task again and again, the first time after one period. */
   default Timer every(long periodMillis, Runnable task) {
-    return new Repeated(this, periodMillis, task);
+    return new PeriodicTask(this, periodMillis, task);
   }
 
-  /** Milliseconds that never go back, from an arbitrary start. */
+  /** Monotonic milliseconds from an arbitrary start. */
   long now();
 
   /** Milliseconds since 1970, as the host's clock has them. */
   long wallClock();
 
-  /** Unpredictable where it matters: keys and choices that an attacker would like to guess. */
+  /** A secure random source; seeded in simulations. */
   Random random();
 
-  /** Something that will happen, unless it is cancelled. */
+  /** A scheduled task. */
   interface Timer {
 
     void cancel();

@@ -1,5 +1,6 @@
 package dev.parley.libp2p;
 
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.wire.Varint;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -12,19 +13,19 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * An address that says how to read itself, such as {@code /ip4/127.0.0.1/tcp/4001/p2p/16Uiu2…}. All
- * protocols that peers commonly name can be read, written and compared; TCP is what is dialled.
+ * A multiaddress, such as {@code /ip4/127.0.0.1/tcp/4001/p2p/16Uiu2…}. All common protocols are
+ * parsed and printed; only TCP is dialled.
  */
 public final class Multiaddr {
 
-  /** Room for a name of 255 characters and a few protocols around it. */
+  /** Enough for a DNS name of 255 characters and a few protocols. */
   public static final int MAX_LENGTH = 512;
 
   private static final int MAX_PARTS = 16;
 
   private final List<Part> parts;
 
-  /** There is one for each address, so addresses are compared by it. */
+  /** The canonical form, used for equality. */
   private final byte[] encoded;
 
   /** One protocol of an address, and its value; an empty value if it takes none. */
@@ -159,7 +160,7 @@ public final class Multiaddr {
     return new Multiaddr(named);
   }
 
-  /** Whether this is an IP address or a name, and a TCP port, and nothing else but a peer. */
+  /** Whether the address is an IP address or DNS name with a TCP port, and at most a peer id. */
   public boolean isTcp() {
     List<Part> bare = withoutPeer().parts;
     return bare.size() == 2
@@ -167,7 +168,7 @@ public final class Multiaddr {
         && bare.get(1).protocol() == AddressProtocol.TCP;
   }
 
-  /** The IP address or the name in front; null if the address begins with neither. */
+  /** The IP address or DNS name at the beginning; null if there is none. */
   public String host() {
     Part first = parts.get(0);
     return first.protocol().isHost() ? first.value() : null;

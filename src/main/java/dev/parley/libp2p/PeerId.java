@@ -1,18 +1,21 @@
 package dev.parley.libp2p;
 
+import dev.parley.base.Base58;
+import dev.parley.base.Malformed;
+import dev.parley.libp2p.keys.PeerSignatures;
 import java.util.Arrays;
 
 /**
- * The name of a peer: the multihash of its public key. Keys of the kinds that are supported here
- * are so short that the name holds the key itself.
+ * The id of a peer: the multihash of its public key. Ids of Ed25519 and secp256k1 keys contain the
+ * key itself; for longer keys it is the SHA-256.
  */
 public final class PeerId implements Comparable<PeerId> {
 
-  /** Room for every multihash in use; a SHA-256 name has 34 bytes, a secp256k1 one 39. */
+  /** A SHA-256 id has 34 bytes, a secp256k1 id 39. */
   public static final int MAX_LENGTH = 42;
 
-  private static final int IDENTITY = 0x00;
-  private static final int SHA_256 = 0x12;
+  private static final byte IDENTITY = 0x00;
+  private static final byte SHA_256 = 0x12;
   private static final int SHA_256_LENGTH = 32;
 
   private final byte[] value;
@@ -39,17 +42,19 @@ public final class PeerId implements Comparable<PeerId> {
     PeerId peer = new PeerId(multihash.clone());
     PublicKey key = peer.publicKey();
     if (key != null && !peer.equals(of(key))) {
-      throw new Malformed("a peer id holds its key in the one form that keys have");
+      throw new Malformed("the key in a peer id is not in its canonical form");
     }
     return peer;
   }
 
   public static PeerId of(PublicKey key) {
     byte[] encoded = key.encoded();
-    byte[] multihash = new byte[2 + encoded.length];
-    multihash[0] = IDENTITY;
-    multihash[1] = (byte) encoded.length;
-    System.arraycopy(encoded, 0, multihash, 2, encoded.length);
+    boolean isShort = encoded.length <= MAX_LENGTH;
+    byte[] digest = isShort ? encoded : PeerSignatures.sha256(encoded);
+    byte[] multihash = new byte[2 + digest.length];
+    multihash[0] = isShort ? IDENTITY : SHA_256;
+    multihash[1] = (byte) digest.length;
+    System.arraycopy(digest, 0, multihash, 2, digest.length);
     return new PeerId(multihash);
   }
 
@@ -59,10 +64,10 @@ public final class PeerId implements Comparable<PeerId> {
       throw new Malformed("a peer id is shorter than that");
     }
     boolean bare = text.startsWith("1") || text.startsWith("Qm");
-    return of(bare ? Base58.decode(text) : Cid.multihash(text));
+    return of(bare ? Base58.decode(text, MAX_LENGTH) : Cid.multihash(text));
   }
 
-  /** The key inside the name; null if the name is a hash only. */
+  /** The key in the id; null if the id is a hash. */
   public PublicKey publicKey() {
     return value[0] == IDENTITY
         ? PublicKey.decode(Arrays.copyOfRange(value, 2, value.length))

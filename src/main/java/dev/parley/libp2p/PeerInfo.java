@@ -3,11 +3,11 @@ package dev.parley.libp2p;
 import java.util.List;
 
 /**
- * What a peer says of itself in identify. Nothing of it is proven but the peer; texts hold no
- * control characters.
+ * What a peer reported about itself by identify. Only the peer id is proven; texts have no control
+ * characters.
  *
- * @param addresses where it says it listens, without {@code /p2p/…}
- * @param observedAddress where it sees this host; null if it does not say
+ * @param addresses its listen addresses, without {@code /p2p/…}
+ * @param observedAddress the address at which it sees this host; null if unknown
  */
 public record PeerInfo(
     PeerId peer,

@@ -1,14 +1,14 @@
 package dev.parley.libp2p;
 
-/** Hears of peers that come and go, on the host's loop. */
+/** Is told on the host's loop when peers connect and disconnect. */
 public interface PeerListener {
 
-  /** The first connection to a peer is there. */
+  /** The first connection to a peer was opened. */
   default void connected(Connection connection) {}
 
-  /** A peer said what it speaks, or said it anew. */
+  /** A peer reported its protocols and addresses, or changed them. */
   default void identified(Connection connection, PeerInfo info) {}
 
-  /** The last connection to a peer is gone. */
+  /** The last connection to a peer was closed. */
   default void disconnected(PeerId peer) {}
 }

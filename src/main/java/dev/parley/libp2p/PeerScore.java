@@ -1,14 +1,15 @@
 package dev.parley.libp2p;
 
 /**
- * What a peer is worth to the pubsub of this host, and why, for operators.
+ * The GossipSub score of a peer and its parts, for operators.
  *
  * @param score the sum of the rest
  * @param topics P1 to P4 of all topics, capped
- * @param application P5: what the application thinks of it
- * @param colocation P6: the cost of sharing an address with many others
- * @param behaviour P7: the cost of breaking promises and rules
- * @param slowness the cost of not reading what is sent
+ * @param application P5: the score from the application
+ * @param colocation P6: the penalty for sharing an IP address with many others
+ * @param behaviour P7: the penalty for broken promises and rules
+ * @param slowness the penalty for reading too slowly
+ * @param silentMillis how long it has left requests for messages unanswered; 0 if it answers
  * @param connected whether it is connected now; the scores of others are kept for a while
  */
 public record PeerScore(
@@ -19,4 +20,5 @@ public record PeerScore(
     double colocation,
     double behaviour,
     double slowness,
+    long silentMillis,
     boolean connected) {}

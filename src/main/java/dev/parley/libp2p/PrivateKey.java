@@ -1,12 +1,13 @@
 package dev.parley.libp2p;
 
-import dev.parley.libp2p.keys.Signatures;
+import dev.parley.base.Malformed;
+import dev.parley.libp2p.keys.PeerSignatures;
 import dev.parley.libp2p.wire.ProtoReader;
 import dev.parley.libp2p.wire.ProtoWriter;
 import java.util.Arrays;
 import java.util.Random;
 
-/** The secret that makes a host who it is. */
+/** The private key of a host. */
 public final class PrivateKey {
 
   private static final int TYPE = 1;
@@ -19,12 +20,12 @@ public final class PrivateKey {
 
   private PrivateKey(KeyType type, byte[] secret) {
     this.secret = secret;
-    this.publicKey = PublicKey.of(type, Signatures.publicKey(type, secret));
+    this.publicKey = PublicKey.of(type, PeerSignatures.publicKey(type, secret));
     this.peerId = publicKey.peerId();
   }
 
   /**
-   * A key of 32 secret bytes.
+   * Creates a key from 32 secret bytes.
    *
    * @throws Malformed if they are not a private key of that type
    */
@@ -42,7 +43,7 @@ public final class PrivateKey {
       try {
         return of(type, secret);
       } catch (Malformed outsideTheCurve) {
-        // Not one draw in 2^127 ends here.
+        // Happens once in 2^127 draws.
       }
     }
   }
@@ -104,10 +105,10 @@ public final class PrivateKey {
 
   /** Signs deterministically; a secp256k1 signature is DER with a low s. */
   public byte[] sign(byte[] message) {
-    return Signatures.sign(type(), secret, publicKey.data(), message);
+    return PeerSignatures.sign(type(), secret, publicKey.data(), message);
   }
 
-  /** The peer id: a log must never see the key. */
+  /** The peer id, so that a log never contains the key. */
   @Override
   public String toString() {
     return "PrivateKey[" + peerId + "]";

@@ -3,17 +3,17 @@ package dev.parley.libp2p;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** Messages to whoever subscribes to a topic. Only for the loop's thread. */
+/** Publish and subscribe by topics. Only for the loop's thread. */
 public interface PubSub {
 
   /**
-   * Takes part in a topic.
+   * Joins a topic.
    *
    * @throws IllegalStateException if it is joined already, or pubsub is closed
    */
   Topic join(String topic, TopicOptions options);
 
-  /** Takes part in a topic, on the defaults. */
+  /** Joins a topic with default options. */
   default Topic join(String topic) {
     return join(topic, TopicOptions.DEFAULT);
   }

@@ -2,7 +2,7 @@ package dev.parley.libp2p;
 
 import io.vertx.core.buffer.Buffer;
 
-/** A message of a topic. It does not change, and costs no more memory than its bytes. */
+/** An immutable message of a topic. */
 public interface PubSubMessage {
 
   String topic();
@@ -12,15 +12,15 @@ public interface PubSubMessage {
 
   int dataLength();
 
-  /** Who published it, as the signature proves; null where messages are not signed. */
+  /** The publisher, proven by the signature; null if messages are not signed. */
   PeerId from();
 
-  /** The publisher's number for it, 8 bytes; empty where messages are not signed. */
+  /** The publisher's sequence number, 8 bytes; empty if messages are not signed. */
   byte[] sequence();
 
-  /** Who passed it on to this host; the host itself for what it published. */
+  /** The peer that sent it to this host; the host itself for its own messages. */
   PeerId receivedFrom();
 
-  /** What makes two messages the same; empty as long as the function that finds it runs. */
+  /** The message id, by which duplicates are found; empty inside the function that computes it. */
   byte[] id();
 }

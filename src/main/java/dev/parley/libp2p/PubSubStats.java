@@ -1,28 +1,29 @@
 package dev.parley.libp2p;
 
 /**
- * Counters since the start, and sizes as they are now, for operators.
+ * Counters since the start and current sizes of pubsub, for operators.
  *
  * @param peers how many peers speak pubsub with this host
  * @param topics how many topics are joined
- * @param meshLinks how many places in meshes are taken, over all topics
+ * @param meshLinks mesh links over all topics
  * @param published messages of this host
- * @param delivered valid messages of others that came for the first time
- * @param duplicates copies of messages that were known
- * @param rejected messages that were not valid
- * @param ignored messages that were neither passed on nor anybody's fault
- * @param throttled messages dropped since too many waited for the application's judgement
+ * @param delivered valid messages of others, without duplicates
+ * @param duplicates duplicates received
+ * @param rejected invalid messages
+ * @param ignored messages that were not forwarded, without a penalty
+ * @param throttled messages dropped because too many waited for validation
  * @param forwarded copies of others' messages queued for peers
- * @param droppedOutbound copies dropped since a peer did not read, or too late
+ * @param droppedOutbound copies dropped because a peer read too slowly
  * @param malformed RPCs that could not be read
  * @param refused RPCs, or parts of RPCs, beyond a limit or from peers below the threshold
- * @param unknownTopics subscriptions and messages for topics that this host has no part in
- * @param brokenPromises messages announced and not delivered when asked for
- * @param pendingValidations how many judgements are pending
+ * @param unknownTopics subscriptions and messages for topics that this host has not joined
+ * @param brokenPromises messages that were announced (IHAVE) but not delivered on request
+ * @param reconnects connections replaced because a mesh peer did not answer any more
+ * @param pendingValidations pending validations
  * @param seenIds how many ids are remembered
- * @param cachedMessages how many messages can be asked for
- * @param cachedBytes and how many bytes they have
- * @param queuedBytes how many bytes wait for peers that are slow to read
+ * @param cachedMessages messages in the cache
+ * @param cachedBytes bytes in the cache
+ * @param queuedBytes bytes queued for slow peers
  */
 public record PubSubStats(
     int peers,
@@ -40,6 +41,7 @@ public record PubSubStats(
     long refused,
     long unknownTopics,
     long brokenPromises,
+    long reconnects,
     int pendingValidations,
     int seenIds,
     int cachedMessages,

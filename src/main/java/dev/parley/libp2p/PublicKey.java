@@ -1,11 +1,12 @@
 package dev.parley.libp2p;
 
-import dev.parley.libp2p.keys.Signatures;
+import dev.parley.base.Malformed;
+import dev.parley.libp2p.keys.PeerSignatures;
 import dev.parley.libp2p.wire.ProtoReader;
 import dev.parley.libp2p.wire.ProtoWriter;
 import java.util.Arrays;
 
-/** What a peer proves itself with. */
+/** The public key of a peer. */
 public final class PublicKey {
 
   private static final int TYPE = 1;
@@ -19,11 +20,10 @@ public final class PublicKey {
     this.data = data;
   }
 
-  /** A key in its raw form: 32 bytes of Ed25519, or a compressed point of secp256k1. */
+  /** A key in its raw form: 32 bytes of Ed25519, a compressed point of secp256k1, or DER. */
   public static PublicKey of(KeyType type, byte[] data) {
-    if (data.length != type.publicLength()) {
-      throw new Malformed(
-          "a public key of type " + type + " has " + type.publicLength() + " bytes");
+    if (!type.isLength(data.length)) {
+      throw new Malformed("a public key of type " + type + " has not " + data.length + " bytes");
     }
     if (type == KeyType.SECP256K1 && data[0] != 2 && data[0] != 3) {
       throw new Malformed("a secp256k1 key is a compressed point");
@@ -39,7 +39,7 @@ public final class PublicKey {
     while (reader.next()) {
       switch (reader.field()) {
         case TYPE -> type = KeyType.of(reader.number());
-        case DATA -> data = reader.bytes(64);
+        case DATA -> data = reader.bytes(KeyType.MAX_PUBLIC_LENGTH);
         default -> reader.skip();
       }
     }
@@ -73,7 +73,7 @@ public final class PublicKey {
 
   /** Whether the holder of the private key signed the message; any other bytes are a no. */
   public boolean verify(byte[] message, byte[] signature) {
-    return Signatures.verify(type, data, message, signature);
+    return PeerSignatures.verify(type, data, message, signature);
   }
 
   @Override

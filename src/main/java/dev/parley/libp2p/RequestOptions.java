@@ -1,16 +1,16 @@
 package dev.parley.libp2p;
 
+import dev.parley.base.Records;
 import dev.parley.libp2p.FramedStream.Prefix;
 
 /**
- * How questions and answers travel.
+ * Options of a request-response protocol.
  *
- * @param prefix how the length of each is written
- * @param maxLength how many bytes a question or an answer may have
- * @param timeoutMillis how long an answer may take; a stream on which nothing happens for so long
- *     is thrown away
- * @param maxPending how many questions of one stream are worked on at a time; the next ones wait
- *     with the peer
+ * @param prefix the encoding of the length prefix
+ * @param maxLength the longest request or response in bytes
+ * @param timeoutMillis the timeout of a response; a stream that is idle for so long is reset
+ * @param maxPending how many requests of one stream are handled in parallel; then backpressure
+ *     stops the peer
  */
 public record RequestOptions(Prefix prefix, int maxLength, long timeoutMillis, int maxPending) {
 
@@ -19,23 +19,24 @@ public record RequestOptions(Prefix prefix, int maxLength, long timeoutMillis, i
 
   public RequestOptions {
     if (maxLength < 0 || timeoutMillis < 1 || maxPending < 1) {
-      throw new IllegalArgumentException("requests need some length, time and place");
+      throw new IllegalArgumentException(
+          "the length, timeout and number of requests must be positive");
     }
   }
 
   public RequestOptions withPrefix(Prefix prefix) {
-    return new RequestOptions(prefix, maxLength, timeoutMillis, maxPending);
+    return Records.with(this, "prefix", prefix);
   }
 
   public RequestOptions withMaxLength(int maxLength) {
-    return new RequestOptions(prefix, maxLength, timeoutMillis, maxPending);
+    return Records.with(this, "maxLength", maxLength);
   }
 
   public RequestOptions withTimeoutMillis(long timeoutMillis) {
-    return new RequestOptions(prefix, maxLength, timeoutMillis, maxPending);
+    return Records.with(this, "timeoutMillis", timeoutMillis);
   }
 
   public RequestOptions withMaxPending(int maxPending) {
-    return new RequestOptions(prefix, maxLength, timeoutMillis, maxPending);
+    return Records.with(this, "maxPending", maxPending);
   }
 }

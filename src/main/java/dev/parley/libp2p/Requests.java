@@ -4,19 +4,19 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.function.Function;
 
-/** Questions and answers: a message there, a message back. */
+/** A request-response protocol on streams. */
 public final class Requests {
 
   private Requests() {}
 
-  /** Asks a peer one thing, on a stream of its own. */
+  /** Sends a request to a peer on its own stream. */
   public static Future<Buffer> request(
       Host host, PeerId peer, String protocol, Buffer request, RequestOptions options) {
-    return new Asking(host.loop(), request, options).on(host.open(peer, protocol));
+    return new RequestCall(host.loop(), request, options).on(host.open(peer, protocol));
   }
 
   /**
-   * Answers what peers ask, in order where several questions come on one stream. A failed answer
+   * Handles the requests of peers; responses keep the order of a stream's requests. A failed future
    * resets the stream.
    */
   public static void serve(
@@ -25,24 +25,25 @@ public final class Requests {
       StreamLimits limits,
       RequestOptions options,
       Function<Buffer, Future<Buffer>> answers) {
-    HalfArrived unbounded = new HalfArrived(Long.MAX_VALUE);
+    PartialMessageBudget unbounded = new PartialMessageBudget(Long.MAX_VALUE);
     host.handle(
         protocol, limits, stream -> answer(stream, host.loop(), options, unbounded, answers));
   }
 
   /**
-   * Answers what a peer asks on one stream, for protocols that remember what was asked before.
+   * Handles the requests of one stream, for protocols that keep state between requests. The future
+   * completes when the stream has closed.
    *
-   * @param halfArrived what the questions of all streams may take before they are whole
+   * @param halfArrived the shared memory budget for partial requests
    */
-  public static void answer(
+  public static Future<Void> answer(
       Stream stream,
       Loop loop,
       RequestOptions options,
-      HalfArrived halfArrived,
+      PartialMessageBudget halfArrived,
       Function<Buffer, Future<Buffer>> answers) {
     FramedStream framed =
         new FramedStream(stream, options.prefix(), options.maxLength()).within(halfArrived);
-    new Answering(framed, loop, options, answers).start();
+    return new RequestServer(framed, loop, options, answers).start();
   }
 }

@@ -3,23 +3,26 @@ package dev.parley.libp2p;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** A handshake that proves who is at each end of a link. Only for the loop's thread. */
+/**
+ * A security protocol: its handshake proves the identity of both sides and encrypts the link. Only
+ * for the loop's thread.
+ */
 public interface Security {
 
   /** Its name in the negotiation, such as {@code /noise}. */
   String protocol();
 
   /**
-   * Shakes hands; a failure closes the link.
+   * Does the handshake; a failure closes the link.
    *
-   * @param expected the only peer that will do, or null if anybody will
+   * @param expected the expected peer; null to accept any
    */
   Future<Secured> secure(Duplex link, boolean initiator, PeerId expected);
 
   /**
-   * A proven link.
+   * An encrypted link with a proven peer.
    *
-   * @param channel what is written here is sealed, what is read was
+   * @param channel encrypts writes and decrypts reads
    * @param remoteKey the proven key of the other side
    * @param remoteMuxers the muxers that the other side named in its handshake; empty if none, and
    *     then one is negotiated

@@ -7,9 +7,9 @@ import io.vertx.core.streams.ReadStream;
 import io.vertx.core.streams.WriteStream;
 
 /**
- * One conversation over a connection, in one protocol. It is a read and a write stream of Vert.x,
- * so pipes work, and flow control reaches the other side: a paused reader stops the writer over
- * there. Handlers run on the host's loop, and its methods are for that thread.
+ * A bidirectional stream over a connection, in one protocol. It is a read and a write stream of
+ * Vert.x, so pipes work; a paused reader stops the writer on the other side. Handlers run on the
+ * host's loop, and its methods are for that thread.
  */
 public interface Stream extends ReadStream<Buffer>, WriteStream<Buffer> {
 
@@ -21,14 +21,14 @@ public interface Stream extends ReadStream<Buffer>, WriteStream<Buffer> {
   /** Whether this host opened it. */
   boolean isInitiator();
 
-  /** Ends the writing side; the other side reads an end, and may go on writing. */
+  /** Ends the writing direction; the other side may go on writing. */
   @Override
   Future<Void> end();
 
-  /** Throws the stream away in both directions. */
+  /** Aborts both directions. */
   void reset();
 
-  /** Called once when both directions are gone; the cause is null if both ended orderly. */
+  /** Called once when both directions have closed; the cause is null if both ended in order. */
   Stream closeHandler(Handler<Throwable> handler);
 
   @Override

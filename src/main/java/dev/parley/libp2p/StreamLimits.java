@@ -1,13 +1,13 @@
 package dev.parley.libp2p;
 
-/** How many streams of one protocol a peer may hold open at a time, in each direction. */
+/** The most open streams of one protocol with one peer, in each direction. */
 public record StreamLimits(int inbound, int outbound) {
 
   public static final StreamLimits DEFAULT = new StreamLimits(32, 64);
 
   public StreamLimits {
     if (inbound < 0 || outbound < 0) {
-      throw new IllegalArgumentException("a limit of streams is not negative");
+      throw new IllegalArgumentException("a stream limit must not be negative");
     }
   }
 }

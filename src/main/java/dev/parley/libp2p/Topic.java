@@ -14,27 +14,27 @@ public interface Topic {
   /**
    * Publishes to the peers of the topic.
    *
-   * @return how many peers it is on its way to, which may be none; or why it was not published: it
-   *     is too long, was published already, or the topic was left
+   * @return the number of peers that it is sent to, which may be 0; fails if it is too long, was
+   *     published already, or the topic was left
    */
   Future<Integer> publish(Buffer data);
 
-  /** Takes the messages of others that are valid. */
+  /** Sets the handler of valid messages from others. */
   Topic handler(Handler<PubSubMessage> handler);
 
   /**
-   * Judges the messages of others before they are delivered or passed on. A failed future counts as
-   * {@link Validation#IGNORE}. Only so many judgements may be pending: a peer that sends more is
-   * not read from until there is room.
+   * Sets the validator: it decides which messages of others are delivered and forwarded. A failed
+   * future counts as {@link Validation#IGNORE}. The number of pending validations is limited;
+   * backpressure stops peers that send more.
    */
   Topic validator(Function<PubSubMessage, Future<Validation>> validator);
 
-  /** The peers that are known to take part. */
+  /** The known subscribers. */
   List<PeerId> peers();
 
-  /** The peers that messages are exchanged with in full. */
+  /** The peers in the mesh. */
   List<PeerId> meshPeers();
 
-  /** Takes no more part; afterwards nothing is delivered. */
+  /** Leaves the topic; nothing is delivered afterwards. */
   void leave();
 }

@@ -1,7 +1,9 @@
 package dev.parley.libp2p;
 
+import dev.parley.base.Records;
+
 /**
- * How a host takes part in a topic.
+ * Options of a joined topic.
  *
  * @param subscribe whether to receive its messages; without, the host only publishes
  * @param maxMessageSize the most bytes of data in a message; whoever sends more is penalised
@@ -9,7 +11,7 @@ package dev.parley.libp2p;
  */
 public record TopicOptions(boolean subscribe, int maxMessageSize, TopicScoring scoring) {
 
-  /** Below the 64 KiB that many peers accept of an RPC, with room for what is around the data. */
+  /** Many peers accept RPCs of 64 KiB; this leaves room for the fields around the data. */
   private static final int COMMONLY_ACCEPTED = 65_000;
 
   public static final TopicOptions DEFAULT =
@@ -22,14 +24,14 @@ public record TopicOptions(boolean subscribe, int maxMessageSize, TopicScoring s
   }
 
   public TopicOptions withSubscribe(boolean subscribe) {
-    return new TopicOptions(subscribe, maxMessageSize, scoring);
+    return Records.with(this, "subscribe", subscribe);
   }
 
   public TopicOptions withMaxMessageSize(int maxMessageSize) {
-    return new TopicOptions(subscribe, maxMessageSize, scoring);
+    return Records.with(this, "maxMessageSize", maxMessageSize);
   }
 
   public TopicOptions withScoring(TopicScoring scoring) {
-    return new TopicOptions(subscribe, maxMessageSize, scoring);
+    return Records.with(this, "scoring", scoring);
   }
 }

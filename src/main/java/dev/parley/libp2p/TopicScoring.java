@@ -1,8 +1,8 @@
 package dev.parley.libp2p;
 
 /**
- * What peers earn and lose in one topic: P1 to P4 of GossipSub 1.1. A decay is what is left of a
- * counter after a second.
+ * Score parameters of one topic: P1 to P4 of GossipSub 1.1. Each second a counter is multiplied by
+ * its decay.
  *
  * @param weight how much the topic counts among all
  * @param timeInMesh P1: for each second in the mesh, up to a cap
@@ -20,8 +20,8 @@ public record TopicScoring(
     Counter invalidMessages) {
 
   /**
-   * P3 is off: in a topic where people write now and then, silence is no fault. Two invalid
-   * messages end the exchange of gossip, six are enough to be ignored.
+   * P3 is off, since people may write rarely. After two invalid messages a peer gets no gossip,
+   * after six it is ignored.
    */
   public static final TopicScoring DEFAULT =
       new TopicScoring(
@@ -46,7 +46,7 @@ public record TopicScoring(
     }
   }
 
-  /** Something counted: its weight, what is left of it after a second, and the most it counts. */
+  /** A counter with its weight, its decay per second and its cap. */
   public record Counter(double weight, double decay, double cap) {
     public Counter {
       check(decay > 0 && decay < 1, "a decay lies between 0 and 1");
@@ -55,10 +55,10 @@ public record TopicScoring(
   }
 
   /**
-   * P3: below the threshold the square of what is missing counts.
+   * P3: the squared deficit below the threshold.
    *
-   * @param activationMillis how long a peer is in the mesh before anything is expected of it
-   * @param windowMillis how long after the first copy of a message another one still counts
+   * @param activationMillis how long a peer must be in the mesh before the rule applies
+   * @param windowMillis how long after the first copy of a message a duplicate still counts
    */
   public record MeshDeliveries(
       double weight,

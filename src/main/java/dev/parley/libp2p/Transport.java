@@ -4,30 +4,30 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The network underneath a host: real sockets, or memory. Only for the loop's thread. */
+/** The transport layer of a host: TCP, or a simulated network. Only for the loop's thread. */
 public interface Transport {
 
-  /** Whether an address is of a kind that this network reaches. */
+  /** Whether this transport can dial an address. */
   boolean reaches(Multiaddr address);
 
-  /** Opens a link. The address may end in {@code /p2p/…}, which is for others to check. */
+  /** Opens a link. A {@code /p2p/…} at the end of the address is ignored here. */
   Future<Link> dial(Multiaddr address, long timeoutMillis);
 
-  /** Listens, and hands over each link that is accepted. */
+  /** Listens; the handler gets each accepted link. */
   Future<Listener> listen(Multiaddr address, Consumer<Link> accepted);
 
-  /** Something that listens. */
+  /** A listening socket. */
   interface Listener {
 
-    /** The address, with the port that was really taken. */
+    /** The address with the actual port. */
     Multiaddr address();
 
-    /** Where others may dial to get here; an address that stands for many is spelled out. */
+    /** The addresses that others can dial; a wildcard is replaced by the machine's addresses. */
     default List<Multiaddr> reachable() {
       return List.of(address());
     }
 
-    /** Lets the network keep who comes now, as long as it can. */
+    /** Stops accepting; new links wait in the kernel's queue. */
     default void pause() {}
 
     /** Accepts again. */

@@ -1,11 +1,11 @@
 package dev.parley.libp2p;
 
-/** What an application makes of a message that somebody passed on. */
+/** The result of validating a message. */
 public enum Validation {
-  /** It is delivered and passed on. */
+  /** Deliver and forward it. */
   ACCEPT,
-  /** It breaks the application's rules: whoever sent it pays for it with its score. */
+  /** Drop it and lower the sender's score: it breaks the application's rules. */
   REJECT,
-  /** It is neither delivered nor passed on, and nobody is to blame. */
+  /** Drop it without a penalty. */
   IGNORE
 }

@@ -1,8 +1,11 @@
 package dev.parley.node;
 
+import dev.parley.bus.NetworkState;
+import dev.parley.libp2p.AddressProtocol;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
@@ -17,78 +20,86 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The peers that the settings name: dialled for as long as the node runs, so that a network that
- * fell apart grows together, and less often once there are others.
+ * Dials the bootstrap peers as long as the node runs, with exponential backoff. A network that was
+ * split finds together again in this way.
  */
 final class BootstrapPeers implements PeerListener {
 
   private static final Logger LOG = LoggerFactory.getLogger(BootstrapPeers.class);
 
   private static final String TAG = "bootstrap";
-  private static final long LOOK_MILLIS = 1_000;
-  private static final int MOST_DOUBLINGS = 20;
+  private static final long CHECK_MILLIS = 1_000;
+  private static final int MAX_DOUBLINGS = 20;
 
-  /** While there are too few peers. */
-  private static final Pause WANTED = new Pause(1_000, 15_000);
+  /** While this node has too few peers. */
+  private static final Backoff NEEDED = new Backoff(1_000, 15_000);
 
-  /** While there are others. */
-  private static final Pause MISSED = new Pause(1_000, 60_000);
+  /** While it has enough others. */
+  private static final Backoff OPTIONAL = new Backoff(1_000, 60_000);
 
-  /**
-   * While there are others, and the peer closes what it accepted: a large network must not lean on
-   * those that let it in.
-   */
-  private static final Pause SPARED = new Pause(30_000, 1_800_000);
+  /** While it has enough others and the peer closes its connections: the peer may be overloaded. */
+  private static final Backoff OVERLOADED = new Backoff(30_000, 1_800_000);
 
-  /** A connection that ends earlier was one too many for the peer. */
-  private static final long LASTING_MILLIS = 600_000;
+  /** A peer that closes a connection earlier has too many of them. */
+  private static final long STABLE_MILLIS = 600_000;
 
   private final Host host;
   private final Map<PeerId, Target> targets = new LinkedHashMap<>();
-  private Loop.Timer looking;
+  private Loop.Timer timer;
+  private boolean closed;
 
-  /** How long a peer is left alone after a failure; doubled each time. */
-  private record Pause(long first, long longest) {
+  private record Backoff(long firstMillis, long maxMillis) {
 
     private long after(int failures) {
-      return Math.min(longest, first << failures);
+      return Math.min(maxMillis, firstMillis << failures);
     }
   }
 
-  /** One peer, and how it went. */
+  /** A bootstrap peer and its last dials. */
   private static final class Target {
 
     private final List<Multiaddr> addresses = new ArrayList<>(1);
-    private long pausedAt = Long.MIN_VALUE;
-    private long connectedAt;
-    private double chance;
 
-    /** Dials in a row that failed. */
+    /** Whether the settings name it. */
+    private final boolean fixed;
+
+    private long waitingSince = Long.MIN_VALUE;
+    private long connectedAt;
+    private double jitter;
+
+    /** Failed dials in a row. */
     private int failures;
 
-    /** Connections in a row that ended early. */
-    private int refusals;
+    /** Connections in a row that were closed early. */
+    private int closings;
 
     private boolean dialling;
 
-    /** Who answered in its place at the last dial; null if nobody did. */
-    private PeerId stranger;
+    /** Why the last dial failed; null if it did not. */
+    private Throwable failure;
 
-    private boolean isDue(long now, boolean others) {
-      return !dialling && (pausedAt == Long.MIN_VALUE || now - pausedAt >= pause(others));
+    /** The peer id that answered the last dial instead of this one; null if none did. */
+    private PeerId otherPeer;
+
+    private Target(boolean fixed) {
+      this.fixed = fixed;
     }
 
-    /** Between half and the whole: nodes that lost a peer together come back apart. */
-    private long pause(boolean others) {
-      Pause unreached = others ? MISSED : WANTED;
-      boolean spared = others && failures == 0 && refusals > 0;
-      long pause = spared ? SPARED.after(refusals) : unreached.after(Math.max(failures, refusals));
-      return (long) (pause * (1 + chance) / 2);
+    private boolean isDue(long now, boolean hasOthers) {
+      return !dialling
+          && (waitingSince == Long.MIN_VALUE || now - waitingSince >= delay(hasOthers));
     }
 
-    private void pauseFromNow(Loop loop) {
-      pausedAt = loop.now();
-      chance = loop.random().nextDouble();
+    /** With jitter, so that nodes which lost a peer together do not return together. */
+    private long delay(boolean hasOthers) {
+      boolean overloaded = hasOthers && failures == 0 && closings > 0;
+      Backoff backoff = overloaded ? OVERLOADED : hasOthers ? OPTIONAL : NEEDED;
+      return (long) (backoff.after(Math.max(failures, closings)) * (1 + jitter) / 2);
+    }
+
+    private void waitFromNow(Loop loop) {
+      waitingSince = loop.now();
+      jitter = loop.random().nextDouble();
     }
   }
 
@@ -98,32 +109,90 @@ final class BootstrapPeers implements PeerListener {
 
   static BootstrapPeers start(Host host, List<Multiaddr> addresses) {
     BootstrapPeers peers = new BootstrapPeers(host);
-    for (Multiaddr address : addresses) {
-      // All nodes of a network may have the same list.
-      if (!address.peer().equals(host.peerId())) {
-        peers.targets.computeIfAbsent(address.peer(), peer -> new Target()).addresses.add(address);
-      }
-    }
-    if (!peers.targets.isEmpty()) {
-      peers.targets.keySet().forEach(peer -> host.protect(peer, TAG));
-      host.addListener(peers);
-      peers.looking = host.loop().every(LOOK_MILLIS, peers::dialWhoIsDue);
-      peers.dialWhoIsDue();
-    }
+    // All nodes of a network may have the same list, with themselves in it.
+    addresses.stream()
+        .filter(address -> !address.peer().equals(host.peerId()))
+        .forEach(address -> peers.add(address, true));
     return peers;
+  }
+
+  /**
+   * Adds a peer, or another address of one.
+   *
+   * @param fixed whether the settings name it
+   */
+  void add(Multiaddr address, boolean fixed) {
+    PeerId peer = address.peer();
+    List<Multiaddr> known = targets.computeIfAbsent(peer, first -> new Target(fixed)).addresses;
+    if (!known.contains(address)) {
+      known.add(address);
+    }
+    host.protect(peer, TAG);
+    if (timer == null) {
+      host.addListener(this);
+      timer = host.loop().every(CHECK_MILLIS, this::dialDue);
+    }
+    // After all that are added together.
+    host.loop().execute(this::dialDue);
+  }
+
+  /** Dials a peer no more. */
+  void remove(PeerId peer) {
+    targets.remove(peer);
+    host.unprotect(peer, TAG);
+  }
+
+  /** The peers, with their addresses. */
+  List<NetworkState.Bootstrap> states() {
+    List<NetworkState.Bootstrap> states = new ArrayList<>();
+    targets.forEach((peer, target) -> states.add(state(peer, target)));
+    return states;
+  }
+
+  private NetworkState.Bootstrap state(PeerId peer, Target target) {
+    boolean connected = host.connection(peer) != null;
+    return new NetworkState.Bootstrap(
+        peer.toString(),
+        target.addresses.stream().map(address -> address.withoutPeer().toString()).toList(),
+        connected,
+        target.fixed,
+        connected || target.failure == null ? "" : failure(target));
+  }
+
+  /**
+   * The kind of failure. Of a name that an operator has added it says no more than whether a peer
+   * is there: the name may lead into the node's own network, and would tell which ports are open.
+   */
+  private static String failure(Target target) {
+    boolean detailed = target.fixed || target.addresses.stream().noneMatch(BootstrapPeers::isName);
+    Reason reason = target.failure instanceof Libp2pException known ? known.reason() : null;
+    if (reason == Reason.IDENTITY) {
+      return "wrong_peer";
+    } else if (reason == Reason.DENIED) {
+      return "denied";
+    } else if (detailed && reason == Reason.TIMEOUT) {
+      return "timeout";
+    }
+    boolean refused = String.valueOf(target.failure.getMessage()).contains("refused");
+    return detailed && refused ? "refused" : "other";
+  }
+
+  private static boolean isName(Multiaddr address) {
+    AddressProtocol kind = address.parts().get(0).protocol();
+    return kind != AddressProtocol.IP4 && kind != AddressProtocol.IP6;
   }
 
   private static PeerId answered(Future<Connection> dial) {
     return dial.cause() instanceof Libp2pException failure ? failure.answered() : null;
   }
 
-  /** Who answers in place of whom, where the last dial has led to another peer. */
-  Map<PeerId, PeerId> strangers() {
+  /** Bootstrap peers at whose address another peer id answered. */
+  Map<PeerId, PeerId> replaced() {
     Map<PeerId, PeerId> found = new LinkedHashMap<>();
     targets.forEach(
         (peer, target) -> {
-          if (target.stranger != null) {
-            found.put(peer, target.stranger);
+          if (target.otherPeer != null) {
+            found.put(peer, target.otherPeer);
           }
         });
     return found;
@@ -138,8 +207,9 @@ final class BootstrapPeers implements PeerListener {
   }
 
   void close() {
-    if (looking != null) {
-      looking.cancel();
+    closed = true;
+    if (timer != null) {
+      timer.cancel();
       host.removeListener(this);
       targets.keySet().forEach(peer -> host.unprotect(peer, TAG));
     }
@@ -151,8 +221,8 @@ final class BootstrapPeers implements PeerListener {
     if (target != null) {
       target.connectedAt = host.loop().now();
       target.failures = 0;
-      target.stranger = null;
-      LOG.info("bootstrap peer {} connected", connection.remotePeer());
+      target.otherPeer = null;
+      LOG.info("the bootstrap peer {} is connected", connection.remotePeer());
     }
   }
 
@@ -162,27 +232,30 @@ final class BootstrapPeers implements PeerListener {
     if (target == null) {
       return;
     }
-    target.pauseFromNow(host.loop());
-    boolean lasted = target.pausedAt - target.connectedAt >= LASTING_MILLIS;
-    target.refusals = lasted ? 0 : Math.min(MOST_DOUBLINGS, target.refusals + 1);
-    LOG.info("bootstrap peer {} disconnected", peer);
+    target.waitFromNow(host.loop());
+    boolean stable = target.waitingSince - target.connectedAt >= STABLE_MILLIS;
+    target.closings = stable ? 0 : Math.min(MAX_DOUBLINGS, target.closings + 1);
+    LOG.info("the bootstrap peer {} is disconnected", peer);
   }
 
-  private void dialWhoIsDue() {
+  private void dialDue() {
+    if (closed) {
+      return;
+    }
     long now = host.loop().now();
-    boolean others = Acquaintances.of(host).areEnough();
+    boolean hasOthers = ConnectionSummary.of(host).areEnough();
     targets.forEach(
         (peer, target) -> {
-          if (host.connection(peer) == null && target.isDue(now, others)) {
+          if (host.connection(peer) == null && target.isDue(now, hasOthers)) {
             dial(peer, target);
           }
         });
   }
 
-  /** All addresses at once: the host makes one dial of them. */
+  /** Dials all addresses at once; the host makes one connection. */
   private void dial(PeerId peer, Target target) {
     target.dialling = true;
-    target.pauseFromNow(host.loop());
+    target.waitFromNow(host.loop());
     List<Future<Connection>> dials = target.addresses.stream().map(host::connect).toList();
     Future.any(dials).onComplete(done -> dialled(peer, target, dials));
   }
@@ -190,20 +263,22 @@ final class BootstrapPeers implements PeerListener {
   private void dialled(PeerId peer, Target target, List<Future<Connection>> dials) {
     target.dialling = false;
     if (dials.stream().anyMatch(Future::succeeded)) {
+      target.failure = null;
       return;
     }
-    target.stranger =
+    target.failure = dials.get(0).cause();
+    target.otherPeer =
         dials.stream()
             .map(BootstrapPeers::answered)
             .filter(Objects::nonNull)
             .findFirst()
             .orElse(null);
-    String reason = Reason.of(dials.get(0).cause());
+    String reason = FailureText.of(dials.get(0).cause());
     if (target.failures == 0) {
-      LOG.warn("bootstrap peer {} not reached, trying again: {}", peer, reason);
+      LOG.warn("the bootstrap peer {} cannot be reached and is tried again: {}", peer, reason);
     } else {
-      LOG.debug("bootstrap peer {} not reached: {}", peer, reason);
+      LOG.debug("the bootstrap peer {} cannot be reached: {}", peer, reason);
     }
-    target.failures = Math.min(MOST_DOUBLINGS, target.failures + 1);
+    target.failures = Math.min(MAX_DOUBLINGS, target.failures + 1);
   }
 }

@@ -1,6 +1,6 @@
 package dev.parley.node;
 
-/** Something that a node needs cannot be used; the message is for the operator. */
+/** The node cannot start. The message is for the operator. */
 public final class CannotStart extends RuntimeException {
 
   private static final long serialVersionUID = 1;

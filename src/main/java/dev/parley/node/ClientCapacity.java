@@ -9,30 +9,33 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * How many clients can be connected at once, by what the process may open and by its heap. The
- * database, the peers and the log come first: without their files the node would stop.
+ * Lowers the limits of client connections to what the process can have: its open files and its
+ * heap. Files for the database, the peers and the log are reserved first.
  */
 final class ClientCapacity {
 
-  /** Of the Java runtime, the event loops and the log. */
+  /** For the Java runtime, the event loops and the log. */
   private static final int RUNTIME_FILES = 128;
 
-  /** Peers that are being dialled or are just being closed. */
-  private static final int PASSING_PEERS = 32;
+  /** Connections to peers that are being opened or closed. */
+  private static final int CHANGING_PEERS = 32;
 
-  private static final int FEWEST_CLIENTS = 16;
+  private static final int MIN_CLIENTS = 16;
 
-  /** What a node needs of the heap before the first client comes, with peers and a busy writer. */
+  /** The heap that a node needs without clients, with peers and a busy writer. */
   private static final long NODE_BYTES = 64 << 20;
+
+  /** The heap that an idle client of a Demos server takes. */
+  private static final int SOCKET_BYTES = 10 * 1024;
 
   private final long files;
   private final long heap;
   private final Consumer<String> warning;
 
   /**
-   * @param files that the process may have open
-   * @param heap at most, in bytes
-   * @param warning takes what an operator should know
+   * @param files how many files the process may open
+   * @param heap the largest heap in bytes
+   * @param warning takes messages for the operator
    */
   ClientCapacity(long files, long heap, Consumer<String> warning) {
     this.files = files;
@@ -40,11 +43,11 @@ final class ClientCapacity {
     this.warning = warning;
   }
 
-  /** The same options, with no more clients than there can be. */
+  /** The options with as many connections as are possible. */
   ParleyOptions fit(ParleyOptions options) {
     warnOfHeap(options);
     long wanted = wanted(options);
-    long left = Math.max(FEWEST_CLIENTS, files - reserved(options, files));
+    long left = Math.max(MIN_CLIENTS, files - reserved(options, files));
     if (wanted <= left) {
       return options;
     }
@@ -63,7 +66,7 @@ final class ClientCapacity {
     }
     for (SocketLimits demos : demos(options)) {
       needed += demos.arrivingBytes() + demos.unsentBytes();
-      needed += (long) demos.sockets() * HttpLimits.CONNECTION_BYTES;
+      needed += (long) demos.sockets() * SOCKET_BYTES;
     }
     if (needed > heap) {
       warning.accept(
@@ -89,7 +92,7 @@ final class ClientCapacity {
     return http + demos(options).stream().mapToLong(SocketLimits::sockets).sum();
   }
 
-  /** What else is open, if {@code limit} files may be. */
+  /** Files that are open beside the connections of clients, if {@code limit} are allowed. */
   private static long reserved(ParleyOptions options, long limit) {
     long reserved = RUNTIME_FILES;
     if (options.roles().contains(NodeRole.STORE)) {
@@ -99,7 +102,7 @@ final class ClientCapacity {
       reserved += OpenFiles.ofDatabase(limit);
     }
     if (options.roles().contains(NodeRole.P2P)) {
-      reserved += options.network().limits().highWater() + PASSING_PEERS;
+      reserved += options.network().limits().highWater() + CHANGING_PEERS;
     }
     return reserved;
   }
@@ -108,7 +111,7 @@ final class ClientCapacity {
     HttpLimits http = options.http().limits();
     HttpLimits fewer =
         http.withConnections(part(http.connections(), share), http.connectionsPerIp());
-    DemosOptions demos = options.demos();
+    DemosServerOptions demos = options.demos();
     return options
         .withHttp(options.http().withLimits(fewer))
         .withDemos(
@@ -125,6 +128,6 @@ final class ClientCapacity {
   }
 
   private static int part(int clients, double share) {
-    return Math.max(FEWEST_CLIENTS, (int) (clients * share));
+    return Math.max(MIN_CLIENTS, (int) (clients * share));
   }
 }

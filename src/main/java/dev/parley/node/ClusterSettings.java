@@ -8,14 +8,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads how a process joins others: the table {@code [cluster]}. */
+/** Reads the table {@code [cluster]} of the settings. */
 final class ClusterSettings {
 
   private static final String SECRET_FILE = "cluster.secret_file";
 
   private ClusterSettings() {}
 
-  /** Empty for a process on its own. */
+  /** Empty if the process does not join a cluster. */
   static Optional<ClusterOptions> read(Settings settings) {
     ClusterOptions defaults = ClusterOptions.LOCAL;
     boolean enabled = settings.flag("cluster.enabled", false);
@@ -45,7 +45,7 @@ final class ClusterSettings {
     try {
       return ClusterSecret.read(file);
     } catch (IOException e) {
-      throw settings.wrong(SECRET_FILE, "cannot be read: " + Reason.of(e));
+      throw settings.wrong(SECRET_FILE, "cannot be read: " + FailureText.of(e));
     } catch (InvalidKey | IllegalArgumentException e) {
       throw settings.wrong(SECRET_FILE, "cannot be used: " + e.getMessage());
     }

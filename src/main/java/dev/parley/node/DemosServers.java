@@ -11,11 +11,11 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Message;
-import dev.parley.protocol.PeerId;
+import dev.parley.protocol.NodeId;
 import dev.parley.protocol.SigningString;
-import dev.parley.store.Checkpoint.Signer;
 import dev.parley.store.Mail;
 import dev.parley.store.MailOptions;
+import dev.parley.store.SignedCheckpoint.Signer;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -31,23 +31,23 @@ import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.macs.HMac;
 import org.bouncycastle.crypto.params.KeyParameter;
 
-/** The servers for clients of Demos that a node's roles name, and the mail that they share. */
+/** Runs the servers for Demos clients that the node has roles for, and the mail they share. */
 final class DemosServers {
 
-  /** The type of messages that the bridge writes, for clients to know them by. */
+  /** The type of messages that come over the bridge. */
   private static final int BRIDGED_MESSAGE = 68;
 
   private final Vertx vertx;
   private final ParleyOptions options;
   private final PrivateKey key;
-  private final PeerId node;
+  private final NodeId node;
   private final MeterRegistry meters;
   private final List<String> deployments = new ArrayList<>();
   private final Map<String, Integer> ports = new TreeMap<>();
   private Mail mail;
 
   DemosServers(
-      Vertx vertx, ParleyOptions options, PrivateKey key, PeerId node, MeterRegistry meters) {
+      Vertx vertx, ParleyOptions options, PrivateKey key, NodeId node, MeterRegistry meters) {
     this.vertx = vertx;
     this.options = options;
     this.key = key;
@@ -55,25 +55,26 @@ final class DemosServers {
     this.meters = meters;
   }
 
-  /** Opens what there is to open; {@link #close} is to be called whatever comes of it. */
+  /** Starts the servers. {@link #close} must be called also after a failure. */
   Future<Void> open() {
     return vertx
         .executeBlocking(this::openMail)
         .compose(opened -> opened.deploy(vertx, Addresses.of(node)))
-        .compose(kept -> has(NodeRole.DEMOS_SIGNALING) ? signal() : Future.succeededFuture())
+        .compose(
+            kept -> has(NodeRole.DEMOS_SIGNALING) ? serveSignaling() : Future.succeededFuture())
         .compose(kept -> has(NodeRole.DEMOS_L2PS) ? serveL2ps() : Future.succeededFuture());
   }
 
-  /** Where each server listens, by the name of its role. */
+  /** The port of each server, by the name of its role. */
   Map<String, Integer> ports() {
     return Map.copyOf(ports);
   }
 
-  /** Clients are sent away, then the mail is closed. */
+  /** Disconnects the clients, then closes the mail. */
   Future<Void> close() {
     List<Future<Void>> ending =
         deployments.stream()
-            .map(server -> vertx.undeploy(server).recover(NodeVerticle::unlessGone))
+            .map(server -> vertx.undeploy(server).recover(NodeVerticle::unlessUndeployed))
             .toList();
     return Future.join(ending).transform(ended -> closeMail());
   }
@@ -89,7 +90,7 @@ final class DemosServers {
     return mail;
   }
 
-  private Future<Void> signal() {
+  private Future<Void> serveSignaling() {
     SignalingVerticle signaling =
         new SignalingVerticle(
             new SignalingServices(
@@ -126,7 +127,7 @@ final class DemosServers {
         .mapEmpty();
   }
 
-  /** Its key derives from the node's, which signs for peers and for nothing else. */
+  /** The bridge signs with a key of its own, derived from the node's. */
   private Dialogs dialogs() {
     HMac derivation = new HMac(new SHA256Digest());
     derivation.init(new KeyParameter(key.secret()));
@@ -152,7 +153,7 @@ final class DemosServers {
       return Future.succeededFuture();
     }
     return mail.undeploy(vertx)
-        .recover(NodeVerticle::unlessGone)
+        .recover(NodeVerticle::unlessUndeployed)
         .eventually(
             () ->
                 vertx.executeBlocking(

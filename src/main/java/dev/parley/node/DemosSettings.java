@@ -2,10 +2,10 @@ package dev.parley.node;
 
 import dev.parley.bridge.demos.SocketLimits;
 import dev.parley.bridge.demos.SocketOptions;
-import dev.parley.bridge.demos.l2ps.L2psOptions;
-import dev.parley.bridge.demos.l2ps.L2psOptions.Network;
-import dev.parley.bridge.demos.signaling.SignalingOptions;
-import dev.parley.node.DemosOptions.Keeping;
+import dev.parley.bridge.demos.l2ps.L2psServerOptions;
+import dev.parley.bridge.demos.l2ps.L2psServerOptions.Network;
+import dev.parley.bridge.demos.signaling.SignalingServerOptions;
+import dev.parley.node.DemosServerOptions.Keeping;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads how a node serves clients of Demos: a table {@code [demos.…]} for each server. */
+/** Reads the tables {@code [demos.…]} of the settings. */
 final class DemosSettings {
 
-  private static final int MOST = 1_000_000;
-  private static final int LARGEST_MESSAGE = 16 << 20;
-  private static final int LAST_PORT = 65_534;
+  private static final int MAX = 1_000_000;
+  private static final int MAX_MESSAGE_BYTES = 16 << 20;
+  private static final int MAX_PORT = 65_534;
 
   private final Settings settings;
   private final String table;
@@ -28,22 +28,22 @@ final class DemosSettings {
     this.table = "demos." + server + ".";
   }
 
-  static DemosOptions read(Settings settings) {
-    return new DemosOptions(
+  static DemosServerOptions read(Settings settings) {
+    return new DemosServerOptions(
         new DemosSettings(settings, "signaling").signaling(),
         new DemosSettings(settings, "l2ps").l2ps(),
         new DemosSettings(settings, "mail").keeping());
   }
 
-  private L2psOptions l2ps() {
-    L2psOptions defaults = L2psOptions.DEFAULT;
-    return new L2psOptions(
+  private L2psServerOptions l2ps() {
+    L2psServerOptions defaults = L2psServerOptions.DEFAULT;
+    return new L2psServerOptions(
         sockets(defaults.sockets()),
         networks(),
         settings.flag(table + "newest_wins", defaults.newestWins()),
-        settings.integer(table + "offline_limit", defaults.offlineLimit(), 1, MOST),
+        settings.integer(table + "offline_limit", defaults.offlineLimit(), 1, MAX),
         settings.integer(
-            table + "registrations_per_minute", defaults.registrationsPerMinute(), 0, MOST));
+            table + "registrations_per_minute", defaults.registrationsPerMinute(), 0, MAX));
   }
 
   private List<Network> networks() {
@@ -79,23 +79,25 @@ final class DemosSettings {
     return new Keeping(
         days("keep_days", defaults.letters(), 1),
         days("keep_log_days", defaults.log(), 0),
-        settings.integer(table + "recipient_limit", defaults.boxLimit(), 1, MOST),
-        settings.integer(table + "conversation_limit", defaults.conversationLimit(), 1, MOST),
-        settings.integer(table + "names", defaults.nameLimit(), 1, 100 * MOST));
+        settings.integer(table + "recipient_limit", defaults.boxLimit(), 1, MAX),
+        settings.integer(table + "conversation_limit", defaults.conversationLimit(), 1, MAX),
+        settings.integer(table + "names", defaults.nameLimit(), 1, 100 * MAX));
   }
 
   private Duration days(String name, Duration otherwise, int least) {
     return Duration.ofDays(settings.integer(table + name, (int) otherwise.toDays(), least, 36_500));
   }
 
-  private SignalingOptions signaling() {
-    SignalingOptions defaults = SignalingOptions.DEFAULT;
-    return new SignalingOptions(
+  private SignalingServerOptions signaling() {
+    SignalingServerOptions defaults = SignalingServerOptions.DEFAULT;
+    return new SignalingServerOptions(
         sockets(defaults.sockets()),
         settings.choice(
-            table + "register_mode", defaults.registerMode(), SignalingOptions.RegisterMode.class),
+            table + "register_mode",
+            defaults.registerMode(),
+            SignalingServerOptions.RegisterMode.class),
         settings.flag(table + "offline_keys", defaults.offlineKeys()),
-        settings.integer(table + "offline_limit", defaults.offlineLimit(), 1, MOST),
+        settings.integer(table + "offline_limit", defaults.offlineLimit(), 1, MAX),
         settings.flag(table + "bridge", defaults.bridge()));
   }
 
@@ -106,7 +108,7 @@ final class DemosSettings {
     }
     return new SocketOptions(
         host,
-        settings.integer(table + "port", defaults.port(), 0, LAST_PORT),
+        settings.integer(table + "port", defaults.port(), 0, MAX_PORT),
         settings.flag(table + "trust_forwarded_for", defaults.trustForwardedFor()),
         limits(defaults.limits()));
   }
@@ -114,15 +116,15 @@ final class DemosSettings {
   private SocketLimits limits(SocketLimits defaults) {
     int unsent = settings.size(table + "unsent_limit", (int) defaults.unsentBytes(), 1 << 30);
     return new SocketLimits(
-        settings.size(table + "message_limit", defaults.messageBytes(), LARGEST_MESSAGE),
-        settings.integer(table + "connections", defaults.sockets(), 1, MOST),
-        settings.integer(table + "connections_per_ip", defaults.socketsPerIp(), 1, MOST),
+        settings.size(table + "message_limit", defaults.messageBytes(), MAX_MESSAGE_BYTES),
+        settings.integer(table + "connections", defaults.sockets(), 1, MAX),
+        settings.integer(table + "connections_per_ip", defaults.socketsPerIp(), 1, MAX),
         settings.size(table + "arriving_limit", (int) defaults.arrivingBytes(), 1 << 30),
         unsent,
         Math.min(unsent, defaults.unsentPerSocket()),
         defaults.waiting(),
-        settings.integer(table + "connection_rate", defaults.socketRate(), 1, MOST),
-        settings.integer(table + "ip_rate", defaults.ipRate(), 1, MOST),
+        settings.integer(table + "connection_rate", defaults.socketRate(), 1, MAX),
+        settings.integer(table + "ip_rate", defaults.ipRate(), 1, MAX),
         settings.duration(table + "ping_after", defaults.silence(), Duration.ofHours(1)),
         defaults.patience(),
         defaults.arrival());

@@ -1,11 +1,19 @@
 package dev.parley.node;
 
+import static dev.parley.libp2p.autonat.AutoNat.Reachability.UNKNOWN;
+
 import dev.parley.bus.Warning;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
+import dev.parley.libp2p.HostOptions;
+import dev.parley.libp2p.KeyType;
+import dev.parley.libp2p.Libp2p;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.PeerListener;
+import dev.parley.libp2p.PrivateKey;
+import dev.parley.libp2p.autonat.AutoNat;
 import dev.parley.libp2p.kad.Kademlia;
+import dev.parley.libp2p.kad.KademliaMode;
 import dev.parley.libp2p.mdns.Multicast;
 import dev.parley.libp2p.mdns.MulticastSockets;
 import dev.parley.libp2p.net.VertxLoop;
@@ -21,22 +29,45 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * Finds a node's peers, and finds them again: through those that the settings name, those of the
- * last run, those on the local network, and those that others know. Only for the host's loop.
+ * Finds peers: the bootstrap peers of the settings, those of the last run, those on the local
+ * network (mDNS), and those that other peers know (Kademlia). For the host's loop only.
  */
 final class Discovery implements PeerListener {
 
-  /** How long a disk may keep the node from ending. */
-  private static final long GOODBYE_MILLIS = 5_000;
+  /**
+   * How many peers a node knows.
+   *
+   * @param known peers with a known address
+   * @param connected connected peers
+   * @param dialled connected peers that this node has dialled
+   * @param bootstrapPeers bootstrap peers in the settings
+   * @param bootstrapConnected connected bootstrap peers
+   * @param tableSize peers in the routing table of Kademlia
+   * @param mode the mode in Kademlia; null if it is off
+   * @param reachability whether peers could dial this node
+   */
+  record Stats(
+      int known,
+      int connected,
+      int dialled,
+      int bootstrapPeers,
+      int bootstrapConnected,
+      int tableSize,
+      KademliaMode mode,
+      AutoNat.Reachability reachability) {}
+
+  /** A slow disk delays the end of the node no longer than this. */
+  private static final long MAX_WRITE_MILLIS = 5_000;
 
   private final Host host;
   private final Reachability reachability;
   private final BootstrapPeers bootstrap;
-  private final Isolation isolation;
+  private final IsolationWarning isolation;
   private final Kademlia kademlia;
-  private final Explorer explorer;
+  private final PeerFinder finder;
   private RememberedPeers remembered;
   private LocalPeers local;
+  private AutoNat autoNat;
   private Future<Void> closed;
 
   private Discovery(Host host, NetworkOptions options) {
@@ -44,39 +75,43 @@ final class Discovery implements PeerListener {
     reachability = new Reachability(host, options);
     kademlia =
         options.kademlia()
-            ? Kademlia.start(host, options.kademliaOptions().withMode(reachability.mode()))
+            ? Kademlia.start(host, options.kademliaOptions().withMode(reachability.mode(UNKNOWN)))
             : null;
-    explorer = kademlia == null ? null : Explorer.start(host, kademlia);
+    finder = kademlia == null ? null : PeerFinder.start(host, kademlia);
     host.addListener(this);
     bootstrap = BootstrapPeers.start(host, options.bootstrap());
-    isolation = Isolation.watch(host, bootstrap, Isolation.PATIENCE_MILLIS);
+    isolation = IsolationWarning.watch(host, bootstrap, IsolationWarning.DELAY_MILLIS);
   }
 
-  /** Starts what needs neither a disk nor a local network, and so lives on any loop. */
+  /** Starts all that needs neither a disk nor a local network. */
   static Discovery start(Host host, NetworkOptions options) {
     Discovery discovery = new Discovery(host, options);
     if (discovery.kademlia != null) {
-      // Bootstrap peers come into the table as they connect; this tries those of the address book.
+      // Dials the peers of the address book; bootstrap peers are added when they connect.
       discovery.kademlia.bootstrap(List.of());
     }
     return discovery;
   }
 
   /**
-   * Starts everything that the options ask for.
+   * Starts all that the options enable.
    *
-   * @param data the directory in which peers are remembered
+   * @param data the directory of the file with the known peers
    */
   static Discovery start(Host host, NetworkOptions options, Path data, Vertx vertx) {
-    return start(
-        host, options, data, disk(vertx), () -> MulticastSockets.open((VertxLoop) host.loop()));
+    Discovery discovery =
+        start(
+            host, options, data, disk(vertx), () -> MulticastSockets.open((VertxLoop) host.loop()));
+    PrivateKey dialKey = PrivateKey.generate(KeyType.ED25519, host.loop().random());
+    Libp2p.host(vertx, HostOptions.of(dialKey)).onSuccess(discovery::dialBack);
+    return discovery;
   }
 
   /**
-   * The same on any loop.
+   * Starts all that the options enable, on any loop.
    *
-   * @param disk runs what blocks, in order, on another thread
-   * @param lan opens the local network
+   * @param disk runs blocking tasks in order on another thread
+   * @param lan opens the multicast socket
    */
   static Discovery start(
       Host host,
@@ -89,11 +124,11 @@ final class Discovery implements PeerListener {
       discovery.local = LocalPeers.start(host, lan.get());
     }
     if (options.rememberPeers()) {
-      // A process without records may be the first to keep something here.
+      // Without the role of the store, nothing else has created the directory.
       disk.execute(() -> NodeFiles.requireDirectory(data));
       PeersFile file = new PeersFile(data.resolve("peers"));
       RememberOptions enough =
-          RememberOptions.DEFAULT.withEnoughConnections(Acquaintances.ENOUGH_DIALLED);
+          RememberOptions.DEFAULT.withEnoughConnections(ConnectionSummary.ENOUGH_DIALLED);
       discovery.remembered = RememberedPeers.start(host, file, disk, enough);
     }
     return discovery;
@@ -108,57 +143,82 @@ final class Discovery implements PeerListener {
             });
   }
 
+  private void dialBack(Host dialler) {
+    if (closed != null) {
+      dialler.close();
+      return;
+    }
+    autoNat = AutoNat.start(host, dialler, this::updateMode);
+  }
+
   @Override
   public void connected(Connection connection) {
     reachability.connected(connection);
+    updateMode();
+  }
+
+  private void updateMode() {
     if (kademlia != null) {
-      kademlia.mode(reachability.mode());
+      kademlia.mode(reachability.mode(foundByPeers()));
     }
   }
 
-  DiscoveryStats stats() {
-    Acquaintances now = Acquaintances.of(host);
-    return new DiscoveryStats(
+  private AutoNat.Reachability foundByPeers() {
+    return autoNat == null ? UNKNOWN : autoNat.reachability();
+  }
+
+  Stats stats() {
+    ConnectionSummary now = ConnectionSummary.of(host);
+    return new Stats(
         host.addressBook().peers().size(),
         now.connected().size(),
         now.dialled().size(),
         bootstrap.size(),
         bootstrap.connectedCount(),
         kademlia == null ? 0 : kademlia.tableSize(),
-        kademlia == null ? null : kademlia.mode());
+        kademlia == null ? null : kademlia.mode(),
+        foundByPeers());
   }
 
-  /** What an operator must look after. */
+  /** Problems that an operator must solve. */
   List<Warning> warnings() {
     return isolation.warnings();
   }
 
-  /** Stops; done when the peers are written down. The host is to be closed after that. */
+  /** The peers that this node always dials. */
+  BootstrapPeers bootstrap() {
+    return bootstrap;
+  }
+
+  /** Stops; the future ends when the known peers are saved. The host should be closed next. */
   Future<Void> close() {
     if (closed == null) {
-      closed = remembered == null ? Future.succeededFuture() : written();
+      closed = remembered == null ? Future.succeededFuture() : saved();
       host.removeListener(this);
       isolation.close();
       bootstrap.close();
       if (local != null) {
         local.close();
       }
+      if (autoNat != null) {
+        autoNat.close();
+      }
       if (kademlia != null) {
-        explorer.close();
+        finder.close();
         kademlia.close();
       }
     }
     return closed;
   }
 
-  private Future<Void> written() {
+  private Future<Void> saved() {
     Promise<Void> done = Promise.promise();
-    Loop.Timer impatience = host.loop().schedule(GOODBYE_MILLIS, done::tryComplete);
+    Loop.Timer timeout = host.loop().schedule(MAX_WRITE_MILLIS, done::tryComplete);
     remembered
         .close()
         .onComplete(
             written -> {
-              impatience.cancel();
+              timeout.cancel();
               done.tryComplete();
             });
     return done.future();

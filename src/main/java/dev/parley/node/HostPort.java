@@ -9,7 +9,7 @@ public record HostPort(String host, int port) {
   private static final Pattern FORM =
       Pattern.compile("(?:\\[([0-9a-fA-F:.]+)]|([^:\\[\\]\\s]+)):(\\d{1,5})");
 
-  /** The address in {@code text}, null if there is none. */
+  /** Parses an address; null if the text is none. */
   public static HostPort parse(String text) {
     Matcher matcher = FORM.matcher(text);
     if (!matcher.matches()) {
@@ -20,7 +20,7 @@ public record HostPort(String host, int port) {
     return port > 65_535 ? null : new HostPort(host, port);
   }
 
-  /** The host as it stands in a URL. */
+  /** The host as it is written in a URL. */
   public static String inUrl(String host) {
     return host.contains(":") ? "[" + host + "]" : host;
   }

@@ -1,6 +1,6 @@
 package dev.parley.node;
 
-/** A setting that the node cannot start with; the message names it and where it comes from. */
+/** A setting is invalid. The message names it, its source and what would be valid. */
 public final class InvalidSetting extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -11,15 +11,15 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Peers on the local network, found by multicast. */
+/** Finds peers on the local network by mDNS. */
 final class LocalPeers {
 
   private static final Logger LOG = LoggerFactory.getLogger(LocalPeers.class);
 
-  /** Not the name that all of libp2p shares: other networks' peers would be dialled in vain. */
+  /** An own service name, so that peers of other libp2p networks are not dialled. */
   private static final MdnsOptions OPTIONS = MdnsOptions.DEFAULT.withService("_p2p-mes._udp.local");
 
-  /** They are told of again every minute or so. */
+  /** Peers announce themselves about every minute. */
   private static final long LIFETIME_MILLIS = 300_000;
 
   private final Host host;
@@ -35,7 +35,8 @@ final class LocalPeers {
     LocalPeers local = new LocalPeers(host);
     lan.onComplete(
         local::opened,
-        failure -> LOG.warn("peers on the local network cannot be found: {}", Reason.of(failure)));
+        failure ->
+            LOG.warn("peers on the local network cannot be found: {}", FailureText.of(failure)));
     return local;
   }
 
@@ -48,13 +49,14 @@ final class LocalPeers {
     }
   }
 
-  /** A name on the network costs nothing, so no more are dialled than a node wants. */
+  /** Dials only as many as the node needs, because an attacker can announce any number. */
   private void found(PeerId peer, List<Multiaddr> addresses) {
     host.addressBook().add(peer, addresses, LIFETIME_MILLIS);
-    if (!Acquaintances.of(host).areEnough() && host.connection(peer) == null) {
+    if (!ConnectionSummary.of(host).areEnough() && host.connection(peer) == null) {
       host.connect(peer)
           .onFailure(
-              failure -> LOG.debug("local peer={} not reached: {}", peer, failure.toString()));
+              failure ->
+                  LOG.debug("the local peer {} cannot be reached: {}", peer, failure.toString()));
     }
   }
 

@@ -1,10 +1,11 @@
 package dev.parley.node;
 
+import dev.parley.base.Malformed;
+import dev.parley.base.Records;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.HostOptions;
 import dev.parley.libp2p.IpNetwork;
-import dev.parley.libp2p.Malformed;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.libp2p.kad.KademliaOptions;
@@ -12,24 +13,22 @@ import dev.parley.libp2p.peers.Reach;
 import dev.parley.libp2p.pubsub.ScoreOptions;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * How a node meets its peers. Immutable; start from {@link #DEFAULT}.
+ * Options of the peer-to-peer part. Immutable; start from {@link #DEFAULT}.
  *
- * @param listen where peers can come in; port 0 takes a free one, no address: it only dials
- * @param announce where the node says that it can be reached; none to say where it listens
- * @param bootstrap peers through which it enters the network, each with its {@code /p2p/…}
- * @param kademlia whether it looks for further peers through those that it knows
- * @param mdns whether it looks for peers on the local network, and shows itself to everybody there
- * @param rememberPeers whether it keeps the peers that it reached over a restart
- * @param shareLocalAddresses whether addresses of private networks are told to, and taken from,
- *     peers on public ones
- * @param limits how many connections there may be
- * @param rules whom it talks to at all
- * @param sharedNetworks networks where many peers on one address are nothing to be suspected for
- * @param syncInterval how often it compares its records with a peer's when nothing happens
+ * @param listen addresses to listen on; port 0 for a free one; empty to dial only
+ * @param announce addresses that peers are told; empty for those of {@code listen}
+ * @param bootstrap the first peers to dial, each with its {@code /p2p/…}
+ * @param kademlia whether to find more peers by Kademlia
+ * @param mdns whether to find peers on the local network, which also makes this node visible there
+ * @param rememberPeers whether to save known peers for the next start
+ * @param shareLocalAddresses whether to exchange private addresses with peers in public networks
+ * @param limits limits of the connections
+ * @param rules which peers and networks are allowed
+ * @param sharedNetworks networks in which many peers may have the same address
+ * @param syncInterval how often records are compared with a peer when nothing differs
  */
 public record NetworkOptions(
     List<Multiaddr> listen,
@@ -44,15 +43,14 @@ public record NetworkOptions(
     List<IpNetwork> sharedNetworks,
     Duration syncInterval) {
 
-  /** More than people write into a list. */
   static final int MAX_ADDRESSES = 64;
 
-  /** With fewer, what a trim closes would be dialled again at once. */
-  static final int FEWEST_KEPT = 30;
+  /** Kademlia protects 20 connections; with a lower limit, closed ones would be dialled again. */
+  static final int MIN_CONNECTIONS = 30;
 
   /**
-   * Loopback, private and link-local networks: the nodes of a cluster share them, a proxy in front
-   * of a container has one address for everybody, and nobody far away can take one.
+   * Loopback, private and link-local networks. A proxy in front of containers has one address for
+   * all peers, and remote attackers cannot use these addresses.
    */
   private static final List<IpNetwork> LOCAL_NETWORKS =
       Stream.of(
@@ -81,7 +79,7 @@ public record NetworkOptions(
           LOCAL_NETWORKS,
           Duration.ofSeconds(5));
 
-  /** Refuses, as {@link Malformed}, what can be no address of its kind. */
+  /** Throws {@link Malformed} for an address that cannot be used. */
   public NetworkOptions {
     listen = listen.stream().map(NetworkOptions::listening).toList();
     announce = announce.stream().map(NetworkOptions::announced).toList();
@@ -92,9 +90,11 @@ public record NetworkOptions(
         || bootstrap.size() > MAX_ADDRESSES) {
       throw new Malformed("a node has at most " + MAX_ADDRESSES + " addresses of a kind");
     }
-    if (limits.lowWater() < FEWEST_KEPT) {
+    if (limits.lowWater() < MIN_CONNECTIONS) {
       throw new IllegalArgumentException(
-          "of too many connections at least " + FEWEST_KEPT + " are kept: twenty are Kademlia's");
+          "of too many connections at least "
+              + MIN_CONNECTIONS
+              + " are kept: twenty are Kademlia's");
     }
     if (syncInterval.toMillis() < 1) {
       throw new IllegalArgumentException("peers are compared with once a millisecond at most");
@@ -122,7 +122,7 @@ public record NetworkOptions(
     return address;
   }
 
-  /** What the libp2p host is started with. */
+  /** The options of the libp2p host. */
   HostOptions host(PrivateKey key, String agentVersion) {
     return HostOptions.of(key)
         .withListen(listen)
@@ -132,7 +132,7 @@ public record NetworkOptions(
         .withRules(rules);
   }
 
-  /** How the node takes part in Kademlia. */
+  /** The options of Kademlia. */
   KademliaOptions kademliaOptions() {
     return KademliaOptions.DEFAULT
         .withProtocol("/p2p-mes/kad/1.0.0")
@@ -140,103 +140,44 @@ public record NetworkOptions(
         .withShareLocalAddresses(shareLocalAddresses);
   }
 
-  /** How gossip scores peers that share an address. */
+  /** Adds to the score options of gossip which networks may have many peers. */
   ScoreOptions scoring(ScoreOptions options) {
     return options.withColocationAllowed(sharedNetworks);
   }
 
   public NetworkOptions withListen(List<Multiaddr> listen) {
-    return with(changed -> changed.listen = listen);
+    return Records.with(this, "listen", listen);
   }
 
   public NetworkOptions withAnnounce(List<Multiaddr> announce) {
-    return with(changed -> changed.announce = announce);
+    return Records.with(this, "announce", announce);
   }
 
   public NetworkOptions withBootstrap(List<Multiaddr> bootstrap) {
-    return with(changed -> changed.bootstrap = bootstrap);
+    return Records.with(this, "bootstrap", bootstrap);
   }
 
   public NetworkOptions withKademlia(boolean kademlia) {
-    return with(changed -> changed.kademlia = kademlia);
+    return Records.with(this, "kademlia", kademlia);
   }
 
   public NetworkOptions withMdns(boolean mdns) {
-    return with(changed -> changed.mdns = mdns);
+    return Records.with(this, "mdns", mdns);
   }
 
   public NetworkOptions withRememberPeers(boolean rememberPeers) {
-    return with(changed -> changed.rememberPeers = rememberPeers);
+    return Records.with(this, "rememberPeers", rememberPeers);
   }
 
   public NetworkOptions withShareLocalAddresses(boolean shareLocalAddresses) {
-    return with(changed -> changed.shareLocalAddresses = shareLocalAddresses);
+    return Records.with(this, "shareLocalAddresses", shareLocalAddresses);
   }
 
   public NetworkOptions withLimits(ConnectionLimits limits) {
-    return with(changed -> changed.limits = limits);
+    return Records.with(this, "limits", limits);
   }
 
   public NetworkOptions withRules(ConnectionRules rules) {
-    return with(changed -> changed.rules = rules);
-  }
-
-  public NetworkOptions withSharedNetworks(List<IpNetwork> sharedNetworks) {
-    return with(changed -> changed.sharedNetworks = sharedNetworks);
-  }
-
-  public NetworkOptions withSyncInterval(Duration syncInterval) {
-    return with(changed -> changed.syncInterval = syncInterval);
-  }
-
-  private NetworkOptions with(Consumer<Changed> change) {
-    Changed changed = new Changed(this);
-    change.accept(changed);
-    return changed.options();
-  }
-
-  /** A copy of which one thing is changed. */
-  private static final class Changed {
-
-    private List<Multiaddr> listen;
-    private List<Multiaddr> announce;
-    private List<Multiaddr> bootstrap;
-    private boolean kademlia;
-    private boolean mdns;
-    private boolean rememberPeers;
-    private boolean shareLocalAddresses;
-    private ConnectionLimits limits;
-    private ConnectionRules rules;
-    private List<IpNetwork> sharedNetworks;
-    private Duration syncInterval;
-
-    private Changed(NetworkOptions options) {
-      listen = options.listen;
-      announce = options.announce;
-      bootstrap = options.bootstrap;
-      kademlia = options.kademlia;
-      mdns = options.mdns;
-      rememberPeers = options.rememberPeers;
-      shareLocalAddresses = options.shareLocalAddresses;
-      limits = options.limits;
-      rules = options.rules;
-      sharedNetworks = options.sharedNetworks;
-      syncInterval = options.syncInterval;
-    }
-
-    private NetworkOptions options() {
-      return new NetworkOptions(
-          listen,
-          announce,
-          bootstrap,
-          kademlia,
-          mdns,
-          rememberPeers,
-          shareLocalAddresses,
-          limits,
-          rules,
-          sharedNetworks,
-          syncInterval);
-    }
+    return Records.with(this, "rules", rules);
   }
 }

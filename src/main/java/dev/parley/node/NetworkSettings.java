@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Reads how a node meets its peers: the table {@code [p2p]}. */
+/** Reads the table {@code [p2p]} of the settings. */
 final class NetworkSettings {
 
-  private static final int MOST_CONNECTIONS = 100_000;
+  private static final int MAX_CONNECTIONS = 100_000;
 
   private final Settings settings;
   private final NetworkOptions defaults;
@@ -39,13 +39,13 @@ final class NetworkSettings {
         settings.duration("p2p.sync_interval", defaults.syncInterval(), Duration.ofHours(1)));
   }
 
-  /** Kept in the proportions of the defaults: how far a trim goes, and the room for newcomers. */
+  /** Scales the three limits of the defaults, so that their proportions stay. */
   private ConnectionLimits limits() {
     ConnectionLimits limits = defaults.limits();
-    long fewest = NetworkOptions.FEWEST_KEPT * (long) limits.highWater() / limits.lowWater();
-    long kept = settings.number("p2p.connections", limits.highWater(), fewest, MOST_CONNECTIONS);
+    long min = NetworkOptions.MIN_CONNECTIONS * (long) limits.highWater() / limits.lowWater();
+    long kept = settings.number("p2p.connections", limits.highWater(), min, MAX_CONNECTIONS);
     int perAddress =
-        settings.integer("p2p.connections_per_address", limits.perAddress(), 1, MOST_CONNECTIONS);
+        settings.integer("p2p.connections_per_address", limits.perAddress(), 1, MAX_CONNECTIONS);
     return limits
         .withConnections(
             (int) (kept * limits.lowWater() / limits.highWater()),

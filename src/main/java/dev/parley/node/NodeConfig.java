@@ -7,7 +7,10 @@ import dev.parley.http.HttpLimits;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.HttpOptions.OperationsListener;
 import dev.parley.http.RateLimit;
+import dev.parley.http.StreamLimits;
+import dev.parley.http.push.PushOptions;
 import dev.parley.node.cluster.ClusterOptions;
+import dev.parley.protocol.Address;
 import dev.parley.store.Durability;
 import dev.parley.store.StoreOptions;
 import java.io.IOException;
@@ -23,25 +26,28 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * The settings of a node: built-in defaults, then a TOML file, then {@code PARLEY_…} variables,
  * then flags.
  *
- * @param options of the node itself
- * @param cluster how its Vert.x joins others; empty for a process on its own
- * @param logLevel of everything
+ * @param options the options of the node
+ * @param cluster how its Vert.x joins a cluster; empty if it does not
+ * @param logLevel the level of all loggers
  * @param jsonLog whether log lines are JSON objects
  */
 public record NodeConfig(
     ParleyOptions options, Optional<ClusterOptions> cluster, String logLevel, boolean jsonLog) {
 
-  /** Read if it is there and no other file is named. */
+  /** Read if it exists and no other file is given. */
   public static final Path DEFAULT_FILE = Path.of("conf", "node.toml");
 
   private static final String VARIABLE = "PARLEY_";
   private static final long MIB = 1 << 20;
   private static final long MAX_FILE_BYTES = MIB;
+  private static final Pattern HOST_NAME = Pattern.compile("(?i)([a-z0-9-]+\\.)+[a-z][a-z0-9-]*");
+  private static final Pattern CONTACT = Pattern.compile("(mailto:|https://)\\S+");
   private static final Set<String> LEVELS = Set.of("error", "warn", "info", "debug", "trace");
 
   private enum LogFormat {
@@ -53,14 +59,14 @@ public record NodeConfig(
    * Reads the settings.
    *
    * @param file a TOML file, null for {@link #DEFAULT_FILE} if there is one
-   * @param environment of which the {@code PARLEY_…} variables count
-   * @param flags by the names of settings, such as {@code http.port}
-   * @throws InvalidSetting that names the first wrong one
+   * @param environment environment variables; only {@code PARLEY_…} are used
+   * @param flags values by the name of the setting, such as {@code http.port}
+   * @throws InvalidSetting for the first invalid setting
    */
   public static NodeConfig load(
       Path file, Map<String, String> environment, Map<String, String> flags) {
     Settings settings = new Settings();
-    // A first pass on the defaults shows which settings there are.
+    // The first pass collects the names of all settings.
     read(settings);
     if (file != null || Files.exists(DEFAULT_FILE)) {
       readFile(file == null ? DEFAULT_FILE : file, settings);
@@ -77,7 +83,7 @@ public record NodeConfig(
         throw new InvalidSetting(file + " is too large for a file of settings");
       }
       String toml = Files.readString(file);
-      // Editors of Windows put a byte order mark there.
+      // Windows editors write a byte order mark.
       String text = toml.startsWith("\ufeff") ? toml.substring(1) : toml;
       flatten("", new TomlMapper().readTree(text), file.toString(), settings);
     } catch (JsonProcessingException e) {
@@ -86,7 +92,7 @@ public record NodeConfig(
           "%s, line %d: %s; texts stand in quotes, lists in brackets"
               .formatted(file, line, e.getOriginalMessage().lines().findFirst().orElse("")));
     } catch (IOException e) {
-      throw new InvalidSetting("cannot read " + file + ": " + Reason.of(e));
+      throw new InvalidSetting("cannot read " + file + ": " + FailureText.of(e));
     }
   }
 
@@ -107,8 +113,8 @@ public record NodeConfig(
   }
 
   /**
-   * Unknown variables are left alone, since container platforms invent some that look like ours;
-   * but one that is nearly a setting is a typo.
+   * Ignores unknown variables, because container platforms add some with the same prefix; but one
+   * that is almost the name of a setting is reported as a typo.
    */
   private static void readEnvironment(Map<String, String> environment, Settings settings) {
     Set<String> variables = new TreeSet<>();
@@ -122,7 +128,7 @@ public record NodeConfig(
     }
     for (String name : environment.keySet()) {
       if (name.startsWith(VARIABLE) && !variables.contains(name)) {
-        NearestName.typo(name, variables)
+        SpellingSuggestion.typo(name, variables)
             .ifPresent(
                 meant -> {
                   throw new InvalidSetting(
@@ -143,6 +149,8 @@ public record NodeConfig(
             store(settings, data),
             NetworkSettings.read(settings),
             DemosSettings.read(settings),
+            settings.list("operators", List.of(), Address::parse, "addresses of users"),
+            null,
             InstantSource.system(),
             null);
     Optional<ClusterOptions> cluster = ClusterSettings.read(settings);
@@ -191,11 +199,27 @@ public record NodeConfig(
         port,
         instances == 0 ? defaults.instances() : instances,
         limits(settings, defaults.limits()),
+        streams(settings, defaults.streams()),
         rate(settings, "address", defaults.perAddress()),
         rate(settings, "ip", defaults.perIp()),
         settings.flag("http.trust_forwarded_for", defaults.trustForwardedFor()),
         settings.list("http.cors_origins", defaults.corsOrigins()),
+        settings.flag("http.show_peers", defaults.showPeers()),
+        push(settings, defaults.push()),
         operations(settings, new HostPort(host, port)));
+  }
+
+  private static PushOptions push(Settings settings, PushOptions defaults) {
+    List<String> hosts = settings.list("http.push_hosts", defaults.hosts());
+    if (!hosts.stream().allMatch(host -> HOST_NAME.matcher(host).matches())) {
+      throw settings.wrong("http.push_hosts", "must be names such as push.example.org");
+    }
+    String contact = settings.text("http.push_contact", defaults.contact());
+    if (!contact.isEmpty() && !CONTACT.matcher(contact).matches()) {
+      throw settings.wrong(
+          "http.push_contact", "must begin with mailto: or https:, and have no blanks");
+    }
+    return defaults.withServices(hosts, contact);
   }
 
   private static HttpLimits limits(Settings settings, HttpLimits defaults) {
@@ -210,6 +234,12 @@ public record NodeConfig(
         .withTimes(
             settings.duration("http.idle_timeout", defaults.idle(), Duration.ofHours(1)),
             settings.duration("http.request_timeout", defaults.request(), Duration.ofHours(1)));
+  }
+
+  private static StreamLimits streams(Settings settings, StreamLimits defaults) {
+    return defaults.withCounts(
+        settings.integer("http.limits.address_streams", defaults.perUser(), 1, 1_000_000),
+        settings.integer("http.limits.ip_streams", defaults.perIp(), 1, 1_000_000));
   }
 
   private static RateLimit rate(Settings settings, String who, RateLimit defaults) {

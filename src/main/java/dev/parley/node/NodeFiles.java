@@ -1,9 +1,9 @@
 package dev.parley.node;
 
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.KeyType;
-import dev.parley.libp2p.Malformed;
 import dev.parley.libp2p.PrivateKey;
-import dev.parley.libp2p.keys.KeyFile;
+import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.store.Repair;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,14 +15,14 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a node keeps beside its database: the data directory and its key. Blocks on the disk. */
+/** The data directory of a node and its key file. Methods block on the disk. */
 public final class NodeFiles {
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeFiles.class);
 
   private NodeFiles() {}
 
-  /** Makes the data directory if it is missing, for its owner alone: it holds everybody's words. */
+  /** Creates the data directory if it is missing. Only its owner may read the messages in it. */
   public static void requireDirectory(Path data) {
     try {
       if (Files.isDirectory(data)) {
@@ -34,32 +34,32 @@ public final class NodeFiles {
       }
       Files.createDirectories(data, ownerOnly(data));
     } catch (IOException e) {
-      throw new CannotStart("cannot use the data directory " + data + ": " + Reason.of(e), e);
+      throw new CannotStart("cannot use the data directory " + data + ": " + FailureText.of(e), e);
     }
   }
 
   /**
-   * Whether a node that has met peers before has no database any more. Says so: it is made anew,
-   * and an operator may have a backup.
+   * Whether the database is missing although the node has run before. Logs that, because the
+   * operator may have a backup.
    */
-  static boolean lackRecords(ParleyOptions options) {
+  static boolean hasLostRecords(ParleyOptions options) {
     Path database = options.store().directory();
     boolean hasRecords = Repair.isPossible(database);
-    boolean hasMetPeers =
+    boolean hasRunBefore =
         Stream.of("peers", "sync").anyMatch(file -> Files.exists(options.data().resolve(file)));
-    if (hasMetPeers && !hasRecords) {
+    if (hasRunBefore && !hasRecords) {
       LOG.error(
           "there is no database in {}, though this node has run before: it starts with an empty"
               + " one and gets what its peers have; if a disk is not mounted, stop the node",
           database);
     }
-    return hasMetPeers && !hasRecords;
+    return hasRunBefore && !hasRecords;
   }
 
   /**
-   * The node's key. Of processes that need records, only the one that keeps them makes one: another
-   * with a key of its own would be another node, without records. Records name nodes by secp256k1
-   * keys only.
+   * Loads the node's key. A missing key is created only by a process with the store: another
+   * process with a new key would be another node, without records. The key must be of secp256k1,
+   * because records name nodes by such keys.
    */
   static PrivateKey key(ParleyOptions options) {
     Path file = options.keyFile();
@@ -67,8 +67,8 @@ public final class NodeFiles {
     try {
       PrivateKey key =
           NodeRole.standAlone(options.roles())
-              ? KeyFile.loadOrCreate(file, KeyType.SECP256K1, new SecureRandom())
-              : KeyFile.load(file);
+              ? HostKeyFile.loadOrCreate(file, KeyType.SECP256K1, new SecureRandom())
+              : HostKeyFile.load(file);
       if (key.type() != KeyType.SECP256K1) {
         throw new Malformed(file + " holds a key that is not of secp256k1");
       }
@@ -91,7 +91,8 @@ public final class NodeFiles {
           NodeRole.standAlone(options.roles())
               ? ""
               : "; without the role store a node needs a copy of the key of the one that has it";
-      throw new CannotStart("cannot use the node's key " + file + ": " + Reason.of(e) + hint, e);
+      throw new CannotStart(
+          "cannot use the node's key " + file + ": " + FailureText.of(e) + hint, e);
     }
   }
 

@@ -3,31 +3,30 @@ package dev.parley.node;
 import java.util.Locale;
 import java.util.Set;
 
-/** What a process of a node does. */
+/** A part of a node that a process runs. */
 public enum NodeRole {
-  /** Keeps the records: the writer and the readers. */
+  /** Stores the records. */
   STORE,
-  /** Serves clients. */
+  /** Serves clients over HTTP. */
   HTTP,
-  /** Talks to peers: gossip, sync, discovery. */
+  /** Exchanges records with peers. */
   P2P,
   /** Serves clients of the Demos signaling protocol. */
   DEMOS_SIGNALING,
   /** Serves clients of the Demos L2PS messaging protocol. */
   DEMOS_L2PS;
 
-  /** What a node does unless it is told otherwise. */
   public static final Set<NodeRole> DEFAULT = Set.of(STORE, HTTP, P2P);
 
-  /** Those that serve clients of Demos, and share a mail. */
+  /** The servers for Demos clients, which share the mail. */
   static final Set<NodeRole> DEMOS = Set.of(DEMOS_SIGNALING, DEMOS_L2PS);
 
-  /** Whether a process needs no other one: servers for clients of Demos need no records. */
+  /** Whether a process works without another one: the servers for Demos clients need no store. */
   static boolean standAlone(Set<NodeRole> roles) {
     return roles.contains(STORE) || DEMOS.containsAll(roles);
   }
 
-  /** As settings name it. */
+  /** Its name in the settings. */
   public String wireName() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -1,15 +1,16 @@
 package dev.parley.node;
 
+import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.bus.Addresses;
 import dev.parley.bus.Query;
-import dev.parley.crypto.Secp256k1;
 import dev.parley.crypto.Signatures;
 import dev.parley.http.HttpOptions;
-import dev.parley.http.HttpRoom;
+import dev.parley.http.HttpService;
 import dev.parley.http.HttpServices;
+import dev.parley.http.OperatorOptions;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
-import dev.parley.protocol.PeerId;
+import dev.parley.protocol.NodeId;
 import dev.parley.store.OpenFiles;
 import dev.parley.store.Store;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -26,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The parent of a node's verticles. Whoever ends it (the node's owner, the verticle that deployed
- * it, or the whole Vert.x) closes the database too.
+ * Deploys the verticles of a node and owns its database. When it is undeployed, by whomever, the
+ * database is closed.
  */
 final class NodeVerticle extends VerticleBase {
 
@@ -41,12 +42,12 @@ final class NodeVerticle extends VerticleBase {
   private final AtomicReference<Future<Void>> shutDown = new AtomicReference<>();
   private volatile boolean hasLostRecords;
   private volatile PrivateKey key;
-  private volatile PeerId peerId;
+  private volatile NodeId peerId;
   private volatile Store store;
-  private volatile PeersVerticle peers;
-  private volatile String peersDeployment;
+  private volatile P2pVerticle p2p;
+  private volatile String p2pDeployment;
   private volatile DemosServers demos;
-  private volatile HttpRoom http;
+  private volatile HttpService http;
 
   NodeVerticle(ParleyOptions options) {
     this.options =
@@ -54,24 +55,24 @@ final class NodeVerticle extends VerticleBase {
             .fit(options);
   }
 
-  PeerId peerId() {
+  NodeId peerId() {
     return peerId;
   }
 
   int httpPort() {
-    HttpRoom room = http;
-    return room == null || shutDown.get() != null ? -1 : room.port();
+    HttpService service = http;
+    return service == null || shutDown.get() != null ? -1 : service.port();
   }
 
   @Override
   public Future<?> start() {
     return vertx
-        .executeBlocking(this::identify)
-        .onSuccess(identified -> OpenFilesWatch.start(vertx, OpenFiles::limit, OpenFiles::open))
-        .compose(identified -> has(NodeRole.STORE) ? keepRecords() : Future.succeededFuture())
-        .compose(stored -> has(NodeRole.P2P) ? meetPeers() : Future.succeededFuture())
-        .compose(met -> servesDemos() ? serveDemos() : Future.succeededFuture())
-        .compose(served -> has(NodeRole.HTTP) ? serveClients() : Future.succeededFuture())
+        .executeBlocking(this::loadKey)
+        .onSuccess(loaded -> OpenFilesWatch.start(vertx, OpenFiles::limit, OpenFiles::open))
+        .compose(loaded -> has(NodeRole.STORE) ? deployStore() : Future.succeededFuture())
+        .compose(stored -> has(NodeRole.P2P) ? deployP2p() : Future.succeededFuture())
+        .compose(met -> hasDemosRole() ? deployDemos() : Future.succeededFuture())
+        .compose(served -> has(NodeRole.HTTP) ? deployHttp() : Future.succeededFuture())
         .recover(failure -> shutDown().transform(closed -> Future.failedFuture(failure)));
   }
 
@@ -80,23 +81,23 @@ final class NodeVerticle extends VerticleBase {
     return shutDown();
   }
 
-  /** Where peers reach it, with its name; none without that role. */
+  /** The addresses for peers, each with the peer id; empty without that role. */
   List<Multiaddr> reachable() {
-    PeersVerticle meeting = peers;
-    return meeting == null ? List.of() : meeting.reachable();
+    P2pVerticle deployed = p2p;
+    return deployed == null ? List.of() : deployed.reachable();
   }
 
   /**
-   * Clients are sent away first, then peers, then the writer finishes, then the database is closed.
-   * Once.
+   * Stops the servers, then the peer-to-peer part, then the writer, and closes the database. Later
+   * calls wait for the first.
    */
   Future<Void> shutDown() {
     Promise<Void> done = Promise.promise();
     if (shutDown.compareAndSet(null, done.future())) {
-      endHttp()
-          .eventually(this::endDemos)
-          .eventually(this::endPeers)
-          .eventually(this::endStore)
+      stopHttp()
+          .eventually(this::stopDemos)
+          .eventually(this::stopP2p)
+          .eventually(this::stopStore)
           .onComplete(done);
     }
     return shutDown.get();
@@ -106,18 +107,18 @@ final class NodeVerticle extends VerticleBase {
     return options.roles().contains(role);
   }
 
-  private Void identify() {
-    if (has(NodeRole.STORE) || has(NodeRole.P2P) || servesDemos()) {
+  private Void loadKey() {
+    if (has(NodeRole.STORE) || has(NodeRole.P2P) || hasDemosRole()) {
       NodeFiles.requireDirectory(options.data());
     }
-    hasLostRecords = has(NodeRole.STORE) && NodeFiles.lackRecords(options);
+    hasLostRecords = has(NodeRole.STORE) && NodeFiles.hasLostRecords(options);
     key = NodeFiles.key(options);
-    peerId = PeerId.of(key.peerId().bytes());
+    peerId = NodeId.of(key.peerId().bytes());
     return null;
   }
 
-  private Future<Void> keepRecords() {
-    return requireNoOther()
+  private Future<Void> deployStore() {
+    return requireNoOtherStore()
         .compose(alone -> vertx.executeBlocking(this::openStore))
         .compose(opened -> opened.deploy(vertx, Addresses.of(peerId)));
   }
@@ -125,13 +126,13 @@ final class NodeVerticle extends VerticleBase {
   private Store openStore() {
     store = Store.open(options.store(), options.clock());
     if (hasLostRecords) {
-      store.startsAnew();
+      store.markRecordsMissing();
     }
     return store;
   }
 
-  /** Two stores with one key would each get half of the records. */
-  private Future<Void> requireNoOther() {
+  /** Two stores with the same key would each get half of the records. */
+  private Future<Void> requireNoOtherStore() {
     DeliveryOptions soon = new DeliveryOptions().setSendTimeout(PROBE_MS);
     return vertx
         .eventBus()
@@ -147,21 +148,21 @@ final class NodeVerticle extends VerticleBase {
                                 + " keeps records in this process or cluster")));
   }
 
-  private Future<Void> meetPeers() {
-    PeersVerticle meeting = new PeersVerticle(options, key, Addresses.of(peerId));
+  private Future<Void> deployP2p() {
+    P2pVerticle verticle = new P2pVerticle(options, key, Addresses.of(peerId));
     return vertx
-        .deployVerticle(meeting)
+        .deployVerticle(verticle)
         .onSuccess(
             deployment -> {
-              peersDeployment = deployment;
-              peers = meeting;
+              p2pDeployment = deployment;
+              p2p = verticle;
             })
         .recover(
             failure ->
                 Future.failedFuture(
                     new CannotStart(
                         "cannot listen for peers on %s: %s"
-                            .formatted(where(options.network().listen()), Reason.of(failure)),
+                            .formatted(where(options.network().listen()), FailureText.of(failure)),
                         failure)))
         .mapEmpty();
   }
@@ -170,40 +171,51 @@ final class NodeVerticle extends VerticleBase {
     return String.join(", ", addresses.stream().map(Multiaddr::toString).toList());
   }
 
-  private boolean servesDemos() {
+  private boolean hasDemosRole() {
     return options.roles().stream().anyMatch(NodeRole.DEMOS::contains);
   }
 
-  private Future<Void> serveDemos() {
+  private Future<Void> deployDemos() {
     demos = new DemosServers(vertx, options, key, peerId, meters);
     return demos.open();
   }
 
-  /** Where clients of Demos are served, by role. */
+  /** The ports for Demos clients, by role. */
   Map<String, Integer> demosPorts() {
     DemosServers servers = demos;
     return servers == null || shutDown.get() != null ? Map.of() : servers.ports();
   }
 
-  private Future<Void> serveClients() {
+  /** The code for the first operator; null if there is one, or no HTTP server. */
+  String operatorCode() {
+    HttpService service = http;
+    return service == null ? null : service.operatorCode();
+  }
+
+  private Future<Void> deployHttp() {
     HttpServices services =
         new HttpServices(
-            options.http(),
+            options.http().withPush(options.http().push().withDirectory(options.data())),
             Addresses.of(peerId),
             peerId,
             new Signatures(Secp256k1.load()),
+            new OperatorOptions(
+                options.operators(),
+                options.data().resolve("operator"),
+                OperatorKey.of(key).address(),
+                options.log()),
             options.clock(),
             meters,
             Parley.version(),
             options.routes(),
             demosPorts());
-    return HttpRoom.open(vertx, services)
-        .onSuccess(room -> http = room)
-        .recover(failure -> Future.failedFuture(explained(failure)))
+    return HttpService.open(vertx, services)
+        .onSuccess(service -> http = service)
+        .recover(failure -> Future.failedFuture(explain(failure)))
         .mapEmpty();
   }
 
-  private Throwable explained(Throwable failure) {
+  private Throwable explain(Throwable failure) {
     if (!(failure instanceof IOException)) {
       return failure;
     }
@@ -213,30 +225,32 @@ final class NodeVerticle extends VerticleBase {
       where += " and " + HostPort.inUrl(serving.operations().host());
       where += ":" + serving.operations().port();
     }
-    return new CannotStart("cannot listen on " + where + ": " + Reason.of(failure), failure);
+    return new CannotStart("cannot listen on " + where + ": " + FailureText.of(failure), failure);
   }
 
-  private Future<Void> endHttp() {
-    return http == null ? Future.succeededFuture() : http.close().recover(NodeVerticle::unlessGone);
+  private Future<Void> stopHttp() {
+    return http == null
+        ? Future.succeededFuture()
+        : http.close().recover(NodeVerticle::unlessUndeployed);
   }
 
-  private Future<Void> endDemos() {
+  private Future<Void> stopDemos() {
     return demos == null ? Future.succeededFuture() : demos.close();
   }
 
-  private Future<Void> endPeers() {
-    return peersDeployment == null
+  private Future<Void> stopP2p() {
+    return p2pDeployment == null
         ? Future.succeededFuture()
-        : vertx.undeploy(peersDeployment).recover(NodeVerticle::unlessGone);
+        : vertx.undeploy(p2pDeployment).recover(NodeVerticle::unlessUndeployed);
   }
 
-  private Future<Void> endStore() {
+  private Future<Void> stopStore() {
     if (store == null) {
       return Future.succeededFuture();
     }
     return store
         .undeploy(vertx)
-        .recover(NodeVerticle::unlessGone)
+        .recover(NodeVerticle::unlessUndeployed)
         .eventually(
             () ->
                 vertx.executeBlocking(
@@ -246,8 +260,8 @@ final class NodeVerticle extends VerticleBase {
                     }));
   }
 
-  /** When Vert.x ends this verticle, it has ended its children before. */
-  static Future<Void> unlessGone(Throwable failure) {
+  /** Vert.x undeploys the children first, so an unknown deployment is no failure. */
+  static Future<Void> unlessUndeployed(Throwable failure) {
     return failure instanceof IllegalStateException
         ? Future.succeededFuture()
         : Future.failedFuture(failure);

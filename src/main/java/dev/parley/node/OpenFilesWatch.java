@@ -5,44 +5,43 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs when the process has hardly any files left to open, and when it has some again. */
+/** Logs a warning when the process has almost reached its limit of open files. */
 final class OpenFilesWatch {
 
   private static final Logger LOG = LoggerFactory.getLogger(OpenFilesWatch.class);
 
-  private static final long EVERY_MS = 5_000;
+  private static final long CHECK_MS = 5_000;
 
-  /** Fewer are left when nothing can be accepted or opened soon. */
-  private static final int FEW = 32;
+  private static final int MIN_FREE = 32;
 
   private final LongSupplier limit;
   private final LongSupplier open;
-  private boolean few;
+  private boolean warned;
 
   private OpenFilesWatch(LongSupplier limit, LongSupplier open) {
     this.limit = limit;
     this.open = open;
   }
 
-  /** Looks for as long as the verticle of this context lives. */
+  /** Checks until the current verticle is undeployed. */
   static void start(Vertx vertx, LongSupplier limit, LongSupplier open) {
     OpenFilesWatch watch = new OpenFilesWatch(limit, open);
-    vertx.setPeriodic(EVERY_MS, tick -> vertx.executeBlocking(watch::look));
+    vertx.setPeriodic(CHECK_MS, tick -> vertx.executeBlocking(watch::check));
   }
 
-  private Void look() {
-    long most = limit.getAsLong();
+  private Void check() {
+    long max = limit.getAsLong();
     long now = open.getAsLong();
-    boolean fewNow = most - now < FEW;
-    if (fewNow && !few) {
+    boolean few = max - now < MIN_FREE;
+    if (few && !warned) {
       LOG.warn(
           "{} of {} files are open (ulimit -n): new clients and peers must wait; raise the limit",
           now,
-          most);
-    } else if (few && !fewNow) {
-      LOG.info("files can be opened again: {} of {} are open", now, most);
+          max);
+    } else if (warned && !few) {
+      LOG.info("files can be opened again: {} of {} are open", now, max);
     }
-    few = fewNow;
+    warned = few;
     return null;
   }
 }

@@ -3,13 +3,13 @@ package dev.parley.node;
 import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
 import dev.parley.libp2p.Multiaddr;
-import dev.parley.protocol.PeerId;
+import dev.parley.protocol.NodeId;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
 
-/** A running node inside a Vert.x. Several may run in one, without noticing each other. */
+/** A running node inside a Vert.x. Several nodes can run in the same one. */
 public final class Parley {
 
   private final Vertx vertx;
@@ -23,11 +23,11 @@ public final class Parley {
   }
 
   /**
-   * Starts a node. The future succeeds when everything listens, and fails with words for an
-   * operator if anything cannot be used; then nothing is left behind.
+   * Starts a node. The future succeeds when all ports are open. It fails with a message for the
+   * operator, and then everything is closed again.
    *
-   * <p>A node that is started from a verticle ends with that verticle, and every node with its
-   * Vert.x, as if {@link #close} had been called.
+   * <p>A node that is started from a verticle stops with that verticle, and each node stops with
+   * its Vert.x.
    */
   public static Future<Parley> create(Vertx vertx, ParleyOptions options) {
     BusCodec.registerAll(vertx.eventBus());
@@ -41,34 +41,42 @@ public final class Parley {
     return version == null ? "unreleased" : version;
   }
 
-  /** Who this node is: clients sign for it. */
-  public PeerId peerId() {
+  /** The id of this node, which clients sign for. */
+  public NodeId peerId() {
     return node.peerId();
   }
 
-  /** Where the node's verticles listen on the event bus. */
+  /** The event bus addresses of the node's verticles. */
   public Addresses addresses() {
     return Addresses.of(peerId());
   }
 
-  /** Where it serves HTTP; -1 without that role, and once it is closed. */
+  /** The HTTP port; -1 without that role and after closing. */
   public int httpPort() {
     return node.httpPort();
   }
 
-  /** Where it serves clients of Demos, by the name of the role; empty once it is closed. */
+  /**
+   * A code for a person: the first user who enters it on the operator's page becomes the operator.
+   * Null if there is one already.
+   */
+  public String operatorCode() {
+    return node.operatorCode();
+  }
+
+  /** The ports for Demos clients by the name of the role; empty after closing. */
   public Map<String, Integer> demosPorts() {
     return node.demosPorts();
   }
 
-  /** Where peers reach it, such as {@code /ip4/…/tcp/…/p2p/…}; empty without that role. */
+  /** The addresses for peers, such as {@code /ip4/…/tcp/…/p2p/…}; empty without that role. */
   public List<String> peerAddresses() {
     return node.reachable().stream().map(Multiaddr::toString).toList();
   }
 
   /**
-   * Stops: no more requests are taken, the writer finishes what it has, the database is closed. The
-   * Vert.x stays open. A second call waits for the first.
+   * Stops the servers, waits for the writer and closes the database. The Vert.x stays open. A
+   * second call waits for the first.
    */
   public Future<Void> close() {
     return node.shutDown().eventually(() -> vertx.undeploy(deployment).otherwiseEmpty());

@@ -1,24 +1,31 @@
 package dev.parley.node;
 
+import dev.parley.base.Records;
 import dev.parley.http.HttpOptions;
+import dev.parley.http.LogControl;
+import dev.parley.protocol.Address;
 import dev.parley.store.StoreOptions;
 import io.vertx.ext.web.Router;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * How a node runs. Immutable; start from {@link #at}.
+ * Options of a node. Immutable; start from {@link #at}.
  *
- * @param data where the node keeps what is its own
- * @param keyFile the node's key, made on the first start
- * @param roles what this process does
- * @param http how it serves clients
- * @param store how it keeps records
- * @param network how it meets its peers
- * @param demos how it serves clients of Demos
- * @param clock where time comes from
+ * @param data the data directory
+ * @param keyFile the file of the node's key, created on the first start
+ * @param roles the parts of the node that this process runs
+ * @param http options of the HTTP server
+ * @param store options of the store
+ * @param network options of the peer-to-peer part
+ * @param demos options of the servers for Demos clients
+ * @param operators the users who may operate the node over HTTP; if there are none, the first one
+ *     who enters {@link Parley#operatorCode()} becomes the operator
+ * @param log changes the log level for operators; null if they cannot
+ * @param clock the source of time
  * @param routes adds routes of the program that embeds the node to its HTTP server, once for each
  *     HTTP verticle; null for none
  */
@@ -29,18 +36,21 @@ public record ParleyOptions(
     HttpOptions http,
     StoreOptions store,
     NetworkOptions network,
-    DemosOptions demos,
+    DemosServerOptions demos,
+    List<Address> operators,
+    LogControl log,
     InstantSource clock,
     Consumer<Router> routes) {
 
   public ParleyOptions {
     roles = Set.copyOf(roles);
+    operators = List.copyOf(operators);
     if (roles.isEmpty()) {
       throw new InvalidSetting("roles must name at least one role");
     }
   }
 
-  /** The defaults, with everything the node keeps under {@code data}. */
+  /** The defaults, with all files below {@code data}. */
   public static ParleyOptions at(Path data) {
     return new ParleyOptions(
         data,
@@ -49,42 +59,52 @@ public record ParleyOptions(
         HttpOptions.defaults(),
         StoreOptions.at(database(data)),
         NetworkOptions.DEFAULT,
-        DemosOptions.DEFAULT,
+        DemosServerOptions.DEFAULT,
+        List.of(),
+        null,
         InstantSource.system(),
         null);
   }
 
-  /** Where the database is in a data directory. */
+  /** The directory of the database in a data directory. */
   public static Path database(Path data) {
     return data.resolve("db");
   }
 
-  public ParleyOptions withHttp(HttpOptions newHttp) {
-    return new ParleyOptions(data, keyFile, roles, newHttp, store, network, demos, clock, routes);
+  public ParleyOptions withHttp(HttpOptions http) {
+    return Records.with(this, "http", http);
   }
 
-  public ParleyOptions withStore(StoreOptions newStore) {
-    return new ParleyOptions(data, keyFile, roles, http, newStore, network, demos, clock, routes);
+  public ParleyOptions withStore(StoreOptions store) {
+    return Records.with(this, "store", store);
   }
 
-  public ParleyOptions withNetwork(NetworkOptions newNetwork) {
-    return new ParleyOptions(data, keyFile, roles, http, store, newNetwork, demos, clock, routes);
+  public ParleyOptions withNetwork(NetworkOptions network) {
+    return Records.with(this, "network", network);
   }
 
-  public ParleyOptions withDemos(DemosOptions newDemos) {
-    return new ParleyOptions(data, keyFile, roles, http, store, network, newDemos, clock, routes);
+  public ParleyOptions withDemos(DemosServerOptions demos) {
+    return Records.with(this, "demos", demos);
   }
 
-  public ParleyOptions withKeyFile(Path file) {
-    return new ParleyOptions(data, file, roles, http, store, network, demos, clock, routes);
+  public ParleyOptions withOperators(List<Address> operators) {
+    return Records.with(this, "operators", operators);
   }
 
-  public ParleyOptions withRoles(Set<NodeRole> newRoles) {
-    return new ParleyOptions(data, keyFile, newRoles, http, store, network, demos, clock, routes);
+  public ParleyOptions withLog(LogControl log) {
+    return Records.with(this, "log", log);
   }
 
-  public ParleyOptions withClock(InstantSource newClock) {
-    return new ParleyOptions(data, keyFile, roles, http, store, network, demos, newClock, routes);
+  public ParleyOptions withKeyFile(Path keyFile) {
+    return Records.with(this, "keyFile", keyFile);
+  }
+
+  public ParleyOptions withRoles(Set<NodeRole> roles) {
+    return Records.with(this, "roles", roles);
+  }
+
+  public ParleyOptions withClock(InstantSource clock) {
+    return Records.with(this, "clock", clock);
   }
 
   /**
@@ -92,7 +112,7 @@ public record ParleyOptions(
    * hold for them, and what they let pass must be whole: a route that has begun to read the body
    * answers.
    */
-  public ParleyOptions withRoutes(Consumer<Router> newRoutes) {
-    return new ParleyOptions(data, keyFile, roles, http, store, network, demos, clock, newRoutes);
+  public ParleyOptions withRoutes(Consumer<Router> routes) {
+    return Records.with(this, "routes", routes);
   }
 }

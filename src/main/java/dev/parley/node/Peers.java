@@ -1,53 +1,59 @@
 package dev.parley.node;
 
 import dev.parley.bus.NetworkState;
-import dev.parley.gossip.Gossip;
+import dev.parley.gossip.RecordGossip;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PeerScore;
 import dev.parley.libp2p.PubSub;
+import dev.parley.libp2p.peers.Reach;
 import dev.parley.libp2p.pubsub.GossipOptions;
 import dev.parley.libp2p.pubsub.GossipSub;
-import dev.parley.replica.Intake;
+import dev.parley.protocol.NodeId;
+import dev.parley.replica.RecordVerifier;
 import dev.parley.sync.Sync;
 import dev.parley.sync.SyncOptions;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What makes a host a peer of the network: gossip and sync. Only for the loop's thread. */
+/** Gossip and sync on one libp2p host. For its loop only. */
 public final class Peers {
 
   private final Host host;
   private final PubSub pubsub;
-  private final Gossip gossip;
+  private final RecordGossip gossip;
   private final Sync sync;
+  private final RecordVerifier verifier;
 
-  private Peers(Host host, PubSub pubsub, Gossip gossip, Sync sync) {
+  private Peers(Host host, PubSub pubsub, RecordGossip gossip, Sync sync, RecordVerifier verifier) {
     this.host = host;
     this.pubsub = pubsub;
     this.gossip = gossip;
     this.sync = sync;
+    this.verifier = verifier;
   }
 
-  /** To be called before the host listens, so that nobody meets it without them. */
+  /** Must be called before the host listens: peers ask once which protocols it supports. */
   public static Peers prepare(
-      Host host, Intake intake, GossipOptions gossiping, SyncOptions syncing) {
-    Sync sync = new Sync(host, intake, syncing);
+      Host host, RecordVerifier verifier, GossipOptions gossiping, SyncOptions syncing) {
+    Sync sync = new Sync(host, verifier, syncing);
     GossipOptions options =
         gossiping
-            .withMessageId(Gossip::messageId)
+            .withMessageId(RecordGossip::messageId)
             .withScores(gossiping.scores().withApplication(sync::score));
     PubSub pubsub = GossipSub.start(host, options);
-    dev.parley.protocol.PeerId node = dev.parley.protocol.PeerId.of(host.peerId().bytes());
-    return new Peers(host, pubsub, new Gossip(host.loop(), pubsub, intake, node), sync);
+    NodeId node = NodeId.of(host.peerId().bytes());
+    return new Peers(
+        host, pubsub, new RecordGossip(host.loop(), pubsub, verifier, node), sync, verifier);
   }
 
-  public Gossip gossip() {
+  public RecordGossip gossip() {
     return gossip;
   }
 
@@ -55,51 +61,57 @@ public final class Peers {
     return sync;
   }
 
-  /** Where others reach this node, with its name. */
+  /** The addresses of this node, each with its peer id. */
   List<Multiaddr> reachable() {
     return host.addresses().stream().map(address -> address.withPeer(host.peerId())).toList();
   }
 
-  /** What this node knows of its network. */
+  /** The state of the network as this node sees it. */
   public NetworkState state(NetworkState.Discovery discovery) {
-    List<String> addresses = reachable().stream().map(Multiaddr::toString).toList();
+    Comparator<Multiaddr> widestFirst =
+        Comparator.comparing((Multiaddr address) -> Reach.of(address.withoutPeer())).reversed();
+    List<String> addresses =
+        reachable().stream().sorted(widestFirst).map(Multiaddr::toString).toList();
     return new NetworkState(
         addresses, sync.isCatchingUp(), peerStates(), gossip.state(), sync.state(), discovery);
   }
 
   private List<NetworkState.Peer> peerStates() {
-    Map<PeerId, Double> scores = new HashMap<>();
+    Map<PeerId, PeerScore> scores = new HashMap<>();
     for (PeerScore score : pubsub.scores()) {
-      scores.put(score.peer(), score.score());
+      scores.put(score.peer(), score);
     }
     List<NetworkState.Peer> states = new ArrayList<>();
     for (Connection connection : host.connections()) {
       PeerId peer = connection.remotePeer();
-      // Two that dialled each other at once have two connections for a moment.
+      // Nodes that dialled each other at the same time have two connections for a moment.
       if (connection == host.connection(peer)) {
-        states.add(state(connection, scores.getOrDefault(peer, 0.0)));
+        states.add(state(connection, scores.get(peer)));
       }
     }
     return states;
   }
 
-  private NetworkState.Peer state(Connection connection, double score) {
+  private NetworkState.Peer state(Connection connection, PeerScore score) {
     PeerId peer = connection.remotePeer();
     return new NetworkState.Peer(
         peer.toString(),
         connection.remoteAddress().toString(),
+        verifier.nowMs() - (host.loop().now() - connection.openedAt()),
         connection.isInitiator(),
         connection.info() == null ? "" : connection.info().agentVersion(),
         connection.roundTripMillis(),
-        score,
+        sync.clockOf(peer),
+        score == null ? 0 : score.score(),
         gossip.meshesWith(peer),
+        score == null ? 0 : score.silentMillis(),
         sync.domainsOf(peer),
         sync.lastSessionWith(peer));
   }
 
-  /** Ends both; the host is to be closed next. */
+  /** Stops both; the host should be closed next. */
   public Future<Void> close() {
     sync.close();
-    return pubsub.close();
+    return gossip.close();
   }
 }

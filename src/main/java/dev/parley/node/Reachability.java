@@ -3,49 +3,59 @@ package dev.parley.node;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.autonat.AutoNat;
 import dev.parley.libp2p.kad.KademliaMode;
 import dev.parley.libp2p.peers.Reach;
 import java.util.List;
 
 /**
- * Whether a node serves in Kademlia, which tells others of it: only if they can come. Nobody dials
- * back to try, so it is a server if its settings say so, if its network is a private one, if this
- * machine has a public address, or as soon as somebody came in from outside. A node behind a router
- * is a client until then: what others see of its address need not lead to it.
+ * Decides whether a node is a server or a client in Kademlia. Other nodes dial servers, so it must
+ * be reachable: its settings announce an address, its network is private, a peer has connected from
+ * outside, or peers have dialled it on request (AutoNAT). Until these have tried, a public address
+ * of the machine is enough.
  */
 final class Reachability {
 
   private final Host host;
   private final NetworkOptions options;
-  private boolean shown;
+  private boolean hasPublicAddress;
+  private boolean wasReached;
 
   Reachability(Host host, NetworkOptions options) {
     this.host = host;
     this.options = options;
-    // Before anybody is connected these are the machine's own addresses, not what others see.
-    shown = host.connections().isEmpty() && host.addresses().stream().anyMatch(this::isPublic);
+    // Before the first connection, these are only addresses of the machine itself.
+    hasPublicAddress =
+        host.connections().isEmpty() && host.addresses().stream().anyMatch(this::isPublic);
     host.connections().forEach(this::connected);
   }
 
-  /** Takes a connection for what it shows. */
+  /** Learns from a new connection. */
   void connected(Connection connection) {
-    boolean cameFromOutside = !connection.isInitiator() && isPublic(connection.remoteAddress());
-    shown |= cameFromOutside || isOwnAndPublic(connection.localAddress());
+    wasReached |= !connection.isInitiator() && isPublic(connection.remoteAddress());
+    hasPublicAddress |= isOwnAndPublic(connection.localAddress());
   }
 
-  /** It may have dialled from an address of a family in which it does not listen. */
+  /** An outbound connection may use an address on which the node does not listen. */
   private boolean isOwnAndPublic(Multiaddr local) {
     return isPublic(local)
         && host.addresses().stream().anyMatch(own -> local.host().equals(own.host()));
   }
 
-  KademliaMode mode() {
-    boolean canCome = !options.listen().isEmpty() || !options.announce().isEmpty();
-    boolean serves = !options.announce().isEmpty() || shown || isInPrivateNetwork();
-    return canCome && serves ? KademliaMode.SERVER : KademliaMode.CLIENT;
+  /** Decides by what peers found when they dialled this node. */
+  KademliaMode mode(AutoNat.Reachability found) {
+    boolean listens = !options.listen().isEmpty() || !options.announce().isEmpty();
+    boolean isReachable =
+        switch (found) {
+          case REACHABLE -> true;
+          case UNREACHABLE -> wasReached;
+          case UNKNOWN -> wasReached || hasPublicAddress;
+        };
+    boolean serves = !options.announce().isEmpty() || isReachable || isInPrivateNetwork();
+    return listens && serves ? KademliaMode.SERVER : KademliaMode.CLIENT;
   }
 
-  /** Or it is the first of a network: others come to it. */
+  /** Also true for the first node of a network, which has no bootstrap peers. */
   private boolean isInPrivateNetwork() {
     List<Multiaddr> others =
         options.bootstrap().stream()

@@ -1,6 +1,6 @@
 package dev.parley.node;
 
-import dev.parley.libp2p.Malformed;
+import dev.parley.base.Malformed;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,8 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Settings by name, as text, from several sources of which the later win. Every read checks its
- * value, and says of a wrong one what it is called, where it stands and what would be right.
+ * Settings by name, as text. Later sources replace earlier ones. Each read validates the value, and
+ * its error says the name, the source and what would be valid.
  */
 final class Settings {
 
@@ -49,7 +49,7 @@ final class Settings {
         return value;
       }
     } catch (NumberFormatException e) {
-      // Falls through to the same refusal as a number out of range.
+      // Reported below, like a number out of range.
     }
     throw wrong(name, "must be a whole number from %d to %d".formatted(min, max));
   }
@@ -141,9 +141,9 @@ final class Settings {
   }
 
   /**
-   * A list of what is more than text.
+   * Parses each item of a list.
    *
-   * @param kind what the list must hold, in the plural
+   * @param kind the kind of the items for the error, in the plural
    */
   <T> List<T> list(String name, List<T> otherwise, Function<String, T> parse, String kind) {
     List<String> texts = list(name, null);
@@ -190,7 +190,7 @@ final class Settings {
     return Set.copyOf(known);
   }
 
-  /** Refuses settings that nobody has read: a typo must not be silently ignored. */
+  /** Rejects settings that were never read, so that no typo is ignored. */
   void refuseUnknown() {
     for (Map.Entry<String, Entry> entry : entries.entrySet()) {
       if (!known.contains(entry.getKey())) {
@@ -198,7 +198,9 @@ final class Settings {
         String meant =
             known.stream().anyMatch(other -> other.startsWith(name + "."))
                 ? " but a table: its settings stand below a line [%s]".formatted(name)
-                : NearestName.of(name, known).map("; did you mean %s?"::formatted).orElse("");
+                : SpellingSuggestion.of(name, known)
+                    .map("; did you mean %s?"::formatted)
+                    .orElse("");
         throw new InvalidSetting(
             "%s (%s) is not a setting%s".formatted(name, entry.getValue().source(), meant));
       }

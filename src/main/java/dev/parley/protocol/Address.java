@@ -1,5 +1,7 @@
 package dev.parley.protocol;
 
+import dev.parley.base.Malformed;
+
 /** A user: the last 20 bytes of Keccak-256 over an uncompressed secp256k1 public key. */
 public final class Address extends Bytes {
 

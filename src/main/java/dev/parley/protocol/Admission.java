@@ -2,27 +2,27 @@ package dev.parley.protocol;
 
 import java.time.Duration;
 
-/** Whether a well-formed, well-signed record may be taken now: the clock and retention rules. */
+/** The clock and retention rules: whether a record with a valid signature is accepted now. */
 public enum Admission {
   ACCEPTABLE,
-  /** Its stamp is ahead of the local clock: it may become acceptable. */
+  /** Its HLC timestamp is ahead of the local clock; it may be accepted later. */
   TOO_NEW,
-  /** Its stamp is not near the time that its author signed: never acceptable. */
+  /** Its HLC timestamp is too far from the time that its author signed; it is never accepted. */
   RESTAMPED,
-  /** A read position later than the record itself: nobody has read so far. Never acceptable. */
+  /** Its read position is later than the record itself; it is never accepted. */
   NOT_YET_READ,
-  /** A message from before the retention cutoff. */
+  /** A message older than the retention cutoff. */
   AGED;
 
   /**
-   * The moment before which messages are gone: the start of a UTC day, so that all replicas cut at
-   * the same record and a whole day's digest goes at once.
+   * The time before which messages are deleted. It is the start of a UTC day, so that all nodes
+   * delete the same messages, and the digest of a day is deleted as a whole.
    */
   public static long cutoffMs(long nowMs, Duration retention) {
     return Math.max(0, Math.floorDiv(nowMs - retention.toMillis(), Hlc.DAY_MS) * Hlc.DAY_MS);
   }
 
-  /** A pure function of record, time and cutoff, or replicas would differ for good. */
+  /** Applies the rules. Nodes agree, since the result depends on the arguments alone. */
   public static Admission of(SignedRecord record, long nowMs, long cutoffMs) {
     long physical = Hlc.physicalMs(record.hlc());
     if (Math.abs(physical - record.signed().originTs()) > Limits.MAX_STAMP_DISTANCE_MS) {

@@ -3,8 +3,9 @@ package dev.parley.protocol;
 import java.util.Arrays;
 
 /**
- * BLAKE3-256, unkeyed. By hand because every record costs several hashes and the general libraries
- * take two to three times as long; proven by the official vectors and against a second library.
+ * BLAKE3-256 without a key. It is implemented here because every record needs several hashes and
+ * the common libraries take two to three times as long. It is tested with the official vectors and
+ * against a second library.
  */
 public final class Blake3 {
 
@@ -41,14 +42,14 @@ public final class Blake3 {
     return digest;
   }
 
-  /** Hashes what comes piece by piece; a copy goes on by itself. */
+  /** Hashes data incrementally. A copy continues independently. */
   public static final class Hasher {
 
     private byte[] chunk = new byte[CHUNK];
     private int filled;
     private long chunks;
 
-    /** Of each full subtree whose sibling is not there yet, the largest first. */
+    /** The roots of full subtrees that have no sibling yet, the largest first. */
     private int[][] waiting = new int[4][];
 
     private int depth;
@@ -72,7 +73,7 @@ public final class Blake3 {
       }
     }
 
-    /** A full chunk completes as many subtrees as its number has zeros at the end. */
+    /** A full chunk completes as many subtrees as its number has trailing zero bits. */
     private void push(int[] value) {
       chunks++;
       int[] subtree = value;
@@ -85,7 +86,7 @@ public final class Blake3 {
       waiting[depth++] = subtree;
     }
 
-    /** The hash of what came so far; more may come. */
+    /** The hash of the data so far; more data may follow. */
     public byte[] digest() {
       int[] value = chunk(chunk, 0, filled, chunks, depth == 0 ? ROOT : 0);
       for (int i = depth - 1; i >= 0; i--) {
@@ -105,7 +106,7 @@ public final class Blake3 {
     }
   }
 
-  /** The chaining value of a whole subtree: a chunk, or two subtrees of which the left is full. */
+  /** The chaining value of a subtree: one chunk, or two subtrees of which the left one is full. */
   private static int[] subtree(byte[] input, int offset, int length, long chunk, int rootFlag) {
     if (length <= CHUNK) {
       return chunk(input, offset, length, chunk, rootFlag);
@@ -142,10 +143,7 @@ public final class Blake3 {
     return value;
   }
 
-  /**
-   * Byte by byte: with wide views of the arrays, the optimizing compiler of JDK 17 gets loops wrong
-   * that it inlines together with them, and with the loops the hash.
-   */
+  /** Reads byte by byte: VarHandles trigger a JIT bug in JDK 17 that makes hashes wrong. */
   private static void load(int[] words, byte[] input, int offset) {
     for (int i = 0; i < 16; i++) {
       int at = offset + 4 * i;
@@ -167,7 +165,7 @@ public final class Blake3 {
     int m8 = words[8], m9 = words[9], m10 = words[10], m11 = words[11];
     int m12 = words[12], m13 = words[13], m14 = words[14], m15 = words[15];
 
-    // Eight quarter rounds written out: locals stay in registers, where an array would not.
+    // The eight quarter rounds are unrolled, so that the state stays in registers.
     for (int round = 0; ; round++) {
       v0 += v4 + m0;
       v12 = Integer.rotateRight(v12 ^ v0, 16);

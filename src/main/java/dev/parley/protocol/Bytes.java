@@ -1,5 +1,6 @@
 package dev.parley.protocol;
 
+import dev.parley.base.Malformed;
 import java.util.Arrays;
 import java.util.HexFormat;
 
@@ -62,7 +63,7 @@ public class Bytes implements Comparable<Bytes> {
     return value.clone();
   }
 
-  /** The bytes themselves, for reading only; copying them on hot paths would double the garbage. */
+  /** The bytes without copying, for hot paths. The caller must not change them. */
   public final byte[] view() {
     return value;
   }

@@ -1,15 +1,16 @@
 package dev.parley.protocol;
 
+import dev.parley.base.Malformed;
 import java.util.Arrays;
 
 /**
  * Reads the CBOR subset of the protocol: unsigned integers, byte and text strings, arrays, maps,
  * booleans and null, all of definite length and shortest form. A declared length is compared with
- * what is left before anything is allocated for it, so a lie costs its sender more than its reader.
+ * the remaining bytes before memory is allocated for it.
  */
 public final class CborReader {
 
-  /** Maps, arrays and what is in them may nest this deep. */
+  /** The deepest nesting of maps and arrays. */
   public static final int MAX_DEPTH = 4;
 
   private static final int UINT = 0;
@@ -64,14 +65,14 @@ public final class CborReader {
     return Arrays.copyOfRange(in, at - length, at);
   }
 
-  /** A text string of which it is known that it was checked before. */
+  /** A text string whose UTF-8 was checked before, so it isn't checked again. */
   public byte[] trustedUtf8(int maxLength) {
     int length = length(TEXT, maxLength);
     at += length;
     return Arrays.copyOfRange(in, at - length, at);
   }
 
-  /** A text string as checked UTF-8. */
+  /** A text string as UTF-8 bytes, which are checked. */
   public byte[] textUtf8(int maxLength) {
     int length = length(TEXT, maxLength);
     Utf8.check(in, at, length, "cbor");
@@ -86,8 +87,8 @@ public final class CborReader {
   }
 
   /**
-   * A map key out of {@code names}: its index, or -1 for any other text. Looks at {@code hint}
-   * first, so that keys in the canonical order are found with one comparison and no garbage.
+   * Reads a map key and returns its index in {@code names}, or -1 for an unknown one. It tries
+   * index {@code hint} first, so keys in canonical order need one comparison.
    */
   public int key(byte[][] names, int hint) {
     int length = length(TEXT, 64);
@@ -113,7 +114,7 @@ public final class CborReader {
     throw malformed("has an item of another type than expected");
   }
 
-  /** Whether null comes next; it is consumed if so. */
+  /** Whether the next item is null, which is then consumed. */
   public boolean nil() {
     return next(NULL);
   }
@@ -126,7 +127,7 @@ public final class CborReader {
     return false;
   }
 
-  /** Passes over one item of any allowed form. */
+  /** Skips one item of any allowed type. */
   public void skip() {
     skip(MAX_DEPTH - 1);
   }
@@ -150,7 +151,7 @@ public final class CborReader {
   }
 
   private void skipString(int major) {
-    // Not in one statement with +=, which would read the position before the head has moved it.
+    // Not written with +=, which would read the position before head() moves it.
     int length = length(major, Integer.MAX_VALUE);
     at += length;
   }
@@ -168,7 +169,7 @@ public final class CborReader {
     return at == end;
   }
 
-  /** Refuses trailing bytes. */
+  /** Throws if there are trailing bytes. */
   public void end() {
     if (at != end) {
       throw malformed("has trailing bytes");

@@ -3,9 +3,7 @@ package dev.parley.protocol;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/**
- * Writes canonical CBOR: definite lengths and shortest integers, straight into one growing array.
- */
+/** Writes canonical CBOR (definite lengths, shortest integers) into one growing array. */
 public final class CborWriter {
 
   private static final int UINT = 0;
@@ -78,6 +76,11 @@ public final class CborWriter {
     System.arraycopy(encoded, 0, out, size, encoded.length);
     size += encoded.length;
     return this;
+  }
+
+  /** How many bytes there are. */
+  public int size() {
+    return size;
   }
 
   public byte[] toArray() {

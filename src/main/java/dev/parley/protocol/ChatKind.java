@@ -1,8 +1,9 @@
 package dev.parley.protocol;
 
+import dev.parley.base.Malformed;
 import java.util.Locale;
 
-/** What a chat is; the ordinal is its number on the wire. */
+/** The kind of a chat; the ordinal is its number on the wire. */
 public enum ChatKind {
   DM,
   GROUP,

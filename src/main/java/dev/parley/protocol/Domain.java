@@ -1,5 +1,7 @@
 package dev.parley.protocol;
 
+import dev.parley.base.Malformed;
+
 /** The four kinds of record; the ordinal is the number of the domain on the wire. */
 public enum Domain {
   MESSAGES("message"),

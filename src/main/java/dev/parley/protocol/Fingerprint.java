@@ -1,6 +1,6 @@
 package dev.parley.protocol;
 
-/** What anti-entropy compares: a record's fingerprint, its item and the element of the trees. */
+/** Fingerprints of records, by which nodes find differences. */
 public final class Fingerprint {
 
   public static final int LENGTH = 8;
@@ -8,7 +8,7 @@ public final class Fingerprint {
 
   private Fingerprint() {}
 
-  /** The first 8 bytes of BLAKE3 over the canonical encoding, stamps included. */
+  /** The first 8 bytes of BLAKE3 over the canonical encoding, including the HLC timestamp. */
   public static long of(SignedRecord record) {
     return ofEncoded(RecordCodec.encode(record));
   }
@@ -32,7 +32,7 @@ public final class Fingerprint {
     return item;
   }
 
-  /** What a tree's leaf holds the XOR of. */
+  /** The value of an item in a Merkle tree: a leaf is the XOR of these. */
   public static byte[] element(byte[] item) {
     return Blake3.hash(item);
   }

@@ -1,9 +1,4 @@
 package dev.parley.protocol;
 
-/** What a valid Create made, with the title that counts now. */
-public record Group(ChatKind kind, String title) {
-
-  Group withTitle(String newTitle) {
-    return new Group(kind, newTitle);
-  }
-}
+/** What a group is. Its kind never changes: the id of the chat derives from it. */
+public record Group(ChatKind kind, String title) {}

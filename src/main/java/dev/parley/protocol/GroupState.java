@@ -1,48 +1,43 @@
 package dev.parley.protocol;
 
 import java.util.Collection;
-import java.util.Collections;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/** A replay in memory. */
-public final class GroupState implements GroupReplay.State {
+/**
+ * What a set of ops makes of their group: a pure function of the set, so all nodes that hold the
+ * same ops have the same members, in whatever order the ops came.
+ *
+ * @param group null without a Create
+ * @param titled the place of the op that set the title
+ * @param heads the ops that count and that no other one which counts names, directly or not
+ * @param counting the ops that count
+ * @param leaves ops that do not count, by which somebody gave up what he was
+ * @param users everybody who was ever a member
+ */
+public record GroupState(
+    Group group,
+    Seniority titled,
+    List<Hash> heads,
+    Set<Hash> counting,
+    Set<Hash> leaves,
+    Map<Address, Membership> users) {
 
-  private final Map<Address, Membership> members = new HashMap<>();
-  private Group group;
+  private static final GroupState NOTHING =
+      new GroupState(null, null, List.of(), Set.of(), Set.of(), Map.of());
 
-  /** The state that a set of ops, in any order, leads to. */
   public static GroupState of(Collection<MemberOp> ops) {
-    GroupState state = new GroupState();
-    GroupReplay.replay(ops, state);
-    return state;
+    return of(new GroupGraph(ops.stream().map(GroupOp::of).toList()));
   }
 
-  @Override
-  public Group group() {
-    return group;
+  public static GroupState of(GroupGraph graph) {
+    boolean exists = graph.size() > 0 && graph.op(0).isCreate();
+    return exists ? new GroupResolver(graph).resolve() : NOTHING;
   }
 
-  @Override
-  public void group(Group group) {
-    this.group = group;
-  }
-
-  @Override
-  public Membership member(Address user) {
-    return members.get(user);
-  }
-
-  @Override
-  public void member(Address user, Membership membership, long hlc) {
-    if (membership == null) {
-      members.remove(user);
-    } else {
-      members.put(user, membership);
-    }
-  }
-
-  public Map<Address, Membership> members() {
-    return Collections.unmodifiableMap(members);
+  /** What a user is and was in the group. */
+  public Membership membership(Address user) {
+    return users.getOrDefault(user, Membership.NONE);
   }
 }

@@ -1,5 +1,7 @@
 package dev.parley.protocol;
 
+import dev.parley.base.Malformed;
+
 /**
  * A hybrid logical timestamp in a {@code long}: 48 bits of milliseconds since the epoch, then 16
  * bits of a counter. Always positive, so that signed comparison orders it.
@@ -8,10 +10,10 @@ public final class Hlc {
 
   public static final int MAX_LOGICAL = 0xffff;
 
-  /** A day of UTC, which has no leap seconds here. */
+  /** One UTC day. Leap seconds aren't counted. */
   public static final long DAY_MS = 86_400_000;
 
-  private static final long MAX_PHYSICAL_MS = (1L << 47) - 1;
+  public static final long MAX_PHYSICAL_MS = (1L << 47) - 1;
 
   private Hlc() {}
 
@@ -30,17 +32,17 @@ public final class Hlc {
     return (int) (hlc & MAX_LOGICAL);
   }
 
-  /** The day of a stamp: days since 1970. */
+  /** The UTC day of a timestamp, as days since 1970. */
   public static int day(long hlc) {
     return (int) (physicalMs(hlc) / DAY_MS);
   }
 
-  /** The first stamp of a day. */
+  /** The first timestamp of a day. */
   public static long startOf(int day) {
     return of(day * DAY_MS, 0);
   }
 
-  /** Reads the decimal form that JSON carries, where a number would lose bits. */
+  /** Reads the decimal string that JSON uses, since a JSON number would lose bits. */
   public static long parse(String text, String field) {
     if (text.isEmpty() || text.length() > 19 || !text.chars().allMatch(c -> c >= '0' && c <= '9')) {
       throw new Malformed(field, "must be a decimal string");

@@ -4,8 +4,8 @@ import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The node's hybrid logical clock; any thread may use it. Each stamp is later than the last one,
- * unless the wall clock was put back further than other nodes tolerate.
+ * The node's hybrid logical clock. Each timestamp is later than the last one, unless the wall clock
+ * was set back further than other nodes tolerate. Thread-safe.
  */
 public final class HybridClock {
 
@@ -16,38 +16,35 @@ public final class HybridClock {
     this.time = time;
   }
 
-  /** Wall time in milliseconds, from the same source. */
+  /** The wall time in milliseconds. */
   public long nowMs() {
     return time.millis();
   }
 
-  /** The newest stamp given or observed. */
+  /** The newest timestamp issued or observed. */
   public long last() {
     return last.get();
   }
 
-  /** The physical part of the next stamp, if it is taken now. */
+  /** The milliseconds of the next timestamp, if it were issued now. */
   public long nextMs() {
     return Hlc.physicalMs(next(last.get(), time.millis()));
   }
 
-  /** A stamp for a new record. */
+  /** Issues a timestamp for a new record. */
   public long tick() {
     long nowMs = time.millis();
     return last.updateAndGet(previous -> next(previous, nowMs));
   }
 
-  /**
-   * A stamp behind {@code previous}, if that is not too far ahead. To go on from there would give
-   * stamps that no other node takes, until real time gets there.
-   */
+  /** The timestamp after {@code previous}, unless that one is too far in the future. */
   private static long next(long previous, long nowMs) {
     long now = Hlc.of(nowMs, 0);
-    // A full logical counter carries into the physical part, as the protocol asks.
+    // When the counter is full, it carries into the milliseconds, as the protocol requires.
     return isAhead(previous + 1, nowMs) ? now : Math.max(previous + 1, now);
   }
 
-  /** Takes note of a foreign or stored stamp; false, and no effect, if it is too far ahead. */
+  /** Moves the clock to a known timestamp. Ignores it and returns false if it {@link #isAhead}. */
   public boolean observe(long hlc) {
     if (isAhead(hlc, time.millis())) {
       return false;
@@ -56,7 +53,7 @@ public final class HybridClock {
     return true;
   }
 
-  /** Whether a stamp is further ahead of the wall clock than nodes tolerate. */
+  /** Whether a timestamp is further in the future than nodes tolerate. */
   public boolean isAhead(long hlc) {
     return isAhead(hlc, time.millis());
   }

@@ -1,8 +1,9 @@
 package dev.parley.protocol;
 
+import dev.parley.base.Malformed;
 import java.nio.ByteBuffer;
 
-/** What a user publishes about itself: a small opaque blob, the newest of which counts. */
+/** A user's public profile: a small opaque blob. The newest version replaces older ones. */
 public record Identity(Bytes blob, Signed signed, Hash digest, Hash key) implements SignedRecord {
 
   /** Checks the blob and derives digest and key. */

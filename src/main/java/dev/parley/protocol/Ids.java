@@ -3,7 +3,7 @@ package dev.parley.protocol;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** The derived identifiers of §1 and §3: BLAKE3 over a domain string, a zero byte and the parts. */
+/** Derives ids: BLAKE3 over a domain string, a zero byte and the parts. */
 public final class Ids {
 
   private static final byte[] DM = prefix("p2p-mes/dm/1");
@@ -15,14 +15,17 @@ public final class Ids {
 
   private Ids() {}
 
-  /** The chat of two users, the same whoever asks. */
+  /** The chat id of two users, in any order. */
   public static Hash dmChat(Address one, Address other) {
     return one.compareTo(other) <= 0 ? hash(DM, one, other) : hash(DM, other, one);
   }
 
-  /** The chat that only {@code creator} can make with {@code nonce}. */
-  public static Hash groupChat(Address creator, Bytes nonce) {
-    return hash(GROUP, creator, nonce);
+  /** The group or channel that only {@code creator} can make with {@code nonce}. */
+  public static Hash groupChat(Address creator, ChatKind kind, Bytes nonce) {
+    byte[] unique = new byte[1 + nonce.length()];
+    unique[0] = (byte) kind.ordinal();
+    nonce.copyTo(unique, 1);
+    return hash(GROUP, creator, Bytes.of(unique));
   }
 
   static Hash message(Address author, long originTs, Hash digest) {
@@ -33,12 +36,12 @@ public final class Ids {
     return authored(OP, author, originTs, digest);
   }
 
-  /** The key under which the identity domain holds a user's record. */
+  /** The key of a user's identity record. */
   public static Hash identity(Address author) {
     return hash(IDENTITY, author, Bytes.EMPTY);
   }
 
-  /** The key under which the reads domain holds a user's progress in a chat. */
+  /** The key of a user's read position in a chat. */
   public static Hash read(Hash chat, Address author) {
     return hash(READ, chat, author);
   }

@@ -2,19 +2,17 @@ package dev.parley.protocol;
 
 import java.util.Locale;
 
-/** Which conversations of an inbox are asked for. */
+/** Selects conversations of an inbox. */
 public enum InboxFilter {
   ALL,
-  /**
-   * Those in which the user has done something: sent a message, marked it as read, signed an op.
-   */
+  /** Conversations in which the user has sent, read or changed something. */
   ACCEPTED,
-  /** The others: what strangers began. */
+  /** The others: message requests from strangers. */
   REQUESTS;
 
   private final String text = name().toLowerCase(Locale.ROOT);
 
-  /** The name in a query. */
+  /** The name in a URL's query. */
   @Override
   public String toString() {
     return text;

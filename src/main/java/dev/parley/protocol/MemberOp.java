@@ -1,15 +1,16 @@
 package dev.parley.protocol;
 
+import dev.parley.base.Malformed;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
- * One operation on a group or channel. Any well-formed op is stored; whether it has an effect is
- * for {@link GroupReplay} to say.
+ * One operation on a group or channel. Any well-formed op is stored; whether it counts is for
+ * {@link GroupState} to say.
  *
  * @param nonce makes the chat id of a Create; empty in all other ops
  * @param title of a Create or SetTitle, empty otherwise
- * @param observed of a Remove: the stamp of the newest Add of the target that the origin knew;
- *     {@link #NOT_OBSERVED} in all other ops and until the origin has stamped the op
+ * @param prev the newest ops that the author had seen, in ascending order; empty in a Create
  */
 public record MemberOp(
     Hash chat,
@@ -19,13 +20,11 @@ public record MemberOp(
     ChatKind kind,
     Bytes nonce,
     String title,
-    long observed,
+    List<Hash> prev,
     Signed signed,
     Hash digest,
     Hash key)
     implements SignedRecord {
-
-  public static final long NOT_OBSERVED = -1;
 
   private static final byte[] NO_NONCE = new byte[Limits.NONCE_BYTES];
 
@@ -38,17 +37,28 @@ public record MemberOp(
       ChatKind kind,
       Bytes nonce,
       String title,
-      long observed,
+      List<Hash> prev,
       Signed signed) {
     byte[] titleUtf8 = Utf8.encode(title, "title");
-    check(type, kind, nonce, titleUtf8, observed, signed.hlc());
-    Hash digest = digest(chat, target, type, role, kind, nonce, titleUtf8);
+    check(type, kind, nonce, titleUtf8);
+    checkPrev(type, prev);
+    if (type == OpType.CREATE) {
+      checkCreator(chat, target, kind, nonce, signed.author());
+    }
+    Hash digest = digest(chat, target, type, role, kind, nonce, titleUtf8, prev);
     Hash id = Ids.op(signed.author(), signed.originTs(), digest);
-    return new MemberOp(chat, target, type, role, kind, nonce, title, observed, signed, digest, id);
+    return new MemberOp(
+        chat, target, type, role, kind, nonce, title, List.copyOf(prev), signed, digest, id);
   }
 
-  private static void check(
-      OpType type, ChatKind kind, Bytes nonce, byte[] title, long observed, long hlc) {
+  /** The op that founds a group or channel, whose id derives from it. */
+  public static MemberOp create(ChatKind kind, Bytes nonce, String title, Signed signed) {
+    Address creator = signed.author();
+    Hash chat = Ids.groupChat(creator, kind, nonce);
+    return of(chat, creator, OpType.CREATE, Role.ADMIN, kind, nonce, title, List.of(), signed);
+  }
+
+  private static void check(OpType type, ChatKind kind, Bytes nonce, byte[] title) {
     if (kind == ChatKind.DM) {
       throw new Malformed("kind", "must be 1 (group) or 2 (channel)");
     }
@@ -61,23 +71,46 @@ public record MemberOp(
     if (title.length > 0 && type != OpType.CREATE && type != OpType.SET_TITLE) {
       throw new Malformed("title", "belongs to create and set_title only");
     }
-    if (type != OpType.REMOVE && observed != NOT_OBSERVED) {
-      throw new Malformed("observed", "belongs to remove only");
+  }
+
+  private static void checkPrev(OpType type, List<Hash> prev) {
+    if (type == OpType.CREATE ? !prev.isEmpty() : prev.isEmpty() || prev.size() > Limits.PREV_OPS) {
+      throw new Malformed(
+          "prev", "must have 1 to " + Limits.PREV_OPS + " op ids, and be absent in a create");
     }
-    if (type == OpType.REMOVE && hlc != 0 && (observed < 0 || observed > hlc)) {
-      throw new Malformed("observed", "must be there and not be later than hlc");
+    for (int i = 1; i < prev.size(); i++) {
+      if (prev.get(i - 1).compareTo(prev.get(i)) >= 0) {
+        throw new Malformed("prev", "must be in ascending order, without repetition");
+      }
+    }
+  }
+
+  private static void checkCreator(
+      Hash chat, Address target, ChatKind kind, Bytes nonce, Address author) {
+    if (!target.equals(author)) {
+      throw new Malformed("target", "must be the author of a create");
+    }
+    if (!chat.equals(Ids.groupChat(author, kind, nonce))) {
+      throw new Malformed("chat_id", "must derive from the creator, the kind and the nonce");
     }
   }
 
   private static Hash digest(
-      Hash chat, Address target, OpType type, Role role, ChatKind kind, Bytes nonce, byte[] title) {
-    ByteBuffer content =
-        ByteBuffer.allocate(
-            Hash.LENGTH + Address.LENGTH + 3 + Limits.NONCE_BYTES + 4 + title.length);
+      Hash chat,
+      Address target,
+      OpType type,
+      Role role,
+      ChatKind kind,
+      Bytes nonce,
+      byte[] title,
+      List<Hash> prev) {
+    int fixed = Hash.LENGTH + Address.LENGTH + 3 + Limits.NONCE_BYTES + 4 + 1;
+    ByteBuffer content = ByteBuffer.allocate(fixed + title.length + prev.size() * Hash.LENGTH);
     content.put(chat.view()).put(target.view());
     content.put((byte) type.ordinal()).put((byte) role.ordinal()).put((byte) kind.ordinal());
     content.put(nonce.isEmpty() ? NO_NONCE : nonce.view());
-    content.putInt(title.length).put(title);
+    content.putInt(title.length).put(title).put((byte) prev.size());
+    prev.forEach(op -> content.put(op.view()));
     return Hash.of(Blake3.hash(content.array()));
   }
 
@@ -88,13 +121,16 @@ public record MemberOp(
 
   @Override
   public MemberOp stamped(long hlc) {
-    return stamped(hlc, observed);
+    return signed(signed.withHlc(hlc));
   }
 
-  /** The stamp of a Remove, whose origin also says which Add it knew. */
-  public MemberOp stamped(long hlc, long newestAdd) {
-    Signed stamped = signed.withHlc(hlc);
-    return new MemberOp(
-        chat, target, type, role, kind, nonce, title, newestAdd, stamped, digest, key);
+  /** A copy with another signature of the same author at the same time, and so with the same id. */
+  public MemberOp signed(Signed again) {
+    return new MemberOp(chat, target, type, role, kind, nonce, title, prev, again, digest, key);
+  }
+
+  /** Whether the author removes himself. */
+  public boolean isLeave() {
+    return type == OpType.REMOVE && target.equals(author());
   }
 }

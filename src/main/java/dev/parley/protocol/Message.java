@@ -1,10 +1,14 @@
 package dev.parley.protocol;
 
+import dev.parley.base.Malformed;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** A message of a chat. What it means is the clients' business. */
+/** A message in a chat. Nodes don't interpret its content. */
 public final class Message implements SignedRecord {
+
+  /** The type of a part of a file, which no list of messages has. */
+  public static final int PART = 4;
 
   private static final byte[] NO_PEER = new byte[Address.LENGTH];
 
@@ -15,8 +19,10 @@ public final class Message implements SignedRecord {
   private final byte[] text;
   private final Bytes control;
   private final Signed signed;
-  private final Hash digest;
   private final Hash id;
+
+  /** Null until it is asked for: reading a stored message doesn't need it. */
+  private Hash digest;
 
   private Message(
       Hash chat,
@@ -51,19 +57,32 @@ public final class Message implements SignedRecord {
     return checked(chat, kind, null, type, Utf8.encode(text, "text"), control, signed);
   }
 
-  /** Any message, from its parts as they are on the wire; {@code text} is UTF-8 and kept. */
+  /** Creates and checks a message of any kind. {@code text} is UTF-8 and isn't copied. */
   public static Message checked(
       Hash chat, ChatKind kind, Address peer, int type, byte[] text, Bytes control, Signed signed) {
     check(chat, kind, peer, type, text, control, signed);
     return trusted(chat, kind, peer, type, text, control, signed);
   }
 
-  /** Rebuilds a message that was checked before it was stored. */
+  /** Rebuilds a message that was checked before it was stored, and hashes it for its id. */
   public static Message trusted(
       Hash chat, ChatKind kind, Address peer, int type, byte[] text, Bytes control, Signed signed) {
     Hash digest = digest(chat, kind, peer, type, text, control);
     Hash id = Ids.message(signed.author(), signed.originTs(), digest);
     return new Message(chat, kind, peer, type, text, control, signed, digest, id);
+  }
+
+  /** The same without hashing it, for a message that is stored under its id. */
+  public static Message stored(
+      Hash id,
+      Hash chat,
+      ChatKind kind,
+      Address peer,
+      int type,
+      byte[] text,
+      Bytes control,
+      Signed signed) {
+    return new Message(chat, kind, peer, type, text, control, signed, null, id);
   }
 
   private static void check(
@@ -117,11 +136,16 @@ public final class Message implements SignedRecord {
     return type;
   }
 
+  /** Whether it is a part of a file, and not listed with the others. */
+  public boolean isPart() {
+    return type == PART;
+  }
+
   public String text() {
     return new String(text, StandardCharsets.UTF_8);
   }
 
-  /** The text's UTF-8, for reading only. */
+  /** The text as UTF-8; the caller must not change it. */
   public byte[] textUtf8() {
     return text;
   }
@@ -143,6 +167,9 @@ public final class Message implements SignedRecord {
 
   @Override
   public Hash digest() {
+    if (digest == null) {
+      digest = digest(chat, kind, peer, type, text, control);
+    }
     return digest;
   }
 

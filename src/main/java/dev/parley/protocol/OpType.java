@@ -1,5 +1,6 @@
 package dev.parley.protocol;
 
+import dev.parley.base.Malformed;
 import java.util.Locale;
 
 /** What a membership op does; the ordinal is its number on the wire. */

@@ -1,8 +1,9 @@
 package dev.parley.protocol;
 
+import dev.parley.base.Malformed;
 import java.nio.ByteBuffer;
 
-/** How far a user has read in a chat: the stamp of the last message read. It never lowers. */
+/** A user's read position in a chat: the HLC timestamp of the last message read. It only grows. */
 public record ReadMark(Hash chat, long position, Signed signed, Hash digest, Hash key)
     implements SignedRecord {
 
@@ -17,10 +18,7 @@ public record ReadMark(Hash chat, long position, Signed signed, Hash digest, Has
     return new ReadMark(chat, position, signed, digest, Ids.read(chat, signed.author()));
   }
 
-  /**
-   * Whether somebody can have read so far at that time. A later position would silence the chat:
-   * positions only grow.
-   */
+  /** False for a position in the future, which would mark later messages as read. */
   public boolean isWithin(long nowMs) {
     return Hlc.physicalMs(position) <= nowMs + Limits.MAX_DRIFT_MS;
   }

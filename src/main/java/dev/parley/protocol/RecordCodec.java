@@ -1,10 +1,13 @@
 package dev.parley.protocol;
 
+import dev.parley.base.Malformed;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
 
-/** The encoding of the four records: one for gossip, sync and the fingerprint. */
+/** Encodes and decodes records as CBOR, for gossip, sync and the fingerprint. */
 public final class RecordCodec {
 
   private static final int AUTHOR = 0;
@@ -18,7 +21,7 @@ public final class RecordCodec {
   private static final byte[][] MESSAGE =
       names("msg_id", "chat_id", "kind", "peer", "msg_type", "text", "control");
   private static final byte[][] MEMBER =
-      names("chat_id", "target", "op_type", "role", "kind", "nonce", "title", "observed");
+      names("chat_id", "target", "op_type", "role", "kind", "nonce", "title", "prev");
   private static final byte[][] IDENTITY = names("blob");
   private static final byte[][] READ = names("chat_id", "position");
 
@@ -53,7 +56,7 @@ public final class RecordCodec {
         message.signed());
   }
 
-  /** The encoding of a message whose id is known: from its parts, without a hash. */
+  /** Encodes a message from its parts, if its id is known, without hashing it. */
   public static byte[] encodeMessage(
       Hash id,
       Hash chat,
@@ -78,10 +81,11 @@ public final class RecordCodec {
   }
 
   private static byte[] encodeMember(MemberOp op) {
-    boolean observed = op.observed() != MemberOp.NOT_OBSERVED;
-    int entries =
-        11 + (op.nonce().isEmpty() ? 0 : 1) + (op.title().isEmpty() ? 0 : 1) + (observed ? 1 : 0);
-    CborWriter out = new CborWriter(352 + 3 * op.title().length()).map(entries);
+    int entries = 11;
+    entries += (op.nonce().isEmpty() ? 0 : 1) + (op.title().isEmpty() ? 0 : 1);
+    entries += op.prev().isEmpty() ? 0 : 1;
+    int strings = 3 * op.title().length() + (Hash.LENGTH + 2) * op.prev().size();
+    CborWriter out = new CborWriter(352 + strings).map(entries);
     out.text(MEMBER[0]).bytes(op.chat()).text(MEMBER[1]).bytes(op.target());
     out.text(MEMBER[2]).uint(op.type().ordinal()).text(MEMBER[3]).uint(op.role().ordinal());
     out.text(MEMBER[4]).uint(op.kind().ordinal());
@@ -91,8 +95,9 @@ public final class RecordCodec {
     if (!op.title().isEmpty()) {
       out.text(MEMBER[6]).text(op.title());
     }
-    if (observed) {
-      out.text(MEMBER[7]).uint(op.observed());
+    if (!op.prev().isEmpty()) {
+      out.text(MEMBER[7]).array(op.prev().size());
+      op.prev().forEach(out::bytes);
     }
     return signed(out, MEMBER, op.signed());
   }
@@ -107,7 +112,7 @@ public final class RecordCodec {
     return out.text(names[base + HLC]).uint(signed.hlc()).toArray();
   }
 
-  /** Reads a record of {@code domain}; anything but its canonical encoding is refused. */
+  /** Reads a record; throws if the encoding isn't canonical. */
   public static SignedRecord decode(Domain domain, byte[] encoded) {
     CborReader in = new CborReader(encoded);
     SignedRecord record = read(domain, in);
@@ -118,10 +123,7 @@ public final class RecordCodec {
     return record;
   }
 
-  /**
-   * Reads a record out of a larger message. Fields may come in any order and unknown ones are
-   * skipped, as gossip asks; what is built from them is canonical again.
-   */
+  /** Reads a record from gossip: fields may have any order, unknown ones are skipped. */
   public static SignedRecord read(Domain domain, CborReader in) {
     return switch (domain) {
       case MESSAGES -> readMessage(new Fields(in, MESSAGE, Limits.TEXT_BYTES));
@@ -162,7 +164,7 @@ public final class RecordCodec {
         ChatKind.of(fields.small(4)),
         fields.optional(5),
         fields.has(6) ? new String(fields.array(6), StandardCharsets.UTF_8) : "",
-        fields.has(7) ? fields.uint(7) : MemberOp.NOT_OBSERVED,
+        fields.hashes,
         fields.signed());
   }
 
@@ -172,12 +174,13 @@ public final class RecordCodec {
         .toArray(byte[][]::new);
   }
 
-  /** The fields of one map, by their index in the list of names. */
+  /** The fields of a map, by the index of their names. */
   private static final class Fields {
 
     private final byte[][] names;
     private final byte[][] strings;
     private final long[] numbers;
+    private List<Hash> hashes = List.of();
     private int present;
 
     Fields(CborReader in, byte[][] names, int maxText) {
@@ -204,11 +207,24 @@ public final class RecordCodec {
     private void readValue(CborReader in, int index, int maxText) {
       switch (name(index)) {
         case "kind", "msg_type", "op_type", "role", "sv" -> numbers[index] = in.uint(255);
-        case "ts", "hlc", "observed", "position" -> numbers[index] = in.uint();
+        case "ts", "hlc", "position" -> numbers[index] = in.uint();
         case "text", "title" -> strings[index] = in.textUtf8(maxText);
+        case "prev" -> hashes = readHashes(in);
         case "control" -> strings[index] = in.bytes(Limits.CONTROL_BYTES);
         default -> strings[index] = in.bytes(Limits.BLOB_BYTES);
       }
+    }
+
+    private static List<Hash> readHashes(CborReader in) {
+      int count = in.array();
+      if (count == 0 || count > Limits.PREV_OPS) {
+        throw new Malformed("prev", "must have 1 to " + Limits.PREV_OPS + " op ids");
+      }
+      List<Hash> hashes = new ArrayList<>(count);
+      for (int i = 0; i < count; i++) {
+        hashes.add(Hash.of(in.bytes(Hash.LENGTH)));
+      }
+      return hashes;
     }
 
     boolean has(int index) {
@@ -242,7 +258,7 @@ public final class RecordCodec {
       return new Signed(
           Address.of(array(base + AUTHOR)),
           uint(base + TS),
-          PeerId.of(array(base + ORIGIN)),
+          NodeId.of(array(base + ORIGIN)),
           small(base + SV),
           Signature.of(array(base + SIG)),
           uint(base + HLC));

@@ -1,5 +1,6 @@
 package dev.parley.protocol;
 
+import dev.parley.base.Malformed;
 import java.util.Locale;
 
 /** A member's role; the ordinal is its number on the wire. */

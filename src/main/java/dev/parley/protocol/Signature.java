@@ -1,5 +1,6 @@
 package dev.parley.protocol;
 
+import dev.parley.base.Malformed;
 import java.util.Arrays;
 
 /** A recoverable ECDSA signature: {@code r[32] || s[32] || v[1]}, s low, v one of 0, 1, 27, 28. */
@@ -7,7 +8,7 @@ public final class Signature extends Bytes {
 
   public static final int LENGTH = 65;
 
-  /** Half the order of secp256k1: a larger s would be a second valid signature of the same text. */
+  /** Half the order of secp256k1. With a larger s, each text would have two signatures. */
   private static final byte[] HALF_ORDER =
       parseHex(
           "7fffffffffffffffffffffffffffffff5d576e7357a4501ddfe92f46681b20a0", 0, 32, "half order");

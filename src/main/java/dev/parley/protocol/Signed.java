@@ -1,17 +1,19 @@
 package dev.parley.protocol;
 
+import dev.parley.base.Malformed;
+
 /**
- * What every record carries beside its content.
+ * The fields that all records have in common.
  *
- * @param author who signed
- * @param originTs milliseconds since the epoch, as the author signed them
- * @param origin the node that the author addressed, signed too
- * @param version how the string was signed: see {@link SigningString}
+ * @param author the user who signed
+ * @param originTs the signed time, in milliseconds since 1970
+ * @param origin the node to which the author sent it; signed, too
+ * @param version the signature scheme: see {@link SigningString}
  * @param signature of the record's signing string
- * @param hlc the stamp that the origin gave, 0 until it has
+ * @param hlc the HLC timestamp that the origin assigned, 0 before that
  */
 public record Signed(
-    Address author, long originTs, PeerId origin, int version, Signature signature, long hlc) {
+    Address author, long originTs, NodeId origin, int version, Signature signature, long hlc) {
 
   public Signed {
     if (originTs < 0) {

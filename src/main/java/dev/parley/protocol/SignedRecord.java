@@ -1,23 +1,23 @@
 package dev.parley.protocol;
 
-/** A record of one of the four domains: immutable, checked in form, not yet in authorship. */
+/** A well-formed record of one of the four domains; its signature may be unverified. */
 public sealed interface SignedRecord permits Message, MemberOp, Identity, ReadMark {
 
   Domain domain();
 
-  /** Authorship, origin and stamp. */
+  /** Author, signature, origin and HLC timestamp. */
   Signed signed();
 
   /** BLAKE3 of the content: the last line of the signing string. */
   Hash digest();
 
-  /** What the anti-entropy domain knows the record by: its id, or the key it competes for. */
+  /** The key in its domain. Newer identities and read marks replace older ones with this key. */
   Hash key();
 
-  /** The same record with the stamp that its origin gives. */
+  /** A copy with the HLC timestamp that its origin assigns. */
   SignedRecord stamped(long hlc);
 
-  /** The stamp, 0 as long as there is none. */
+  /** The HLC timestamp, 0 before the origin has assigned one. */
   default long hlc() {
     return signed().hlc();
   }

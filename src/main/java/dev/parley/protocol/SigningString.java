@@ -2,22 +2,20 @@ package dev.parley.protocol;
 
 import java.nio.charset.StandardCharsets;
 
-/** The seven lines that users sign: for a record, and for a request that stores nothing. */
+/** The text of seven lines that users sign, for records and for read requests. */
 public final class SigningString {
 
-  /** Keccak-256 of the string. */
+  /** Scheme 1: the signature is over Keccak-256 of the text. */
   public static final int PLAIN = 1;
 
-  /**
-   * The same string under EIP-191 {@code personal_sign}, so that a browser wallet can be the key.
-   */
+  /** Scheme 2: EIP-191 {@code personal_sign} of the text, for browser wallets. */
   public static final int PERSONAL_SIGN = 2;
 
   private static final String PROTOCOL = "p2p-mes-1\n";
 
   private SigningString() {}
 
-  /** What the author of {@code record} signed, as every replica rebuilds it. */
+  /** The text that the author of {@code record} signed. */
   public static byte[] ofRecord(SignedRecord record) {
     Signed signed = record.signed();
     return ofRecord(
@@ -25,11 +23,11 @@ public final class SigningString {
   }
 
   public static byte[] ofRecord(
-      Domain domain, Address author, long originTs, PeerId node, Hash digest) {
+      Domain domain, Address author, long originTs, NodeId node, Hash digest) {
     return lines("RECORD", domain.kind(), author, originTs, node.toString(), digest.toHex());
   }
 
-  /** What {@code user} signs to make a request that stores nothing. */
+  /** The text that {@code user} signs for a read request. */
   public static byte[] ofRequest(
       String method, String pathAndQuery, Address user, long ts, String node, byte[] body) {
     String digest = Bytes.of(Blake3.hash(body)).toHex();

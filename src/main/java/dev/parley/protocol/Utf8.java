@@ -1,11 +1,12 @@
 package dev.parley.protocol;
 
+import dev.parley.base.Malformed;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** UTF-8 that refuses what it cannot represent, where the JDK's short forms would replace it. */
+/** Strict UTF-8: it throws for invalid text, which the JDK's short forms replace silently. */
 public final class Utf8 {
 
   private Utf8() {}

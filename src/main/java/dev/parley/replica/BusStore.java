@@ -4,10 +4,9 @@ import dev.parley.bus.Addresses;
 import dev.parley.bus.Outcome;
 import dev.parley.bus.Outcomes;
 import dev.parley.bus.PeerClocks;
-import dev.parley.bus.Query;
 import dev.parley.bus.Submission;
 import dev.parley.bus.Submission.Source;
-import dev.parley.bus.SyncFound;
+import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
 import dev.parley.protocol.SignedRecord;
 import io.vertx.core.Future;
@@ -16,14 +15,14 @@ import io.vertx.core.eventbus.Message;
 import java.time.InstantSource;
 import java.util.List;
 
-/** The store behind the event bus. */
+/** Client of the store's verticles on the event bus. */
 public final class BusStore implements RecordStore {
 
   private final Vertx vertx;
   private final Addresses addresses;
   private final InstantSource clock;
 
-  /** As the store said last. It refuses what is older, so to know it late costs little. */
+  /** Some seconds old. The store applies its own cutoff too, so an old value does no harm. */
   private volatile long cutoffMs;
 
   public BusStore(Vertx vertx, Addresses addresses, InstantSource clock) {
@@ -33,8 +32,8 @@ public final class BusStore implements RecordStore {
   }
 
   @Override
-  public <T> Future<T> ask(Query query) {
-    return vertx.eventBus().<T>request(addresses.reader(), query).map(Message::body);
+  public <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query) {
+    return vertx.eventBus().<A>request(addresses.reader(), query).map(Message::body);
   }
 
   @Override
@@ -48,8 +47,7 @@ public final class BusStore implements RecordStore {
   @Override
   public void compareClocks(PeerClocks clocks) {
     vertx.eventBus().publish(addresses.clocks(), clocks);
-    this.<SyncFound.Cutoff>ask(new SyncQuery.Cutoff())
-        .onSuccess(found -> cutoffMs = found.cutoffMs());
+    ask(new SyncQuery.Cutoff()).onSuccess(found -> cutoffMs = found.cutoffMs());
   }
 
   @Override

@@ -2,24 +2,24 @@ package dev.parley.replica;
 
 import dev.parley.bus.Outcome;
 import dev.parley.bus.PeerClocks;
-import dev.parley.bus.Query;
+import dev.parley.bus.SyncAnswer;
+import dev.parley.bus.SyncQuery;
 import dev.parley.protocol.SignedRecord;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** The store of this node. What it answers arrives on the loop that asked. */
+/** The store of this node. Futures complete on the loop of the caller. */
 public interface RecordStore {
 
-  /** Reads; the type of the answer is the one that belongs to the query. */
-  <T> Future<T> ask(Query query);
+  <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query);
 
-  /** Applies verified records of others, in order; fails if the writer cannot take them. */
+  /** Applies verified records of other nodes in order; fails if the writer cannot take them. */
   Future<List<Outcome>> submit(List<SignedRecord> records);
 
-  /** Tells what the clocks of peers say: messages expire only by a time that is sure. */
+  /** Reports the clocks of peers: messages expire only by a time that most of them confirm. */
   void compareClocks(PeerClocks clocks);
 
-  /** The moment before which messages are gone. */
+  /** Messages from before this time are deleted. */
   long cutoffMs();
 
   /** The node's clock. */

@@ -1,5 +1,5 @@
 /**
- * The node as its peers see it: what others send is verified once, on all cores, and handed to the
- * writer; what they ask for is read.
+ * The entrance for records of other nodes, shared by gossip and sync: they are verified on all
+ * cores and submitted to the store.
  */
 package dev.parley.replica;

@@ -2,7 +2,7 @@ package dev.parley.rxjava3;
 
 import dev.parley.bus.Committed;
 import dev.parley.node.ParleyOptions;
-import dev.parley.protocol.PeerId;
+import dev.parley.protocol.NodeId;
 import io.reactivex.rxjava3.core.Completable;
 import io.reactivex.rxjava3.core.Flowable;
 import io.reactivex.rxjava3.core.Single;
@@ -12,7 +12,7 @@ import io.vertx.rxjava3.FlowableHelper;
 import io.vertx.rxjava3.SingleHelper;
 import io.vertx.rxjava3.core.Vertx;
 
-/** The same as {@link dev.parley.node.Parley}, with singles, completables and a flow of records. */
+/** {@link dev.parley.node.Parley} for programs that use RxJava 3. */
 public final class Parley {
 
   private final Vertx vertx;
@@ -34,7 +34,7 @@ public final class Parley {
         .map(node -> new Parley(vertx, node));
   }
 
-  /** What the node commits from now on. */
+  /** The records that the node commits from now on. */
   public Flowable<Committed> committed() {
     return Flowable.defer(
             () ->
@@ -46,16 +46,16 @@ public final class Parley {
         .map(Message::body);
   }
 
-  public PeerId peerId() {
+  public NodeId peerId() {
     return delegate.peerId();
   }
 
-  /** Where it serves HTTP; -1 without that role. */
+  /** The HTTP port; -1 without that role. */
   public int httpPort() {
     return delegate.httpPort();
   }
 
-  /** The node itself. */
+  /** The wrapped node. */
   public dev.parley.node.Parley getDelegate() {
     return delegate;
   }

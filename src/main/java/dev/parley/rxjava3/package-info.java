@@ -1,2 +1,2 @@
-/** The embedding API for programs that compose with RxJava 3. */
+/** A node and its client for programs that use RxJava 3. */
 package dev.parley.rxjava3;

@@ -1,5 +1,6 @@
 package dev.parley.store;
 
+import dev.parley.base.BoundedMap;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -8,11 +9,10 @@ import dev.parley.protocol.Message;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.SignedRecord;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.rocksdb.RocksDBException;
 
-/** The chats that users have accepted, as the database has them when the batch is written. */
+/** The chats that users have accepted, including those of the batch that is not written yet. */
 final class AcceptedChats {
 
   private static final int CACHED = 10_000;
@@ -20,16 +20,8 @@ final class AcceptedChats {
   private final Database database;
   private final Batch batch;
 
-  /** Accepted chats that were asked for lately: most messages need no look into the database. */
-  private final Map<Bytes, Boolean> known =
-      new LinkedHashMap<>(1024, 0.75f, true) {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Bytes, Boolean> eldest) {
-          return size() > CACHED;
-        }
-      };
+  /** Recently used accepted chats, so that most messages need no read of the database. */
+  private final Map<Bytes, Boolean> known = new BoundedMap<>(CACHED);
 
   AcceptedChats(Database database, Batch batch) {
     this.database = database;
@@ -56,8 +48,8 @@ final class AcceptedChats {
   }
 
   /**
-   * The chat that the author of {@code record} accepts by it, null for none. Leaving accepts
-   * nothing: who leaves a stranger's group must find it among the requests when he is added again.
+   * The chat that the author of {@code record} accepts with it, null for none. Leaving a group
+   * doesn't accept it, so it is a request again when a stranger adds the user again.
    */
   static Hash acceptedBy(SignedRecord record) {
     if (record instanceof Message message) {

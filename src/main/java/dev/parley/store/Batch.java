@@ -12,15 +12,14 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /**
- * What the writer gathers for one atomic write: rows, changes of the digests, records to announce.
+ * Collects an atomic write: rows, changes of Merkle trees and digests, and records to announce.
  *
- * <p>Rows in the batch are not readable yet. So a record whose outcome depends on an earlier one of
- * the same batch {@linkplain #settle settles} first: what the two have in common is written, and
- * reads tell the truth again.
+ * <p>Reads don't see the rows of the batch. So before a record is applied that depends on an
+ * earlier one of the same batch, {@link #settle} writes the batch.
  */
 final class Batch implements AutoCloseable {
 
-  /** Adds the rows that must not be missing from a write, such as what the gathered ones derive. */
+  /** Adds rows just before the write, such as indexes computed for the whole batch. */
   interface Completion {
     void complete() throws RocksDBException;
   }
@@ -28,9 +27,10 @@ final class Batch implements AutoCloseable {
   private record Change(Domain domain, byte[] key, long hlc, long fingerprint, boolean insert) {}
 
   private final Database database;
-  private final Trees trees;
+  private final MerkleTrees trees;
   private final DayDigests days;
-  private final ChatTails tails;
+  private final RecentMessagesCache tails;
+  private final Arrivals arrivals;
   private final WriteBatch rows = new WriteBatch();
   private final Set<Bytes> touched = new HashSet<>();
   private final List<Change> changes = new ArrayList<>();
@@ -38,31 +38,32 @@ final class Batch implements AutoCloseable {
   private List<SignedRecord> committing = new ArrayList<>();
   private List<SignedRecord> committed = new ArrayList<>();
 
-  Batch(Database database, Trees trees, DayDigests days, ChatTails tails) {
+  Batch(Database database, MerkleTrees trees, DayDigests days, RecentMessagesCache tails) {
     this.database = database;
     this.trees = trees;
     this.days = days;
     this.tails = tails;
+    this.arrivals = new Arrivals(database);
   }
 
-  /** Sets what is called before each write. */
+  /** Sets a function that is called before each write. */
   void beforeWrite(Completion completion) {
     this.completion = completion;
   }
 
-  /** Makes sure that reads about {@code subject} see all that was applied before. */
+  /** Writes the batch if it changes {@code subject}, so that reads see the changes. */
   void settle(Bytes subject) throws RocksDBException {
     if (touched.contains(subject)) {
       write();
     }
   }
 
-  /** Whether the batch changes what reads about {@code subject} would say. */
+  /** Whether the batch changes {@code subject}. */
   boolean touches(Bytes subject) {
     return touched.contains(subject);
   }
 
-  /** Notes that the batch changes what reads about {@code subject} would say. */
+  /** Marks {@code subject} as changed by the batch. */
   void touch(Bytes subject) {
     touched.add(subject);
   }
@@ -75,18 +76,18 @@ final class Batch implements AutoCloseable {
     rows.delete(database.handle(column), key);
   }
 
-  /** Deletes the keys from {@code begin} up to but without {@code end}. */
+  /** Deletes the keys from {@code begin} (inclusive) to {@code end} (exclusive). */
   void deleteRange(Column column, byte[] begin, byte[] end) throws RocksDBException {
     rows.deleteRange(database.handle(column), begin, end);
   }
 
-  /** Makes a record known to its domain: by key, in time, in the tree. */
+  /** Adds a record to the indexes of its domain: by key, by time, and the Merkle tree. */
   void index(SignedRecord record, byte[] place, long fingerprint) throws RocksDBException {
     byte[] key = record.key().view();
     put(
         Column.seen(record.domain().ordinal()),
         key,
-        new Seen(place, record.hlc(), fingerprint).encode());
+        new IndexEntry(place, record.hlc(), fingerprint).encode());
     put(
         Column.TIMELINE,
         Keys.timeline(record.domain(), record.hlc(), record.key()),
@@ -95,19 +96,29 @@ final class Batch implements AutoCloseable {
     committing.add(record);
   }
 
-  /** Takes a copy that another one replaces out of the domain. */
-  void unindex(Domain domain, Hash key, Seen seen) throws RocksDBException {
+  /** Numbers a record for the streams of events; the tags say whom it concerns. */
+  void arrived(SignedRecord record, long tag, long other) throws RocksDBException {
+    arrivals.add(rows, record.domain(), record.key(), Arrival.version(record), tag, other);
+  }
+
+  /** The same for a message or an op that is in the store. */
+  void arrived(Domain domain, Hash key, long tag, long other) throws RocksDBException {
+    arrivals.add(rows, domain, key, 0, tag, other);
+  }
+
+  /** Removes a replaced copy from the indexes of its domain. */
+  void unindex(Domain domain, Hash key, IndexEntry seen) throws RocksDBException {
     delete(Column.seen(domain.ordinal()), key.view());
     delete(Column.TIMELINE, Keys.timeline(domain, seen.hlc(), key));
     forget(domain, key.view(), seen.hlc(), seen.fingerprint());
   }
 
-  /** Takes a record whose rows are deleted already out of the tree. */
+  /** Removes a record from the Merkle tree, after its rows were deleted. */
   void forget(Domain domain, byte[] key, long hlc, long fingerprint) {
     changes.add(new Change(domain, key, hlc, fingerprint, false));
   }
 
-  /** Writes what was gathered: all of it or nothing. */
+  /** Writes the batch atomically. */
   void write() throws RocksDBException {
     try {
       completion.complete();
@@ -130,12 +141,17 @@ final class Batch implements AutoCloseable {
     return added;
   }
 
-  /** Drops what was gathered and not written. */
+  /** Discards the rows that were not written. */
   void clear() {
     rows.clear();
     touched.clear();
     changes.clear();
     committing = new ArrayList<>();
+  }
+
+  /** Forgets what is known of the latest messages of a chat, since other ones are visible now. */
+  void forgetMessages(Hash chat) {
+    tails.forget(chat);
   }
 
   /** The records written since the last call. */

@@ -5,41 +5,38 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.parley.bus.Preview;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Domain;
 import dev.parley.protocol.Group;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.ReadMark;
-import dev.parley.protocol.RecordCodec;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import org.rocksdb.RocksIterator;
 
-/** Reads what an inbox says of one chat: its newest message, and how many are unread. */
+/** Reads the summary of a chat for an inbox: its newest message and the number of unread ones. */
 final class ChatSummaries {
 
-  /** Messages of strangers passed over in search of a group's latest visible one. */
+  /** The most messages of non-members to skip when looking for a group's latest visible message. */
   private static final int MAX_INVISIBLE = 100;
 
-  /** Long messages are read no further than this to make a tail. */
-  private static final int MAX_TAIL_BYTES = 256 << 10;
+  /** The most bytes of messages to read for the recent messages of a chat. */
+  private static final int MAX_RECENT_BYTES = 256 << 10;
 
   private static final int UNREAD_CAP = 1_000;
 
-  /** Rows looked at to count unread ones: own and control messages in between do not count. */
+  /** The most rows to read when counting, since own and control messages don't count. */
   private static final int MAX_COUNTED = 4_000;
 
   private static final int MAX_KEPT_COUNTS = 10_000;
 
   /**
-   * How many messages were found to be unread.
+   * The number of unread messages.
    *
    * @param capped whether there may be more
    * @param last the newest message, null if none was found
    */
   record Unread(int count, boolean capped, Preview last) {}
 
-  /** What the conversations of a page may take together to be counted. */
+  /** A limit on the work of counting for all conversations of a page. */
   static final class Budget {
 
     private static final int BYTES_OF_A_ROW = 512;
@@ -59,11 +56,11 @@ final class ChatSummaries {
     }
   }
 
-  /** What was counted of a chat for a user; it holds until the chat has another tail. */
-  private record Counted(WeakReference<ChatTail> tail, long position, Unread unread) {
+  /** A cached count of a chat for a user. It is valid until the chat's recent messages change. */
+  private record Counted(WeakReference<RecentMessages> newest, long position, Unread unread) {
 
-    private boolean holds(ChatTail now, long positionNow) {
-      return tail.refersTo(now) && position == positionNow;
+    private boolean holds(RecentMessages now, long positionNow) {
+      return newest.refersTo(now) && position == positionNow;
     }
   }
 
@@ -72,35 +69,36 @@ final class ChatSummaries {
 
   private final Database database;
   private final GroupRows groups;
-  private final Origins origins;
-  private final ChatTails tails;
+  private final NodeIdCache origins;
+  private final RecentMessagesCache recent;
 
-  ChatSummaries(Database database, GroupRows groups, Origins origins, ChatTails tails) {
+  ChatSummaries(
+      Database database, GroupRows groups, NodeIdCache origins, RecentMessagesCache recent) {
     this.database = database;
     this.groups = groups;
     this.origins = origins;
-    this.tails = tails;
+    this.recent = recent;
   }
 
-  ChatTail dialogTail(Hash chat) {
-    return tails.of(chat, id -> tail(id, null));
+  RecentMessages recentInDialog(Hash chat) {
+    return recent.of(chat, id -> readRecent(id, null));
   }
 
-  ChatTail groupTail(Hash chat) {
-    return tails.of(
+  RecentMessages recentInGroup(Hash chat) {
+    return recent.of(
         chat,
         id -> {
           Group group = groups.group(id);
-          return group == null ? ChatTail.EMPTY : tail(id, group);
+          return group == null ? RecentMessages.EMPTY : readRecent(id, group);
         });
   }
 
-  /** With an iterator of its own: one from before a write would bring back what that replaced. */
-  private ChatTail tail(Hash chat, Group group) {
+  /** Uses a new iterator: an older one could cache the state before a write. */
+  private RecentMessages readRecent(Hash chat, Group group) {
     Preview last = null;
     long newest = 0;
     int bytes = 0;
-    List<ChatTail.Line> lines = new ArrayList<>(ChatTail.LINES);
+    List<RecentMessages.Line> lines = new ArrayList<>(RecentMessages.LINES);
     byte[] place = place(chat, group);
     byte[] head = new byte[MessageValue.HEAD];
     try (RocksIterator messages = database.within(Column.MESSAGES);
@@ -111,8 +109,10 @@ final class ChatSummaries {
         if (!Keys.startsWith(key, place)) {
           break;
         }
-        if (i == MAX_INVISIBLE || lines.size() == ChatTail.LINES || bytes > MAX_TAIL_BYTES) {
-          return new ChatTail(last, last == null ? newest : last.hlc(), lines, false);
+        if (i == MAX_INVISIBLE
+            || lines.size() == RecentMessages.LINES
+            || bytes > MAX_RECENT_BYTES) {
+          return new RecentMessages(last, last == null ? newest : last.hlc(), lines, false);
         }
         long hlc = MessageKeys.hlcOf(key);
         newest = Math.max(newest, hlc);
@@ -120,50 +120,46 @@ final class ChatSummaries {
         if (visibility.allows(key, head)) {
           last = last == null ? preview(key, messages.value()) : last;
           lines.add(
-              new ChatTail.Line(hlc, MessageValue.author(head), MessageValue.isRegular(head)));
+              new RecentMessages.Line(
+                  hlc, MessageValue.author(head), MessageValue.isRegular(head)));
         }
       }
     }
-    return last == null ? ChatTail.EMPTY : new ChatTail(last, last.hlc(), lines, true);
+    return last == null ? RecentMessages.EMPTY : new RecentMessages(last, last.hlc(), lines, true);
   }
 
   private Preview preview(byte[] key, byte[] value) {
-    return Preview.of(MessageValue.decode(key, value, origins::of));
+    return Preview.of(MessageValue.read(key, value, origins::of));
   }
 
   private static byte[] place(Hash chat, Group group) {
     return group == null ? MessageKeys.dialog(chat) : MessageKeys.group(chat);
   }
 
-  /** How far {@code user} has read, 0 for nothing. */
-  long readPosition(Address user, Hash chat) {
-    byte[] encoded = database.get(Column.READS, Keys.readMark(user, chat));
-    return encoded == null ? 0 : ((ReadMark) RecordCodec.decode(Domain.READS, encoded)).position();
-  }
-
   /**
-   * Counts what {@code user} has not read behind {@code position}.
+   * Counts the messages after {@code position} that {@code user} has not read.
    *
    * @param group null for a dialog
    */
-  Unread unread(Address user, Hash chat, Group group, ChatTail tail, long position, Budget budget) {
-    if (tail.reaches(position)) {
-      return new Unread(tail.unread(user, position), false, tail.last());
+  Unread unread(
+      Address user, Hash chat, Group group, RecentMessages newest, long position, Budget budget) {
+    if (newest.reaches(position)) {
+      return new Unread(newest.unread(user, position), false, newest.last());
     }
     Bytes key = Bytes.of(Keys.readMark(user, chat));
     Counted before = counted.getIfPresent(key);
-    if (before != null && before.holds(tail, position)) {
+    if (before != null && before.holds(newest, position)) {
       return before.unread();
     }
-    Unread unread = count(user, chat, group, tail, position, budget);
+    Unread unread = count(user, chat, group, newest, position, budget);
     if (!budget.isSpent()) {
-      counted.put(key, new Counted(new WeakReference<>(tail), position, unread));
+      counted.put(key, new Counted(new WeakReference<>(newest), position, unread));
     }
     return unread;
   }
 
   private Unread count(
-      Address user, Hash chat, Group group, ChatTail tail, long position, Budget budget) {
+      Address user, Hash chat, Group group, RecentMessages newest, long position, Budget budget) {
     int unread = 0;
     byte[] last = null;
     boolean capped = false;
@@ -171,8 +167,8 @@ final class ChatSummaries {
     byte[] head = new byte[MessageValue.HEAD];
     try (RocksIterator messages = database.within(Column.MESSAGES);
         Visibility visibility = Visibility.of(database, group, chat)) {
-      // What was read last is there to show if strangers' messages hide all others.
-      messages.seek(MessageKeys.at(place, tail.last() == null ? position : position + 1));
+      // The last read message is shown if messages of non-members hide all others.
+      messages.seek(MessageKeys.at(place, newest.last() == null ? position : position + 1));
       for (int i = 0; !capped && messages.isValid(); i++, messages.next()) {
         byte[] key = messages.key();
         if (!Keys.startsWith(key, place)) {
@@ -191,10 +187,10 @@ final class ChatSummaries {
       }
     }
     return new Unread(
-        capped ? Math.max(unread, tail.unread(user, position)) : unread,
+        capped ? Math.max(unread, newest.unread(user, position)) : unread,
         capped,
-        tail.last() != null || last == null
-            ? tail.last()
+        newest.last() != null || last == null
+            ? newest.last()
             : preview(last, database.get(Column.MESSAGES, last)));
   }
 }

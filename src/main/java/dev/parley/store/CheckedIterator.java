@@ -5,7 +5,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/** An iterator that fails at damage, where that of RocksDB ends as if there were no more rows. */
+/** An iterator that throws at damaged data. RocksDB's own iterator just ends there. */
 final class CheckedIterator extends RocksIterator {
 
   private final RocksIterator rows;

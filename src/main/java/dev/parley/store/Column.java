@@ -1,20 +1,20 @@
 package dev.parley.store;
 
-import dev.parley.store.Layout.Family;
+import dev.parley.store.DatabaseLayout.Family;
 
 /** The column families, with the length of the key prefix that their blooms know. */
 enum Column implements Family {
-  /** {@code place[33] hlc[8] seq[4]} to {@link MessageValue}: see {@link MessageKeys}. */
+  /** {@code place[33] hlc[8] msg_id[32]} to {@link MessageValue}: see {@link MessageKeys}. */
   MESSAGES(MessageKeys.PLACE),
   /** {@code msg_id[32]} to {@code place[33] hlc[8] fingerprint[8]}. */
   SEEN_MSG(2),
   /** {@code domain[1] hlc[8] key[32]} to {@code fingerprint[8]}: every record in time order. */
   TIMELINE(0),
-  /** {@code chat[32]} of a group to its kind and title. */
+  /** {@code chat[32]} of a group to its {@link GroupRow}. */
   CHATS_META(0),
   /** Conversations of a user: see {@link InboxKeys}. */
   USER_INBOX(0),
-  /** Ops of a group, and the standing of its members over time: see {@link GroupKeys}. */
+  /** Ops of a group, and what follows from them: see {@link GroupKeys}. */
   MEMBERS(32),
   /** {@code op_id[32]} to {@code chat[32] hlc[8] fingerprint[8]}. */
   SEEN_MEMBER(2),
@@ -25,7 +25,13 @@ enum Column implements Family {
   /** {@code user[20] chat[32]} to the encoded record. */
   READS(20),
   /** {@code key[32]} to {@code user[20] chat[32] hlc[8] fingerprint[8]}. */
-  SEEN_READ(2);
+  SEEN_READ(2),
+  /**
+   * {@code chat[32]} of groups whose rows in other columns do not follow from all their ops yet.
+   */
+  REPLAYS(0),
+  /** {@code number[8]} to an {@link Arrival}: the newest records in the order of their arrival. */
+  ARRIVALS(0);
 
   private static final Column[] SEEN = {SEEN_MSG, SEEN_MEMBER, SEEN_IDENTITY, SEEN_READ};
 

@@ -1,5 +1,6 @@
 package dev.parley.store;
 
+import dev.parley.bus.StoreCondition.TableCheck;
 import dev.parley.bus.Warning;
 import dev.parley.bus.Warning.Code;
 import java.io.IOException;
@@ -18,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is known to be wrong with a database. It is kept in a file beside the tables, until it is
- * mended: a restart must not make it forgotten. Any thread may use it.
+ * The known damage of a database: missing records and damaged tables. It is stored in a file next
+ * to the tables, so that it survives restarts. Thread-safe.
  */
 final class Damage {
 
@@ -28,23 +29,25 @@ final class Damage {
   private static final String FILE = "DAMAGE";
   private static final String MISSING = "missing";
   private static final String TABLE = "table";
+  private static final int MAX_SHOWN = 100;
 
   private final Path directory;
 
-  /** Damaged tables, and the column family of each. */
+  /** Damaged tables with their column families. */
   private final Map<String, String> tables = new LinkedHashMap<>();
 
-  /** How many acknowledged records are missing: 0 if nobody knows, null if none is. */
+  /** The number of missing acknowledged records: 0 if unknown, null if none is missing. */
   private Long missing;
 
   private final boolean readOnly;
+  private TableCheck check = TableCheck.NONE;
 
   private Damage(Path directory, boolean readOnly) {
     this.directory = directory;
     this.readOnly = readOnly;
   }
 
-  /** What was known when the database was last used. */
+  /** Loads the damage that was known when the database was last used. */
   static Damage load(Path directory, boolean readOnly) {
     Damage damage = new Damage(directory, readOnly);
     try {
@@ -65,25 +68,25 @@ final class Damage {
     }
   }
 
-  /** Notes that acknowledged records are missing. */
-  synchronized void missing(long records) {
+  /** Records that acknowledged records are missing. */
+  synchronized void setMissing(long records) {
     missing = records + (missing == null ? 0 : missing);
     save();
   }
 
-  /** Whether nothing that was acknowledged is missing. */
+  /** Whether no acknowledged record is missing. */
   synchronized boolean isComplete() {
     return missing == null;
   }
 
-  /** A peer holds the same, or the operator accepts the loss. */
-  synchronized void complete() {
+  /** Ends the warning: a peer has the same records, or the operator accepts the loss. */
+  synchronized void setComplete() {
     missing = null;
     save();
   }
 
-  /** Notes a table that cannot be read as a whole; whether that is news. */
-  synchronized boolean table(String column, String name) {
+  /** Records a damaged table; true if it was unknown. */
+  synchronized boolean addTable(String column, String name) {
     boolean news = tables.putIfAbsent(name, column) == null;
     if (news) {
       save();
@@ -91,11 +94,23 @@ final class Damage {
     return news;
   }
 
-  /** Forgets tables that are not in use any more. */
+  /** Removes tables that are not in use any more. */
   synchronized void retainTables(Collection<String> used) {
     if (tables.keySet().retainAll(used)) {
       save();
     }
+  }
+
+  /** Records how far a check of all tables is. */
+  synchronized void checking(boolean running, long startedMs, int all, int read) {
+    check = new TableCheck(running, startedMs, all, read, List.of());
+  }
+
+  /** The last check of all tables, with all damage that is known. */
+  synchronized TableCheck check() {
+    List<String> damaged = tables.keySet().stream().limit(MAX_SHOWN).toList();
+    return new TableCheck(
+        check.running(), check.startedMs(), check.tables(), check.read(), damaged);
   }
 
   /** Column families that have damaged tables. */
@@ -103,7 +118,7 @@ final class Damage {
     return Set.copyOf(tables.values());
   }
 
-  /** What to tell the operator; nothing if all is well. */
+  /** Warnings for the operator. */
   synchronized List<Warning> warnings() {
     List<Warning> warnings = new ArrayList<>(2);
     if (missing != null) {

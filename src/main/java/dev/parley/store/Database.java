@@ -1,7 +1,7 @@
 package dev.parley.store;
 
+import dev.parley.store.DatabaseLayout.Family;
 import dev.parley.store.HighWaterMark.Mark;
-import dev.parley.store.Layout.Family;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +30,7 @@ import org.rocksdb.WriteOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One open RocksDB with its column families. Any thread may read; only the writer writes. */
+/** An open RocksDB database. Any thread may read; only the writer's thread writes. */
 final class Database implements AutoCloseable {
 
   static final byte[] FORMAT_KEY = "format".getBytes(StandardCharsets.US_ASCII);
@@ -39,19 +39,19 @@ final class Database implements AutoCloseable {
 
   private final DatabaseSettings settings;
 
-  /** Longer than it takes to write full buffers to tables. */
+  /** How long a write may wait for memory, longer than flushing the write buffers takes. */
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-  /** A write that is tried again while RocksDB has no room for it. */
+  /** A write that is repeated while RocksDB's write buffers are full. */
   private interface Write {
     void run() throws RocksDBException;
   }
 
   private final List<ColumnFamilyHandle> handles = new ArrayList<>();
   private final StoreOptions options;
-  private final Layout layout;
+  private final DatabaseLayout layout;
   private final Path directory;
   private final Damage damage;
   private final LogRecovery recovery;
@@ -63,15 +63,15 @@ final class Database implements AutoCloseable {
   private final ReadOptions once;
   private final WriteOptions write;
 
-  /** Null if the database is only read. */
+  /** Null if the database is read-only. */
   private HighWaterMark mark;
 
   private boolean lacksWrites;
 
   /**
-   * @param recovery what the last process left; null to read only
+   * @param recovery the logs of the last process; null to read only
    */
-  private Database(StoreOptions options, Layout layout, LogRecovery recovery)
+  private Database(StoreOptions options, DatabaseLayout layout, LogRecovery recovery)
       throws RocksDBException {
     this.options = options;
     this.layout = layout;
@@ -105,14 +105,11 @@ final class Database implements AutoCloseable {
   }
 
   static Database open(StoreOptions options) {
-    return open(options, Layout.RECORDS);
+    return open(options, DatabaseLayout.RECORDS);
   }
 
-  /**
-   * Opens for reading and writing. A database is made where there is none; one that is damaged is
-   * refused, before RocksDB deletes what it doesn't know.
-   */
-  static Database open(StoreOptions options, Layout layout) {
+  /** Opens or creates a database. A damaged one is refused, before RocksDB deletes files. */
+  static Database open(StoreOptions options, DatabaseLayout layout) {
     RocksLibrary.load(options.directory());
     Path directory = options.directory();
     if (Files.isSymbolicLink(directory) && !Files.exists(directory)) {
@@ -140,27 +137,27 @@ final class Database implements AutoCloseable {
     return database;
   }
 
-  /** What is missing is noted before the mark that shows it is replaced. */
+  /** Records missing writes, before the high-water mark is replaced that shows them. */
   private void opened() {
     damage.retainTables(tables().keySet());
     lacksWrites = newest() < recovery.acknowledged().sequence();
     if (lacksWrites) {
-      damage.missing(0);
+      damage.setMissing(0);
     }
     mark = HighWaterMark.open(directory, new Mark(newest(), 0));
   }
 
-  /** Notes how many records there are. */
-  void counted(long records) {
+  /** Stores the number of records. */
+  void setRecordCount(long records) {
     mark.written(new Mark(newest(), records));
   }
 
   static Database openReadOnly(StoreOptions options) {
-    return openReadOnly(options, Layout.RECORDS);
+    return openReadOnly(options, DatabaseLayout.RECORDS);
   }
 
-  /** Opens an existing database for reading, also beside a running node: as of this moment. */
-  static Database openReadOnly(StoreOptions options, Layout layout) {
+  /** Opens a snapshot of an existing database for reading, also while the node is running. */
+  static Database openReadOnly(StoreOptions options, DatabaseLayout layout) {
     RocksLibrary.load(options.directory());
     if (!DatabaseFiles.exist(options.directory())) {
       throw new StoreException("there is no database in " + options.directory());
@@ -169,7 +166,8 @@ final class Database implements AutoCloseable {
     return checked(options, layout, null);
   }
 
-  private static Database checked(StoreOptions options, Layout layout, LogRecovery recovery) {
+  private static Database checked(
+      StoreOptions options, DatabaseLayout layout, LogRecovery recovery) {
     DatabaseCheck check = new DatabaseCheck(options, layout);
     Database database;
     try {
@@ -181,7 +179,8 @@ final class Database implements AutoCloseable {
       byte[] format = database.rocks.get(FORMAT_KEY);
       if (format == null && recovery != null) {
         database.writeFormat();
-        // Without it, a database that loses its log would look like somebody else's.
+        // The format must be in a table: otherwise a database that loses its log would look like
+        // one of another program.
         database.flush();
       } else {
         check.requireFormat(format);
@@ -209,7 +208,7 @@ final class Database implements AutoCloseable {
     return options;
   }
 
-  Layout layout() {
+  DatabaseLayout layout() {
     return layout;
   }
 
@@ -221,22 +220,22 @@ final class Database implements AutoCloseable {
     return handles.get(family.ordinal() + 1);
   }
 
-  /** What is known to be wrong with it. */
+  /** The known damage. */
   Damage damage() {
     return damage;
   }
 
-  /** What the last process left in its log. */
+  /** The logs of the last process. */
   LogRecovery recovery() {
     return recovery;
   }
 
-  /** Whether the last process had acknowledged writes that were not there at the start. */
+  /** Whether acknowledged writes of the last process are missing. */
   boolean lacksWrites() {
     return lacksWrites;
   }
 
-  /** The column family of this number, null for the one that only RocksDB needs. */
+  /** The column family with this number; null for RocksDB's default one. */
   Family family(int number) {
     for (Family family : layout.families()) {
       if (handle(family).getID() == number) {
@@ -246,12 +245,12 @@ final class Database implements AutoCloseable {
     return null;
   }
 
-  /** The number of the newest write. */
+  /** The sequence number of the newest write. */
   long newest() {
     return rocks.getLatestSequenceNumber();
   }
 
-  /** Names of the tables in use, with their column families. */
+  /** The tables in use, with their column families. */
   Map<String, String> tables() {
     Map<String, String> tables = new TreeMap<>();
     for (LiveFileMetaData table : rocks.getLiveFilesMetaData()) {
@@ -269,18 +268,18 @@ final class Database implements AutoCloseable {
     }
   }
 
-  /** Notes a failure that may be that of a damaged table. */
+  /** Checks whether a failure is caused by a damaged table. */
   void damaged(RocksDBException e) {
-    tableDamage.look(e);
+    tableDamage.check(e);
   }
 
   private StoreException unreadable(RocksDBException e) {
-    tableDamage.look(e);
+    tableDamage.check(e);
     String advice = TableFile.isDamage(e) ? "run " + Repair.command(directory) + ": " : "";
     return new StoreException("cannot read the database: " + advice + e.getMessage(), e);
   }
 
-  /** The values of several keys, null for those that are not there. */
+  /** The values of several keys, null for missing ones. */
   List<byte[]> getAll(Family family, List<byte[]> keys) {
     if (keys.isEmpty()) {
       return List.of();
@@ -292,17 +291,17 @@ final class Database implements AutoCloseable {
     }
   }
 
-  /** An iterator within one key prefix, helped by the blooms. The caller closes it. */
+  /** An iterator within a key prefix, which uses the bloom filters. The caller closes it. */
   RocksIterator within(Family family) {
     return checked(rocks.newIterator(handle(family), prefixed));
   }
 
-  /** An iterator over a whole column, in key order. The caller closes it. */
+  /** An iterator over a column in key order. The caller closes it. */
   RocksIterator scan(Family family) {
     return checked(rocks.newIterator(handle(family), ordered));
   }
 
-  /** The same for a pass over everything, which must not wash out the cache. */
+  /** The same for a full scan, without filling the cache. */
   RocksIterator scanOnce(Family family) {
     return checked(rocks.newIterator(handle(family), once));
   }
@@ -311,30 +310,30 @@ final class Database implements AutoCloseable {
     return new CheckedIterator(rocks, rows, this::unreadable);
   }
 
-  /** An iterator over a whole column as it will be when the batch is written. */
+  /** An iterator over a column including the rows of a batch. */
   RocksIterator scan(WriteBatchWithIndex batch, Family family) {
     RocksIterator written = rocks.newIterator(handle(family), ordered);
     return checked(batch.newIteratorWithBase(handle(family), written));
   }
 
   /**
-   * Writes a batch, all of it or nothing.
+   * Writes a batch atomically.
    *
-   * @param records that there are then, as far as they are counted
+   * @param records the number of records after the write, 0 if not counted
    */
   void write(WriteBatch batch, long records) throws RocksDBException {
     try {
       withPatience(() -> rocks.write(write, batch));
     } catch (RocksDBException e) {
-      tableDamage.look(e);
+      tableDamage.check(e);
       throw e;
     }
     mark.written(new Mark(newest(), records));
   }
 
   /**
-   * Writes as soon as RocksDB has room in memory. RocksDB would wait for that itself, but without
-   * end when the disk is full, and whoever has sent a record would never get an answer.
+   * Waits for room in the write buffers, but not for ever. RocksDB itself would wait without end
+   * when the disk is full, and clients would never get an answer.
    */
   private static void withPatience(Write attempt) throws RocksDBException {
     long start = System.nanoTime();
@@ -355,24 +354,24 @@ final class Database implements AutoCloseable {
     }
   }
 
-  /** The same, for rows that nobody counts. */
+  /** Writes a batch of rows that are not counted. */
   void write(WriteBatchWithIndex batch) throws RocksDBException {
     try {
       withPatience(() -> rocks.write(write, batch));
     } catch (RocksDBException e) {
-      tableDamage.look(e);
+      tableDamage.check(e);
       throw e;
     }
     mark.written(new Mark(newest(), 0));
   }
 
-  /** The value as it will be when the batch is written. */
+  /** The value of a key, including the rows of a batch. */
   byte[] get(WriteBatchWithIndex batch, Family family, byte[] key) throws RocksDBException {
     return batch.getFromBatchAndDB(rocks, handle(family), point, key);
   }
 
-  /** A value that belongs to the database itself; null if there is none of this name. */
-  byte[] note(byte[] name) {
+  /** Reads a value about the database itself; null if there is none with this name. */
+  byte[] metadata(byte[] name) {
     try {
       return rocks.get(name);
     } catch (RocksDBException e) {
@@ -380,16 +379,16 @@ final class Database implements AutoCloseable {
     }
   }
 
-  void note(byte[] name, byte[] value) throws RocksDBException {
+  void metadata(byte[] name, byte[] value) throws RocksDBException {
     withPatience(() -> rocks.put(write, name, value));
   }
 
-  /** Deletes the keys from {@code begin} up to but without {@code end}. */
+  /** Deletes the keys from {@code begin} (inclusive) to {@code end} (exclusive). */
   void deleteRange(Family family, byte[] begin, byte[] end) throws RocksDBException {
     withPatience(() -> rocks.deleteRange(handle(family), write, begin, end));
   }
 
-  /** Writes something that changes nothing, and syncs it: whether the disk takes writes again. */
+  /** Writes and syncs an empty change; throws if the disk doesn't accept writes. */
   void probe() throws RocksDBException {
     writeFormat();
     syncLog();
@@ -401,14 +400,14 @@ final class Database implements AutoCloseable {
     mark.synced(newest);
   }
 
-  /** Moves everything from the log to tables. */
+  /** Flushes the write buffers to tables. */
   void flush() throws RocksDBException {
     try (FlushOptions flush = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
       rocks.flush(flush, handles);
     }
   }
 
-  /** Merges all tables, so that the size on disk is what the records need. */
+  /** Compacts all tables, which frees the space of deleted rows. */
   void compact() {
     try {
       flush();
@@ -416,7 +415,7 @@ final class Database implements AutoCloseable {
         rocks.compactRange(handle);
       }
     } catch (RocksDBException e) {
-      tableDamage.look(e);
+      tableDamage.check(e);
       throw new StoreException("cannot compact: " + e.getMessage(), e);
     }
   }
@@ -425,12 +424,12 @@ final class Database implements AutoCloseable {
     return rocks;
   }
 
-  /** A number that RocksDB keeps, summed over the column families. */
+  /** A RocksDB property, summed over the column families. */
   long property(String name) {
     return handles.stream().mapToLong(handle -> property(handle, name)).sum();
   }
 
-  /** A number that RocksDB keeps of one column family. */
+  /** A RocksDB property of a column family. */
   long property(Family family, String name) {
     return property(handle(family), name);
   }
@@ -443,7 +442,7 @@ final class Database implements AutoCloseable {
     }
   }
 
-  /** What tables and logs need. */
+  /** The size of tables and logs. */
   long diskBytes() {
     return property("rocksdb.live-sst-files-size") + property("rocksdb.cur-size-all-mem-tables");
   }
@@ -452,20 +451,22 @@ final class Database implements AutoCloseable {
     return settings.cache().getUsage();
   }
 
-  /** Closes it. What was written is in tables then, and nothing needs the log. */
+  /** Flushes and closes it, so the next start needs no log. */
   @Override
   public void close() {
     if (mark != null) {
       try {
         flush();
       } catch (RocksDBException e) {
-        LOG.warn("the newest records stay in the log until the next start: {}", e.getMessage());
+        LOG.warn(
+            "the newest records could not be flushed and stay in the log until the next start: {}",
+            e.getMessage());
       }
     }
     kill();
   }
 
-  /** Closes it as the end of its process would: what is only in the log stays there. */
+  /** Closes it without flushing, as if the process had been killed. */
   void kill() {
     if (mark != null) {
       mark.close();

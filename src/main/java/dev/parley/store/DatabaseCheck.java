@@ -14,25 +14,25 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /**
- * Decides whether a database may be opened, and says in words why not. It only reads: RocksDB makes
- * missing column families and deletes tables that the manifest does not name, even if it is the
- * manifest that is damaged.
+ * Decides whether a database may be opened, and explains why not. It changes nothing, whereas
+ * RocksDB would create missing column families and delete tables that a damaged manifest doesn't
+ * name.
  */
 final class DatabaseCheck {
 
   private static final Pattern TABLE = Pattern.compile("\\d+\\.sst");
 
   private final StoreOptions options;
-  private final Layout layout;
+  private final DatabaseLayout layout;
   private final Path directory;
 
-  DatabaseCheck(StoreOptions options, Layout layout) {
+  DatabaseCheck(StoreOptions options, DatabaseLayout layout) {
     this.options = options;
     this.layout = layout;
     this.directory = options.directory();
   }
 
-  /** Another program's database is left as it is: opening it would add column families. */
+  /** Refuses a database of another program, since opening would add column families to it. */
   void refuseForeign() {
     if (!Files.exists(directory.resolve("CURRENT"))) {
       return;
@@ -54,10 +54,10 @@ final class DatabaseCheck {
   }
 
   /**
-   * Refuses a database that lacks a table, and one whose manifest has lost its end: it names fewer
-   * tables than there are, and they hold records that were acknowledged.
+   * Refuses a database with a missing table, or with a truncated manifest, which names too few
+   * tables.
    *
-   * @param acknowledged the number of the newest write that must be there
+   * @param acknowledged the sequence number of the newest write that must exist
    */
   void requireAllTables(long acknowledged) {
     try (Database database = Database.openReadOnly(options, layout)) {
@@ -93,7 +93,7 @@ final class DatabaseCheck {
     return DatabaseFiles.refusal(directory, defect);
   }
 
-  /** Why the database could not be opened. */
+  /** Turns a failure to open the database into an explanation. */
   StoreException explain(RocksDBException e) {
     String message = String.valueOf(e.getMessage());
     if (message.contains("While lock file") || message.contains("lock hold by")) {
@@ -102,10 +102,10 @@ final class DatabaseCheck {
     }
     if (message.contains("Column families not opened")) {
       return new StoreException(
-          "the database in " + directory + " was made by another version: " + message, e);
+          "the database in " + directory + " was created by another version: " + message, e);
     }
     if (message.contains("Column family not found")) {
-      return damaged("its manifest is cut off");
+      return damaged("its manifest is truncated");
     }
     Matcher table = TABLE.matcher(message);
     if (table.find()) {
@@ -113,7 +113,7 @@ final class DatabaseCheck {
         return damaged("its table " + table.group() + " is missing");
       }
       if (message.contains("file size mismatch")) {
-        return damaged("its table " + table.group() + " has lost a part");
+        return damaged("its table " + table.group() + " is truncated");
       }
     }
     return TableFile.isDamage(e)

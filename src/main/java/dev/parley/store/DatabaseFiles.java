@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The files of a database, looked at before RocksDB is: it takes a directory without the file
- * CURRENT for an empty database, and deletes all tables that it finds there.
+ * Checks the files of a database before RocksDB opens it. If the file CURRENT is missing, RocksDB
+ * would create an empty database and delete all tables.
  */
 final class DatabaseFiles {
 
@@ -24,19 +24,19 @@ final class DatabaseFiles {
   private static final Pattern MANIFEST = Pattern.compile("MANIFEST-\\d+");
   private static final Pattern OPTIONS = Pattern.compile("OPTIONS-\\d+");
 
-  /** What is there if a process died while it made its first database: no record was taken yet. */
+  /** Exists alone if a process died while it created the database, before any record was stored. */
   private static final String FIRST_MANIFEST = "MANIFEST-000001";
 
   private static final int CURRENT_BYTES = 64;
 
   private DatabaseFiles() {}
 
-  /** Whether there is a database, or what is left of one. */
+  /** Whether there is a database, or remains of one. */
   static boolean exist(Path directory) {
     return Files.exists(directory.resolve(CURRENT)) || hasRemains(directory);
   }
 
-  /** Refuses files of another user, which a command that ran as root leaves behind. */
+  /** Refuses files of another user, which remain after a command was run as root. */
   static void requireAccess(Path directory) {
     for (String name : names(directory)) {
       Path file = directory.resolve(name);
@@ -56,7 +56,7 @@ final class DatabaseFiles {
     }
   }
 
-  /** Refuses a directory whose tables RocksDB would not find. Changes nothing. */
+  /** Refuses a directory whose tables RocksDB would not find. */
   static void requireWhole(Path directory) {
     if (Files.exists(RepairPaths.of(directory).repaired())) {
       throw new StoreException(
@@ -69,7 +69,7 @@ final class DatabaseFiles {
     }
   }
 
-  /** Why a damaged database is not opened, with the ways out. */
+  /** The error for a damaged database, with advice. */
   static StoreException refusal(Path directory, String defect) {
     return new StoreException(
         "the database in %s is damaged: %s. Nothing was changed. Run %s, or restore a backup"
@@ -77,7 +77,7 @@ final class DatabaseFiles {
         defect);
   }
 
-  /** What keeps RocksDB from finding its tables; null if nothing does. */
+  /** The reason why RocksDB would not find its tables, or null. */
   static String defect(Path directory) {
     Path current = directory.resolve(CURRENT);
     if (!Files.exists(current, LinkOption.NOFOLLOW_LINKS)) {
@@ -107,7 +107,7 @@ final class DatabaseFiles {
     return !names.isEmpty() && !names.equals(List.of(FIRST_MANIFEST));
   }
 
-  /** Files whose whole name has this form, the oldest first. */
+  /** The files whose names match, oldest first. */
   static List<Path> of(Path directory, Pattern form) {
     return names(directory).stream()
         .filter(name -> form.matcher(name).matches())
@@ -131,7 +131,7 @@ final class DatabaseFiles {
     }
   }
 
-  /** Bytes of the files together. */
+  /** The total size of the files. */
   static long size(List<Path> files) {
     long bytes = 0;
     for (Path file : files) {

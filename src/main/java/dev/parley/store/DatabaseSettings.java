@@ -1,6 +1,6 @@
 package dev.parley.store;
 
-import dev.parley.store.Layout.Family;
+import dev.parley.store.DatabaseLayout.Family;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -16,15 +16,21 @@ import org.rocksdb.LRUCache;
 import org.rocksdb.RocksDB;
 import org.rocksdb.WriteBufferManager;
 
-/** How RocksDB is to keep a database, and what that takes outside of the heap. */
+/** The RocksDB options of a database. Closing it frees their native memory. */
 final class DatabaseSettings implements AutoCloseable {
 
-  /** Half of a compressed page of messages: larger blocks fill the cache with neighbours. */
+  /**
+   * Of one column family, whose bloom takes a tenth of it from the start. The blooms of all would
+   * fill a small write buffer alone, and each write would flush it.
+   */
+  private static final long LARGEST_MEMTABLE = 16 << 20;
+
+  /** Half of a compressed page of messages. Larger blocks would fill the cache with unused rows. */
   private static final int BLOCK_BYTES = 8 << 10;
 
   private static final int BLOOM_BITS = 10;
 
-  /** So many tables of level 0 that writes never wait for their compaction. */
+  /** A number of level-0 tables that is never reached, so writes never wait for compaction. */
   private static final int NEVER = 1 << 30;
 
   private final List<AbstractImmutableNativeReference> resources = new ArrayList<>();
@@ -40,7 +46,7 @@ final class DatabaseSettings implements AutoCloseable {
     return cache;
   }
 
-  /** Has a resource closed when the database is. */
+  /** Closes a resource together with the database. */
   <T extends AbstractImmutableNativeReference> T own(T resource) {
     resources.add(resource);
     return resource;
@@ -51,7 +57,8 @@ final class DatabaseSettings implements AutoCloseable {
         new DBOptions()
             .setCreateIfMissing(true)
             .setCreateMissingColumnFamilies(true)
-            // The tables alone are the state of one moment, so a lost log breaks no index.
+            // Tables of all column families are flushed together, so they are consistent even if
+            // the log is lost.
             .setAtomicFlush(true)
             .setWriteBufferManager(own(new WriteBufferManager(options.writeBufferBytes(), cache)))
             .setMaxTotalWalSize(64 << 20)
@@ -67,9 +74,9 @@ final class DatabaseSettings implements AutoCloseable {
   /**
    * The column families.
    *
-   * @param uncompacted those with damaged tables: compacting one would end all writes
+   * @param uncompacted column families with damaged tables: compacting one would stop all writes
    */
-  List<ColumnFamilyDescriptor> columns(Layout layout, Set<String> uncompacted) {
+  List<ColumnFamilyDescriptor> columns(DatabaseLayout layout, Set<String> uncompacted) {
     List<ColumnFamilyDescriptor> columns = new ArrayList<>();
     columns.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, column(0)));
     for (Family family : layout.families()) {
@@ -101,7 +108,7 @@ final class DatabaseSettings implements AutoCloseable {
     ColumnFamilyOptions column =
         new ColumnFamilyOptions()
             .setTableFormatConfig(table)
-            .setWriteBufferSize(16 << 20)
+            .setWriteBufferSize(Math.min(LARGEST_MEMTABLE, options.writeBufferBytes() / 2))
             .setLevelCompactionDynamicLevelBytes(true)
             .setTargetFileSizeBase(32 << 20)
             .setCompressionType(CompressionType.LZ4_COMPRESSION)

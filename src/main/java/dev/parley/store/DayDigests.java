@@ -1,5 +1,6 @@
 package dev.parley.store;
 
+import dev.parley.base.TokenBucket;
 import dev.parley.bus.DayDigest;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
@@ -16,28 +17,37 @@ import java.util.function.LongSupplier;
 import org.rocksdb.RocksIterator;
 
 /**
- * Digests of the days of each domain: BLAKE3 over the items of a day in (hlc, key) order. What was
- * hashed once is kept as a resumable state until a record lands inside it, so a closed day costs
- * nothing and today only what came since the last question.
+ * Computes a digest for each day of a domain: BLAKE3 over the items of the day in (hlc, key) order.
+ * Hash states are cached until a record is inserted before their end. So a past day costs nothing,
+ * and today costs only the new records.
  *
- * <p>A late record makes all that stands behind it be hashed again. States of earlier hours are
- * kept too, so most late records cost little; and as anyone can make one land at the start of a
- * large day, again and again, such work has a budget. When it is used up, a closed day is answered
- * as it was when it was hashed last: a late record is then found some seconds later.
+ * <p>After a late record, everything behind it must be hashed again. Cached states of each hour
+ * keep this cheap. Since anyone can send records for the start of a large day, again and again,
+ * hashing has a budget. When it is exhausted, the last digest of a past day is returned, which may
+ * be stale; sync then finds the late record some seconds later.
  */
 final class DayDigests {
 
-  /** Stamps so close to the end of a question are hashed anew each time: late ones land there. */
+  /** The last minute of a query is not cached, since records still arrive there. */
   private static final long SETTLING = Hlc.of(60_000, 0);
 
   private static final long HOUR = Hlc.of(3_600_000, 0);
 
-  /** A state has a kilobyte; to hash so few records again takes a millisecond. */
+  /** A state of a kilobyte isn't cached for fewer records: they take a millisecond. */
   private static final int WORTH_KEEPING = 2_048;
+
+  /** The budget's burst in records, some CPU seconds. */
+  private static final int REHASHED_AT_ONCE = 5_000_000;
+
+  /** The budget's refill, a few percent of a core. */
+  private static final int REHASHED_PER_SECOND = 50_000;
+
+  /** Hashing so few records is free. */
+  private static final int REHASHED_FREELY = 4_096;
 
   private record Key(Domain domain, int day) {}
 
-  /** A question that is being answered, and the lowest stamp of what was written meanwhile. */
+  /** A running query, with the lowest timestamp that was written since it began. */
   private static final class Reading {
 
     private final Domain domain;
@@ -68,22 +78,24 @@ final class DayDigests {
   }
 
   private final Database database;
-  private final HashBudget budget;
+  private final LongSupplier nowMs;
+  private final TokenBucket budget;
 
-  /** Prefixes that hold good, by their ends; a write removes those that it lands in. */
+  /** Cached hash states by the end of their prefix. A write removes those behind it. */
   private final Map<Key, TreeMap<Long, Prefix>> prefixes = new HashMap<>();
 
-  /** What closed days were said to be, right or not by now. */
-  private final Map<Key, DayDigest> answered = new HashMap<>();
+  /** The last returned digests of past days, which may be stale. */
+  private final Map<Key, DayDigest> lastDigests = new HashMap<>();
 
   private final List<Reading> readings = new ArrayList<>();
 
   DayDigests(Database database, LongSupplier nowMs) {
     this.database = database;
-    this.budget = new HashBudget(nowMs);
+    this.nowMs = nowMs;
+    this.budget = new TokenBucket(REHASHED_PER_SECOND, REHASHED_AT_ONCE, nowMs.getAsLong());
   }
 
-  /** After a write: a record with this stamp came or went. */
+  /** Invalidates cached states after a record with this timestamp was added or removed. */
   synchronized void changed(Domain domain, long hlc) {
     for (Reading reading : readings) {
       if (reading.domain == domain) {
@@ -96,9 +108,9 @@ final class DayDigests {
     }
   }
 
-  /** The days that have records with a stamp from {@code from} up to but without {@code to}. */
+  /** The digests of the days with records from {@code from} until before {@code to}. */
   List<DayDigest> days(Domain domain, long from, long to) {
-    // Before the iterator, which shows the store as it is when it is made.
+    // Must come before the iterator, which is a snapshot.
     Reading reading = begin(domain);
     try {
       return days(reading, from, to);
@@ -146,8 +158,8 @@ final class DayDigests {
     Key key = new Key(reading.domain, day);
     boolean closed = end == Hlc.startOf(day + 1);
     Prefix prefix = take(key, end);
-    DayDigest before = closed ? answeredBefore(key) : null;
-    if (before != null && !budget.allows(before.count() - prefix.count)) {
+    DayDigest before = closed ? lastDigest(key) : null;
+    if (before != null && !mayRehash(before.count() - prefix.count)) {
       return before;
     }
     long settled = closed ? end : Math.max(prefix.end, end - SETTLING);
@@ -161,16 +173,21 @@ final class DayDigests {
     return digest;
   }
 
+  /** Whether the budget allows hashing; if it is full, it allows any number of records. */
+  synchronized boolean mayRehash(int records) {
+    return records <= REHASHED_FREELY || budget.tryTake(records, nowMs.getAsLong());
+  }
+
   private static DayDigest toDigest(int day, Prefix prefix) {
     return new DayDigest(day, prefix.count, Bytes.of(prefix.hasher.digest()));
   }
 
-  private synchronized DayDigest answeredBefore(Key key) {
-    return answered.get(key);
+  private synchronized DayDigest lastDigest(Key key) {
+    return lastDigests.get(key);
   }
 
   private synchronized void answer(Key key, DayDigest digest) {
-    answered.put(key, digest);
+    lastDigests.put(key, digest);
   }
 
   private synchronized Prefix take(Key key, long end) {
@@ -179,20 +196,20 @@ final class DayDigests {
     return known == null ? new Prefix(Hlc.startOf(key.day)) : new Prefix(known.getValue());
   }
 
-  /** Keeps a prefix unless a write landed in it while it was read. */
+  /** Caches a prefix, unless a write has changed it meanwhile. */
   private synchronized void keep(Reading reading, Key key, Prefix prefix, boolean last) {
     if (reading.lowestWritten < prefix.end) {
       return;
     }
     TreeMap<Long, Prefix> ofDay = prefixes.computeIfAbsent(key, unknown -> new TreeMap<>());
     if (last) {
-      // Between the full hours there is one, the newest.
+      // Of the states between full hours only the newest is kept.
       ofDay.keySet().removeIf(end -> (end - Hlc.startOf(key.day)) % HOUR != 0);
     }
     ofDay.put(prefix.end, prefix);
   }
 
-  /** Hashes on, and keeps what there is at each full hour and at the end. */
+  /** Continues hashing, and caches a state at each full hour and at the end. */
   private void hashKeeping(
       RocksIterator rows, Reading reading, Key key, Prefix prefix, long settled) {
     long start = Hlc.startOf(key.day);

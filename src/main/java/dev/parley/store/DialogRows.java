@@ -1,15 +1,15 @@
 package dev.parley.store;
 
+import dev.parley.base.BoundedMap;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Message;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/** Keeps the inbox rows of dialogs at the span of their latest message. */
+/** Keeps the inbox rows of dialogs sorted by the time span of their latest message. */
 final class DialogRows {
 
   static final long NO_MESSAGE = -1;
@@ -20,16 +20,31 @@ final class DialogRows {
   private final Batch batch;
   private final AcceptedChats accepted;
 
-  /** The latest stamp of busy chats, what the batch holds included; so it outlasts any batch. */
-  private final Map<Hash, Long> latest =
-      new LinkedHashMap<>(1024, 0.75f, true) {
-        private static final long serialVersionUID = 1;
+  /** The latest message of a dialog, as far as inboxes and read positions need it. */
+  record Latest(long hlc, Address author, Address peer) {
 
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Hash, Long> eldest) {
-          return size() > CACHED_CHATS;
-        }
-      };
+    static final Latest NONE = new Latest(NO_MESSAGE, null, null);
+
+    static Latest of(Message message) {
+      return new Latest(message.hlc(), message.author(), message.peer());
+    }
+
+    static Latest of(byte[] key, byte[] value) {
+      return new Latest(
+          MessageKeys.hlcOf(key), MessageValue.author(value), MessageValue.peer(value));
+    }
+
+    /** The user with whom {@code user} has the dialog, null if he is not one of the two. */
+    Address other(Address user) {
+      if (user.equals(author)) {
+        return peer;
+      }
+      return user.equals(peer) ? author : null;
+    }
+  }
+
+  /** The latest message of active chats, including the batch that is not written yet. */
+  private final Map<Hash, Latest> latest = new BoundedMap<>(CACHED_CHATS);
 
   DialogRows(Database database, Batch batch, AcceptedChats accepted) {
     this.database = database;
@@ -37,55 +52,69 @@ final class DialogRows {
     this.accepted = accepted;
   }
 
-  /** Moves the rows of the message's chat if it is now the latest one, in another span. */
+  /** Moves the rows of the chat if the message is its latest one and begins another span. */
   void arrived(Message message) throws RocksDBException {
     long before = latest(message.chat());
     if (message.hlc() <= before) {
       return;
     }
-    latest.put(message.chat(), message.hlc());
+    latest.put(message.chat(), Latest.of(message));
     if (before == NO_MESSAGE || InboxKeys.span(before) != InboxKeys.span(message.hlc())) {
       moveRows(message, before, message.hlc());
     }
   }
 
   /**
-   * Updates the rows as if {@code gone} had never existed.
+   * Updates the rows for the removal of {@code message}.
    *
-   * @param key that of {@code gone}: it is in the store until the batch is written
+   * @param key the key of {@code message}, which is in the store until the batch is written
    */
-  void leaves(Message gone, byte[] key) throws RocksDBException {
-    if (gone.peer() == null) {
+  void removed(Message message, byte[] key) throws RocksDBException {
+    if (message.peer() == null) {
       return;
     }
-    long left = latestBut(gone.chat(), key);
-    latest.put(gone.chat(), left);
-    moveRows(gone, Math.max(left, gone.hlc()), left);
+    Latest left = latestBut(message.chat(), key);
+    latest.put(message.chat(), left);
+    moveRows(message, Math.max(left.hlc(), message.hlc()), left.hlc());
   }
 
-  /** Forgets what it knew from a batch that was not written. */
+  /** Clears the cache after a failed write. */
   void forget() {
     latest.clear();
   }
 
-  /** The stamp of the latest message, {@link #NO_MESSAGE} if there is none. */
+  /** The timestamp of the latest message, {@link #NO_MESSAGE} if there is none. */
   long latest(Hash chat) {
-    Long known = latest.get(chat);
-    return known == null ? latestBut(chat, null) : known;
+    return known(chat).hlc();
   }
 
-  private long latestBut(Hash chat, byte[] key) {
+  /** The user with whom {@code user} has a dialog, null if it has no message or is of others. */
+  Address peer(Hash chat, Address user) {
+    return known(chat).other(user);
+  }
+
+  private Latest known(Hash chat) {
+    Latest known = latest.get(chat);
+    if (known == null) {
+      // Kept, because the first message of a dialog asks twice.
+      known = latestBut(chat, null);
+      latest.put(chat, known);
+    }
+    return known;
+  }
+
+  private Latest latestBut(Hash chat, byte[] key) {
     try (RocksIterator rows = database.within(Column.MESSAGES)) {
       boolean found = seekLatest(rows, chat);
       if (found && Arrays.equals(rows.key(), key)) {
         rows.prev();
         found = isWithin(rows, MessageKeys.dialog(chat));
       }
-      return found ? MessageKeys.hlcOf(rows.key()) : NO_MESSAGE;
+      return found ? Latest.of(rows.key(), rows.value()) : Latest.NONE;
     }
   }
 
-  /** Puts an iterator on the latest message of a dialog; false if there is none. */
+  /** Moves an iterator to the latest message of a dialog; false if there is none. */
   static boolean seekLatest(RocksIterator rows, Hash chat) {
     byte[] place = MessageKeys.dialog(chat);
     rows.seekForPrev(MessageKeys.end(place));

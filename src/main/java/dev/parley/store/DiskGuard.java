@@ -11,31 +11,31 @@ import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** When a writer may write, and when its log is synced. For its thread only. */
+/** Decides whether a writer may write and when its log is synced. For the writer's thread. */
 final class DiskGuard {
 
   private static final Logger LOG = LoggerFactory.getLogger(DiskGuard.class);
 
   private static final long CHECK_MS = 1_000;
 
-  /** After a failed write the next one is tried this much later: RocksDB may have recovered. */
+  /** The pause after a failed write, in which RocksDB may recover. */
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final StoreOptions options;
   private final Database database;
-  private final Health health;
+  private final StoreHealth health;
   private final Object lock;
   private boolean unsynced;
   private long failedAt;
 
-  DiskGuard(StoreOptions options, Database database, Health health) {
+  DiskGuard(StoreOptions options, Database database, StoreHealth health) {
     this.options = options;
     this.database = database;
     this.health = health;
     this.lock = identityOfLock();
   }
 
-  /** What tells the lock file from any other; null if it is gone or the system cannot tell. */
+  /** The identity (inode) of the lock file; null if it is missing or the system has none. */
   private Object identityOfLock() {
     try {
       Path file = database.directory().resolve("LOCK");
@@ -45,7 +45,7 @@ final class DiskGuard {
     }
   }
 
-  /** Looks after the disk from now on, on the caller's context. */
+  /** Starts periodic checks on the caller's context. */
   void start(Vertx vertx) {
     check();
     vertx.setPeriodic(CHECK_MS, timer -> check());
@@ -59,12 +59,12 @@ final class DiskGuard {
     return health.isWritable() || health.hasFiles() && health.hasDiskSpace() && retry;
   }
 
-  /** Something is about to be written: the next sync has work. */
+  /** Marks that something is written, so the next sync isn't skipped. */
   void writing() {
     unsynced = true;
   }
 
-  /** Syncs now if every durable write is to be synced. */
+  /** Syncs now if the durability setting is {@link Durability#ALWAYS}. */
   void syncIfAlways() throws RocksDBException {
     if (options.durability() == Durability.ALWAYS) {
       syncLog();
@@ -73,7 +73,7 @@ final class DiskGuard {
 
   void syncIfNeeded() {
     if (health.hasFailed()) {
-      // A log that failed stays failed until a later write has opened another.
+      // After a failure, syncing fails until a later write has opened a new log.
       return;
     }
     try {
@@ -96,17 +96,17 @@ final class DiskGuard {
     }
   }
 
-  /** Looks whether the disk can take writes. */
+  /** Checks whether the disk accepts writes. */
   void check() {
-    health.files(Objects.equals(lock, identityOfLock()), database.directory());
+    health.setFilesPresent(Objects.equals(lock, identityOfLock()), database.directory());
     if (!health.hasFiles()) {
       return;
     }
     try {
       long free = Files.getFileStore(options.directory()).getUsableSpace();
-      health.diskSpace(free, options.minFreeDiskBytes());
+      health.setDiskSpace(free, options.minFreeDiskBytes());
       if (!health.isWritable() && mayWrite()) {
-        // Nobody sends writes to a node that says it is not ready: it has to find out by itself.
+        // Clients send no writes while the node isn't ready, so it must try itself.
         database.probe();
         health.recovered();
       }

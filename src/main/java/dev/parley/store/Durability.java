@@ -1,11 +1,11 @@
 package dev.parley.store;
 
-/** When the write-ahead log reaches the disk itself. A killed process loses nothing in any mode. */
+/** When the write-ahead log is synced to disk. A killed process loses nothing in any mode. */
 public enum Durability {
-  /** Before a durable write is answered; many writes share one sync. */
+  /** Before each durable write is answered; concurrent writes share a sync. */
   ALWAYS,
-  /** At a fixed interval: a power failure loses at most what came since. */
+  /** At a fixed interval: a power failure loses at most the writes since the last sync. */
   INTERVAL,
-  /** When the operating system pleases. */
+  /** Whenever the operating system does it. */
   NEVER
 }

@@ -20,25 +20,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The time by which records expire: the wall clock, unless that has jumped. What expires is gone
- * for good, so a jump of more than a day is believed only when something confirms it: the clocks of
- * most peers, or a week of running. Until then this clock goes on as if there had been no jump.
+ * The clock by which records expire: the wall clock, unless that has jumped. Expired records are
+ * lost, so a jump of more than a day must be confirmed by the clocks of most peers, or by a week of
+ * running. Until then this clock continues as if there had been no jump.
  *
- * <p>The time is kept in the database, so that a jump while the node is off is seen too. Any thread
- * may use it.
+ * <p>The time is stored in the database, so that jumps while the node is off are detected, too.
+ * Thread-safe.
  */
 final class ExpiryClock {
 
   private static final Logger LOG = LoggerFactory.getLogger(ExpiryClock.class);
 
-  /** A machine may be off or asleep for a night; a wrong clock costs at most so much history. */
+  /** The largest jump that needs no confirmation. Machines are switched off for a night. */
   static final long MAX_JUMP_MS = Hlc.DAY_MS;
 
-  /** A new time is believed after so long, also if nobody confirms it: the disk must not fill. */
-  static final long PATIENCE_MS = 7 * Hlc.DAY_MS;
+  /** After this time a jump is accepted without confirmation; otherwise the disk would fill. */
+  static final long CONFIRMED_AFTER_MS = 7 * Hlc.DAY_MS;
 
-  /** Peers within this distance confirm the time: far less than what expires in a step. */
+  /** The largest difference to peers that still confirms the time. */
   private static final long AGREEMENT_MS = 3_600_000;
+
+  /** The time is stored about once an hour. */
+  private static final long STORED_EVERY_MS = 3_700_000;
 
   private static final byte[] NOTE = "clock".getBytes(StandardCharsets.US_ASCII);
 
@@ -47,20 +50,21 @@ final class ExpiryClock {
   private final LongSupplier nanoTime;
   private final Warnings warnings;
   private final boolean isNew;
+  private final long latestAtStartMs;
 
-  /** What the wall clock would say without a jump. */
+  /** The expected wall time without a jump. */
   private long expectedMs;
 
-  /** How long the node has run since the jump, over restarts. */
-  private long doubtedMs;
+  /** How long the node has run since the jump, across restarts. */
+  private long unconfirmedMs;
 
-  private boolean doubting;
+  private boolean unconfirmed;
   private long lastNanos;
 
   /**
-   * @param nanoTime a clock that nobody sets, such as {@link System#nanoTime}
-   * @param newestMs when the newest record was stamped, 0 if there is none; taken where the
-   *     database does not say what time it was
+   * @param nanoTime a monotonic clock, such as {@link System#nanoTime}
+   * @param newestMs the time of the newest record, 0 if there is none; used if the database has no
+   *     stored time
    */
   ExpiryClock(
       Database database,
@@ -73,55 +77,64 @@ final class ExpiryClock {
     this.nanoTime = nanoTime;
     this.warnings = warnings;
     lastNanos = nanoTime.getAsLong();
-    byte[] note = database.note(NOTE);
+    byte[] note = database.metadata(NOTE);
     isNew = note == null;
     if (!isNew) {
       ByteBuffer kept = ByteBuffer.wrap(note);
       expectedMs = kept.getLong();
-      doubtedMs = kept.getLong();
+      unconfirmedMs = kept.getLong();
     } else {
-      // Nothing can be lost from an empty database, whatever the clock says.
+      // An empty database has nothing to lose.
       expectedMs = newestMs == 0 ? wall.millis() : newestMs;
     }
+    latestAtStartMs = Math.max(wall.millis(), expectedMs) + STORED_EVERY_MS;
     nowMs();
   }
 
-  /** The time that is certain enough to delete by. */
+  /** The confirmed time, by which records may be deleted. */
   synchronized long nowMs() {
     long nanos = nanoTime.getAsLong();
     long passed = TimeUnit.NANOSECONDS.toMillis(nanos - lastNanos);
-    // What is less than a millisecond is left for the next time.
+    // The remainder below a millisecond is kept for the next call.
     lastNanos += TimeUnit.MILLISECONDS.toNanos(passed);
     expectedMs += passed;
     long wallMs = wall.millis();
     if (Math.abs(wallMs - expectedMs) <= MAX_JUMP_MS) {
-      believe(wallMs);
+      accept(wallMs);
       return wallMs;
     }
-    doubtedMs += passed;
-    if (doubtedMs >= PATIENCE_MS) {
-      believe(wallMs);
+    unconfirmedMs += passed;
+    if (unconfirmedMs >= CONFIRMED_AFTER_MS) {
+      accept(wallMs);
       return wallMs;
     }
-    if (!doubting) {
-      doubting = true;
-      warnings.raise(Code.CLOCK_UNCONFIRMED, doubt(wallMs));
+    if (!unconfirmed) {
+      unconfirmed = true;
+      warnings.raise(Code.CLOCK_UNCONFIRMED, describeJump(wallMs));
     }
     return Math.min(wallMs, expectedMs);
   }
 
-  /** Whether the database did not say what time it was: it is new, or was never open for long. */
+  /** Whether the database had no stored time: it is new, or was only open for a short time. */
   boolean isNew() {
     return isNew;
   }
 
-  /** The latest that it may be now: stamps beyond it are of a clock that was ahead. */
+  /** The latest possible time now. Later timestamps come from a clock that was ahead. */
   synchronized long latestMs() {
     nowMs();
     return Math.max(wall.millis(), expectedMs);
   }
 
-  /** Compares itself with the clocks of peers whenever the peer-to-peer side tells them. */
+  /**
+   * The latest possible time at the start, also if the clock was put back since the last run. Later
+   * timestamps come from a clock that was ahead.
+   */
+  long latestAtStartMs() {
+    return latestAtStartMs;
+  }
+
+  /** Subscribes to the clocks of peers on the event bus. */
   MessageConsumer<PeerClocks> listen(Vertx vertx, Addresses addresses) {
     return vertx
         .eventBus()
@@ -129,72 +142,77 @@ final class ExpiryClock {
         .handler(message -> compare(message.body()));
   }
 
-  /** Takes note of what the clocks of peers say. */
+  /** Compares the time with the clocks of peers. */
   synchronized void compare(PeerClocks clocks) {
     if (clocks.mostWithin(AGREEMENT_MS)) {
-      believe(wall.millis());
-    } else if (doubting) {
-      warnings.raise(Code.CLOCK_UNCONFIRMED, doubt(wall.millis()));
+      accept(wall.millis());
+    } else if (unconfirmed) {
+      warnings.raise(Code.CLOCK_UNCONFIRMED, describeJump(wall.millis()));
     }
     long ahead = clocks.mostAhead(Limits.REQUEST_WINDOW_MS);
     if (ahead == 0) {
       warnings.clear(Code.CLOCK_DIFFERS);
     } else {
-      warnings.raise(Code.CLOCK_DIFFERS, difference(ahead));
+      warnings.raise(Code.CLOCK_DIFFERS, difference(ahead, clocks.peers()));
     }
   }
 
-  private void believe(long wallMs) {
+  private void accept(long wallMs) {
     expectedMs = wallMs;
-    doubtedMs = 0;
-    if (doubting) {
-      doubting = false;
+    unconfirmedMs = 0;
+    if (unconfirmed) {
+      unconfirmed = false;
       warnings.clear(Code.CLOCK_UNCONFIRMED);
     }
   }
 
-  /** Writes the time down. Only for the writer. */
-  void keep() throws RocksDBException {
-    // Not under the lock, for which event loops may wait.
-    database.note(NOTE, note());
+  /** Stores the time. Only for the writer's thread. */
+  void store() throws RocksDBException {
+    // Not under the lock, since event loops may wait for it.
+    database.metadata(NOTE, note());
   }
 
   private synchronized byte[] note() {
     nowMs();
-    return ByteBuffer.allocate(2 * Long.BYTES).putLong(expectedMs).putLong(doubtedMs).array();
+    return ByteBuffer.allocate(2 * Long.BYTES).putLong(expectedMs).putLong(unconfirmedMs).array();
   }
 
-  /** Writes the time down if that is possible: the database is about to be closed. */
-  void keepAtLast() {
+  /** Stores the time before the database is closed; failures are only logged. */
+  void storeBeforeClosing() {
     try {
-      keep();
+      store();
     } catch (RocksDBException e) {
-      LOG.warn("cannot write down the time: {}", e.getMessage());
+      LOG.warn("cannot store the time: {}", e.getMessage());
     }
   }
 
-  private String doubt(long wallMs) {
+  private String describeJump(long wallMs) {
     long jump = wallMs - expectedMs;
     return ("this machine's clock says %s, which is %s %s than expected. If it is wrong, set it. If it"
             + " is right, there is nothing to do: old messages are deleted by the new time as soon as"
             + " most peers confirm it, or after %s more of running")
         .formatted(
             Instant.ofEpochMilli(wallMs).truncatedTo(ChronoUnit.SECONDS),
-            words(jump),
+            duration(jump),
             jump > 0 ? "later" : "earlier",
-            words(PATIENCE_MS - doubtedMs));
+            duration(CONFIRMED_AFTER_MS - unconfirmedMs));
   }
 
-  private static String difference(long peersAheadMs) {
+  private static String difference(long peersAheadMs, int peers) {
+    if (peers == 1) {
+      return ("this machine's clock and that of the only peer differ by %s: one of them is wrong."
+              + " Check both, and run a time service")
+          .formatted(duration(peersAheadMs));
+    }
     String what =
         peersAheadMs > 0
-            ? "behind most peers: what is written there comes here late, or not at all"
-            : "ahead of most peers: what is written here reaches them late, or not at all";
+            ? "behind most peers: their messages arrive here late, or not at all"
+            : "ahead of most peers: messages from here reach them late, or not at all";
     return "this machine's clock is %s %s. Set it, and run a time service"
-        .formatted(words(peersAheadMs), what);
+        .formatted(duration(peersAheadMs), what);
   }
 
-  private static String words(long millis) {
+  private static String duration(long millis) {
     Duration time = Duration.ofMillis(Math.abs(millis));
     if (time.toDays() > 1) {
       return time.toDays() + " days";

@@ -2,81 +2,97 @@ package dev.parley.store;
 
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Malformed;
-import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.Membership;
-import dev.parley.protocol.Role;
+import dev.parley.protocol.Seniority;
 import java.nio.ByteBuffer;
 
 /**
- * Keys and values of the members column: {@code chat[32] 0x00 hlc[8] op_id[32]} holds an op, and
- * {@code chat[32] 0x01 user[20] hlc[8]} a user's standing from that stamp on, so the standing at
- * any moment is one seek away and a history of any length costs nothing.
+ * Keys of the members column: {@code chat[32] form[1]} and what the form says. Only ops are
+ * records. All other rows follow from them.
  */
 final class GroupKeys {
 
+  /** {@code op_id[32]} to the encoded op. */
   static final byte OP = 0;
-  static final byte STANDING = 1;
-  static final int STANDING_LENGTH = Hash.LENGTH + 1 + Address.LENGTH + 8;
 
-  private static final int VALUE_LENGTH = 17;
-  private static final byte NO_MEMBER = -1;
+  /** {@code op_id[32]} to the {@link OpPlace} of an op whose past is complete. */
+  static final byte PLACE = 1;
+
+  /** {@code missing[32] op_id[32]}: an op waits for the first one that it names and lacks. */
+  static final byte WAITING = 2;
+
+  /** {@code user[20]} to the {@link MemberRow} of everybody who was ever a member. */
+  static final byte MEMBER = 3;
+
+  /** {@code user[20] time[8]} to the user's role from then on. */
+  static final byte STANDING = 4;
+
+  /** {@code depth[4] op_id[32]} to an admin, by seniority. */
+  static final byte ADMIN = 5;
+
+  /** The same for former admins who left and whose ops may still count. */
+  static final byte LEFT = 6;
+
+  /** {@code number[8]} to the id of an op that matters to clients, in the order of arrival. */
+  static final byte LISTED = 7;
+
+  static final int FORM = Hash.LENGTH;
+
+  private static final int BODY = FORM + 1;
 
   private GroupKeys() {}
 
-  static byte[] op(MemberOp op) {
-    return op(op.chat(), op.hlc(), op.key());
+  static byte[] op(Hash chat, Hash id) {
+    return key(chat, OP, Hash.LENGTH).put(id.view()).array();
   }
 
-  static byte[] op(Hash chat, long hlc, Hash id) {
-    return ByteBuffer.allocate(Hash.LENGTH + 1 + 8 + Hash.LENGTH)
-        .put(chat.view())
-        .put(OP)
-        .putLong(hlc)
-        .put(id.view())
-        .array();
+  static byte[] place(Hash chat, Hash id) {
+    return key(chat, PLACE, Hash.LENGTH).put(id.view()).array();
   }
 
-  static byte[] standing(Hash chat, Address user, long hlc) {
-    return ByteBuffer.allocate(STANDING_LENGTH)
-        .put(chat.view())
-        .put(STANDING)
-        .put(user.view())
-        .putLong(hlc)
-        .array();
+  static byte[] waiting(Hash chat, Hash missing, Hash id) {
+    return key(chat, WAITING, 2 * Hash.LENGTH).put(missing.view()).put(id.view()).array();
+  }
+
+  /** The start of the keys of all ops that wait for {@code missing}. */
+  static byte[] waitingFor(Hash chat, Hash missing) {
+    return key(chat, WAITING, Hash.LENGTH).put(missing.view()).array();
+  }
+
+  static byte[] member(Hash chat, Address user) {
+    return key(chat, MEMBER, Address.LENGTH).put(user.view()).array();
+  }
+
+  static byte[] standing(Hash chat, Address user, long time) {
+    return key(chat, STANDING, Address.LENGTH + 8).put(user.view()).putLong(time).array();
+  }
+
+  static byte[] seniority(Hash chat, byte form, Seniority place) {
+    return key(chat, form, 4 + Hash.LENGTH).putInt(place.depth()).put(place.op().view()).array();
+  }
+
+  static byte[] listed(Hash chat, long number) {
+    return key(chat, LISTED, 8).putLong(number).array();
   }
 
   static byte[] prefix(Hash chat, byte form) {
-    return ByteBuffer.allocate(Hash.LENGTH + 1).put(chat.view()).put(form).array();
+    return key(chat, form, 0).array();
   }
 
-  static Address userOf(byte[] standingKey) {
-    return Keys.address(standingKey, Hash.LENGTH + 1);
+  private static ByteBuffer key(Hash chat, byte form, int rest) {
+    return ByteBuffer.allocate(BODY + rest).put(chat.view()).put(form);
   }
 
-  static long hlcOf(byte[] standingKey) {
-    return Keys.longAt(standingKey, STANDING_LENGTH - 8);
+  /** The user in the key of a member or a standing. */
+  static Address userOf(byte[] key) {
+    return Keys.address(key, BODY);
   }
 
-  static byte[] encode(Membership membership) {
-    ByteBuffer value = ByteBuffer.allocate(VALUE_LENGTH);
-    if (membership == null) {
-      return value.put(NO_MEMBER).array();
-    }
-    return value
-        .put((byte) membership.role().ordinal())
-        .putLong(membership.since())
-        .putLong(membership.added())
-        .array();
+  /** The op at the end of a key. */
+  static Hash opOf(byte[] key) {
+    return Keys.hash(key, key.length - Hash.LENGTH);
   }
 
-  /** The standing in a row, null for none. */
-  static Membership decode(byte[] value) {
-    if (value.length != VALUE_LENGTH) {
-      throw new Malformed("standing", "must be %d bytes".formatted(VALUE_LENGTH));
-    }
-    return value[0] == NO_MEMBER
-        ? null
-        : new Membership(Role.of(value[0]), Keys.longAt(value, 1), Keys.longAt(value, 9));
+  static long numberOf(byte[] listedKey) {
+    return Keys.longAt(listedKey, BODY);
   }
 }

@@ -1,31 +1,24 @@
 package dev.parley.store;
 
+import dev.parley.base.Malformed;
 import dev.parley.bus.Refusal;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.CborReader;
-import dev.parley.protocol.CborWriter;
-import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.Grant;
 import dev.parley.protocol.Group;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Limits;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Membership;
 import dev.parley.protocol.RecordCodec;
-import java.util.ArrayList;
+import dev.parley.protocol.Role;
 import java.util.Arrays;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 import org.rocksdb.RocksIterator;
 
-/** Reads of a group: what it is, who stands where in it, its ops. */
+/** Reads the rows of groups: what a group is, who stands where in it, its ops. */
 final class GroupRows {
-
-  /**
-   * A standing and the stamp from which it holds.
-   *
-   * @param membership null for a former member
-   */
-  record Standing(Membership membership, long from) {}
 
   private final Database database;
 
@@ -33,85 +26,96 @@ final class GroupRows {
     this.database = database;
   }
 
-  /** The group, null if no valid Create made it. */
+  /** The group, null if no Create made it. */
   Group group(Hash chat) {
+    GroupRow row = row(chat);
+    return row == null ? null : row.group();
+  }
+
+  /** The same with its heads. */
+  GroupRow row(Hash chat) {
     byte[] value = database.get(Column.CHATS_META, chat.view());
-    return value == null ? null : decode(value);
-  }
-
-  static byte[] encode(Group group) {
-    return new CborWriter(8 + 3 * group.title().length())
-        .array(2)
-        .uint(group.kind().ordinal())
-        .text(group.title())
-        .toArray();
-  }
-
-  static Group decode(byte[] value) {
-    CborReader in = new CborReader(value);
-    in.array();
-    return new Group(ChatKind.of(in.uint(2)), in.text(Limits.TITLE_BYTES));
+    return value == null ? null : GroupRow.of(value);
   }
 
   /** The group, if {@code reader} is a member; refuses in the same words if there is no group. */
-  Group requireMember(Hash chat, Address reader) {
-    Group group = group(chat);
-    if (group == null || membership(chat, reader) == null) {
-      throw new Refused(Refusal.NOT_MEMBER, "not a member of this group");
+  GroupRow requireMember(Hash chat, Address reader) {
+    GroupRow group = row(chat);
+    if (group == null || !member(chat, reader).isMember()) {
+      throw new RefusedQuery(Refusal.NOT_MEMBER, "not a member of this group");
     }
     return group;
   }
 
-  /** The standing of {@code user} now, null for one that is no member. */
-  Membership membership(Hash chat, Address user) {
-    return membership(chat, user, Long.MAX_VALUE);
+  /** What a user is now, and by which ops. */
+  MemberRow member(Hash chat, Address user) {
+    byte[] value = database.get(Column.MEMBERS, GroupKeys.member(chat, user));
+    return value == null ? MemberRow.STRANGER : MemberRow.decode(value);
   }
 
-  /** The standing at {@code hlc}. */
-  Membership membership(Hash chat, Address user, long hlc) {
-    try (RocksIterator rows = database.within(Column.MEMBERS)) {
-      Standing standing = standing(rows, chat, user, hlc);
-      return standing == null ? null : standing.membership();
-    }
+  /** The same without the ops: the role now, null for no member. */
+  Role role(Hash chat, Address user) {
+    byte[] value = database.get(Column.MEMBERS, GroupKeys.member(chat, user));
+    return value == null ? null : MemberRow.role(value[0]);
   }
 
-  /** The standing at {@code hlc}, from an iterator that the caller keeps for more of them. */
-  static Standing standing(RocksIterator rows, Hash chat, Address user, long hlc) {
+  /** The role at {@code hlc}, null for no member; from an iterator that the caller keeps. */
+  static Role roleAt(RocksIterator rows, Hash chat, Address user, long hlc) {
     byte[] target = GroupKeys.standing(chat, user, hlc);
     rows.seekForPrev(target);
     if (!rows.isValid()) {
       return null;
     }
     byte[] key = rows.key();
-    int userEnd = GroupKeys.STANDING_LENGTH - 8;
-    if (key.length != target.length || !Arrays.equals(key, 0, userEnd, target, 0, userEnd)) {
+    int userEnd = target.length - 8;
+    boolean found =
+        key.length == target.length && Arrays.equals(key, 0, userEnd, target, 0, userEnd);
+    if (!found) {
       return null;
     }
-    return new Standing(GroupKeys.decode(rows.value()), GroupKeys.hlcOf(key));
-  }
-
-  /** Whether {@code op} comes after all stored ops of its chat. */
-  boolean isNewest(MemberOp op) {
-    try (RocksIterator rows = database.within(Column.MEMBERS)) {
-      rows.seekForPrev(GroupKeys.op(op.chat(), Long.MAX_VALUE, op.key()));
-      return !rows.isValid()
-          || !Keys.startsWith(rows.key(), GroupKeys.prefix(op.chat(), GroupKeys.OP))
-          || Arrays.compareUnsigned(rows.key(), GroupKeys.op(op)) < 0;
+    byte[] value = rows.value();
+    if (value.length != 1) {
+      throw new Malformed("standing", "must be one byte");
     }
+    return MemberRow.role(value[0]);
   }
 
-  /** All ops, in the order of replay. */
-  List<MemberOp> ops(Hash chat) {
-    byte[] prefix = GroupKeys.prefix(chat, GroupKeys.OP);
-    List<MemberOp> ops = new ArrayList<>();
-    try (RocksIterator rows = database.within(Column.MEMBERS)) {
-      for (rows.seek(prefix); rows.isValid(); rows.next()) {
-        if (!Keys.startsWith(rows.key(), prefix)) {
-          break;
-        }
-        ops.add((MemberOp) RecordCodec.decode(Domain.MEMBERS, rows.value()));
+  /** Where an op stands, null if it is not here or lacks some of its past. */
+  OpPlace place(Hash chat, Hash op) {
+    byte[] value = database.get(Column.MEMBERS, GroupKeys.place(chat, op));
+    return value == null ? null : OpPlace.of(value);
+  }
+
+  /** An op, null if it is not here. */
+  MemberOp op(Hash chat, Hash id) {
+    byte[] value = database.get(Column.MEMBERS, GroupKeys.op(chat, id));
+    return value == null ? null : decode(value);
+  }
+
+  static MemberOp decode(byte[] op) {
+    return (MemberOp) RecordCodec.decode(Domain.MEMBERS, op);
+  }
+
+  /** All rows about one user that follow from his membership. */
+  static Map<Bytes, byte[]> rowsOf(Hash chat, Address user, Membership membership) {
+    Map<Bytes, byte[]> rows = new HashMap<>();
+    if (membership.grants().isEmpty()) {
+      return rows;
+    }
+    MemberRow row = MemberRow.of(membership);
+    rows.put(Bytes.of(GroupKeys.member(chat, user)), row.encode());
+    for (Membership.Standing standing : membership.standings()) {
+      byte[] role = {(byte) (standing.role() == null ? -1 : standing.role().ordinal())};
+      rows.put(Bytes.of(GroupKeys.standing(chat, user, standing.from())), role);
+    }
+    if (row.rank() != null) {
+      rows.put(Bytes.of(GroupKeys.seniority(chat, GroupKeys.ADMIN, row.rank())), user.view());
+    }
+    for (Grant grant : membership.grants()) {
+      if (grant.power() && !grant.isOpen()) {
+        rows.put(Bytes.of(GroupKeys.seniority(chat, GroupKeys.LEFT, grant.place())), user.view());
       }
     }
-    return ops;
+    return rows;
   }
 }

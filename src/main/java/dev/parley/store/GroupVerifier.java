@@ -1,63 +1,76 @@
 package dev.parley.store;
 
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.Membership;
-import dev.parley.protocol.RecordCodec;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.rocksdb.RocksIterator;
 
 /** Replays every group and compares what comes out with its derived rows, both ways. */
 final class GroupVerifier {
 
   private final Database database;
+  private final GroupRows rows;
   private final Verifier verifier;
-  private final List<MemberOp> ops = new ArrayList<>();
-  private final TreeMap<Bytes, byte[]> standings = new TreeMap<>();
   private Hash chat;
 
   GroupVerifier(Database database, Verifier verifier) {
     this.database = database;
+    this.rows = new GroupRows(database);
     this.verifier = verifier;
   }
 
   void run() {
-    verifier.each(Column.MEMBERS, this::member);
+    verifier.each(Column.MEMBERS, this::row);
     finishGroup();
     verifier.each(Column.CHATS_META, (key, value) -> group(key));
     verifier.each(Column.USER_INBOX, this::inbox);
   }
 
-  private void member(byte[] key, byte[] value) {
+  private void row(byte[] key, byte[] value) {
     if (chat == null || !Keys.startsWith(key, chat.view())) {
       finishGroup();
       chat = Keys.hash(key, 0);
     }
-    if (key[Hash.LENGTH] == GroupKeys.STANDING) {
-      standings.put(Bytes.of(key), value);
-      return;
+    switch (key[GroupKeys.FORM]) {
+      case GroupKeys.OP -> op(key, value);
+      case GroupKeys.MEMBER -> member(key, MemberRow.decode(value));
+      case GroupKeys.LISTED -> {
+        OpPlace place = rows.place(chat, Hash.of(value));
+        verifier.expect(
+            place != null && place.listed(), Column.MEMBERS, key, "is not of a listed op");
+      }
+      default -> {}
     }
-    MemberOp op = (MemberOp) RecordCodec.decode(Domain.MEMBERS, value);
-    verifier.expect(
-        Arrays.equals(key, GroupKeys.op(op)), Column.MEMBERS, key, "is of another place");
+  }
+
+  private void op(byte[] key, byte[] value) {
+    MemberOp op = GroupRows.decode(value);
+    boolean inPlace = Arrays.equals(key, GroupKeys.op(op.chat(), op.key()));
+    verifier.expect(inPlace, Column.MEMBERS, key, "is of another place");
     verifier.record(op, Column.MEMBERS, key, op.chat().view());
-    ops.add(op);
+  }
+
+  private void member(byte[] key, MemberRow member) {
+    if (member.isMember()) {
+      Address user = GroupKeys.userOf(key);
+      byte[] row = verifier.inboxRow(user, InboxKeys.GROUPS, member.since(), chat);
+      verifier.expect(
+          Arrays.equals(database.get(Column.USER_INBOX, row), InboxKeys.since(member.since())),
+          Column.MEMBERS,
+          key,
+          "is not in the inbox of its user");
+    }
   }
 
   /** What a group with ops is like was compared with them already. */
   private void group(byte[] key) {
     byte[] prefix = GroupKeys.prefix(Hash.of(key), GroupKeys.OP);
-    try (RocksIterator rows = database.within(Column.MEMBERS)) {
-      rows.seek(prefix);
+    try (RocksIterator ops = database.within(Column.MEMBERS)) {
+      ops.seek(prefix);
       verifier.expect(
-          rows.isValid() && Keys.startsWith(rows.key(), prefix),
+          ops.isValid() && Keys.startsWith(ops.key(), prefix),
           Column.CHATS_META,
           key,
           "has no ops");
@@ -65,41 +78,18 @@ final class GroupVerifier {
   }
 
   private void finishGroup() {
-    if (chat == null) {
-      return;
+    if (chat == null || database.get(Column.REPLAYS, chat.view()) != null) {
+      return; // The node replays these itself.
     }
-    GroupRebuild.Derived derived = GroupRebuild.derive(chat, ops);
-    byte[] meta = database.get(Column.CHATS_META, chat.view());
-    boolean sameGroup =
-        derived.group() == null
-            ? meta == null
-            : meta != null && Arrays.equals(meta, GroupRows.encode(derived.group()));
-    verifier.expect(
-        sameGroup, Column.CHATS_META, chat.view(), "is not what the group's ops lead to");
-    compareStandings(derived.standings);
-    for (Map.Entry<Address, Membership> member : derived.state.members().entrySet()) {
-      long since = member.getValue().since();
-      byte[] row = verifier.inboxRow(member.getKey(), InboxKeys.GROUPS, since, chat);
-      verifier.expect(
-          Arrays.equals(database.get(Column.USER_INBOX, row), InboxKeys.since(since)),
-          Column.MEMBERS,
-          chat.view(),
-          "is not in the inbox of its member " + member.getKey());
-    }
-    ops.clear();
-    standings.clear();
-  }
-
-  private void compareStandings(TreeMap<Bytes, byte[]> wanted) {
-    for (Map.Entry<Bytes, byte[]> row : wanted.entrySet()) {
-      verifier.expect(
-          Arrays.equals(row.getValue(), standings.remove(row.getKey())),
-          Column.MEMBERS,
-          row.getKey().view(),
-          "is not what the group's ops lead to");
-    }
-    for (Bytes extra : standings.keySet()) {
-      verifier.report(Column.MEMBERS, extra.view(), "does not follow from the group's ops");
+    try {
+      List<GroupReplay.Change> differences = GroupReplay.of(database, chat);
+      if (differences != null) {
+        for (GroupReplay.Change row : differences) {
+          verifier.report(row.column(), row.key(), "is not what the group's ops lead to");
+        }
+      }
+    } catch (RuntimeException e) {
+      verifier.report(Column.MEMBERS, chat.view(), "cannot be replayed: " + e.getMessage());
     }
   }
 
@@ -114,11 +104,11 @@ final class GroupVerifier {
     }
     Address user = Keys.address(key, 0);
     Hash group = InboxKeys.chatOf(key);
-    Membership member = new GroupRows(database).membership(group, user);
+    long since = rows.member(group, user).since();
     verifier.expect(
-        member != null
-            && member.since() == Keys.longAt(value, 0)
-            && Arrays.equals(key, verifier.inboxRow(user, InboxKeys.GROUPS, member.since(), group)),
+        since != 0
+            && since == Keys.longAt(value, 0)
+            && Arrays.equals(key, verifier.inboxRow(user, InboxKeys.GROUPS, since, group)),
         Column.USER_INBOX,
         key,
         "is of somebody who is not a member since then");

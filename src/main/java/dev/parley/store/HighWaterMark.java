@@ -13,19 +13,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A file beside the write-ahead log that holds the number of the newest acknowledged write. RocksDB
- * cannot say that the end of its log is missing; this file can.
+ * A file with the sequence number of the newest acknowledged write. It shows whether the end of the
+ * write-ahead log is missing, which RocksDB can't detect.
  *
- * <p>It is never forced to the disk. What the process has written outlives the process, but not the
- * machine: after a restart of the machine only what was synced counts. For the writer's thread.
+ * <p>The file is never synced. Its content survives a crash of the process, but not of the machine;
+ * after a restart of the machine only synced writes are expected. For the writer's thread.
  */
 final class HighWaterMark implements AutoCloseable {
 
   /**
    * A state of the database.
    *
-   * @param sequence of the newest write
-   * @param records that there were then; 0 if nobody counts them
+   * @param sequence the sequence number of the newest write
+   * @param records the number of records at that time; 0 if not counted
    */
   record Mark(long sequence, long records) {
 
@@ -55,13 +55,13 @@ final class HighWaterMark implements AutoCloseable {
     synced = start;
   }
 
-  /** Opens the file to go on from {@code start}; a mark that was there is replaced. */
+  /** Creates the file, or replaces it, with {@code start}. */
   static HighWaterMark open(Path directory, Mark start) {
     Path file = directory.resolve(FILE);
     try {
       FileChannel channel =
           FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-      // It tells others in this process that the database is open.
+      // The lock shows others in this process that the database is open.
       channel.tryLock();
       HighWaterMark mark = new HighWaterMark(channel, bootOfMachine(), start);
       mark.save();
@@ -90,7 +90,7 @@ final class HighWaterMark implements AutoCloseable {
     return Files.exists(directory.resolve(FILE));
   }
 
-  /** What must be in the database after a start; {@link Mark#NONE} if that is not known. */
+  /** Reads what the database must contain after a start; {@link Mark#NONE} if unknown. */
   static Mark read(Path directory) {
     return read(directory, bootOfMachine());
   }
@@ -117,7 +117,7 @@ final class HighWaterMark implements AutoCloseable {
     save();
   }
 
-  /** Everything up to {@code sequence} is on the disk. */
+  /** Records that everything up to {@code sequence} was synced. */
   void synced(long sequence) {
     synced = new Mark(Math.min(sequence, written.sequence()), written.records());
     save();
@@ -134,7 +134,10 @@ final class HighWaterMark implements AutoCloseable {
       failing = false;
     } catch (IOException e) {
       if (!failing) {
-        LOG.warn("cannot note the newest write in the file {}: {}", FILE, e.toString());
+        LOG.warn(
+            "cannot write the sequence number of the newest write to the file {}: {}",
+            FILE,
+            e.toString());
       }
       failing = true;
     }
@@ -148,7 +151,7 @@ final class HighWaterMark implements AutoCloseable {
     return check.getValue();
   }
 
-  /** Another number after each start of the machine; 0 where the system does not tell. */
+  /** A number that changes with each boot of the machine; 0 if the system has none. */
   private static long bootOfMachine() {
     try {
       return Arrays.hashCode(Files.readAllBytes(BOOT)) | 1L << 32;

@@ -11,17 +11,17 @@ import java.util.Comparator;
 import org.rocksdb.RocksDBException;
 
 /**
- * Applies identities: the highest (hlc, digest) of a user wins, then the lowest (origin, sig). One
- * that was stamped by a clock that was ahead gives way to any other until its time has come.
+ * Applies identities: of a user's identities the one with the highest (hlc, digest) wins, then the
+ * lowest (origin, sig). One with a timestamp in the future can be replaced by any other.
  */
 final class IdentityWrites {
 
   private static final Comparator<Identity> PREFERENCE =
       Comparator.comparingLong(Identity::hlc)
           .thenComparing(Identity::digest)
-          .thenComparing(Copies.BY_ORIGIN.reversed());
+          .thenComparing(ConflictOrder.BY_ORIGIN.reversed());
 
-  /** By the time that the author signed, so that a replayed request cannot bring back the old. */
+  /** By the signed time, so that a replayed request can't restore an old identity. */
   private static final Comparator<Identity> AUTHORS_ORDER =
       Comparator.<Identity>comparingLong(identity -> identity.signed().originTs())
           .thenComparing(Identity::digest);
@@ -44,13 +44,16 @@ final class IdentityWrites {
     }
     if (held != null) {
       byte[] seen = database.get(Column.SEEN_IDENTITY, identity.key().view());
-      batch.unindex(Domain.IDENTITY, identity.key(), Seen.of(seen));
+      batch.unindex(Domain.IDENTITY, identity.key(), IndexEntry.of(seen));
     }
     Identity stamped = source == Source.LOCAL ? identity.stamped(clock.tick()) : identity;
     byte[] encoded = RecordCodec.encode(stamped);
     batch.touch(identity.key());
     batch.put(Column.IDENTITY, identity.author().view(), encoded);
     batch.index(stamped, identity.author().view(), Fingerprint.ofEncoded(encoded));
+    if (held == null || !held.digest().equals(identity.digest())) {
+      batch.arrived(stamped, Tag.user(identity.author()), Tag.identity(identity.author()));
+    }
     return Outcome.stored(identity.key(), stamped.hlc());
   }
 

@@ -1,30 +1,30 @@
 package dev.parley.store;
 
+import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Malformed;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
  * Keys of the inbox column. A conversation has a row {@code user[20] list[1] ~span[4] chat[32]} for
- * each of its users, in one of three lists: requests are apart, so no number of them makes the
- * others expensive to find.
+ * each of its users, in one of three lists. Requests have their own list, so many of them don't
+ * slow down reading the others.
  *
  * <p>A span is ten minutes. A dialog's row is at the span of its latest message, so a busy dialog
- * costs nothing extra. A group's row is at the span in which the user joined: its activity is
- * looked up when the inbox is read, so a send costs the same however many members there are.
+ * rarely moves its row. A group's row is at the span in which the user joined, and its activity is
+ * read with the inbox, so the cost of sending doesn't depend on the number of members.
  *
- * <p>{@code user[20] 0x03 chat[32]} says that the user has accepted a chat. It outlives the
- * messages by which he did.
+ * <p>{@code user[20] 0x03 chat[32]} marks a chat that the user has accepted. It remains when the
+ * messages have expired.
  */
 final class InboxKeys {
 
   /** Accepted dialogs, with the other user. */
   static final byte DIALOGS = 0;
 
-  /** Accepted groups and channels, with the stamp of joining. */
+  /** Accepted groups and channels, with the timestamp of joining. */
   static final byte GROUPS = 1;
 
   /** Dialogs and groups that are not accepted, with the same values. */
@@ -48,7 +48,7 @@ final class InboxKeys {
         .array();
   }
 
-  /** Before all rows of a list whose span is that of {@code hlc} or earlier. */
+  /** A bound before all rows of a list whose span is that of {@code hlc} or earlier. */
   static byte[] from(Address user, byte list, long hlc) {
     return ByteBuffer.allocate(Address.LENGTH + 5)
         .put(user.view())
@@ -69,7 +69,7 @@ final class InboxKeys {
         .array();
   }
 
-  /** The value of an accepted chat: the records that would prove it may have expired. */
+  /** A checksum as the value of an accepted chat, whose records may have expired. */
   static byte[] checksum(byte[] acceptedKey) {
     CRC32C crc = new CRC32C();
     crc.update(acceptedKey);
@@ -83,7 +83,7 @@ final class InboxKeys {
 
   static long sinceOf(byte[] value) {
     if (value.length != Keys.HLC) {
-      throw new Malformed("inbox", "must have a stamp of %d bytes".formatted(Keys.HLC));
+      throw new Malformed("inbox", "must have a timestamp of %d bytes".formatted(Keys.HLC));
     }
     return Keys.longAt(value, 0);
   }
@@ -96,7 +96,7 @@ final class InboxKeys {
     return Keys.hash(key, key.length - Hash.LENGTH);
   }
 
-  /** The start of a row's key behind its list, as an unsigned number: rows are sorted by it. */
+  /** The sort position of a row: the key's bytes after the list, as an unsigned number. */
   static long positionOf(byte[] row) {
     return Keys.longAt(row, Address.LENGTH + 1);
   }
@@ -105,12 +105,12 @@ final class InboxKeys {
     return ~ByteBuffer.wrap(row, Address.LENGTH + 1, 4).getInt();
   }
 
-  /** Ten minutes since the epoch: 32 bits last for 40 thousand years. */
+  /** The number of a span of ten minutes since 1970. */
   static int span(long hlc) {
     return (int) (Hlc.physicalMs(hlc) / SPAN_MS);
   }
 
-  /** The first stamp of a span. */
+  /** The first timestamp of a span. */
   static long startOf(int span) {
     return (long) span * SPAN_MS << 16;
   }

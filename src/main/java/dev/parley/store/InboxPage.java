@@ -1,6 +1,7 @@
 package dev.parley.store;
 
 import dev.parley.bus.ConversationsPage;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import java.nio.ByteBuffer;
@@ -10,36 +11,41 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Gathers the first conversations behind a cursor, in whatever order they are offered. */
+/** Collects the first conversations after a cursor; they may be offered in any order. */
 final class InboxPage {
 
   /**
    * A conversation before its details are read.
    *
-   * @param place the stamp that it is sorted by, the newest first
-   * @param value that of its row
+   * @param place the timestamp by which it is sorted, newest first
+   * @param value the value of its inbox row
    */
   record Entry(long place, Hash chat, boolean accepted, byte[] value) {
 
     private static final Comparator<Entry> ORDER =
         Comparator.comparingLong(Entry::place).reversed().thenComparing(Entry::chat);
+
+    /** The other user of a dialog, null for a group or channel. */
+    Address peer() {
+      return value.length == Address.LENGTH ? Address.of(value) : null;
+    }
   }
 
   private final TreeSet<Entry> entries = new TreeSet<>(Entry.ORDER);
   private final int limit;
 
-  /** Where the page before ended, null for the first page. */
+  /** The end of the previous page, null for the first page. */
   private final Entry after;
 
-  /** Spans whose dialogs are not sorted by their latest messages, because they are too many. */
-  private final Set<Integer> crowded = new HashSet<>();
+  /** Spans with too many dialogs, which are therefore not sorted by their latest messages. */
+  private final Set<Integer> unsorted = new HashSet<>();
 
   private long lastSortedGroup;
 
   /**
-   * Begins a page.
+   * Creates a page.
    *
-   * @param cursor that of the page before, null for none
+   * @param cursor the cursor of the previous page, null for none
    */
   InboxPage(int limit, Bytes cursor) {
     this.limit = limit;
@@ -48,37 +54,37 @@ final class InboxPage {
       return;
     }
     byte[] bytes = cursor.view();
-    // No stamp is negative: a larger number is behind all of them.
+    // Timestamps aren't negative, so this comes after all of them.
     long place = Keys.longAt(bytes, 0);
     after = new Entry(place < 0 ? Long.MAX_VALUE : place, Keys.hash(bytes, Keys.HLC), false, null);
     lastSortedGroup = Keys.longAt(bytes, Keys.HLC + Hash.LENGTH);
     if (bytes[bytes.length - 1] != 0) {
-      crowded.add(InboxKeys.span(after.place()));
+      unsorted.add(InboxKeys.span(after.place()));
     }
   }
 
-  /** The stamp at which the page begins. */
+  /** The timestamp at which the page begins. */
   long start() {
     return after == null ? Long.MAX_VALUE : after.place();
   }
 
-  /** The chat of the cursor if {@code place} is that of the cursor, null otherwise. */
+  /** The cursor's chat if the cursor is at {@code place}, null otherwise. */
   Hash startingChat(long place) {
     return after != null && after.place() == place ? after.chat() : null;
   }
 
-  /** Whether the page before this one ended within {@code span}. */
+  /** Whether the previous page ended within {@code span}. */
   boolean beginsIn(int span) {
     return after != null && InboxKeys.span(after.place()) == span;
   }
 
-  boolean isCrowded(int span) {
-    return crowded.contains(span);
+  boolean isUnsorted(int span) {
+    return unsorted.contains(span);
   }
 
-  /** Remembers how a span was sorted: the next page must not sort it in another way. */
-  void crowded(int span) {
-    crowded.add(span);
+  /** Marks a span as having too many dialogs, so that the next page sorts it in the same way. */
+  void unsorted(int span) {
+    unsorted.add(span);
   }
 
   /** The position of the last group that is sorted by its latest message, 0 if all are. */
@@ -90,12 +96,12 @@ final class InboxPage {
     lastSortedGroup = position;
   }
 
-  /** Whether a conversation at {@code place} could still be on the page. */
+  /** Whether a conversation at {@code place} could be on the page. */
   boolean hasRoomAt(long place) {
     return !isFull() || place >= entries.last().place();
   }
 
-  /** Takes an entry if it belongs to the page; false if all behind it do not. */
+  /** Adds an entry if it belongs to the page; false if no later one can. */
   boolean offer(Entry entry) {
     if (after != null && Entry.ORDER.compare(entry, after) <= 0) {
       return true;
@@ -110,7 +116,7 @@ final class InboxPage {
     return true;
   }
 
-  /** One entry more than asked for shows whether there is a next page. */
+  /** Whether there is one entry more than the limit, which shows that there is a next page. */
   private boolean isFull() {
     return entries.size() > limit;
   }
@@ -130,7 +136,7 @@ final class InboxPage {
             .putLong(last.place())
             .put(last.chat().view())
             .putLong(lastSortedGroup)
-            .put((byte) (isCrowded(InboxKeys.span(last.place())) ? 1 : 0))
+            .put((byte) (isUnsorted(InboxKeys.span(last.place())) ? 1 : 0))
             .array());
   }
 }

@@ -8,6 +8,7 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Group;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.ReadPosition;
 import dev.parley.store.ChatSummaries.Budget;
 import dev.parley.store.ChatSummaries.Unread;
 import dev.parley.store.InboxPage.Entry;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import org.rocksdb.RocksIterator;
@@ -22,26 +24,26 @@ import org.rocksdb.RocksIterator;
 /**
  * Reads a user's conversations, the latest activity first.
  *
- * <p>Accepted conversations are sorted by their latest messages. Requests are sorted as their rows
- * are, by ten minutes, so that a page costs the same however many strangers there are.
+ * <p>Accepted conversations are sorted by their latest messages. Requests are sorted only by spans
+ * of ten minutes, like their rows, so that many requests don't make a page expensive.
  */
 final class InboxReads {
 
   /**
-   * Accepted dialogs of one span that are sorted by their latest messages. If more were active
-   * within ten minutes, all of them are placed at the start of the span.
+   * The most accepted dialogs of one span that are sorted by their latest messages. If there are
+   * more, all of them are placed at the start of the span.
    */
   static final int MAX_SORTED_DIALOGS = 2_000;
 
-  /** Accepted groups that are sorted by their latest messages, the newest memberships first. */
+  /** The most accepted groups that are sorted by their latest messages. */
   static final int MAX_SORTED_GROUPS = 4_096;
 
-  /** Messages looked at to count what is unread on a page, of requests and of all others. */
+  /** The most messages to read when counting unread ones on a page. */
   private static final int MAX_COUNTED_IN_REQUESTS = 10_000;
 
   private static final int MAX_COUNTED = 40_000;
 
-  /** A conversation at its place. On one page, those at the same place are sorted too. */
+  /** A conversation with its sort position; equal ones are sorted by their latest messages. */
   private record Line(long place, Conversation conversation) {
 
     private static final Comparator<Line> NEWEST_FIRST =
@@ -54,14 +56,16 @@ final class InboxReads {
 
   private final Database database;
   private final GroupRows groups;
-  private final ChatTails tails;
+  private final RecentMessagesCache recent;
   private final ChatSummaries summaries;
+  private final ReadPositions positions;
 
-  InboxReads(Database database, GroupRows groups, Origins origins, ChatTails tails) {
+  InboxReads(Database database, GroupRows groups, NodeIdCache origins, RecentMessagesCache recent) {
     this.database = database;
     this.groups = groups;
-    this.tails = tails;
-    this.summaries = new ChatSummaries(database, groups, origins, tails);
+    this.recent = recent;
+    this.summaries = new ChatSummaries(database, groups, origins, recent);
+    this.positions = new ReadPositions(database);
   }
 
   ConversationsPage page(Query.Conversations asked) {
@@ -79,10 +83,11 @@ final class InboxReads {
     }
     Budget accepted = new Budget(MAX_COUNTED);
     Budget requests = new Budget(MAX_COUNTED_IN_REQUESTS);
+    Iterator<ReadPosition> reads = readPositions(page.entries(), asked.user()).iterator();
     List<Line> lines = new ArrayList<>();
     for (Entry entry : page.entries()) {
       Budget budget = entry.accepted() ? accepted : requests;
-      Conversation conversation = conversation(entry, asked.user(), budget);
+      Conversation conversation = conversation(entry, asked.user(), reads, budget);
       if (conversation != null) {
         lines.add(new Line(entry.place(), conversation));
       }
@@ -101,13 +106,13 @@ final class InboxReads {
       }
       Hash chat = InboxKeys.chatOf(key);
       byte[] since = rows.value();
-      long place = Math.max(InboxKeys.sinceOf(since), summaries.groupTail(chat).activity());
+      long place = Math.max(InboxKeys.sinceOf(since), summaries.recentInGroup(chat).activity());
       page.offer(new Entry(place, chat, true, since));
     }
     collectInOrder(page, rows, prefix, start(page, user, InboxKeys.GROUPS));
   }
 
-  /** Whether the group at {@code index} is sorted by its latest message, as on the page before. */
+  /** Whether a group is sorted by its latest message, the same as on the previous page. */
   private static boolean isSorted(InboxPage page, byte[] key, int index) {
     long position = InboxKeys.positionOf(key);
     if (page.lastSortedGroup() == 0 && index == MAX_SORTED_GROUPS - 1) {
@@ -127,8 +132,8 @@ final class InboxReads {
         return;
       }
       byte[] ofSpan = InboxKeys.from(user, InboxKeys.DIALOGS, InboxKeys.startOf(span));
-      if (page.isCrowded(span) || !collectSorted(page, rows, ofSpan, span)) {
-        page.crowded(span);
+      if (page.isUnsorted(span) || !collectSorted(page, rows, ofSpan, span)) {
+        page.unsorted(span);
         rows.seek(ofSpan);
         if (!collectInOrder(page, rows, ofSpan, start(page, user, InboxKeys.DIALOGS))) {
           return;
@@ -139,7 +144,8 @@ final class InboxReads {
 
   /** Offers the dialogs of a span by their latest messages; false if there are too many. */
   private boolean collectSorted(InboxPage page, RocksIterator rows, byte[] ofSpan, int span) {
-    // What the page before sorted has to be sorted on, though some may have come since.
+    // If the previous page sorted this span, this page must continue to, even if there are more
+    // dialogs now.
     int limit = page.beginsIn(span) ? 2 * MAX_SORTED_DIALOGS : MAX_SORTED_DIALOGS;
     Map<Hash, byte[]> peers = new HashMap<>();
     for (; isWithin(rows, ofSpan); rows.next()) {
@@ -156,7 +162,7 @@ final class InboxReads {
   }
 
   private long latest(RocksIterator messages, Hash chat, int span) {
-    ChatTail known = tails.ifKnown(chat);
+    RecentMessages known = recent.ifKnown(chat);
     if (known != null) {
       return known.activity();
     }
@@ -166,8 +172,8 @@ final class InboxReads {
   }
 
   /**
-   * Offers rows in their own order, from where the iterator is or from {@code start} on: nothing is
-   * looked up for that. Returns whether there may be room for rows behind them.
+   * Offers rows in key order, from the iterator's position or from {@code start} on, without
+   * reading messages. Returns whether the page may have room for later rows.
    */
   private static boolean collectInOrder(
       InboxPage page, RocksIterator rows, byte[] prefix, byte[] start) {
@@ -192,7 +198,7 @@ final class InboxReads {
     return new Entry(place, InboxKeys.chatOf(key), accepted, value);
   }
 
-  /** The first row that is behind the page's cursor if rows are placed at the start of spans. */
+  /** The first row after the page's cursor, if rows are placed at the start of spans. */
   private static byte[] start(InboxPage page, Address user, byte list) {
     long spanStart = InboxKeys.startOf(InboxKeys.span(page.start()));
     Hash chat = page.startingChat(spanStart);
@@ -205,26 +211,47 @@ final class InboxReads {
     return rows.isValid() && Keys.startsWith(rows.key(), prefix);
   }
 
-  /** What is said of a conversation, null if it was deleted since its row was read. */
-  private Conversation conversation(Entry entry, Address user, Budget budget) {
+  /** The positions of the user in each conversation, each followed by the peer's in a dialog. */
+  private List<ReadPosition> readPositions(List<Entry> entries, Address user) {
+    List<byte[]> keys = new ArrayList<>(2 * entries.size());
+    for (Entry entry : entries) {
+      keys.add(Keys.readMark(user, entry.chat()));
+      if (entry.peer() != null) {
+        keys.add(Keys.readMark(entry.peer(), entry.chat()));
+      }
+    }
+    return positions.at(keys);
+  }
+
+  /**
+   * Reads a conversation's details, null if it was deleted meanwhile.
+   *
+   * @param reads the next ones are those of this conversation
+   */
+  private Conversation conversation(
+      Entry entry, Address user, Iterator<ReadPosition> reads, Budget budget) {
     Hash chat = entry.chat();
-    boolean isDialog = entry.value().length == Address.LENGTH;
+    boolean isDialog = entry.peer() != null;
+    ReadPosition read = reads.next();
+    ReadPosition peerRead = isDialog ? reads.next() : null;
     Group group = isDialog ? null : groups.group(chat);
-    ChatTail tail = isDialog ? summaries.dialogTail(chat) : summaries.groupTail(chat);
-    if (isDialog ? tail.last() == null : group == null) {
+    RecentMessages messages =
+        isDialog ? summaries.recentInDialog(chat) : summaries.recentInGroup(chat);
+    if (isDialog ? messages.last() == null : group == null) {
       return null;
     }
-    long position = summaries.readPosition(user, chat);
-    Unread unread = summaries.unread(user, chat, group, tail, position, budget);
+    long position = read == null ? 0 : read.position();
+    Unread unread = summaries.unread(user, chat, group, messages, position, budget);
     return new Conversation(
         chat,
         isDialog ? ChatKind.DM : group.kind(),
-        isDialog ? Address.of(entry.value()) : null,
+        entry.peer(),
         isDialog ? "" : group.title(),
         entry.accepted(),
         unread.last(),
         unread.count(),
         unread.capped(),
-        position);
+        position,
+        peerRead);
   }
 }

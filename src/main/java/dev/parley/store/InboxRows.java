@@ -2,15 +2,15 @@ package dev.parley.store;
 
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Membership;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.SignedRecord;
 import org.rocksdb.RocksDBException;
 
 /**
- * Keeps the rows of all inboxes. A conversation is a request until the user does something in it;
- * then its row moves to the list of accepted ones, for good.
+ * Maintains the rows of all inboxes. A conversation is a request until the user is active in it;
+ * then its row moves to the accepted ones for good.
  */
 final class InboxRows {
 
@@ -28,28 +28,27 @@ final class InboxRows {
     this.dialogs = new DialogRows(database, batch, accepted);
   }
 
-  /**
-   * Accepts the chat of {@code record} for its author. To be called before the batch gets the
-   * record, so that both are written together.
-   */
+  /** Accepts the chat of a record for its author. Call it before adding the record. */
   void accept(SignedRecord record) throws RocksDBException {
     Hash chat = AcceptedChats.acceptedBy(record);
     if (chat != null && !accepted.contains(record.author(), chat)) {
-      accept(record.author(), chat);
+      // The id of a dialog is a hash of its users, so it is never that of a group.
+      boolean isDialog = record instanceof Message message && message.kind() == ChatKind.DM;
+      accept(record.author(), chat, !isDialog);
     }
   }
 
-  private void accept(Address user, Hash chat) throws RocksDBException {
+  private void accept(Address user, Hash chat, boolean maybeGroup) throws RocksDBException {
     batch.settle(subject(user, chat));
     accepted.add(user, chat);
-    // The id may be that of a dialog, whatever kind of chat the user signed.
+    // The id may belong to a dialog, even if the user signed another kind of chat.
     long latest = dialogs.latest(chat);
     if (latest != DialogRows.NO_MESSAGE) {
       acceptRow(user, chat, InboxKeys.DIALOGS, latest);
     }
-    Membership membership = groups.membership(chat, user);
-    if (membership != null) {
-      acceptRow(user, chat, InboxKeys.GROUPS, membership.since());
+    long since = maybeGroup ? groups.member(chat, user).since() : 0;
+    if (since != 0) {
+      acceptRow(user, chat, InboxKeys.GROUPS, since);
     }
   }
 
@@ -62,39 +61,48 @@ final class InboxRows {
     }
   }
 
-  /** Takes note of a message in a dialog. */
+  /** Updates the rows for a new message in a dialog. */
   void arrived(Message message) throws RocksDBException {
     dialogs.arrived(message);
   }
 
-  /** Updates the rows as if a message, which is in the store under {@code key}, never was there. */
-  void leaves(Message gone, byte[] key) throws RocksDBException {
-    dialogs.leaves(gone, key);
+  /** The user with whom {@code user} has a dialog, null if it has no message or is of others. */
+  Address peer(Hash chat, Address user) {
+    return dialogs.peer(chat, user);
   }
 
-  /** Adds, moves or removes the row of a group in the inbox of a member. */
-  void member(Hash chat, Address user, Membership before, Membership after)
-      throws RocksDBException {
-    if (before != null && after != null && before.since() == after.since()) {
+  /** Updates the rows for the removal of a message, which is still stored under {@code key}. */
+  void leaves(Message message, byte[] key) throws RocksDBException {
+    dialogs.removed(message, key);
+  }
+
+  /**
+   * Adds, moves or removes the row of a group in the inbox of a member.
+   *
+   * @param before since when the user was a member, 0 for no member
+   * @param after since when the user is a member now, 0 for no member
+   */
+  void member(Hash chat, Address user, long before, long after) throws RocksDBException {
+    if (before == after) {
       return;
     }
     byte list = accepted.contains(user, chat) ? InboxKeys.GROUPS : InboxKeys.REQUESTS;
-    if (before != null) {
-      batch.delete(Column.USER_INBOX, InboxKeys.row(user, list, before.since(), chat));
+    if (before != 0) {
+      batch.delete(Column.USER_INBOX, InboxKeys.row(user, list, before, chat));
     }
-    if (after != null) {
-      byte[] row = InboxKeys.row(user, list, after.since(), chat);
-      batch.put(Column.USER_INBOX, row, InboxKeys.since(after.since()));
+    if (after != 0) {
+      byte[] row = InboxKeys.row(user, list, after, chat);
+      batch.put(Column.USER_INBOX, row, InboxKeys.since(after));
     }
     batch.touch(subject(user, chat));
   }
 
-  /** What of a batch a row of {@code user} for {@code chat} is about. */
+  /** The subject in a {@link Batch} for the row of {@code user} and {@code chat}. */
   static Bytes subject(Address user, Hash chat) {
     return Bytes.of(Keys.readMark(user, chat));
   }
 
-  /** Forgets what it knew from a batch that was not written. */
+  /** Clears caches after a failed write. */
   void forget() {
     dialogs.forget();
   }

@@ -5,15 +5,13 @@ import dev.parley.bus.PeerClocks;
 import dev.parley.bus.Query;
 import dev.parley.bus.Submission.Source;
 import dev.parley.bus.SyncQuery;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.SignedRecord;
 import java.util.ArrayList;
 import java.util.List;
 import org.rocksdb.RocksDBException;
 
-/**
- * An open store without an event bus, for one thread that may wait for the disk: simulations and
- * tools. Not to be used beside deployed verticles.
- */
+/** A store without verticles, for one thread that may block: for simulations and tools. */
 public final class InlineStore implements AutoCloseable {
 
   private final Store store;
@@ -31,21 +29,29 @@ public final class InlineStore implements AutoCloseable {
     this.time = time;
   }
 
-  /** What became of the records, and which of them changed the store. */
+  /** The outcome of each record, and the records that changed the store. */
   public record Applied(List<Outcome> outcomes, List<SignedRecord> committed) {}
 
-  /** Applies records in order, as one write. */
+  /** Applies records in order, in one write. */
   public Applied apply(List<? extends SignedRecord> records, Source source) {
     List<Outcome> outcomes = new ArrayList<>(records.size());
     try {
       for (SignedRecord record : records) {
         outcomes.add(writes.apply(record, source));
       }
-      return new Applied(outcomes, writes.write());
+      List<SignedRecord> committed = writes.write();
+      writes.groups().replayAll();
+      return new Applied(outcomes, committed);
     } catch (RocksDBException e) {
       writes.reset();
       throw new StoreException("cannot write: " + e.getMessage(), e);
     }
+  }
+
+  /** The ops that the next one of a group has to name; empty if there is no such group. */
+  public List<Hash> heads(Hash chat) {
+    GroupRow group = new GroupRows(store.database()).row(chat);
+    return group == null ? List.of() : group.heads();
   }
 
   /** For tests that look behind it. */
@@ -53,7 +59,7 @@ public final class InlineStore implements AutoCloseable {
     return store.database();
   }
 
-  /** Deletes at most so many messages from before the cutoff; returns how many. */
+  /** Deletes at most {@code limit} expired messages; returns how many. */
   public int expire(int limit) {
     try {
       return writes.expire(limit);
@@ -63,17 +69,17 @@ public final class InlineStore implements AutoCloseable {
     }
   }
 
-  /** Takes note of what the clocks of peers say. */
+  /** Compares the time with the clocks of peers. */
   public void compareClocks(PeerClocks clocks) {
     time.compare(clocks);
   }
 
-  /** Reads; the answer is the one that belongs to the query. */
+  /** Answers a query, with the type that the query's documentation names. */
   public Object answer(Query query) {
-    return query instanceof SyncQuery asked ? sync.answer(asked) : reads.answer(query);
+    return query instanceof SyncQuery<?> asked ? sync.answer(asked) : reads.answer(query);
   }
 
-  /** Closes it as the end of its process would: what is only in the log stays there. */
+  /** Closes it without flushing, as if the process had been killed. */
   public void kill() {
     writes.close();
     store.kill();

@@ -1,11 +1,13 @@
 package dev.parley.store;
 
 import dev.parley.bus.Addresses;
+import dev.parley.bus.CheckTables;
 import dev.parley.bus.NetworkClient;
 import dev.parley.bus.NetworkState;
 import dev.parley.protocol.Domain;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.eventbus.Message;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,73 +18,112 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks after a database in the background, on a worker thread of its own: reads all tables with
- * their checksums once a day, one after the other, and notices when peers have brought back what
- * was missing.
+ * Checks a database in the background, on its own worker thread: it verifies the checksums of all
+ * tables once a day and on request, and clears the warning about missing records when a peer has
+ * the same records.
  */
 final class IntegrityVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(IntegrityVerticle.class);
 
-  /** Until the first round begins: a start has enough to do. */
+  /** The delay of the first round, since a start has enough work. */
   static final long FIRST_ROUND_MS = 60_000;
 
   private static final long ROUND_MS = 86_400_000;
   private static final long PEERS_MS = 5_000;
 
-  /** Read on average; a single table, of some 32 MB, is read at once. */
+  /**
+   * Sync does not compare the records of the last ten seconds, and clocks differ. So only a
+   * comparison that is so much later than the start covers everything that was lost.
+   */
+  static final long UNCOMPARED_MS = 30_000;
+
+  /** The average read rate. A single table of about 32 MB is read at full speed. */
   private static final long BYTES_PER_MS = 8_000;
 
   private final Database database;
   private final Addresses addresses;
+  private final long startedMs;
   private final long firstRoundMs;
   private final Queue<String> tables = new ArrayDeque<>();
   private NetworkClient network;
+  private long nextRound;
+  private long roundStartedMs;
+  private int roundTables;
   private volatile int rounds;
 
   /**
-   * @param addresses where peers are asked for; null if none of them holds the same
+   * @param addresses where to ask for peers; null if peers don't store the same data
+   * @param startedMs the time when the database was opened
    */
-  IntegrityVerticle(Database database, Addresses addresses, long firstRoundMs) {
-    this.firstRoundMs = firstRoundMs;
+  IntegrityVerticle(Database database, Addresses addresses, long startedMs, long firstRoundMs) {
     this.database = database;
     this.addresses = addresses;
+    this.startedMs = startedMs;
+    this.firstRoundMs = firstRoundMs;
   }
 
-  /** How often all tables have been read. */
+  /** The number of finished rounds. */
   int rounds() {
     return rounds;
   }
 
   @Override
   public Future<?> start() {
-    vertx.setTimer(firstRoundMs, timer -> begin());
+    nextRound = vertx.setTimer(firstRoundMs, timer -> begin());
     if (addresses != null && !database.damage().isComplete()) {
       network = new NetworkClient(vertx, addresses, System::nanoTime);
       vertx.setPeriodic(PEERS_MS, this::askPeers);
     }
-    return Future.succeededFuture();
+    return addresses == null
+        ? Future.succeededFuture()
+        : vertx
+            .eventBus()
+            .<CheckTables>consumer(addresses.integrity())
+            .handler(this::checkNow)
+            .completion();
+  }
+
+  /** Begins a round, unless one is under way. */
+  private void checkNow(Message<CheckTables> request) {
+    if (tables.isEmpty()) {
+      database.damage().checking(true, System.currentTimeMillis(), 0, 0);
+      vertx.cancelTimer(nextRound);
+      // The answer must not wait for the first table.
+      nextRound = vertx.setTimer(1, timer -> begin());
+    }
+    request.reply(null);
   }
 
   private void begin() {
     tables.addAll(database.tables().keySet());
+    roundTables = tables.size();
+    roundStartedMs = System.currentTimeMillis();
     next();
   }
 
   private void next() {
-    String table = tables.poll();
+    database
+        .damage()
+        .checking(!tables.isEmpty(), roundStartedMs, roundTables, roundTables - tables.size());
+    String table = tables.peek();
     if (table == null) {
       rounds++;
       LOG.info(
           "all tables of {} were read and compared with their checksums", database.directory());
-      vertx.setTimer(ROUND_MS, timer -> begin());
+      nextRound = vertx.setTimer(ROUND_MS, timer -> begin());
       return;
     }
     long bytes = verify(database.directory().resolve(table));
-    vertx.setTimer(Math.max(1, bytes / BYTES_PER_MS), timer -> next());
+    vertx.setTimer(
+        Math.max(1, bytes / BYTES_PER_MS),
+        timer -> {
+          tables.remove();
+          next();
+        });
   }
 
-  /** Reads a table; how large it is. */
+  /** Verifies a table and returns its size. */
   private long verify(Path table) {
     try {
       long bytes = Files.size(table);
@@ -91,7 +132,7 @@ final class IntegrityVerticle extends VerticleBase {
     } catch (RocksDBException e) {
       database.damaged(e);
     } catch (IOException e) {
-      // Compacted away since the round began.
+      // The table was removed by a compaction.
       LOG.debug("cannot read {}", table, e);
     }
     return 0;
@@ -102,17 +143,18 @@ final class IntegrityVerticle extends VerticleBase {
         .state()
         .onSuccess(
             state -> {
-              if (state.peers().stream().anyMatch(IntegrityVerticle::holdsTheSame)) {
+              if (state.peers().stream().anyMatch(peer -> holdsTheSame(peer, startedMs))) {
                 vertx.cancelTimer(timer);
-                database.damage().complete();
-                LOG.info("a peer holds the same: nothing is missing any more that peers had");
+                database.damage().setComplete();
+                LOG.info("a peer has the same records: nothing is missing any more");
               }
             });
   }
 
-  /** Whether both were found equal in every domain since the start. */
-  static boolean holdsTheSame(NetworkState.Peer peer) {
+  /** Whether sync found that a peer has all records from before {@code startedMs}. */
+  static boolean holdsTheSame(NetworkState.Peer peer, long startedMs) {
     return peer.domains().size() == Domain.values().length
-        && peer.domains().stream().allMatch(domain -> domain.equalAt() > 0);
+        && peer.domains().stream()
+            .allMatch(domain -> domain.equalAt() >= startedMs + UNCOMPARED_MS);
   }
 }

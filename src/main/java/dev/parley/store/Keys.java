@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.rocksdb.RocksIterator;
 
-/** Keys and small values of the columns that all domains share. Numbers are big-endian. */
+/** Keys and small values that all domains use. Numbers are big-endian. */
 final class Keys {
 
   static final int HLC = 8;
@@ -28,7 +28,7 @@ final class Keys {
     return ByteBuffer.allocate(1 + HLC).put((byte) domain.ordinal()).putLong(hlc).array();
   }
 
-  /** The newest stamp in a domain that is not later than {@code latest}; 0 if there is none. */
+  /** The newest timestamp in a domain up to {@code latest}; 0 if there is none. */
   static long newest(Database database, Domain domain, long latest) {
     try (RocksIterator rows = database.scan(Column.TIMELINE)) {
       rows.seekForPrev(Keys.timelineAt(domain, latest + 1));
@@ -37,7 +37,7 @@ final class Keys {
     }
   }
 
-  /** A bound: behind a place in a domain, which is the rest of a key or the start of that. */
+  /** A bound after {@code place}, which is a key without domain, or the beginning of one. */
   static byte[] timelineBehind(Domain domain, Bytes place) {
     return ByteBuffer.allocate(place.isEmpty() ? 1 : 1 + place.length() + 1)
         .put((byte) domain.ordinal())

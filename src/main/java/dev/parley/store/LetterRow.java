@@ -7,14 +7,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /**
- * A kept letter.
+ * A stored message of the mail.
  *
- * @param wasAway whether it has waited
- * @param record the hash of its entry in the log
+ * @param wasAway whether the recipient was offline
+ * @param record the hash of its entry in the audit log
  */
 record LetterRow(long timeMs, boolean wasAway, byte[] id, byte[] record, Letter letter) {
 
-  private static final int FIXED = 8 + 1 + MailKeys.ID + LogEntry.HASH;
+  private static final int FIXED = 8 + 1 + MailKeys.ID + AuditEntry.HASH;
 
   byte[] encode() {
     byte[][] names = {
@@ -37,14 +37,14 @@ record LetterRow(long timeMs, boolean wasAway, byte[] id, byte[] record, Letter 
     long timeMs = row.getLong();
     boolean away = row.get() != 0;
     byte[] id = take(row, MailKeys.ID);
-    byte[] record = take(row, LogEntry.HASH);
+    byte[] record = take(row, AuditEntry.HASH);
     Letter letter =
         new Letter(
             text(row), text(row), text(row), text(row), Bytes.of(take(row, row.remaining())));
     return new LetterRow(timeMs, away, id, record, letter);
   }
 
-  /** When an encoded letter was written. */
+  /** The time of an encoded message. */
   static long timeOf(byte[] encoded) {
     return ByteBuffer.wrap(encoded).getLong();
   }

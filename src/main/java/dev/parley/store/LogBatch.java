@@ -6,14 +6,14 @@ import java.nio.ByteOrder;
 import java.util.function.Consumer;
 
 /**
- * A batch of changes as RocksDB keeps it in its write-ahead log.
+ * A batch of changes in RocksDB's write-ahead log.
  *
- * @param sequence of its first change
- * @param count of its changes; each has a sequence of its own
+ * @param sequence the sequence number of its first change
+ * @param count the number of changes; each has its own sequence number
  */
 record LogBatch(long sequence, int count, ByteBuffer changes) {
 
-  /** Told of each row that is written or deleted. */
+  /** Receives each row that is written or deleted. */
   interface Listener {
     /**
      * @param column the number of the column family
@@ -40,7 +40,7 @@ record LogBatch(long sequence, int count, ByteBuffer changes) {
     }
   }
 
-  /** Tells of each row; deletions of whole ranges are left out. */
+  /** Passes each row to the listener, without deletions of ranges. */
   void each(Listener listener) {
     ByteBuffer in = changes.duplicate();
     try {
@@ -58,11 +58,11 @@ record LogBatch(long sequence, int count, ByteBuffer changes) {
           }
           case LOG_DATA -> bytes(in);
           case NOOP -> {}
-          default -> throw new StoreException("the log holds a change of an unknown kind " + tag);
+          default -> throw new StoreException("the log contains an unknown kind of change: " + tag);
         }
       }
     } catch (BufferUnderflowException | IllegalArgumentException e) {
-      throw new StoreException("the log holds a batch that is cut off", e);
+      throw new StoreException("the log contains a truncated batch", e);
     }
   }
 

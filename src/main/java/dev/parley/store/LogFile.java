@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /**
- * Reads a write-ahead log of RocksDB, also behind damage, where RocksDB stops. A log is a row of
- * blocks; a batch is in one fragment or in several, each with a checksum and a length.
+ * Reads a write-ahead log of RocksDB, also after damage, where RocksDB itself stops. A log is a
+ * sequence of blocks; a batch has one or more fragments, each with checksum and length.
  */
 final class LogFile {
 
@@ -25,10 +25,11 @@ final class LogFile {
   private static final int LAST = 4;
 
   /**
-   * What was found in a log.
+   * The condition of a log.
    *
-   * @param isDamaged whether there was damage before the last whole batch; a torn end is none
-   * @param soundLength how long the log is up to its first damage; all of it if there is none
+   * @param isDamaged whether there is damage before the last complete batch; an incomplete end
+   *     doesn't count
+   * @param soundLength the length up to the first damage, or of the whole log
    */
   record Condition(boolean isDamaged, long soundLength) {}
 
@@ -47,7 +48,7 @@ final class LogFile {
     this.listener = listener;
   }
 
-  /** Reads all batches that are whole. */
+  /** Reads all complete batches. */
   static Condition read(Path file, Consumer<LogBatch> listener) throws IOException {
     LogFile log = new LogFile(listener);
     try (InputStream in = Files.newInputStream(file)) {
@@ -69,7 +70,7 @@ final class LogFile {
       } else {
         drop();
         if (!isWhole(next)) {
-          // The length cannot be trusted: the next block begins where it always does.
+          // The length may be wrong, so continue at the next block, whose position is fixed.
           return;
         }
       }

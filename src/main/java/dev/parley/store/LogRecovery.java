@@ -16,14 +16,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a start needs beside RocksDB's own recovery, which takes the log up to the first damage and
- * deletes the rest: copies of logs that go on behind damage, and what had been acknowledged.
+ * Recovers more than RocksDB from damaged write-ahead logs. RocksDB reads a log up to the first
+ * damage and deletes the rest; this keeps copies of such logs, and knows which writes were
+ * acknowledged.
  */
 final class LogRecovery {
 
   private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
 
-  /** Logs that are still to be read; renamed when that is done. */
+  /** The folder with logs that were not recovered yet; it is renamed afterwards. */
   private static final String UNREAD = "damaged-logs";
 
   private final Path unread;
@@ -31,7 +32,7 @@ final class LogRecovery {
   private long next;
   private boolean gap;
 
-  /** Of the newest log. */
+  /** The length of the newest log up to its first damage. */
   private long soundLength;
 
   private LogRecovery(Path directory) {
@@ -39,16 +40,16 @@ final class LogRecovery {
     acknowledged = HighWaterMark.read(directory);
   }
 
-  /** To be called before RocksDB opens the directory. */
+  /** Must be called before RocksDB opens the directory. */
   static LogRecovery prepare(Path directory) {
     LogRecovery recovery = new LogRecovery(directory);
     List<Path> logs = DatabaseFiles.of(directory, DatabaseFiles.LOG);
     try {
-      if (recovery.goOnBehindDamage(logs)) {
+      if (recovery.continueAfterDamage(logs)) {
         recovery.keep(logs);
       }
       if (!logs.isEmpty()) {
-        recovery.cutNoise(directory, logs.get(logs.size() - 1));
+        recovery.truncateAtDamage(directory, logs.get(logs.size() - 1));
       }
     } catch (IOException e) {
       throw new StoreException("cannot read the log in " + directory + ": " + e, e);
@@ -57,11 +58,10 @@ final class LogRecovery {
   }
 
   /**
-   * Cuts the newest log off at its first damage. RocksDB 11 does the same when it reads the log,
-   * but never comes back from some kinds of noise at the end, which a loss of power can leave
-   * there.
+   * Truncates the newest log at its first damage. RocksDB 11 ignores the rest as well, but some
+   * kinds of random data at the end, as after a power failure, make it hang.
    */
-  private void cutNoise(Path directory, Path log) throws IOException {
+  private void truncateAtDamage(Path directory, Path log) throws IOException {
     boolean isSound = !Files.exists(log) || soundLength == Files.size(log);
     if (isSound || HighWaterMark.isOpenHere(directory)) {
       return;
@@ -71,21 +71,21 @@ final class LogRecovery {
                 directory.resolve("LOCK"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock alone = other.tryLock();
         FileChannel cut = FileChannel.open(log, StandardOpenOption.WRITE)) {
-      // Without the lock, the end is what another process is writing at this moment.
+      // Without the lock, another process may be writing the end at this moment.
       if (alone != null) {
         cut.truncate(LogFile.read(log, batch -> {}).soundLength());
       }
     }
   }
 
-  private boolean goOnBehindDamage(List<Path> logs) throws IOException {
+  private boolean continueAfterDamage(List<Path> logs) throws IOException {
     for (Path log : logs) {
       try {
         LogFile.Condition condition = LogFile.read(log, this::follow);
         gap |= condition.isDamaged();
         soundLength = condition.soundLength();
       } catch (NoSuchFileException e) {
-        LOG.debug("a log is gone, so another process has the database open", e);
+        LOG.debug("a log was deleted, so another process has the database open", e);
       }
     }
     return gap;
@@ -97,7 +97,7 @@ final class LogRecovery {
   }
 
   private void keep(List<Path> logs) throws IOException {
-    LOG.error("the database's log is damaged: it is kept in {}", unread);
+    LOG.error("the database's log is damaged; a copy is kept in {}", unread);
     Files.createDirectories(unread);
     for (Path log : logs) {
       Files.copy(
@@ -105,7 +105,7 @@ final class LogRecovery {
     }
   }
 
-  /** All logs of a database that may hold more than its tables, the oldest first. */
+  /** All logs of a database, oldest first. */
   static List<Path> logs(Path directory) {
     List<Path> logs =
         new ArrayList<>(DatabaseFiles.of(directory.resolve(UNREAD), DatabaseFiles.LOG));
@@ -113,14 +113,14 @@ final class LogRecovery {
     return logs;
   }
 
-  /** What must be in the database after the start. */
+  /** What the database must contain after the start. */
   Mark acknowledged() {
     return acknowledged;
   }
 
   /**
-   * Tells of all batches that can be read in damaged logs, known ones too. They are to be written
-   * before {@link #finish}: if the process dies, the next start tells of them again.
+   * Passes all readable batches of damaged logs to the listener, also those that the database has.
+   * They must be written before {@link #finish}, so that a crash in between loses nothing.
    *
    * @return whether there are any logs
    */
@@ -136,7 +136,7 @@ final class LogRecovery {
     return !logs.isEmpty();
   }
 
-  /** Puts the damaged logs aside, for whoever wants to look at them. */
+  /** Renames the folder of damaged logs, which are kept for analysis. */
   void finish() {
     try {
       int number = 1;

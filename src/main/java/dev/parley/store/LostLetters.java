@@ -1,17 +1,14 @@
 package dev.parley.store;
 
 import dev.parley.bus.MailChange;
-import dev.parley.store.Layout.Family;
+import dev.parley.store.DatabaseLayout.Family;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.rocksdb.RocksDBException;
 
-/**
- * Letters that a damaged log tells of behind the damage. They were accepted, so they are posted
- * again; those that were delivered before the node ended are not.
- */
+/** Collects undelivered messages from behind the damage in a log, and posts them again. */
 final class LostLetters {
 
   private final long known;
@@ -19,13 +16,13 @@ final class LostLetters {
   private final Set<Long> waiting = new HashSet<>();
 
   /**
-   * @param known the number of the last letter that is not lost
+   * @param known the sequence of the last message that is not lost
    */
   LostLetters(long known) {
     this.known = known;
   }
 
-  /** Takes what batches of the log changed. */
+  /** A listener for the batches of the log. */
   LogBatch.Listener of(Database database) {
     return (number, key, value) -> {
       Family family = database.family(number);
@@ -50,7 +47,7 @@ final class LostLetters {
     }
   }
 
-  /** Posts them; how many there were. */
+  /** Posts them and returns their number. */
   int post(MailWrites writes) {
     try {
       for (Map.Entry<Long, LetterRow> entry : letters.entrySet()) {

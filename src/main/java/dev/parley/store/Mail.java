@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The open mail of the Demos servers: its database, and the verticles that serve it. */
+/** The mail: the store of the Demos servers, with its database and verticles. */
 public final class Mail implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Mail.class);
@@ -26,7 +26,7 @@ public final class Mail implements AutoCloseable {
   private final ExpiryClock expiryClock;
   private final AtomicInteger queued = new AtomicInteger();
   private final AtomicLong logged = new AtomicLong();
-  private final Health health = new Health();
+  private final StoreHealth health = new StoreHealth();
   private final List<String> deployments = new ArrayList<>();
   private MessageConsumer<PeerClocks> clocks;
 
@@ -34,7 +34,8 @@ public final class Mail implements AutoCloseable {
     this.options = options;
     this.database = database;
     this.expiryClock =
-        new ExpiryClock(database, clock, nanoTime, LogWriter.newestMs(database), health.warnings());
+        new ExpiryClock(
+            database, clock, nanoTime, AuditLogWriter.newestMs(database), health.warnings());
     this.writes = new MailWrites(database, options, clock, expiryClock, UUID::randomUUID);
     recover();
     logged.set(writes.logged());
@@ -43,19 +44,19 @@ public final class Mail implements AutoCloseable {
   /**
    * Opens the database. Blocks on the disk.
    *
-   * @throws StoreException if the directory cannot be used, with words for the operator
+   * @throws StoreException if the directory cannot be used, with an explanation for the operator
    */
   public static Mail open(MailOptions options, InstantSource clock) {
     return open(options, clock, System::nanoTime);
   }
 
   /**
-   * The same with a clock of its own for how long the mail has been open.
+   * The same with a monotonic clock.
    *
-   * @param nanoTime a clock that nobody sets
+   * @param nanoTime a monotonic clock
    */
   static Mail open(MailOptions options, InstantSource clock, LongSupplier nanoTime) {
-    Database database = Database.open(options.store(), Layout.MAIL);
+    Database database = Database.open(options.store(), DatabaseLayout.MAIL);
     try {
       return new Mail(options, database, clock, nanoTime);
     } catch (RuntimeException e) {
@@ -64,19 +65,19 @@ public final class Mail implements AutoCloseable {
     }
   }
 
-  /** Posts again what a damaged log still tells, and says what is missing then. */
+  /** Recovers messages from a damaged log, and logs an error if some are missing. */
   private void recover() {
     LostLetters lost = new LostLetters(writes.logged());
     if (database.recovery().each(batch -> batch.each(lost.of(database)))) {
-      LOG.warn("letters taken out of the damaged log: {}", lost.post(writes));
+      LOG.warn("{} messages were recovered from the damaged log of the mail", lost.post(writes));
       database.recovery().finish();
     }
     if (database.lacksWrites()) {
-      LOG.error("the mail of the Demos servers lacks letters that it had taken");
+      LOG.error("messages are missing that the Demos servers had accepted");
     }
   }
 
-  /** Deploys the writer and the readers, for this process alone. */
+  /** Deploys the writer and the readers, which are reachable only in this process. */
   public Future<Void> deploy(Vertx vertx, Addresses addresses) {
     MailVerticle writer =
         new MailVerticle(options.store(), addresses, database, writes, queued, logged, health);
@@ -94,13 +95,13 @@ public final class Mail implements AutoCloseable {
         .compose(
             id ->
                 vertx.deployVerticle(
-                    new IntegrityVerticle(database, null, IntegrityVerticle.FIRST_ROUND_MS),
+                    new IntegrityVerticle(database, null, 0, IntegrityVerticle.FIRST_ROUND_MS),
                     Store.worker(addresses.mailReader() + ".integrity", 1)))
         .onSuccess(deployments::add)
         .mapEmpty();
   }
 
-  /** Undeploys the verticles: the writer finishes what it has taken. */
+  /** Undeploys the verticles, after the writer has finished accepted changes. */
   public Future<Void> undeploy(Vertx vertx) {
     Future<Void> silent = clocks == null ? Future.succeededFuture() : clocks.unregister();
     return silent.compose(done -> Store.undeploy(vertx, deployments));

@@ -1,26 +1,26 @@
 package dev.parley.store;
 
-import dev.parley.store.Layout.Family;
+import dev.parley.store.DatabaseLayout.Family;
 import java.nio.ByteBuffer;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatchWithIndex;
 
-/** What is gathered for one atomic write of the mail. Reads see it already. */
+/** An atomic write of the mail. Its own reads include the changes that are not written yet. */
 final class MailBatch implements AutoCloseable {
 
-  /** What a row of {@link MailColumn#COUNTERS} counts, under this letter and a name. */
+  /** The kinds of counters in {@link MailColumn#COUNTERS}. The key is this character and a name. */
   enum Counted {
-    /** Letters of a sender that wait. */
+    /** Waiting messages of a sender. */
     SENT('s'),
-    /** Letters that wait in a box; the mark is the sequence of the first one there can be. */
+    /** Messages in a recipient's queue; the mark is a lower bound of their sequences. */
     BOX('b'),
-    /** Letters of a conversation; the mark is the time of the latest. */
+    /** Messages of a conversation; the mark is the time of the latest. */
     CONVERSATION('p'),
-    /** Facts of a realm; the mark is the stamp of the oldest there can be. */
-    FACTS('f'),
-    /** The mark is the last stamp that a fact got. */
-    STAMPS('k');
+    /** Names with a value in a realm; the mark is a lower bound of their order numbers. */
+    VALUES('f'),
+    /** The mark is the last order number of a value. */
+    LAST_ORDER('k');
 
     private final byte letter;
 
@@ -33,7 +33,7 @@ final class MailBatch implements AutoCloseable {
     }
   }
 
-  /** A number of things, and a mark in their order. Nothing is not kept. */
+  /** A counter, with a mark in the order of what it counts. Zero is not stored. */
   record Counter(int count, long mark) {
 
     static final Counter NONE = new Counter(0, 0);
@@ -76,7 +76,7 @@ final class MailBatch implements AutoCloseable {
     rows.delete(database.handle(family), key);
   }
 
-  /** An iterator over a whole column as it will be. The caller closes it. */
+  /** An iterator over a column including this batch. The caller closes it. */
   RocksIterator scan(Family family) {
     return database.scan(rows, family);
   }

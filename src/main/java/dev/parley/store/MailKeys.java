@@ -6,13 +6,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/**
- * Keys of the mail. Names are of any length, so keys hold what BLAKE3 makes of them: a kind, and
- * the parts with their lengths.
- */
+/** Keys of the mail. They contain hashes of names, which may be long. */
 final class MailKeys {
 
-  /** Enough that nobody finds two names with the same key. */
+  /** The length of a hash, long enough to exclude collisions. */
   static final int NAME = 20;
 
   static final int SEQUENCE = 8;
@@ -20,7 +17,7 @@ final class MailKeys {
 
   private MailKeys() {}
 
-  /** A name in a realm as a recipient, and as one of whom something is known. */
+  /** The key of a name in a realm, as a recipient and for its value. */
   static byte[] box(String realm, String name) {
     return name('b', realm, name);
   }
@@ -29,12 +26,12 @@ final class MailKeys {
     return name('s', realm, name);
   }
 
-  /** Two who write to each other. */
+  /** The key of the conversation of two users. */
   static byte[] pair(String realm, String one, String other) {
     return one.compareTo(other) <= 0 ? name('p', realm, one, other) : name('p', realm, other, one);
   }
 
-  /** What makes a letter the same one. */
+  /** The key that is equal for repeated messages. */
   static byte[] repeat(Letter letter) {
     return name('r', letter.realm(), letter.from(), letter.to(), letter.hash());
   }
@@ -61,7 +58,7 @@ final class MailKeys {
     return ByteBuffer.allocate(SEQUENCE).putLong(sequence).array();
   }
 
-  /** A place behind a name: in a queue, or in the order of facts. */
+  /** A key within a queue, or within the order of values. */
   static byte[] at(byte[] name, long sequence) {
     return ByteBuffer.allocate(NAME + SEQUENCE).put(name).putLong(sequence).array();
   }
@@ -70,7 +67,7 @@ final class MailKeys {
     return ByteBuffer.allocate(NAME + 8 + ID).put(pair).putLong(timeMs).put(id).array();
   }
 
-  static byte[] fact(byte[] realm, byte[] box) {
+  static byte[] value(byte[] realm, byte[] box) {
     return join(realm, box);
   }
 

@@ -1,19 +1,21 @@
 package dev.parley.store;
 
-import dev.parley.store.Checkpoint.Signer;
+import dev.parley.base.Records;
+import dev.parley.store.SignedCheckpoint.Signer;
 import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * How the mail of the Demos servers is kept.
+ * Options of the mail, the store of the Demos servers.
  *
- * @param store where, when it is synced, and how much may wait for its writer
- * @param keepLetters how long a letter is kept, whether it waits or is history
- * @param keepLog how long the log is kept; {@link Duration#ZERO} for ever
- * @param boxLimit how many letters may wait for one recipient
- * @param conversationLimit of two people's letters in the history; above it the oldest go
- * @param nameLimit of names of a realm of which something is known
- * @param signer who signs the log
+ * @param store directory, durability and queue limit
+ * @param keepLetters how long messages are kept, waiting or in the history
+ * @param keepLog how long the audit log is kept; {@link Duration#ZERO} for ever
+ * @param boxLimit the most messages in a recipient's queue
+ * @param conversationLimit the most messages in the history of two users; above it the oldest are
+ *     deleted
+ * @param nameLimit the most names with a value in a realm
+ * @param signer signs the audit log
  */
 public record MailOptions(
     StoreOptions store,
@@ -34,12 +36,12 @@ public record MailOptions(
   private static final long WRITE_BUFFER_BYTES = 32L << 20;
   private static final int READERS = 2;
 
-  /** Where the mail is in a data directory. */
+  /** The mail's directory in a data directory. */
   public static Path directory(Path data) {
     return data.resolve("demos");
   }
 
-  /** The defaults under {@code data}, with the disk treated as {@code records} does. */
+  /** The defaults under {@code data}, with the disk settings of {@code records}. */
   public static MailOptions at(Path data, StoreOptions records, Signer signer) {
     StoreOptions store =
         new StoreOptions(
@@ -62,11 +64,12 @@ public record MailOptions(
         signer);
   }
 
-  public MailOptions withTimes(Duration letters, Duration log) {
-    return new MailOptions(store, letters, log, boxLimit, conversationLimit, nameLimit, signer);
+  public MailOptions withTimes(Duration keepLetters, Duration keepLog) {
+    return Records.with(this, "keepLetters", keepLetters, "keepLog", keepLog);
   }
 
-  public MailOptions withLimits(int box, int conversation, int names) {
-    return new MailOptions(store, keepLetters, keepLog, box, conversation, names, signer);
+  public MailOptions withLimits(int boxLimit, int conversationLimit, int nameLimit) {
+    return Records.with(
+        this, "boxLimit", boxLimit, "conversationLimit", conversationLimit, "nameLimit", nameLimit);
   }
 }

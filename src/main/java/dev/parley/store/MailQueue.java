@@ -4,13 +4,13 @@ import static dev.parley.store.MailColumn.LETTERS;
 import static dev.parley.store.MailColumn.QUEUE;
 
 import dev.parley.bus.Letter;
-import dev.parley.bus.Posted;
+import dev.parley.bus.PostResult;
 import dev.parley.store.MailBatch.Counted;
 import dev.parley.store.MailBatch.Counter;
 import java.util.Arrays;
 import org.rocksdb.RocksDBException;
 
-/** Letters that wait, in the order in which they were posted, and who has how many of them. */
+/** The queues of waiting messages, with counts for each sender and recipient. */
 final class MailQueue {
 
   private final MailBatch batch;
@@ -21,14 +21,14 @@ final class MailQueue {
     this.boxLimit = boxLimit;
   }
 
-  /** Why a letter cannot wait, null if it can. */
-  Posted.Kind refusal(Letter letter, int quota) throws RocksDBException {
+  /** Why a message can't be queued, null if it can. */
+  PostResult.Kind refusal(Letter letter, int quota) throws RocksDBException {
     byte[] sender = MailKeys.sender(letter.realm(), letter.from());
     if (batch.counter(Counted.SENT, sender).count() >= quota) {
-      return Posted.Kind.OVER_QUOTA;
+      return PostResult.Kind.OVER_QUOTA;
     }
     byte[] box = MailKeys.box(letter.realm(), letter.to());
-    return batch.counter(Counted.BOX, box).count() >= boxLimit ? Posted.Kind.BOX_FULL : null;
+    return batch.counter(Counted.BOX, box).count() >= boxLimit ? PostResult.Kind.BOX_FULL : null;
   }
 
   boolean holds(Letter letter, long sequence) throws RocksDBException {
@@ -46,7 +46,7 @@ final class MailQueue {
     batch.counter(Counted.BOX, box, inBox.plus(1).marked(first));
   }
 
-  /** Takes a letter out of a box, and away if it has no history; nothing if it is not there. */
+  /** Removes a message from a queue, and deletes it if it has no history. Ignores unknown ones. */
   void remove(byte[] box, long sequence) throws RocksDBException {
     byte[] key = MailKeys.at(box, sequence);
     byte[] row = batch.get(QUEUE, key);

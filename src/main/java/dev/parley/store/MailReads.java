@@ -2,9 +2,9 @@ package dev.parley.store;
 
 import static dev.parley.store.MailColumn.CONVERSATIONS;
 import static dev.parley.store.MailColumn.COUNTERS;
-import static dev.parley.store.MailColumn.FACTS;
 import static dev.parley.store.MailColumn.LETTERS;
 import static dev.parley.store.MailColumn.QUEUE;
+import static dev.parley.store.MailColumn.VALUES;
 
 import dev.parley.bus.LetterPage;
 import dev.parley.bus.LetterPage.Kept;
@@ -12,7 +12,7 @@ import dev.parley.bus.LetterPage.Status;
 import dev.parley.bus.MailClient;
 import dev.parley.bus.MailQuery;
 import dev.parley.bus.MailStats;
-import dev.parley.bus.Waiting;
+import dev.parley.bus.WaitingLetter;
 import dev.parley.protocol.Bytes;
 import dev.parley.store.MailBatch.Counted;
 import dev.parley.store.MailBatch.Counter;
@@ -24,13 +24,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.rocksdb.RocksIterator;
 
-/** Answers questions about the mail. Any thread may ask; it waits for the disk. */
+/** Answers queries to the mail. Thread-safe; blocks on the disk. */
 final class MailReads {
 
-  /** A page of history ends behind the letter with which it becomes as large. */
+  /** A page of history ends with the message that reaches this size. */
   private static final int HISTORY_BYTES = 1 << 20;
 
-  /** The same for a page of a queue, which is on its way to one client at once. */
+  /** The same for a page of a queue, which is sent to one client at once. */
   private static final int QUEUE_BYTES = 128 << 10;
 
   private static final byte[] LAST_ID = new byte[MailKeys.ID];
@@ -42,9 +42,9 @@ final class MailReads {
   private final Database database;
   private final AtomicInteger queued;
   private final AtomicLong logged;
-  private final Health health;
+  private final StoreHealth health;
 
-  MailReads(Database database, AtomicInteger queued, AtomicLong logged, Health health) {
+  MailReads(Database database, AtomicInteger queued, AtomicLong logged, StoreHealth health) {
     this.database = database;
     this.queued = queued;
     this.logged = logged;
@@ -56,8 +56,8 @@ final class MailReads {
       return queue(asked);
     } else if (query instanceof MailQuery.History asked) {
       return history(asked);
-    } else if (query instanceof MailQuery.Known asked) {
-      return known(asked);
+    } else if (query instanceof MailQuery.ValueOf asked) {
+      return value(asked);
     }
     return stats();
   }
@@ -68,7 +68,7 @@ final class MailReads {
     if (there.count() == 0) {
       return new MailQuery.Letters(List.of());
     }
-    List<Waiting> letters = new ArrayList<>();
+    List<WaitingLetter> letters = new ArrayList<>();
     int limit = Math.min(asked.limit(), MailClient.MAX_LETTERS);
     int bytes = 0;
     try (RocksIterator rows = database.scan(QUEUE)) {
@@ -89,8 +89,8 @@ final class MailReads {
     return new MailQuery.Letters(letters);
   }
 
-  private static Waiting waiting(long sequence, LetterRow row) {
-    return new Waiting(
+  private static WaitingLetter waiting(long sequence, LetterRow row) {
+    return new WaitingLetter(
         sequence,
         row.timeMs(),
         row.idText(),
@@ -99,7 +99,7 @@ final class MailReads {
         row.letter().content());
   }
 
-  /** Null if it was taken since the iterator was opened. */
+  /** Null if it was deleted since the iterator was opened. */
   private LetterRow letter(long sequence) {
     byte[] row = database.get(LETTERS, MailKeys.sequence(sequence));
     return row == null ? null : LetterRow.decode(row);
@@ -167,11 +167,11 @@ final class MailReads {
         status);
   }
 
-  private MailQuery.Fact known(MailQuery.Known asked) {
+  private MailQuery.NameValue value(MailQuery.ValueOf asked) {
     byte[] realm = MailKeys.realm(asked.realm());
     byte[] box = MailKeys.box(asked.realm(), asked.name());
-    byte[] row = database.get(FACTS, MailKeys.fact(realm, box));
-    return new MailQuery.Fact(
+    byte[] row = database.get(VALUES, MailKeys.value(realm, box));
+    return new MailQuery.NameValue(
         row == null ? null : Bytes.of(Keys.slice(row, Long.BYTES, row.length - Long.BYTES)));
   }
 

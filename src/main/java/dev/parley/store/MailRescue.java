@@ -2,16 +2,16 @@ package dev.parley.store;
 
 import static dev.parley.store.MailColumn.CHECKPOINTS;
 import static dev.parley.store.MailColumn.CONVERSATIONS;
-import static dev.parley.store.MailColumn.FACTS;
-import static dev.parley.store.MailColumn.FACTS_BY_AGE;
 import static dev.parley.store.MailColumn.LETTERS;
 import static dev.parley.store.MailColumn.LOG;
 import static dev.parley.store.MailColumn.LOG_START;
 import static dev.parley.store.MailColumn.QUEUE;
 import static dev.parley.store.MailColumn.REPEATS;
+import static dev.parley.store.MailColumn.VALUES;
+import static dev.parley.store.MailColumn.VALUES_BY_AGE;
 
 import dev.parley.bus.Letter;
-import dev.parley.store.Layout.Family;
+import dev.parley.store.DatabaseLayout.Family;
 import dev.parley.store.MailBatch.Counted;
 import dev.parley.store.MailBatch.Counter;
 import java.util.Arrays;
@@ -20,16 +20,16 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /**
- * Rescues the mail: letters, who waits for them, facts and the log are taken over, everything else
- * is derived from them anew.
+ * Copies the mail into a new database: messages, queues, values of names and the audit log. All
+ * other rows are computed from them.
  *
- * <p>A table still holds letters that were delivered and deleted later. The old database knows
- * which ones, if it can be opened; if not, they are delivered again.
+ * <p>Tables may still contain messages that were deleted after delivery. The old database shows
+ * which ones if it can be opened; otherwise they are delivered again.
  */
 final class MailRescue implements Rescue {
 
   private static final Set<MailColumn> TAKEN =
-      Set.of(LETTERS, QUEUE, FACTS, LOG, CHECKPOINTS, LOG_START);
+      Set.of(LETTERS, QUEUE, VALUES, LOG, CHECKPOINTS, LOG_START);
 
   private static final int AT_ONCE = 500;
 
@@ -47,7 +47,7 @@ final class MailRescue implements Rescue {
 
   private static Database openIfPossible(StoreOptions damaged) {
     try {
-      return Database.openReadOnly(damaged, Layout.MAIL);
+      return Database.openReadOnly(damaged, DatabaseLayout.MAIL);
     } catch (StoreException e) {
       return null;
     }
@@ -91,8 +91,8 @@ final class MailRescue implements Rescue {
         return true;
       }
     }
-    // Facts and the start of the log begin with a number that only grows.
-    byte[] known = family == FACTS || family == LOG_START ? batch.get(family, key) : null;
+    // Values of names and the start of the log begin with an increasing number.
+    byte[] known = family == VALUES || family == LOG_START ? batch.get(family, key) : null;
     return known == null || Keys.longAt(known, 0) <= Keys.longAt(value, 0);
   }
 
@@ -101,8 +101,8 @@ final class MailRescue implements Rescue {
     try {
       flush();
       each(LETTERS, this::letter);
-      each(QUEUE, this::waitsFor);
-      each(FACTS, this::fact);
+      each(QUEUE, this::queueEntry);
+      each(VALUES, this::nameValue);
     } catch (RocksDBException e) {
       throw cannotWrite(e);
     }
@@ -133,7 +133,7 @@ final class MailRescue implements Rescue {
     }
     if (letter.hasHistory()) {
       byte[] pair = MailKeys.pair(letter.realm(), letter.from(), letter.to());
-      byte[] content = LogEntry.sha256().digest(letter.content().view());
+      byte[] content = AuditEntry.sha256().digest(letter.content().view());
       Counter together = batch.counter(Counted.CONVERSATION, pair).plus(1);
       batch.put(CONVERSATIONS, MailKeys.conversation(pair, row.timeMs(), row.id()), key);
       batch.put(REPEATS, MailKeys.repeat(letter), MailKeys.join(key, content));
@@ -142,22 +142,22 @@ final class MailRescue implements Rescue {
     }
   }
 
-  /** A place in a queue whose letter is lost is of no use. */
-  private void waitsFor(byte[] key, byte[] value) throws RocksDBException {
+  /** Copies a queue entry, unless its message is lost. */
+  private void queueEntry(byte[] key, byte[] value) throws RocksDBException {
     byte[] sequence = Keys.slice(key, MailKeys.NAME, MailKeys.SEQUENCE);
     if (batch.get(LETTERS, sequence) == null) {
       batch.delete(QUEUE, key);
     }
   }
 
-  private void fact(byte[] key, byte[] value) throws RocksDBException {
+  private void nameValue(byte[] key, byte[] value) throws RocksDBException {
     byte[] realm = Arrays.copyOf(key, MailKeys.NAME);
-    long stamp = Keys.longAt(value, 0);
+    long order = Keys.longAt(value, 0);
     byte[] box = Keys.slice(key, MailKeys.NAME, MailKeys.NAME);
-    batch.put(FACTS_BY_AGE, MailKeys.at(realm, stamp), box);
-    batch.counter(Counted.FACTS, realm, batch.counter(Counted.FACTS, realm).plus(1));
-    long last = batch.counter(Counted.STAMPS, MailFacts.ALL).mark();
-    batch.counter(Counted.STAMPS, MailFacts.ALL, new Counter(1, Math.max(last, stamp)));
+    batch.put(VALUES_BY_AGE, MailKeys.at(realm, order), box);
+    batch.counter(Counted.VALUES, realm, batch.counter(Counted.VALUES, realm).plus(1));
+    long last = batch.counter(Counted.LAST_ORDER, MailValues.ALL).mark();
+    batch.counter(Counted.LAST_ORDER, MailValues.ALL, new Counter(1, Math.max(last, order)));
   }
 
   private void written() throws RocksDBException {

@@ -4,7 +4,7 @@ import dev.parley.bus.Addresses;
 import dev.parley.bus.MailChange;
 import dev.parley.bus.MailChange.Done;
 import dev.parley.bus.MailQuery;
-import dev.parley.bus.Posted;
+import dev.parley.bus.PostResult;
 import dev.parley.bus.Refusal;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The only writer of the mail, on one worker thread. All changes that wait when it gets to work
- * share one write, one signature in the log and one sync; then they are answered, in order.
+ * The only writer of the mail, on one worker thread (group commit): all waiting changes share one
+ * write, one signature in the audit log and one sync, and are then answered in order.
  */
 final class MailVerticle extends VerticleBase {
 
@@ -30,7 +30,7 @@ final class MailVerticle extends VerticleBase {
   private static final long EXPIRY_SOON_MS = 5_000;
   private static final int EXPIRY_CHUNK = 500;
 
-  /** Of letters that wait for the writer. */
+  /** The most bytes of messages that wait for the writer. */
   private static final int QUEUE_BYTES = 32 << 20;
 
   private final StoreOptions options;
@@ -38,12 +38,10 @@ final class MailVerticle extends VerticleBase {
   private final MailWrites writes;
   private final AtomicInteger queued;
   private final AtomicLong logged;
-  private final Health health;
+  private final StoreHealth health;
   private final DiskGuard disk;
   private MessageConsumer<MailChange.Batch> consumer;
-  private List<Message<MailChange.Batch>> waiting = new ArrayList<>();
-  private int waitingBytes;
-  private boolean stopped;
+  private WriteQueue<MailChange.Batch> queue;
 
   MailVerticle(
       StoreOptions options,
@@ -52,7 +50,7 @@ final class MailVerticle extends VerticleBase {
       MailWrites writes,
       AtomicInteger queued,
       AtomicLong logged,
-      Health health) {
+      StoreHealth health) {
     this.options = options;
     this.addresses = addresses;
     this.writes = writes;
@@ -66,8 +64,9 @@ final class MailVerticle extends VerticleBase {
   public Future<?> start() {
     disk.start(vertx);
     vertx.setTimer(EXPIRY_SOON_MS, timer -> expire());
+    queue = new WriteQueue<>(context, bounds(), queued, disk, health, this::commit);
     consumer =
-        vertx.eventBus().<MailChange.Batch>localConsumer(addresses.mail()).handler(this::enqueue);
+        vertx.eventBus().<MailChange.Batch>localConsumer(addresses.mail()).handler(queue::add);
     return consumer.completion();
   }
 
@@ -77,44 +76,19 @@ final class MailVerticle extends VerticleBase {
         .unregister()
         .onComplete(
             silent -> {
-              drain();
-              disk.syncIfNeeded();
-              stopped = true;
+              queue.stop();
               writes.close();
             })
         .compose(closed -> Store.afterQueuedTasks(context));
   }
 
-  private void enqueue(Message<MailChange.Batch> message) {
-    if (stopped) {
-      refuse(message, Refusal.UNAVAILABLE, "the node is stopping");
-      return;
-    }
-    int changes = message.body().changes().size();
-    int bytes = message.body().changes().stream().mapToInt(MailChange::bytes).sum();
-    if (queued.get() + changes > options.queueLimit() || waitingBytes + bytes > QUEUE_BYTES) {
-      refuse(message, Refusal.OVERLOADED, "too much waits to be written");
-      return;
-    }
-    queued.addAndGet(changes);
-    waitingBytes += bytes;
-    waiting.add(message);
-    if (waiting.size() == 1) {
-      // Runs behind the changes that have arrived meanwhile, and takes them all.
-      context.runOnContext(turn -> drain());
-    }
-  }
-
-  private void drain() {
-    List<Message<MailChange.Batch>> taken = waiting;
-    waiting = new ArrayList<>();
-    waitingBytes = 0;
-    if (!disk.mayWrite()) {
-      taken.forEach(message -> refuse(message, Refusal.UNAVAILABLE, health.reason()));
-    } else if (!taken.isEmpty()) {
-      commit(taken);
-    }
-    taken.forEach(message -> queued.addAndGet(-message.body().changes().size()));
+  private WriteQueue.Bounds<MailChange.Batch> bounds() {
+    return new WriteQueue.Bounds<>(
+        batch -> batch.changes().size(),
+        options.queueLimit(),
+        batch -> batch.changes().stream().mapToLong(MailChange::bytes).sum(),
+        QUEUE_BYTES,
+        false);
   }
 
   private void commit(List<Message<MailChange.Batch>> taken) {
@@ -131,7 +105,7 @@ final class MailVerticle extends VerticleBase {
       LOG.error("cannot write the mail: {}", e.getMessage());
       writes.reset();
       disk.failed("the mail cannot be written: " + e.getMessage());
-      taken.forEach(message -> refuse(message, Refusal.UNAVAILABLE, health.reason()));
+      queue.refuseAll(taken);
       return;
     }
     logged.set(writes.logged());
@@ -141,20 +115,16 @@ final class MailVerticle extends VerticleBase {
   }
 
   private Done apply(MailChange.Batch batch) throws RocksDBException {
-    List<Posted> posted = new ArrayList<>(batch.changes().size());
+    List<PostResult> posted = new ArrayList<>(batch.changes().size());
     for (MailChange change : batch.changes()) {
       posted.add(writes.apply(change));
     }
     return new Done(posted);
   }
 
-  private static void refuse(Message<?> message, Refusal refusal, String detail) {
-    message.fail(refusal.ordinal(), detail);
-  }
-
-  /** One chunk a turn, so that letters are posted in between. */
+  /** Deletes one chunk, so that messages can be posted before the next. */
   private void expire() {
-    if (stopped) {
+    if (queue.isStopped()) {
       return;
     }
     boolean more = false;
@@ -162,7 +132,7 @@ final class MailVerticle extends VerticleBase {
       disk.writing();
       more = writes.expire(EXPIRY_CHUNK) == EXPIRY_CHUNK | writes.expireLog();
     } catch (RocksDBException | RuntimeException e) {
-      LOG.error("cannot expire letters: {}", e.getMessage());
+      LOG.error("cannot delete expired messages: {}", e.getMessage());
       writes.reset();
     }
     if (more) {
@@ -172,7 +142,7 @@ final class MailVerticle extends VerticleBase {
     }
   }
 
-  /** Answers questions on a worker thread of its own. */
+  /** Answers queries on its own worker thread. */
   static final class Reader extends VerticleBase {
 
     private final Addresses addresses;
@@ -197,7 +167,7 @@ final class MailVerticle extends VerticleBase {
         message.reply(reads.answer(message.body()));
       } catch (RuntimeException e) {
         LOG.error("cannot answer {}", message.body().getClass().getSimpleName(), e);
-        refuse(message, Refusal.UNAVAILABLE, "the mail cannot be read");
+        WriteQueue.refuse(message, Refusal.UNAVAILABLE, "the mail cannot be read");
       }
     }
   }

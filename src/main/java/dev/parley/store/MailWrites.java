@@ -6,8 +6,8 @@ import static dev.parley.store.MailColumn.REPEATS;
 
 import dev.parley.bus.Letter;
 import dev.parley.bus.MailChange;
-import dev.parley.bus.Posted;
-import dev.parley.bus.Posted.Kind;
+import dev.parley.bus.PostResult;
+import dev.parley.bus.PostResult.Kind;
 import dev.parley.protocol.Hlc;
 import dev.parley.store.MailBatch.Counted;
 import dev.parley.store.MailBatch.Counter;
@@ -19,12 +19,12 @@ import java.util.function.Supplier;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/** Changes the mail, many changes a write. For one thread. */
+/** Applies changes to the mail, many in one write. For one thread. */
 final class MailWrites implements AutoCloseable {
 
   /**
-   * Letters of a conversation get times of their own, so that a reader who knows only times misses
-   * none. Who writes faster for long gets equal times rather than ones far ahead of the clock.
+   * The times of a conversation's messages are distinct, so that a client can page by time alone.
+   * They may run ahead of the clock by this much; above it, messages get equal times.
    */
   private static final long AHEAD_MS = 1_000;
 
@@ -34,9 +34,9 @@ final class MailWrites implements AutoCloseable {
   private final ExpiryClock expiryClock;
   private final Supplier<UUID> ids;
   private final MailBatch batch;
-  private final LogWriter log;
+  private final AuditLogWriter log;
   private final MailQueue queue;
-  private final MailFacts facts;
+  private final MailValues values;
   private long expiredTo;
 
   MailWrites(
@@ -51,30 +51,30 @@ final class MailWrites implements AutoCloseable {
     this.expiryClock = expiryClock;
     this.ids = ids;
     batch = new MailBatch(database);
-    log = new LogWriter(database, options.signer());
+    log = new AuditLogWriter(database, options.signer());
     queue = new MailQueue(batch, options.boxLimit());
-    facts = new MailFacts(batch, options.nameLimit());
+    values = new MailValues(batch, options.nameLimit());
   }
 
-  /** Applies a change; it is there once it is {@linkplain #write written}. */
-  Posted apply(MailChange change) throws RocksDBException {
+  /** Applies a change, which becomes visible with {@link #write}. */
+  PostResult apply(MailChange change) throws RocksDBException {
     if (change instanceof MailChange.Post post) {
       return post(post);
     }
-    if (change instanceof MailChange.Missed missed) {
-      missed(missed.letter(), missed.posted());
-    } else if (change instanceof MailChange.Taken taken) {
-      byte[] box = MailKeys.box(taken.realm(), taken.to());
-      for (long sequence : taken.sequences()) {
+    if (change instanceof MailChange.Enqueue enqueue) {
+      enqueue(enqueue.letter(), enqueue.posted());
+    } else if (change instanceof MailChange.Delivered delivered) {
+      byte[] box = MailKeys.box(delivered.realm(), delivered.to());
+      for (long sequence : delivered.sequences()) {
         queue.remove(box, sequence);
       }
-    } else if (change instanceof MailChange.Know know) {
-      facts.know(know);
+    } else if (change instanceof MailChange.SetValue set) {
+      values.set(set);
     }
     return MailChange.Done.NOTHING;
   }
 
-  /** Writes all that was applied, or nothing of it. */
+  /** Writes all applied changes atomically. */
   void write() throws RocksDBException {
     log.sign(batch);
     batch.write();
@@ -82,7 +82,7 @@ final class MailWrites implements AutoCloseable {
     batch.clear();
   }
 
-  /** Forgets what was applied and not written. */
+  /** Discards applied changes that were not written. */
   void reset() {
     log.reset();
     batch.clear();
@@ -92,35 +92,35 @@ final class MailWrites implements AutoCloseable {
     return log.length();
   }
 
-  private Posted post(MailChange.Post post) throws RocksDBException {
+  private PostResult post(MailChange.Post post) throws RocksDBException {
     Letter letter = post.letter();
-    byte[] content = LogEntry.sha256().digest(letter.content().view());
+    byte[] content = AuditEntry.sha256().digest(letter.content().view());
     if (letter.hasHistory()) {
-      Posted before = repeated(letter);
+      PostResult before = repeated(letter);
       if (before != null) {
         return before;
       }
     }
     Kind refusal = post.away() ? queue.refusal(letter, post.quota()) : null;
-    return refusal == null ? keep(letter, post.away(), content) : Posted.refused(refusal);
+    return refusal == null ? keep(letter, post.away(), content) : PostResult.refused(refusal);
   }
 
-  private Posted repeated(Letter letter) throws RocksDBException {
+  private PostResult repeated(Letter letter) throws RocksDBException {
     byte[] known = batch.get(REPEATS, MailKeys.repeat(letter));
     if (known == null) {
       return null;
     }
     long sequence = Keys.longAt(known, 0);
     LetterRow row = LetterRow.decode(batch.get(LETTERS, MailKeys.sequence(sequence)));
-    return new Posted(Kind.REPEATED, row.idText(), sequence, row.timeMs(), row.wasAway());
+    return new PostResult(Kind.REPEATED, row.idText(), sequence, row.timeMs(), row.wasAway());
   }
 
-  private Posted keep(Letter letter, boolean away, byte[] content) throws RocksDBException {
+  private PostResult keep(Letter letter, boolean away, byte[] content) throws RocksDBException {
     byte[] pair = MailKeys.pair(letter.realm(), letter.from(), letter.to());
     Counter together =
         letter.hasHistory() ? batch.counter(Counted.CONVERSATION, pair) : Counter.NONE;
     long timeMs = after(together.mark());
-    LogEntry entry = log.append(batch, timeMs, letter, content);
+    AuditEntry entry = log.append(batch, timeMs, letter, content);
     byte[] id = LetterRow.id(ids.get());
     LetterRow row = new LetterRow(timeMs, away, id, entry.hash().view(), letter);
     byte[] sequence = MailKeys.sequence(entry.sequence());
@@ -136,26 +136,26 @@ final class MailWrites implements AutoCloseable {
     if (away) {
       queue.add(letter, entry.sequence());
     }
-    return new Posted(Kind.KEPT, row.idText(), entry.sequence(), timeMs, away);
+    return new PostResult(Kind.KEPT, row.idText(), entry.sequence(), timeMs, away);
   }
 
   private long after(long lastMs) {
     long now = clock.millis();
     if (lastMs < now || lastMs > now + Hlc.DAY_MS) {
-      // The last one is older, or of a clock that was ahead by days and was put back.
+      // The last message is older, or the clock was far ahead and has been corrected.
       return now;
     }
     return Math.max(lastMs, Math.min(lastMs + 1, now + AHEAD_MS));
   }
 
-  private void missed(Letter letter, Posted posted) throws RocksDBException {
+  private void enqueue(Letter letter, PostResult posted) throws RocksDBException {
     byte[] key = MailKeys.sequence(posted.sequence());
     if (queue.holds(letter, posted.sequence())) {
       return;
     }
     byte[] kept = batch.get(LETTERS, key);
     if (letter.hasHistory() && kept == null) {
-      // It is older than anything that is kept.
+      // It has expired.
       return;
     }
     LetterRow row =
@@ -164,14 +164,14 @@ final class MailWrites implements AutoCloseable {
                 posted.timeMs(),
                 true,
                 LetterRow.id(UUID.fromString(posted.id())),
-                new byte[LogEntry.HASH],
+                new byte[AuditEntry.HASH],
                 letter)
             : LetterRow.decode(kept).waiting();
     batch.put(LETTERS, key, row.encode());
     queue.add(letter, posted.sequence());
   }
 
-  /** Deletes the oldest letters of a conversation that became too long, many at a time. */
+  /** Deletes the oldest messages of a conversation that is too long, many at a time. */
   private void shorten(byte[] pair, int count) throws RocksDBException {
     int limit = options.conversationLimit();
     if (count <= limit + limit / 8) {
@@ -205,7 +205,7 @@ final class MailWrites implements AutoCloseable {
   }
 
   /**
-   * Deletes letters that are too old, at most so many, and writes that.
+   * Deletes expired messages, at most {@code limit}, and writes the change.
    *
    * @return how many
    */
@@ -223,14 +223,14 @@ final class MailWrites implements AutoCloseable {
       }
     }
     write();
-    expiryClock.keep();
+    expiryClock.store();
     expiredTo = last;
     return deleted;
   }
 
   /**
-   * The last letter of at most so many from before the cutoff, -1 if there is none. Those between
-   * them that are later than now are as old: a clock was ahead when they came.
+   * The last of at most {@code limit} messages before the cutoff, -1 if there is none. Messages
+   * with a time in the future count as old: the clock was ahead when they arrived.
    */
   private long endOfOld(long cutoffMs, int limit) {
     long latest = expiryClock.latestMs() + AHEAD_MS;
@@ -250,7 +250,7 @@ final class MailWrites implements AutoCloseable {
     return end;
   }
 
-  /** Removes entries of the log that are too old; whether there may be more of them. */
+  /** Removes expired entries of the audit log; true if there may be more. */
   boolean expireLog() throws RocksDBException {
     return !options.keepLog().isZero()
         && log.removeBefore(
@@ -259,7 +259,7 @@ final class MailWrites implements AutoCloseable {
 
   @Override
   public void close() {
-    expiryClock.keepAtLast();
+    expiryClock.storeBeforeClosing();
     batch.close();
   }
 }

@@ -1,33 +1,53 @@
 package dev.parley.store;
 
-import static dev.parley.protocol.GroupReplay.ORDER;
-
 import dev.parley.bus.Outcome;
 import dev.parley.bus.Refusal;
 import dev.parley.bus.Submission.Source;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Fingerprint;
-import dev.parley.protocol.GroupReplay;
-import dev.parley.protocol.GroupReplay.Effect;
+import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.HybridClock;
-import dev.parley.protocol.Ids;
 import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.Membership;
-import dev.parley.protocol.OpType;
 import dev.parley.protocol.RecordCodec;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
 
 /**
- * Applies membership ops: a set by id, of two copies the one with the lowest (hlc, observed,
- * origin, sig). What the set means is kept in derived rows: an op that comes last is applied to
- * them, for any other the chat is replayed, once for all such ops of a batch.
+ * Applies membership ops: a set by id, of two copies the one with the lowest (hlc, origin, sig).
+ * What the set means is kept in derived rows. Each op changes these by a {@link GroupUpdate}; where
+ * that cannot do, the group waits for a {@link GroupReplay}, which runs beside the writer.
  */
 final class MemberWrites {
+
+  /** Ops that may have waited for one that arrives, before the group is replayed instead. */
+  private static final int MAX_RELEASED = 256;
+
+  /** Ops kept in memory until a replay is done; behind them it begins anew. */
+  private static final int MAX_POSTPONED = 1_000;
+
+  private static final byte[] NOTHING = {};
+
+  /** What came for a group since its replay began. */
+  private static final class Postponed {
+    final List<MemberOp> ops = new ArrayList<>();
+    boolean again;
+
+    void add(MemberOp op) {
+      if (ops.size() < MAX_POSTPONED) {
+        ops.add(op);
+      } else {
+        again = true;
+      }
+    }
+  }
 
   private final Database database;
   private final Batch batch;
@@ -35,8 +55,10 @@ final class MemberWrites {
   private final GroupRows groups;
   private final InboxRows inbox;
 
-  /** Ops of the batch whose chats are yet to be replayed. */
-  private final Map<Hash, List<MemberOp>> unplayed = new LinkedHashMap<>();
+  /** Groups whose rows do not follow from their ops now. */
+  private final Map<Hash, Postponed> postponed = new LinkedHashMap<>();
+
+  private List<Hash> toReplay = new ArrayList<>();
 
   MemberWrites(Database database, Batch batch, HybridClock clock, InboxRows inbox) {
     this.database = database;
@@ -44,125 +66,59 @@ final class MemberWrites {
     this.clock = clock;
     this.groups = new GroupRows(database);
     this.inbox = inbox;
-    batch.beforeWrite(this::complete);
+    try (RocksIterator rows = database.scan(Column.REPLAYS)) {
+      for (rows.seekToFirst(); rows.isValid(); rows.next()) {
+        postponed.put(Hash.of(rows.key()), new Postponed());
+        toReplay.add(Hash.of(rows.key()));
+      }
+    }
   }
 
   Outcome apply(MemberOp op, Source source) throws RocksDBException {
     batch.settle(op.key());
     byte[] seen = database.get(Column.SEEN_MEMBER, op.key().view());
     if (seen != null) {
-      return applyKnown(op, Seen.of(seen), source);
+      return applyKnown(op, IndexEntry.of(seen), source);
     }
-    return source == Source.LOCAL ? applyLocal(op) : storeUnplayed(op);
-  }
-
-  /** Replays what was gathered: a written op and what derives from it must not come apart. */
-  private void complete() throws RocksDBException {
-    for (Map.Entry<Hash, List<MemberOp>> entry : unplayed.entrySet()) {
-      List<MemberOp> ops = entry.getValue();
-      if (ops.size() == 1 && groups.isNewest(ops.get(0))) {
-        GroupReplay.apply(ops.get(0), new GroupWrites(groups, batch, inbox, entry.getKey()));
-      } else {
-        List<MemberOp> all = groups.ops(entry.getKey());
-        all.addAll(ops);
-        new GroupRebuild(database, batch, inbox, entry.getKey()).replay(all);
+    batch.settle(op.chat());
+    MemberOp stamped = op;
+    if (source != Source.REPLICA) {
+      stamped = op.stamped(clock.tick());
+      Refusal refusal =
+          new GroupPermissions(groups, op.chat(), GroupOp.of(op), source == Source.UNDO)
+              .refusal(id -> isKnown(op.chat(), id));
+      if (refusal != null) {
+        return Outcome.refused(op.key(), refusal);
       }
     }
-    unplayed.clear();
-  }
-
-  /** Drops what was gathered and not written. */
-  void forget() {
-    unplayed.clear();
-  }
-
-  private Outcome applyLocal(MemberOp op) throws RocksDBException {
-    batch.settle(op.chat());
-    Membership target =
-        op.type() == OpType.REMOVE ? groups.membership(op.chat(), op.target()) : null;
-    long hlc = clock.tick();
-    if (target != null && target.added() > hlc) {
-      // A clock was ahead: a remove from before the add would cancel nothing.
-      return Outcome.refused(op.key(), Refusal.TOO_EARLY);
-    }
-    long observed = target == null ? 0 : target.added();
-    MemberOp stamped =
-        op.stamped(hlc, op.type() == OpType.REMOVE ? observed : MemberOp.NOT_OBSERVED);
-    if (!groups.isNewest(stamped)) {
-      return applyBetween(stamped);
-    }
-    if (op.type() == OpType.CREATE && op.chat().equals(Ids.groupChat(op.author(), op.nonce()))) {
-      inbox.accept(op);
-    }
-    GroupWrites state = new GroupWrites(groups, batch, inbox, op.chat());
-    Effect effect = GroupReplay.apply(stamped, state);
-    if (effect != Effect.APPLIED) {
-      return Outcome.refused(op.key(), refusal(effect));
-    }
-    inbox.accept(op);
+    inbox.accept(stamped);
     store(stamped);
-    return Outcome.stored(op.key(), stamped.hlc());
+    update(stamped);
+    return Outcome.stored(stamped.key(), stamped.hlc());
   }
 
-  /**
-   * Applies an op where a clock was ahead and the group has ops with later stamps. Its place in the
-   * replay decides whether it has an effect, here as everywhere.
-   */
-  private Outcome applyBetween(MemberOp op) throws RocksDBException {
-    List<MemberOp> all = groups.ops(op.chat());
-    List<MemberOp> before = all.stream().filter(one -> ORDER.compare(one, op) < 0).toList();
-    Effect effect = GroupReplay.apply(op, GroupRebuild.derive(op.chat(), before));
-    if (effect != Effect.APPLIED) {
-      Effect later = GroupReplay.apply(op, GroupRebuild.derive(op.chat(), all));
-      return Outcome.refused(
-          op.key(), later == Effect.APPLIED ? Refusal.TOO_EARLY : refusal(effect));
-    }
-    inbox.accept(op);
-    store(op);
-    all.add(op);
-    new GroupRebuild(database, batch, inbox, op.chat()).replay(all);
-    return Outcome.stored(op.key(), op.hlc());
+  private boolean isKnown(Hash chat, Hash op) {
+    return groups.place(chat, op) != null
+        || postponed.containsKey(chat) && groups.op(chat, op) != null;
   }
 
-  private static Refusal refusal(Effect effect) {
-    return switch (effect) {
-      case NOT_THE_CREATOR -> Refusal.INVALID;
-      case EXISTS_ALREADY -> Refusal.EXISTS;
-      case OTHER_KIND -> Refusal.OTHER_KIND;
-      case NO_SUCH_GROUP, NOT_MEMBER -> Refusal.NOT_MEMBER;
-      case NOT_ADMIN -> Refusal.NOT_ADMIN;
-      default -> Refusal.NOT_FOUND;
-    };
-  }
-
-  private Outcome applyKnown(MemberOp op, Seen seen, Source source) throws RocksDBException {
-    if (source == Source.LOCAL || op.hlc() > seen.hlc()) {
+  private Outcome applyKnown(MemberOp op, IndexEntry seen, Source source) throws RocksDBException {
+    if (source != Source.REPLICA || op.hlc() > seen.hlc()) {
       return Outcome.known(op.key(), seen.hlc());
     }
-    byte[] place = GroupKeys.op(op.chat(), seen.hlc(), op.key());
-    MemberOp held =
-        (MemberOp) RecordCodec.decode(Domain.MEMBERS, database.get(Column.MEMBERS, place));
-    if (Copies.OPS.compare(op, held) >= 0) {
+    MemberOp held = groups.op(op.chat(), op.key());
+    if (ConflictOrder.ORDER.compare(op, held) >= 0) {
       return Outcome.known(op.key(), seen.hlc());
     }
     batch.write();
-    batch.delete(Column.MEMBERS, place);
     batch.unindex(Domain.MEMBERS, op.key(), seen);
     store(op);
-    List<MemberOp> all = groups.ops(op.chat());
-    all.remove(held);
-    all.add(op);
-    new GroupRebuild(database, batch, inbox, op.chat()).replay(all);
-    return Outcome.stored(op.key(), op.hlc());
-  }
-
-  private Outcome storeUnplayed(MemberOp op) throws RocksDBException {
-    if (!unplayed.containsKey(op.chat())) {
-      batch.settle(op.chat());
+    OpPlace place = groups.place(op.chat(), op.key());
+    boolean movesTime = place != null && place.time() == held.hlc() && op.hlc() < held.hlc();
+    if (movesTime || postponed.containsKey(op.chat())) {
+      // Also what names the op may take effect earlier now.
+      postpone(op.chat());
     }
-    inbox.accept(op);
-    store(op);
-    unplayed.computeIfAbsent(op.chat(), chat -> new ArrayList<>()).add(op);
     return Outcome.stored(op.key(), op.hlc());
   }
 
@@ -170,7 +126,175 @@ final class MemberWrites {
     byte[] encoded = RecordCodec.encode(op);
     batch.touch(op.key());
     batch.touch(op.chat());
-    batch.put(Column.MEMBERS, GroupKeys.op(op), encoded);
+    batch.put(Column.MEMBERS, GroupKeys.op(op.chat(), op.key()), encoded);
     batch.index(op, op.chat().view(), Fingerprint.ofEncoded(encoded));
+  }
+
+  /** Lets the rows of the group follow an op that was stored. */
+  private void update(MemberOp op) throws RocksDBException {
+    Postponed waiting = postponed.get(op.chat());
+    if (waiting != null) {
+      waiting.add(op);
+    } else if (updateRows(op)) {
+      release(op);
+    } else {
+      postpone(op.chat());
+    }
+  }
+
+  private boolean updateRows(MemberOp op) throws RocksDBException {
+    return new GroupUpdate(database, groups, batch, inbox, op.chat(), GroupOp.of(op)).run();
+  }
+
+  /** Goes on with ops that came before one that they name. */
+  private void release(MemberOp op) throws RocksDBException {
+    Hash chat = op.chat();
+    if (waitingFor(chat, op.key()).isEmpty()) {
+      return;
+    }
+    // If the node ends before all of them are released, the group is replayed at the next start.
+    batch.put(Column.REPLAYS, chat.view(), NOTHING);
+    Deque<Hash> arrived = new ArrayDeque<>(List.of(op.key()));
+    int released = 0;
+    while (!arrived.isEmpty()) {
+      batch.write();
+      Hash next = arrived.remove();
+      if (groups.place(chat, next) == null) {
+        continue;
+      }
+      for (Hash id : waitingFor(chat, next)) {
+        batch.delete(Column.MEMBERS, GroupKeys.waiting(chat, next, id));
+        if (++released > MAX_RELEASED || !updateRows(groups.op(chat, id))) {
+          postpone(chat);
+          return;
+        }
+        batch.write();
+        arrived.add(id);
+      }
+    }
+    batch.delete(Column.REPLAYS, chat.view());
+    batch.touch(chat);
+  }
+
+  private List<Hash> waitingFor(Hash chat, Hash op) {
+    byte[] prefix = GroupKeys.waitingFor(chat, op);
+    List<Hash> waiting = new ArrayList<>();
+    try (RocksIterator rows = database.within(Column.MEMBERS)) {
+      rows.seek(prefix);
+      while (rows.isValid()
+          && Keys.startsWith(rows.key(), prefix)
+          && waiting.size() <= MAX_RELEASED) {
+        waiting.add(GroupKeys.opOf(rows.key()));
+        rows.next();
+      }
+    }
+    return waiting;
+  }
+
+  // Replays.
+
+  private void postpone(Hash chat) throws RocksDBException {
+    batch.put(Column.REPLAYS, chat.view(), NOTHING);
+    batch.touch(chat);
+    Postponed before = postponed.putIfAbsent(chat, new Postponed());
+    if (before == null) {
+      toReplay.add(chat);
+    } else {
+      before.again = true;
+    }
+  }
+
+  /** The groups that have to be replayed, since the last call. */
+  List<Hash> takeToReplay() {
+    List<Hash> taken = toReplay;
+    toReplay = new ArrayList<>();
+    return taken;
+  }
+
+  /** To be called when all is written, before a group's ops are read for its replay. */
+  void beginReplay(Hash chat) {
+    postponed.put(chat, new Postponed());
+  }
+
+  /** Writes some of what a replay has found. */
+  void applyReplay(Hash chat, List<GroupReplay.Change> changes) throws RocksDBException {
+    GroupArrivals arrivals = new GroupArrivals();
+    for (GroupReplay.Change change : changes) {
+      change.addTo(batch);
+      if (change.column() == Column.CHATS_META) {
+        batch.write(); // The first change, which the arrivals of the others need.
+      } else {
+        note(chat, change, arrivals);
+      }
+    }
+    GroupRow group = groups.row(chat);
+    if (group != null) {
+      arrivals.addTo(batch, database, chat, group.group(), group.heads().get(0));
+    }
+    batch.touch(chat);
+    batch.write();
+  }
+
+  /** Lets inboxes and streams of events follow a row that a replay changes. */
+  private void note(Hash chat, GroupReplay.Change change, GroupArrivals arrivals)
+      throws RocksDBException {
+    byte form = change.key()[GroupKeys.FORM];
+    if (form == GroupKeys.MEMBER) {
+      Address user = GroupKeys.userOf(change.key());
+      MemberRow before = groups.member(chat, user);
+      MemberRow after =
+          change.value() == null ? MemberRow.STRANGER : MemberRow.decode(change.value());
+      inbox.member(chat, user, before.since(), after.since());
+      arrivals.member(user, before, after);
+    } else if (form == GroupKeys.LISTED && change.value() != null) {
+      Hash op = Hash.of(change.value());
+      arrivals.listed(op, groups.op(chat, op).target());
+    }
+  }
+
+  /** Goes on with what came since the replay began, when all that it found is written. */
+  void finishReplay(Hash chat) throws RocksDBException {
+    Postponed since = postponed.remove(chat);
+    if (since.again) {
+      postpone(chat);
+    }
+    for (MemberOp op : since.ops) {
+      if (groups.place(chat, op.key()) == null) {
+        update(op);
+      }
+      // Until all are done, the end of the node must not make it forget the rest.
+      batch.put(Column.REPLAYS, chat.view(), NOTHING);
+      batch.write();
+    }
+    if (!postponed.containsKey(chat)) {
+      batch.delete(Column.REPLAYS, chat.view());
+    }
+    batch.write();
+    batch.forgetMessages(chat);
+  }
+
+  /** Replays all groups that need it, where no client waits meanwhile; returns how many. */
+  int replayAll() throws RocksDBException {
+    int replays = 0;
+    for (List<Hash> chats = takeToReplay(); !chats.isEmpty(); chats = takeToReplay()) {
+      for (Hash chat : chats) {
+        beginReplay(chat);
+        List<GroupReplay.Change> changes = GroupReplay.of(database, chat);
+        if (changes != null) {
+          applyReplay(chat, changes);
+          finishReplay(chat);
+        }
+        replays++;
+      }
+    }
+    return replays;
+  }
+
+  /** After a failed write: what was postponed may not be stored. */
+  void forget() {
+    for (Postponed waiting : postponed.values()) {
+      waiting.again = true;
+      waiting.ops.clear();
+    }
   }
 }

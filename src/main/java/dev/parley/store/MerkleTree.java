@@ -5,9 +5,9 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * The tree of one domain: 65 536 leaves, each the XOR of the elements in its bucket, 256 inner
- * nodes and a root. Inner hashes are computed when asked for, so an insert is one XOR. About 2.1 MB
- * whatever the number of records.
+ * The Merkle tree of a domain: 65 536 leaves, each the XOR of the elements in its bucket, 256 inner
+ * nodes and a root. Inner hashes are computed lazily, so an insert is one XOR. It always needs
+ * about 2.1 MB.
  */
 public final class MerkleTree {
 
@@ -15,7 +15,7 @@ public final class MerkleTree {
   public static final int PARENTS = 256;
   public static final int HASH = 32;
 
-  /** Bytes of the leaves, or of the inner nodes, under one node above them. */
+  /** The size of all children of a node. */
   public static final int FAMILY_BYTES = PARENTS * HASH;
 
   private final byte[] leaves = new byte[BUCKETS * HASH];
@@ -27,7 +27,7 @@ public final class MerkleTree {
     dirty.set(0, PARENTS);
   }
 
-  /** Puts an element in, or takes it out: XOR is its own inverse. */
+  /** Inserts or removes an element, which is the same XOR. */
   synchronized void toggle(byte[] key, int keyOffset, byte[] element, int countChange) {
     int bucket = (key[keyOffset] & 0xff) << 8 | key[keyOffset + 1] & 0xff;
     int at = bucket * HASH;

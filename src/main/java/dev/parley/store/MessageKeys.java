@@ -1,5 +1,6 @@
 package dev.parley.store;
 
+import dev.parley.bus.MessageRange;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -7,19 +8,23 @@ import dev.parley.protocol.Message;
 import java.nio.ByteBuffer;
 
 /**
- * Keys of messages: {@code place[33] hlc[8] seq[4]}. Dialogs and groups live in places of their
- * own, because anyone can sign a message to a "group" that carries the id of other people's dialog.
+ * Keys of messages: {@code place[33] hlc[8] msg_id[32]}. The id is in the key, because a page of
+ * messages would spend much of its CPU time on hashing them for it. Dialogs and groups have
+ * separate places, because anyone can sign a message to a "group" with the id of somebody else's
+ * dialog. The parts of files have a place of their own, so that lists and counts never meet them.
  */
 final class MessageKeys {
 
-  /** A kind of place and a chat's id. */
+  /** The length of a place: kind and chat id. */
   static final int PLACE = 1 + Hash.LENGTH;
 
-  /** The start of the message's id, which breaks ties without a counter. */
-  static final int SEQ = 4;
+  private static final int ID = PLACE + Keys.HLC;
+
+  static final int LENGTH = ID + Hash.LENGTH;
 
   private static final byte DIALOG = 0;
   private static final byte GROUP = 1;
+  private static final byte PARTS = 2;
 
   private MessageKeys() {}
 
@@ -27,13 +32,21 @@ final class MessageKeys {
     return place(DIALOG, chat);
   }
 
-  /** Where the messages of a group or a channel are. */
+  /** The place of a group's or channel's messages. */
   static byte[] group(Hash chat) {
     return place(GROUP, chat);
   }
 
   static byte[] place(Message message) {
-    return message.kind() == ChatKind.DM ? dialog(message.chat()) : group(message.chat());
+    byte[] place = message.kind() == ChatKind.DM ? dialog(message.chat()) : group(message.chat());
+    return message.isPart() ? parts(place) : place;
+  }
+
+  /** The place of the parts of files that belong to the messages at a place. */
+  static byte[] parts(byte[] place) {
+    byte[] parts = place.clone();
+    parts[0] += PARTS;
+    return parts;
   }
 
   static boolean isDialog(byte[] place) {
@@ -45,28 +58,15 @@ final class MessageKeys {
   }
 
   static byte[] message(byte[] place, long hlc, Hash id) {
-    return ByteBuffer.allocate(PLACE + Keys.HLC + SEQ)
-        .put(place)
-        .putLong(hlc)
-        .put(id.view(), 0, SEQ)
-        .array();
+    return ByteBuffer.allocate(LENGTH).put(place).putLong(hlc).put(id.view()).array();
   }
 
-  /** The key for a message that finds its own taken, which only a crafted id brings about. */
-  static byte[] crowded(byte[] place, long hlc, Hash id) {
-    return ByteBuffer.allocate(PLACE + Keys.HLC + Hash.LENGTH)
-        .put(place)
-        .putLong(hlc)
-        .put(id.view())
-        .array();
-  }
-
-  /** A bound: before all messages of {@code hlc}. */
+  /** A bound before all messages with the timestamp {@code hlc}. */
   static byte[] at(byte[] place, long hlc) {
     return ByteBuffer.allocate(PLACE + Keys.HLC).put(place).putLong(hlc).array();
   }
 
-  /** A bound: behind all messages. */
+  /** A bound after all messages. */
   static byte[] end(byte[] place) {
     return at(place, -1L);
   }
@@ -83,8 +83,12 @@ final class MessageKeys {
     return Keys.longAt(key, PLACE);
   }
 
-  /** What of a key a client may hold on to. */
+  static Hash idOf(byte[] key) {
+    return Keys.hash(key, ID);
+  }
+
+  /** The part of a key that clients get as a cursor: the stamp and the start of the id. */
   static Bytes cursorOf(byte[] key) {
-    return Bytes.of(Keys.slice(key, PLACE, Keys.HLC + SEQ));
+    return Bytes.of(Keys.slice(key, PLACE, MessageRange.CURSOR_LENGTH));
   }
 }

@@ -3,55 +3,65 @@ package dev.parley.store;
 import dev.parley.bus.MessageRange;
 import dev.parley.bus.MessagesPage;
 import dev.parley.bus.Query;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Group;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
+import dev.parley.protocol.ReadPosition;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.rocksdb.RocksIterator;
 
-/** Reads pages of a chat's messages, as far as their authors had a right to write them. */
+/** Reads pages of a chat's visible messages: those whose authors were allowed to write. */
 final class MessageReads {
 
-  /** Rows looked at for one page: strangers' messages must not make a read endless. */
+  /** The most rows to read for a page, since messages of non-members are skipped. */
   private static final int MAX_SCANNED = 5_000;
 
-  /** A page ends early rather than hold hundreds of the largest messages in memory. */
+  /** A page ends at this size, so that hundreds of large messages don't fill the memory. */
   private static final int MAX_BYTES = 512 << 10;
 
   private static final int CURSOR_KEY = MessageKeys.PLACE + MessageRange.CURSOR_LENGTH;
-  private static final int CROWDED_KEY = MessageKeys.PLACE + Keys.HLC + Hash.LENGTH;
 
   private final Database database;
   private final GroupRows groups;
-  private final Origins origins;
+  private final NodeIdCache origins;
+  private final ReadPositions positions;
 
-  MessageReads(Database database, GroupRows groups, Origins origins) {
+  MessageReads(Database database, GroupRows groups, NodeIdCache origins) {
     this.database = database;
     this.groups = groups;
     this.origins = origins;
+    this.positions = new ReadPositions(database);
   }
 
   MessagesPage page(Query.Messages query) {
     Hash chat = query.chat();
-    Group group = query.group() ? groups.requireMember(chat, query.reader()) : null;
+    Address peer = query.peer();
+    Group group = peer == null ? groups.requireMember(chat, query.reader()).group() : null;
+    ReadPosition read = peer == null ? null : positions.of(peer, chat);
     try (RocksIterator rows = database.within(Column.MESSAGES);
         Visibility visibility = Visibility.of(database, group, chat)) {
-      byte[] place = query.group() ? MessageKeys.group(chat) : MessageKeys.dialog(chat);
-      return page(rows, place, query.range(), visibility);
+      byte[] place = peer == null ? MessageKeys.group(chat) : MessageKeys.dialog(chat);
+      byte[] listed = query.range().parts() ? MessageKeys.parts(place) : place;
+      return page(rows, listed, query.range(), visibility, read);
     }
   }
 
   private MessagesPage page(
-      RocksIterator rows, byte[] place, MessageRange range, Visibility visibility) {
+      RocksIterator rows,
+      byte[] place,
+      MessageRange range,
+      Visibility visibility,
+      ReadPosition read) {
     byte[] low = low(place, range);
     byte[] high = high(place, range);
     if (Arrays.compareUnsigned(low, high) >= 0) {
-      return new MessagesPage(List.of(), null);
+      return new MessagesPage(List.of(), null, read);
     }
     List<Message> page = new ArrayList<>();
     seek(rows, range, low, high);
@@ -60,12 +70,12 @@ final class MessageReads {
     int bytes = 0;
     for (byte[] key = keyWithin(rows, low, high); key != null; key = keyWithin(rows, low, high)) {
       boolean full = page.size() >= range.limit() || scanned >= MAX_SCANNED || bytes >= MAX_BYTES;
-      if (full && !isCrowdedWith(key, last)) {
-        return new MessagesPage(page, cursor(last));
+      if (full && !hasCursorOf(key, last)) {
+        return new MessagesPage(page, cursor(last), read);
       }
       byte[] value = rows.value();
       if (visibility.allows(key, value)) {
-        page.add(MessageValue.decode(key, value, origins::of));
+        page.add(MessageValue.read(key, value, origins::of));
         bytes += value.length;
       }
       last = key;
@@ -76,27 +86,23 @@ final class MessageReads {
         rows.prev();
       }
     }
-    return new MessagesPage(page, null);
+    return new MessagesPage(page, null, read);
   }
 
-  /** Messages in one place have one cursor, so no page ends between them. */
-  private static boolean isCrowdedWith(byte[] key, byte[] last) {
+  /** Messages with crafted ids may share a cursor, so no page ends between them. */
+  private static boolean hasCursorOf(byte[] key, byte[] last) {
     return last != null && Arrays.equals(key, 0, CURSOR_KEY, last, 0, CURSOR_KEY);
   }
 
   private static void seek(RocksIterator rows, MessageRange range, byte[] low, byte[] high) {
     if (range.ascending()) {
       rows.seek(low);
-      return;
-    }
-    rows.seekForPrev(high);
-    // The upper bound itself is not part of the range.
-    if (rows.isValid() && Arrays.equals(rows.key(), high)) {
-      rows.prev();
+    } else {
+      rows.seekForPrev(high);
     }
   }
 
-  /** The key of the current row, null behind the end of the range. */
+  /** The key of the current row, null after the end of the range. */
   private static byte[] keyWithin(RocksIterator rows, byte[] low, byte[] high) {
     if (!rows.isValid()) {
       return null;
@@ -112,13 +118,13 @@ final class MessageReads {
     if (range.after() == null) {
       return from;
     }
-    byte[] after = Arrays.copyOf(key(place, range.after()), CROWDED_KEY);
-    // Behind all messages in the cursor's place.
-    Arrays.fill(after, CURSOR_KEY, CROWDED_KEY, (byte) -1);
+    byte[] after = Arrays.copyOf(key(place, range.after()), MessageKeys.LENGTH);
+    // Behind all messages with this cursor.
+    Arrays.fill(after, CURSOR_KEY, MessageKeys.LENGTH, (byte) -1);
     return Arrays.compareUnsigned(from, after) > 0 ? from : after;
   }
 
-  /** The first key behind the range. */
+  /** The first key after the range. */
   private static byte[] high(byte[] place, MessageRange range) {
     byte[] to = MessageKeys.at(place, Hlc.of(range.toMs(), Hlc.MAX_LOGICAL) + 1);
     if (range.before() == null) {

@@ -5,27 +5,26 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.CborReader;
 import dev.parley.protocol.CborWriter;
 import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.Message;
-import dev.parley.protocol.PeerId;
+import dev.parley.protocol.NodeId;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
 import java.util.function.Function;
 
 /**
- * A stored message: a CBOR array without anything that its key or a hash gives. Chat and stamp are
- * in the key; the id is a hash of the rest; the origin's peer id is its public key; the signed time
- * is kept as its distance from the stamp, which is at most some seconds.
+ * A stored message: a CBOR array without anything that its key gives, which is chat, stamp and id.
+ * The origin's peer id is kept as its public key, and the signed time as its distance from the
+ * stamp, which is at most some seconds.
  */
 final class MessageValue {
 
   private static final int ITEMS = 10;
   private static final int PUBLIC_KEY = 33;
 
-  /** How much of a value it takes to know its author, type and kind. */
+  /** The length of a value's beginning that contains author, type and kind. */
   static final int HEAD = 32;
 
   private MessageValue() {}
@@ -52,14 +51,9 @@ final class MessageValue {
         .toArray();
   }
 
-  /** Rebuilds the message from its row. */
+  /** Rebuilds the message from its row, with an id that is computed and not that of the key. */
   static Message decode(byte[] key, byte[] value) {
-    return decode(key, value, PeerId::ofPublicKey);
-  }
-
-  /** Rebuilds the message from its row, with the peer ids that the caller knows by public key. */
-  static Message decode(byte[] key, byte[] value, Function<byte[], PeerId> origins) {
-    Parts parts = Parts.of(key, value, origins);
+    Parts parts = Parts.of(key, value, NodeId::ofPublicKey);
     return Message.trusted(
         MessageKeys.chatOf(key),
         parts.kind,
@@ -70,11 +64,25 @@ final class MessageValue {
         parts.signed);
   }
 
-  /** The encoding that peers get, from the row of a message whose id is known. */
-  static byte[] toRecord(byte[] key, Hash id, byte[] value) {
-    Parts parts = Parts.of(key, value, PeerId::ofPublicKey);
+  /** The same without hashing, with the peer ids that the caller knows by public key. */
+  static Message read(byte[] key, byte[] value, Function<byte[], NodeId> origins) {
+    Parts parts = Parts.of(key, value, origins);
+    return Message.stored(
+        MessageKeys.idOf(key),
+        MessageKeys.chatOf(key),
+        parts.kind,
+        parts.peer,
+        parts.type,
+        parts.text,
+        parts.control,
+        parts.signed);
+  }
+
+  /** The encoding that peers get. */
+  static byte[] toRecord(byte[] key, byte[] value) {
+    Parts parts = Parts.of(key, value, NodeId::ofPublicKey);
     return RecordCodec.encodeMessage(
-        id,
+        MessageKeys.idOf(key),
         MessageKeys.chatOf(key),
         parts.kind,
         parts.peer,
@@ -87,7 +95,7 @@ final class MessageValue {
   private record Parts(
       ChatKind kind, Address peer, int type, byte[] text, Bytes control, Signed signed) {
 
-    static Parts of(byte[] key, byte[] value, Function<byte[], PeerId> origins) {
+    static Parts of(byte[] key, byte[] value, Function<byte[], NodeId> origins) {
       long hlc = MessageKeys.hlcOf(key);
       CborReader in = new CborReader(value);
       in.array();
@@ -95,7 +103,7 @@ final class MessageValue {
       int type = in.uint(255);
       ChatKind kind = ChatKind.of(in.uint(2));
       Address peer = in.nil() ? null : Address.of(in.bytes(Address.LENGTH));
-      PeerId origin = origins.apply(in.bytes(PUBLIC_KEY));
+      NodeId origin = origins.apply(in.bytes(PUBLIC_KEY));
       long originTs = Hlc.physicalMs(hlc) + unzigzag(in.uint());
       int version = in.uint(255);
       Signature signature = Signature.of(in.bytes(Signature.LENGTH));
@@ -107,7 +115,7 @@ final class MessageValue {
     }
   }
 
-  /** Whether the message is one that may count as unread. */
+  /** Whether the message can count as unread. */
   static boolean isRegular(byte[] value) {
     CborReader in = new CborReader(value);
     in.array();
@@ -115,11 +123,21 @@ final class MessageValue {
     return in.uint(255) == 0;
   }
 
-  /** The author alone. */
+  /** Reads only the author. */
   static Address author(byte[] value) {
     CborReader in = new CborReader(value);
     in.array();
     return Address.of(in.bytes(Address.LENGTH));
+  }
+
+  /** The user to whom a dialog's message is addressed, null in a group. */
+  static Address peer(byte[] value) {
+    CborReader in = new CborReader(value);
+    in.array();
+    in.bytes(Address.LENGTH);
+    in.uint(255);
+    in.uint(2);
+    return in.nil() ? null : Address.of(in.bytes(Address.LENGTH));
   }
 
   /** The kind of chat that the author signed. */

@@ -8,12 +8,15 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A directory of this process into which native libraries are unpacked, since the system loads them
- * from files only. The next process deletes what a killed one has left.
+ * A temporary directory into which native libraries are unpacked, since the system loads them from
+ * files only. It is deleted when they are loaded. If the process is killed before, the next one
+ * deletes it.
  */
 public final class NativeDirectory implements AutoCloseable {
 
@@ -21,11 +24,14 @@ public final class NativeDirectory implements AutoCloseable {
 
   private static final String LOCK = "lock";
 
-  /** All libraries together, and as much again. */
+  /** Twice the size of all libraries. */
   private static final long NEEDED_BYTES = 32L << 20;
 
-  /** A younger one may belong to a process that is about to lock it. */
+  /** The minimum age to delete one: a newer one may belong to a process that will lock it. */
   private static final Duration ABANDONED = Duration.ofMinutes(1);
+
+  private static final FileAttribute<?> OWNER_ONLY =
+      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
   private final Path path;
   private final FileChannel lock;
@@ -36,9 +42,10 @@ public final class NativeDirectory implements AutoCloseable {
   }
 
   /**
-   * Makes a directory.
+   * Creates a directory.
    *
-   * @throws IOException with words for an operator if libraries cannot be loaded from there
+   * @throws IOException if libraries can't be loaded from there, with an explanation for the
+   *     operator
    */
   public static NativeDirectory in(Path parent) throws IOException {
     if (!Files.isWritable(parent)) {
@@ -48,7 +55,7 @@ public final class NativeDirectory implements AutoCloseable {
     if (Files.getFileStore(parent).getUsableSpace() < NEEDED_BYTES) {
       throw new IOException(parent + " is full");
     }
-    Path path = Files.createTempDirectory(parent, PREFIX);
+    Path path = create(parent);
     FileChannel lock = null;
     try {
       Path file = path.resolve(LOCK);
@@ -67,11 +74,20 @@ public final class NativeDirectory implements AutoCloseable {
     }
   }
 
+  /**
+   * Not by the JDK's method for temporary names, whose random numbers cost a short command much.
+   */
+  private static Path create(Path parent) throws IOException {
+    Path path = parent.resolve(PREFIX + ProcessHandle.current().pid() + "-" + System.nanoTime());
+    boolean posix = parent.getFileSystem().supportedFileAttributeViews().contains("posix");
+    return posix ? Files.createDirectory(path, OWNER_ONLY) : Files.createDirectory(path);
+  }
+
   public Path path() {
     return path;
   }
 
-  /** Deletes it; a library that is loaded needs its file no more. */
+  /** Deletes it; loaded libraries don't need their files. */
   @Override
   public void close() throws IOException {
     lock.close();
@@ -98,7 +114,7 @@ public final class NativeDirectory implements AutoCloseable {
         delete(path);
       }
     } catch (IOException | OverlappingFileLockException e) {
-      // Another user's, or in use.
+      // It belongs to another user, or is in use.
     }
   }
 

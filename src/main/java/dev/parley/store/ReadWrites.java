@@ -3,6 +3,7 @@ package dev.parley.store;
 import dev.parley.bus.Outcome;
 import dev.parley.bus.Refusal;
 import dev.parley.bus.Submission.Source;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Fingerprint;
 import dev.parley.protocol.Hash;
@@ -17,15 +18,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies read marks: the highest position wins, then the lowest (hlc, origin, sig). One that is
- * later than now wins against none.
+ * Applies read marks: the highest position that isn't in the future wins, then the lowest (hlc,
+ * origin, sig).
  */
 final class ReadWrites {
 
   private static final Logger LOG = LoggerFactory.getLogger(ReadWrites.class);
 
   private static final Comparator<ReadMark> PREFERENCE =
-      Comparator.comparingLong(ReadMark::position).thenComparing(Copies.ORDER.reversed());
+      Comparator.comparingLong(ReadMark::position).thenComparing(ConflictOrder.ORDER.reversed());
 
   private final Database database;
   private final Batch batch;
@@ -63,17 +64,26 @@ final class ReadWrites {
     batch.touch(mark.key());
     batch.put(Column.READS, place, encoded);
     batch.index(stamped, place, Fingerprint.ofEncoded(encoded));
+    if (held == null || held.position() != stamped.position()) {
+      arrived(stamped);
+    }
     return Outcome.stored(mark.key(), stamped.hlc());
+  }
+
+  private void arrived(ReadMark mark) throws RocksDBException {
+    Address peer = inbox.peer(mark.chat(), mark.author());
+    long others = peer == null ? Tag.reads(mark.chat()) : Tag.user(peer);
+    batch.arrived(mark, Tag.user(mark.author()), others);
   }
 
   private void unindex(ReadMark held) throws RocksDBException {
     byte[] seen = database.get(Column.SEEN_READ, held.key().view());
-    batch.unindex(Domain.READS, held.key(), Seen.of(seen));
+    batch.unindex(Domain.READS, held.key(), IndexEntry.of(seen));
   }
 
   /**
-   * Removes positions later than their records, or than {@code latestMs}, of records that were
-   * stamped from {@code fromMs} on.
+   * Removes positions later than their own record or {@code latestMs}, of records from {@code
+   * fromMs} on.
    */
   void removeImpossible(long fromMs, long latestMs) throws RocksDBException {
     int removed = 0;
@@ -82,8 +92,9 @@ final class ReadWrites {
       for (; rows.isValid() && rows.key()[0] == Domain.READS.ordinal(); rows.next()) {
         byte[] seen =
             database.get(Column.SEEN_READ, Keys.slice(rows.key(), 1 + Keys.HLC, Hash.LENGTH));
-        // A row without its record is damage that verify names; it must not stop the start.
-        ReadMark mark = seen == null ? null : held(Seen.of(seen).place());
+        // An index row without a record is damage, which `parley verify` reports. It must not
+        // prevent the start.
+        ReadMark mark = seen == null ? null : held(IndexEntry.of(seen).place());
         if (mark != null && !mark.isWithin(Math.min(Hlc.physicalMs(mark.hlc()), latestMs))) {
           unindex(mark);
           batch.delete(Column.READS, Keys.readMark(mark.author(), mark.chat()));
@@ -92,7 +103,7 @@ final class ReadWrites {
       }
     }
     if (removed > 0) {
-      LOG.warn("removed read positions that are later than now: count={}", removed);
+      LOG.warn("removed {} read positions that were in the future", removed);
     }
   }
 
@@ -102,11 +113,11 @@ final class ReadWrites {
         : PREFERENCE.compare(mark, held) > 0;
   }
 
-  /** A chat that is no group may be a dialog, which needs no leave. */
+  /** Whether the user may read the chat. Unknown ids are dialogs, which need no permission. */
   private boolean mayRead(ReadMark mark) throws RocksDBException {
     batch.settle(mark.chat());
     return groups.group(mark.chat()) == null
-        || groups.membership(mark.chat(), mark.author()) != null;
+        || groups.member(mark.chat(), mark.author()).isMember();
   }
 
   private ReadMark held(byte[] place) {

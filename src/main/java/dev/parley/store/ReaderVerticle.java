@@ -10,7 +10,7 @@ import io.vertx.core.eventbus.Message;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers queries on a worker thread; as many instances as queries may run at once. */
+/** Answers queries on a worker thread. There is one instance for each concurrent query. */
 final class ReaderVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(ReaderVerticle.class);
@@ -33,8 +33,8 @@ final class ReaderVerticle extends VerticleBase {
   private void answer(Message<Query> message) {
     try {
       Query query = message.body();
-      message.reply(query instanceof SyncQuery asked ? sync.answer(asked) : reads.answer(query));
-    } catch (Refused e) {
+      message.reply(query instanceof SyncQuery<?> asked ? sync.answer(asked) : reads.answer(query));
+    } catch (RefusedQuery e) {
       message.fail(e.refusal().ordinal(), e.getMessage());
     } catch (RuntimeException e) {
       LOG.error("cannot answer {}", message.body().getClass().getSimpleName(), e);

@@ -6,7 +6,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.HybridClock;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
-import dev.parley.store.Layout.Family;
+import dev.parley.store.DatabaseLayout.Family;
 import java.time.Instant;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -16,9 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes records that were read from damaged files. They go through the same door as those of
- * peers, which decides between copies and derives all other rows anew. For one thread, beside which
- * nobody writes.
+ * Writes records that were read from damaged files. They are applied like records from peers, which
+ * resolves conflicts and creates all indexes. For one thread, while nobody else writes.
  */
 final class RecordRescue implements Rescue {
 
@@ -29,21 +28,21 @@ final class RecordRescue implements Rescue {
 
   private static final int AT_ONCE = 1_000;
 
-  /** Later than any stamp: what was stored once must not be refused because of the clock. */
+  /** A clock later than any timestamp, so that no stored record is refused as too new. */
   private static final Instant LATEST = Instant.ofEpochMilli(1L << 47);
 
-  private final Trees trees;
+  private final MerkleTrees trees;
   private final RecordWrites writes;
   private int waiting;
 
-  /** For a new database. */
+  /** Creates one for a new database. */
   RecordRescue(Database database) {
-    this(database, new Trees(), new DayDigests(database, () -> 0), new ChatTails());
+    this(database, new MerkleTrees(), new DayDigests(database, () -> 0), new RecentMessagesCache());
   }
 
-  RecordRescue(Database database, Trees trees, DayDigests days, ChatTails tails) {
+  RecordRescue(Database database, MerkleTrees trees, DayDigests days, RecentMessagesCache tails) {
     this.trees = trees;
-    // Nothing is too old: the node deletes aged messages itself, once it is sure of the time.
+    // Nothing expires here. The node deletes old messages itself, when its time is confirmed.
     Retention keepAll = Retention.unlimited(database);
     writes = new RecordWrites(database, trees, days, tails, new HybridClock(() -> LATEST), keepAll);
   }
@@ -53,7 +52,7 @@ final class RecordRescue implements Rescue {
     return RECORDS.contains(family);
   }
 
-  /** Records are never deleted but for their age, so deletions mean nothing here. */
+  /** Ignores deletions, since records are only deleted when they expire. */
   @Override
   public void change(Family family, byte[] key, byte[] value) {
     if (value != null) {
@@ -67,7 +66,7 @@ final class RecordRescue implements Rescue {
     try {
       record = decode((Column) family, key, value);
     } catch (RuntimeException e) {
-      LOG.warn("a row of {} holds no record: {}", family.columnName(), e.getMessage());
+      LOG.warn("a row of {} contains no valid record: {}", family.columnName(), e.getMessage());
       return;
     }
     if (record != null) {
@@ -121,6 +120,11 @@ final class RecordRescue implements Rescue {
 
   @Override
   public void close() {
+    try {
+      writes.groups().replayAll();
+    } catch (RocksDBException e) {
+      throw new StoreException("cannot write: " + e.getMessage(), e);
+    }
     writes.close();
   }
 }

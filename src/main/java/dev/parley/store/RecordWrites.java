@@ -14,14 +14,14 @@ import dev.parley.protocol.SignedRecord;
 import java.util.List;
 import org.rocksdb.RocksDBException;
 
-/** The one way into the store: decides of each record whether it is new, known or refused. */
+/** Applies records of all kinds to the store: each is stored, already known, or refused. */
 final class RecordWrites implements AutoCloseable {
 
-  /** Far more than passes between asking what the stamp will be and taking it. */
+  /** Longer than the time between checking a record and assigning its timestamp. */
   private static final long UNTIL_STAMPED_MS = 1_000;
 
   private final Batch batch;
-  private final ChatTails tails;
+  private final RecentMessagesCache tails;
   private final HybridClock clock;
   private final Retention retention;
   private final InboxRows inbox;
@@ -32,9 +32,9 @@ final class RecordWrites implements AutoCloseable {
 
   RecordWrites(
       Database database,
-      Trees trees,
+      MerkleTrees trees,
       DayDigests days,
-      ChatTails tails,
+      RecentMessagesCache tails,
       HybridClock clock,
       Retention retention) {
     this.batch = new Batch(database, trees, days, tails);
@@ -48,7 +48,7 @@ final class RecordWrites implements AutoCloseable {
     reads = new ReadWrites(database, batch, clock, inbox);
   }
 
-  /** Applies a record to the batch; it is in the store after {@link #write}. */
+  /** Applies a record, which becomes visible with {@link #write}. */
   Outcome apply(SignedRecord record, Source source) throws RocksDBException {
     if (source == Source.REPLICA) {
       Admission admission = Admission.of(record, clock.nowMs(), retention.cutoffMs());
@@ -57,7 +57,7 @@ final class RecordWrites implements AutoCloseable {
       }
       clock.observe(record.hlc());
     } else if (isLate(record)) {
-      // Nobody would take its stamp, and all would hold it against this node.
+      // Other nodes would refuse the record, and penalize this node for it.
       return Outcome.refused(record.key(), Refusal.STALE);
     }
     if (record instanceof Message message) {
@@ -72,28 +72,31 @@ final class RecordWrites implements AutoCloseable {
   }
 
   /**
-   * Whether a stamp would be too far from the signed time: a disk that hangs, a machine that
-   * sleeps, or a clock that is set may come in between.
+   * Whether the timestamp would be too far from the signed time, for example after the disk was
+   * slow, the machine was suspended, or the clock was set.
    */
   private boolean isLate(SignedRecord record) {
     long distance = Math.abs(clock.nextMs() - record.signed().originTs());
     return distance > Limits.MAX_STAMP_DISTANCE_MS - UNTIL_STAMPED_MS;
   }
 
-  /**
-   * Removes read positions that no node takes, or that were written while the clock was ahead: each
-   * would silence a chat.
-   */
+  /** Removes read positions in the future, which would mark new messages as read. */
   void removeImpossible(ExpiryClock time) throws RocksDBException {
-    // Others than those of a clock that was ahead are refused since the time is written down.
-    reads.removeImpossible(time.isNew() ? 0 : time.latestMs(), time.latestMs());
+    // If the database has a stored time, only records after it can be affected.
+    long latest = time.latestAtStartMs();
+    reads.removeImpossible(time.isNew() ? 0 : latest, latest);
     write();
   }
 
-  /** Writes what was applied and returns the records that changed the store. */
+  /** Writes the applied records and returns those that changed the store. */
   List<SignedRecord> write() throws RocksDBException {
     batch.write();
     return batch.takeCommitted();
+  }
+
+  /** What keeps the groups, for their replays. */
+  MemberWrites groups() {
+    return members;
   }
 
   /** Deletes a chunk of aged messages; returns how many. */
@@ -108,10 +111,7 @@ final class RecordWrites implements AutoCloseable {
     return deleted;
   }
 
-  /**
-   * After a failed write: nothing of the batch may be taken for stored. Returns the records that
-   * were written before it failed.
-   */
+  /** Discards a failed batch. Returns the records that were written before the failure. */
   List<SignedRecord> reset() {
     batch.clear();
     inbox.forget();

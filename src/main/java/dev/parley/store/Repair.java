@@ -1,7 +1,7 @@
 package dev.parley.store;
 
+import dev.parley.store.DatabaseLayout.Family;
 import dev.parley.store.HighWaterMark.Mark;
-import dev.parley.store.Layout.Family;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -15,31 +15,31 @@ import java.util.function.Consumer;
 import org.rocksdb.RocksDBException;
 
 /**
- * Makes a sound database of everything that can be read in a damaged one, which is kept. Tables and
- * logs are read one by one, so neither CURRENT nor a manifest is needed. Only for a process that
- * has no database open.
+ * Builds a new database from all readable data of a damaged one, which is kept. It reads tables and
+ * logs one by one, so it needs neither CURRENT nor a manifest. Only for a process that has no
+ * database open.
  *
- * <p>The new database is made beside the old one and takes its place at the end, in two renames. A
- * repair that is interrupted before them starts again, one between them is finished by the next.
+ * <p>The new database is built next to the old one, and replaces it at the end with two renames. If
+ * a repair is interrupted, the next one starts again, or does the second rename.
  */
 public final class Repair {
 
-  /** For compactions, which write new tables before they delete old ones. */
+  /** The needed disk space, relative to the old database, with room for compactions. */
   private static final double SPACE = 1.5;
 
   private final StoreOptions options;
-  private final Layout layout;
+  private final DatabaseLayout layout;
   private final Consumer<String> out;
   private final Path directory;
   private final RepairPaths paths;
 
-  /** Numbers of column families in the log; those of our own order where no table tells. */
+  /** Column families by their number in the log, which tables show; otherwise by enum order. */
   private final Map<Integer, Family> families = new HashMap<>();
 
-  /** Whether parts could not be read that may have held more than derived rows. */
+  /** Whether records may be lost, because unreadable parts may have contained some. */
   private boolean lossy;
 
-  private Repair(StoreOptions options, Layout layout, Consumer<String> out) {
+  private Repair(StoreOptions options, DatabaseLayout layout, Consumer<String> out) {
     this.options = options;
     this.layout = layout;
     this.out = out;
@@ -48,7 +48,7 @@ public final class Repair {
     layout.families().forEach(family -> families.put(family.ordinal() + 1, family));
   }
 
-  /** What an operator types, for messages. */
+  /** The repair command, for messages to the operator. */
   static String command(Path database) {
     Path data = database.toAbsolutePath().getParent();
     return "`parley repair --data " + (data == null ? database : data) + "`";
@@ -57,29 +57,29 @@ public final class Repair {
   /**
    * Repairs the records of a node.
    *
-   * @param always also if no damage is found, to derive all indexes anew
-   * @param out told what was found and done
-   * @return whether a new database was made
+   * @param always repair even without damage, to create all indexes again
+   * @param out receives a report
+   * @return whether a new database was built
    */
   public static boolean records(StoreOptions options, boolean always, Consumer<String> out) {
-    return new Repair(options, Layout.RECORDS, out).run(always);
+    return new Repair(options, DatabaseLayout.RECORDS, out).run(always);
   }
 
   /** Repairs the mail of the Demos servers in the same way. */
   public static boolean mail(StoreOptions options, boolean always, Consumer<String> out) {
-    return new Repair(options, Layout.MAIL, out).run(always);
+    return new Repair(options, DatabaseLayout.MAIL, out).run(always);
   }
 
-  /** Whether there is a database, or what is left of one. */
+  /** Whether there is a database, or remains of one. */
   public static boolean isPossible(Path database) {
     return DatabaseFiles.exist(database) || Files.exists(RepairPaths.of(database).repaired());
   }
 
-  /** Stops saying that records are missing. */
+  /** Removes the warning that records are missing. */
   public static void acceptLoss(Path database) {
     Lock lock = Lock.of(database);
     try {
-      Damage.load(database, false).complete();
+      Damage.load(database, false).setComplete();
     } finally {
       lock.close();
     }
@@ -88,7 +88,7 @@ public final class Repair {
   private boolean run(boolean always) {
     RocksLibrary.load(directory);
     if (Files.exists(paths.repaired())) {
-      out.accept("an interrupted repair is finished");
+      out.accept("an interrupted repair was finished");
       swap();
       return true;
     }
@@ -112,7 +112,7 @@ public final class Repair {
     }
   }
 
-  /** Names all damage; whether there is any. */
+  /** Reports all damage; true if there is any. */
   private boolean inspect() {
     boolean damaged = false;
     for (Path table : DatabaseFiles.of(directory, DatabaseFiles.TABLE)) {
@@ -160,7 +160,7 @@ public final class Repair {
       fill();
       paths.finish();
     } catch (RuntimeException e) {
-      // It may have filled the disk.
+      // Free the space: the disk may be full.
       paths.clearUnfinished();
       throw e;
     }
@@ -180,15 +180,15 @@ public final class Repair {
       }
       long missing = Math.max(0, acknowledged.records() - records);
       if (lossy || missing > 0) {
-        database.damage().missing(missing);
+        database.damage().setMissing(missing);
         database.damage().warnings().forEach(warning -> out.accept(warning.detail()));
       }
-      database.counted(records);
+      database.setRecordCount(records);
     }
   }
 
   private Rescue rescue(Database database) {
-    return layout == Layout.RECORDS
+    return layout == DatabaseLayout.RECORDS
         ? new RecordRescue(database)
         : new MailRescue(database, options.in(directory));
   }
@@ -205,7 +205,7 @@ public final class Repair {
         lossy |= damages > 0;
       }
     } catch (RocksDBException e) {
-      out.accept("nothing of it can be read: " + file.getFileName());
+      out.accept("nothing can be read from " + file.getFileName());
       lossy = true;
     }
   }
@@ -227,7 +227,7 @@ public final class Repair {
     out.accept("the damaged database is kept in " + paths.swap());
   }
 
-  /** The lock that RocksDB takes on a database that it writes. */
+  /** The lock file of RocksDB, which excludes other processes. */
   private record Lock(FileChannel channel) {
 
     static Lock of(Path directory) {

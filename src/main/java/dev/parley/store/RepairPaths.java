@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Where a repair works: all beside the database, so that a rename takes no copying.
+ * The directories of a repair. They are next to the database, so that a rename needs no copying.
  *
- * @param database where it is really, if a link leads there
- * @param unfinished the new one, while it is made
- * @param repaired the new one, once it is whole
+ * @param database the database, with links resolved
+ * @param unfinished the new database while it is being built
+ * @param repaired the new database when it is complete
  */
 record RepairPaths(Path database, Path unfinished, Path repaired) {
 
@@ -46,7 +46,7 @@ record RepairPaths(Path database, Path unfinished, Path repaired) {
     }
   }
 
-  /** Deletes what a repair left that was interrupted. */
+  /** Deletes the remains of an interrupted repair. */
   void clearUnfinished() {
     if (!Files.exists(unfinished)) {
       return;
@@ -60,7 +60,7 @@ record RepairPaths(Path database, Path unfinished, Path repaired) {
     }
   }
 
-  /** From now on the new database counts. */
+  /** Marks the new database as complete. */
   void finish() {
     try {
       giveToOwner();
@@ -70,7 +70,7 @@ record RepairPaths(Path database, Path unfinished, Path repaired) {
     }
   }
 
-  /** Whoever repairs may be root; the node is somebody else. */
+  /** Gives the files to the owner of the old ones, since root may run the repair. */
   private void giveToOwner() throws IOException {
     PosixFileAttributeView old = Files.getFileAttributeView(database, PosixFileAttributeView.class);
     if (old == null) {
@@ -91,7 +91,7 @@ record RepairPaths(Path database, Path unfinished, Path repaired) {
     Files.setPosixFilePermissions(unfinished, owned.permissions());
   }
 
-  /** Puts the new database in the place of the old one; where the old one is now. */
+  /** Replaces the old database with the new one; returns where the old one is kept. */
   Path swap() {
     int number = 1;
     while (Files.exists(kept(number))) {

@@ -1,25 +1,25 @@
 package dev.parley.store;
 
-import dev.parley.store.Layout.Family;
+import dev.parley.store.DatabaseLayout.Family;
 import java.util.function.IntFunction;
 
-/** Fills a new database with what was read from the files of a damaged one. For one thread. */
+/** Fills a new database with rows from the files of a damaged one. For one thread. */
 interface Rescue extends AutoCloseable {
 
-  /** Whether the column family holds more than what is derived from others. */
+  /** Whether the column family has to be copied, since it can't be computed from others. */
   boolean needs(Family family);
 
-  /** Takes a row of a table. It may be old: tables that were merged into others lie about. */
+  /** Takes a row of a table. It may be outdated, since tables may remain after a compaction. */
   void row(Family family, byte[] key, byte[] value);
 
   /**
-   * Takes a row that a log wrote, in the order of the log.
+   * Takes a change from a log, in its order.
    *
-   * @param value null if it was deleted
+   * @param value null for a deletion
    */
   void change(Family family, byte[] key, byte[] value);
 
-  /** Takes what a batch of the log changed. */
+  /** Takes a batch of a log. */
   default void batch(LogBatch batch, IntFunction<Family> families) {
     batch.each(
         (number, key, value) -> {
@@ -30,13 +30,13 @@ interface Rescue extends AutoCloseable {
         });
   }
 
-  /** Writes everything that was taken. */
+  /** Writes all rows. */
   void write();
 
-  /** How many records there are now; 0 if nobody counts them. */
+  /** The number of records in the new database; 0 if not counted. */
   long count();
 
-  /** The same in words. */
+  /** A summary for the operator. */
   String summary();
 
   @Override

@@ -15,7 +15,7 @@ import java.util.Map;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/** Deletes messages from before the cutoff. */
+/** Deletes messages that are older than the retention period. */
 final class Retention {
 
   private final Database database;
@@ -28,31 +28,31 @@ final class Retention {
     this.time = time;
   }
 
-  /** Keeps everything, whatever time it is. */
+  /** A retention without limit. */
   static Retention unlimited(Database database) {
     return new Retention(database, null, null);
   }
 
-  /** Messages stamped before this moment are gone, and not taken any more. */
+  /** The time before which messages are deleted and not accepted any more. */
   long cutoffMs() {
     return time == null ? 0 : Admission.cutoffMs(time.nowMs(), window);
   }
 
-  /** Writes down what time it is. */
+  /** Stores the current time. */
   void keepTime() throws RocksDBException {
     if (time != null) {
-      time.keep();
+      time.store();
     }
   }
 
-  /** The same if that is possible: the database is about to be closed. */
+  /** Stores the time before the database is closed; failures are only logged. */
   void keepTimeAtLast() {
     if (time != null) {
-      time.keepAtLast();
+      time.storeBeforeClosing();
     }
   }
 
-  /** Puts the deletion of at most {@code limit} aged messages into the batch; returns how many. */
+  /** Adds the deletion of at most {@code limit} expired messages to the batch; returns how many. */
   int expire(Batch batch, int limit) throws RocksDBException {
     long cutoff = Hlc.of(cutoffMs(), 0);
     Map<Bytes, Long> places = new LinkedHashMap<>();
@@ -69,9 +69,10 @@ final class Retention {
         Hash id = Keys.hash(key, 1 + Keys.HLC);
         byte[] seen = database.get(Column.SEEN_MSG, id.view());
         batch.delete(Column.TIMELINE, key);
-        // A row without its message is damage that verify names; it must not stop all expiry.
+        // An index row without a message is damage, which `parley verify` reports. It must not stop
+        // the expiry.
         if (seen != null) {
-          places.put(Bytes.of(Seen.of(seen).place()), hlc);
+          places.put(Bytes.of(IndexEntry.of(seen).place()), hlc);
           batch.delete(Column.SEEN_MSG, id.view());
           batch.forget(Domain.MESSAGES, id.view(), hlc, Keys.longAt(rows.value(), 0));
         }
@@ -100,10 +101,7 @@ final class Retention {
     }
   }
 
-  /**
-   * The chat whose message ends the chunk may have others of the same stamp that the chunk did not
-   * reach: those up to the last key are deleted one by one.
-   */
+  /** Deletes messages with the last timestamp one by one, since others belong to the next chunk. */
   private void deleteUpTo(Batch batch, byte[] place, long lastHlc, byte[] last)
       throws RocksDBException {
     batch.deleteRange(Column.MESSAGES, MessageKeys.at(place, 0), MessageKeys.at(place, lastHlc));
@@ -113,8 +111,7 @@ final class Retention {
         if (!Keys.startsWith(rows.key(), place) || MessageKeys.hlcOf(rows.key()) != lastHlc) {
           break;
         }
-        Message message = MessageValue.decode(rows.key(), rows.value());
-        byte[] time = Keys.timeline(Domain.MESSAGES, lastHlc, message.key());
+        byte[] time = Keys.timeline(Domain.MESSAGES, lastHlc, MessageKeys.idOf(rows.key()));
         if (Arrays.compareUnsigned(time, last) <= 0) {
           batch.delete(Column.MESSAGES, rows.key());
         } else {
@@ -127,7 +124,7 @@ final class Retention {
     }
   }
 
-  /** Takes a dialog out of its users' inboxes if its latest message goes, stamped so or earlier. */
+  /** Removes a dialog from its users' inboxes if its latest message is not after {@code hlc}. */
   private void dropDialog(Batch batch, byte[] place, long hlc) throws RocksDBException {
     if (!MessageKeys.isDialog(place)) {
       return;

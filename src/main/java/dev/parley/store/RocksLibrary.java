@@ -7,7 +7,7 @@ import java.util.StringJoiner;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 
-/** RocksDB's native library, which a process loads once. */
+/** Loads RocksDB's native library, once for each process. */
 final class RocksLibrary {
 
   private static boolean loaded;
@@ -15,9 +15,9 @@ final class RocksLibrary {
   private RocksLibrary() {}
 
   /**
-   * Loads the library from the temporary directory, or from beside {@code database} if that is full
-   * or mounted noexec. RocksDB itself would leave a copy behind when the process is killed, and
-   * wait for ever after a failure.
+   * Loads the library from the temporary directory, or from the directory of {@code database} if
+   * the first is full or mounted noexec. RocksDB's own loader leaves a copy behind when the process
+   * is killed, and hangs after a failure.
    */
   static synchronized void load(Path database) {
     if (loaded) {

@@ -22,19 +22,19 @@ import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** An open store: the database, the trees, and the verticles that serve them on the event bus. */
+/** The store of a node: the database, the Merkle trees, and the verticles that serve them. */
 public final class Store implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Store.class);
 
   private final StoreOptions options;
   private final Database database;
-  private final Trees trees;
+  private final MerkleTrees trees;
   private final DayDigests days;
   private final Retention retention;
   private final HybridClock clock;
-  private final ChatTails tails = new ChatTails();
-  private final Health health;
+  private final RecentMessagesCache recent = new RecentMessagesCache();
+  private final StoreHealth health;
   private final ExpiryClock expiryClock;
   private final AtomicInteger queued = new AtomicInteger();
   private final StoreReads reads;
@@ -45,10 +45,10 @@ public final class Store implements AutoCloseable {
   private Store(
       StoreOptions options,
       Database database,
-      Trees trees,
+      MerkleTrees trees,
       InstantSource time,
       ExpiryClock expiryClock,
-      Health health) {
+      StoreHealth health) {
     this.options = options;
     this.database = database;
     this.trees = trees;
@@ -57,32 +57,34 @@ public final class Store implements AutoCloseable {
     this.days = new DayDigests(database, time::millis);
     this.clock = new HybridClock(time);
     this.retention = new Retention(database, options.retention(), expiryClock);
-    this.reads = new StoreReads(database, trees, tails, queued, health);
+    this.reads = new StoreReads(database, trees, recent, queued, health);
     this.sync = new SyncReads(database, trees, days, retention::cutoffMs, clock);
   }
 
   /**
    * Opens the database, loads the trees and restores the clock. Blocks on the disk.
    *
-   * @throws StoreException if the directory cannot be used, with words for the operator
+   * @throws StoreException if the directory cannot be used, with an explanation for the operator
    */
   public static Store open(StoreOptions options, InstantSource time) {
     return open(options, time, System::nanoTime);
   }
 
   /**
-   * The same with a clock of its own for how long the store has been open.
+   * The same with a monotonic clock.
    *
-   * @param nanoTime a clock that nobody sets
+   * @param nanoTime a monotonic clock
    */
   public static Store open(StoreOptions options, InstantSource time, LongSupplier nanoTime) {
     Database database = Database.open(options);
     try {
-      Health health = new Health();
+      StoreHealth health = new StoreHealth();
       long newest = Hlc.physicalMs(Keys.newest(database, Domain.MESSAGES, Long.MAX_VALUE));
       ExpiryClock expiryClock =
           new ExpiryClock(database, time, nanoTime, newest, health.warnings());
-      Store store = new Store(options, database, Trees.load(database), time, expiryClock, health);
+      Arrivals.begin(database);
+      Store store =
+          new Store(options, database, MerkleTrees.load(database), time, expiryClock, health);
       store.recover();
       store.restoreClock();
       store.removeImpossible();
@@ -93,27 +95,25 @@ public final class Store implements AutoCloseable {
     }
   }
 
-  /** Takes records out of a damaged log, and says what is missing then. */
+  /** Recovers records from a damaged log, and logs warnings if some are missing. */
   private void recover() {
     LogRecovery recovery = database.recovery();
-    try (RecordRescue rescue = new RecordRescue(database, trees, days, tails)) {
+    try (RecordRescue rescue = new RecordRescue(database, trees, days, recent)) {
       if (recovery.each(batch -> rescue.batch(batch, database::family))) {
         rescue.write();
         recovery.finish();
-        LOG.warn("the damaged log was read as far as it can be: {}", rescue.summary());
+        LOG.warn("recovered the readable part of the damaged log: {}", rescue.summary());
       }
     }
     if (database.lacksWrites()) {
       long missing = Math.max(0, recovery.acknowledged().records() - trees.count());
-      database.damage().missing(missing);
+      database.damage().setMissing(missing);
     }
     database.damage().warnings().forEach(warning -> LOG.error("{}", warning.detail()));
-    database.counted(trees.count());
+    database.setRecordCount(trees.count());
   }
 
-  /**
-   * Stamps go on behind the newest one that other nodes would take: a clock may have been ahead.
-   */
+  /** Sets the clock to the newest stored timestamp, ignoring those too far in the future. */
   private void restoreClock() {
     long latest = Hlc.of(clock.nowMs() + Limits.MAX_DRIFT_MS, Hlc.MAX_LOGICAL);
     for (Domain domain : Domain.values()) {
@@ -146,7 +146,13 @@ public final class Store implements AutoCloseable {
         .compose(
             id ->
                 vertx.deployVerticle(
-                    new IntegrityVerticle(database, addresses, IntegrityVerticle.FIRST_ROUND_MS),
+                    new EventVerticle(addresses, database), worker(addresses.events(), 1)))
+        .onSuccess(deployments::add)
+        .compose(
+            id ->
+                vertx.deployVerticle(
+                    new IntegrityVerticle(
+                        database, addresses, clock.nowMs(), IntegrityVerticle.FIRST_ROUND_MS),
                     worker(addresses.reader() + ".integrity", 1)))
         .onSuccess(deployments::add)
         .mapEmpty();
@@ -158,16 +164,16 @@ public final class Store implements AutoCloseable {
   }
 
   private RecordWrites writes() {
-    return new RecordWrites(database, trees, days, tails, clock, retention);
+    return new RecordWrites(database, trees, days, recent, clock, retention);
   }
 
-  /** Undeploys the verticles: the writer finishes what it has taken. */
+  /** Undeploys the verticles, after the writer has finished accepted records. */
   public Future<Void> undeploy(Vertx vertx) {
     Future<Void> silent = clocks == null ? Future.succeededFuture() : clocks.unregister();
     return silent.compose(done -> undeploy(vertx, deployments));
   }
 
-  /** The last one first. */
+  /** Undeploys in reverse order. */
   static Future<Void> undeploy(Vertx vertx, List<String> deployments) {
     List<Future<Void>> undeployed = new ArrayList<>();
     for (int i = deployments.size() - 1; i >= 0; i--) {
@@ -178,8 +184,8 @@ public final class Store implements AutoCloseable {
   }
 
   /**
-   * Completes when everything has run that waits for a verticle's thread now. A thread pool that is
-   * closed before that throws at whoever runs the next task.
+   * Completes when all queued tasks of a verticle's thread have run. If its thread pool were closed
+   * earlier, the next task would fail with an exception.
    */
   static Future<Void> afterQueuedTasks(Context context) {
     Promise<Void> done = Promise.promise();
@@ -187,7 +193,7 @@ public final class Store implements AutoCloseable {
     return done.future();
   }
 
-  /** The address names the pool too: nodes that share a Vert.x do not share threads. */
+  /** Options for a worker verticle, whose pool isn't shared with other nodes in one Vert.x. */
   static DeploymentOptions worker(String pool, int instances) {
     return new DeploymentOptions()
         .setThreadingModel(ThreadingModel.WORKER)
@@ -196,14 +202,14 @@ public final class Store implements AutoCloseable {
         .setInstances(instances);
   }
 
-  /** The node's clock: the one that stamps local records. */
+  /** The node's clock, which assigns timestamps to local records. */
   public HybridClock clock() {
     return clock;
   }
 
-  /** Notes that records are missing: the node has run before, and its database is gone. */
-  public void startsAnew() {
-    database.damage().missing(0);
+  /** Records that records are missing: the node has run before, but its database is empty. */
+  public void markRecordsMissing() {
+    database.damage().setMissing(0);
   }
 
   Database database() {
@@ -214,11 +220,11 @@ public final class Store implements AutoCloseable {
     return reads;
   }
 
-  public Trees trees() {
+  public MerkleTrees trees() {
     return trees;
   }
 
-  /** Merges all tables. Blocks until done, while reads and writes go on. */
+  /** Compacts the database. Blocks, while reads and writes continue. */
   public void compact() {
     database.compact();
   }

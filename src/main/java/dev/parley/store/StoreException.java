@@ -1,11 +1,11 @@
 package dev.parley.store;
 
-/** The database cannot be opened or used; the message is for the operator. */
+/** The database can't be opened or used. The message is for the operator. */
 public final class StoreException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  /** What is damaged, without the advice that the message gives; null if nothing is. */
+  /** The damage, without the advice in the message; null if there is none. */
   private final String defect;
 
   public StoreException(String message) {

@@ -11,36 +11,41 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A look at a database from outside of a node.
+ * Statistics of a database, for commands.
  *
- * @param stats what it holds
+ * @param stats its statistics
  * @param roots the Merkle root of each domain
- * @param tableBytes bytes on disk, by column family
+ * @param tableBytes the size on disk of each column family
  */
 public record StoreInspection(
     StoreStats stats, Map<Domain, Bytes> roots, Map<String, Long> tableBytes) {
 
   private static final String TABLES = "rocksdb.live-sst-files-size";
 
-  /** Looks at the database as it is at this moment, also beside a running node. */
+  /** Inspects a snapshot of the database, also while the node is running. */
   public static StoreInspection of(StoreOptions options) {
     try (Database database = Database.openReadOnly(options)) {
-      Trees trees = Trees.load(database);
+      MerkleTrees trees = MerkleTrees.load(database);
       StoreStats stats =
-          new StoreReads(database, trees, new ChatTails(), new AtomicInteger(), new Health())
+          new StoreReads(
+                  database,
+                  trees,
+                  new RecentMessagesCache(),
+                  new AtomicInteger(),
+                  new StoreHealth())
               .stats();
       return new StoreInspection(stats, roots(trees), tableBytes(database));
     }
   }
 
-  /** Merges all tables of a database that no node has open. */
+  /** Compacts a database that no node has open. */
   public static void compact(StoreOptions options) {
     try (Store store = Store.open(options, InstantSource.system())) {
       store.compact();
     }
   }
 
-  private static Map<Domain, Bytes> roots(Trees trees) {
+  private static Map<Domain, Bytes> roots(MerkleTrees trees) {
     Map<Domain, Bytes> roots = new EnumMap<>(Domain.class);
     for (Domain domain : Domain.values()) {
       roots.put(domain, Bytes.of(trees.of(domain).root()));

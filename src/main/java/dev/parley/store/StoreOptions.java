@@ -1,20 +1,21 @@
 package dev.parley.store;
 
+import dev.parley.base.Records;
 import dev.parley.protocol.Limits;
 import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * How a store is kept.
+ * Options of a store.
  *
  * @param directory of the database
  * @param durability when the log is synced
  * @param flushInterval between two syncs with {@link Durability#INTERVAL}
  * @param queueLimit how many records may wait for the writer before it refuses more
  * @param readers how many queries run at once
- * @param cacheBytes of uncompressed blocks kept in memory; write buffers count against it
- * @param writeBufferBytes of memory tables, all column families together
- * @param minFreeDiskBytes below which writes are refused
+ * @param cacheBytes the size of the block cache, which includes the write buffers
+ * @param writeBufferBytes the size of the write buffers of all column families
+ * @param minFreeDiskBytes the free disk space below which writes are refused
  * @param retention how long messages are kept
  */
 public record StoreOptions(
@@ -64,16 +65,7 @@ public record StoreOptions(
         retention);
   }
 
-  public StoreOptions withDurability(Durability value) {
-    return new StoreOptions(
-        directory,
-        value,
-        flushInterval,
-        queueLimit,
-        readers,
-        cacheBytes,
-        writeBufferBytes,
-        minFreeDiskBytes,
-        retention);
+  public StoreOptions withDurability(Durability durability) {
+    return Records.with(this, "durability", durability);
   }
 }

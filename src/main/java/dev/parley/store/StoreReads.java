@@ -1,7 +1,9 @@
 package dev.parley.store;
 
-import dev.parley.bus.Answer;
+import dev.parley.base.Malformed;
+import dev.parley.bus.GroupOpsPage;
 import dev.parley.bus.MembersPage;
+import dev.parley.bus.OptionalAnswer;
 import dev.parley.bus.Query;
 import dev.parley.bus.StoreStats;
 import dev.parley.protocol.Address;
@@ -9,35 +11,50 @@ import dev.parley.protocol.Domain;
 import dev.parley.protocol.Group;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
-import dev.parley.protocol.Membership;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.RecordCodec;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.rocksdb.RocksIterator;
 
-/** The read side: every query has its method here or in a class of its own. Blocks on the disk. */
+/** Answers queries to the store. Blocks on the disk. */
 public final class StoreReads {
 
-  /** Former members passed over for one page: they must not make a read endless. */
+  /** The most former members to skip for a page, which limits the work of a read. */
   static final int MAX_FORMER_MEMBERS = 2_000;
 
+  /** Admins behind it have no rank: to count them all would make a page expensive. */
+  static final int MAX_RANK = 1_000;
+
   private final Database database;
-  private final Trees trees;
+  private final MerkleTrees trees;
   private final AtomicInteger queued;
-  private final Health health;
+  private final StoreHealth health;
   private final GroupRows groups;
+  private final ReadPositions positions;
   private final MessageReads messages;
   private final InboxReads inbox;
 
-  StoreReads(Database database, Trees trees, ChatTails tails, AtomicInteger queued, Health health) {
+  StoreReads(
+      Database database,
+      MerkleTrees trees,
+      RecentMessagesCache tails,
+      AtomicInteger queued,
+      StoreHealth health) {
     this.database = database;
     this.trees = trees;
     this.queued = queued;
     this.health = health;
     groups = new GroupRows(database);
-    Origins origins = new Origins();
+    positions = new ReadPositions(database);
+    NodeIdCache origins = new NodeIdCache();
     messages = new MessageReads(database, groups, origins);
     inbox = new InboxReads(database, groups, origins, tails);
   }
@@ -49,11 +66,15 @@ public final class StoreReads {
       return inbox.page(asked);
     } else if (query instanceof Query.Members asked) {
       return members(asked);
+    } else if (query instanceof Query.GroupOps asked) {
+      return ops(asked);
     } else if (query instanceof Query.KindOf asked) {
       Group group = groups.group(asked.chat());
-      return new Answer.Kind(group == null ? null : group.kind());
+      return new OptionalAnswer.Kind(group == null ? null : group.kind());
     } else if (query instanceof Query.IdentityOf asked) {
-      return new Answer.Profile(identity(asked.user()));
+      return new OptionalAnswer.Profile(identity(asked.user()));
+    } else if (query instanceof Query.Condition) {
+      return health.condition(database.damage().check());
     } else {
       return stats();
     }
@@ -65,7 +86,7 @@ public final class StoreReads {
     return encoded == null ? null : (Identity) RecordCodec.decode(Domain.IDENTITY, encoded);
   }
 
-  /** What the store holds now. */
+  /** Statistics of the store. */
   public StoreStats stats() {
     List<Long> records =
         Stream.of(Domain.values()).map(domain -> trees.of(domain).count()).toList();
@@ -81,32 +102,94 @@ public final class StoreReads {
 
   private MembersPage members(Query.Members asked) {
     Hash chat = asked.chat();
-    Group group = groups.requireMember(chat, asked.reader());
-    List<MembersPage.Member> page = new ArrayList<>();
-    byte[] prefix = GroupKeys.prefix(chat, GroupKeys.STANDING);
+    GroupRow group = groups.requireMember(chat, asked.reader());
+    Map<Address, MemberRow> page = new LinkedHashMap<>();
+    byte[] prefix = GroupKeys.prefix(chat, GroupKeys.MEMBER);
     Address last = null;
     int former = 0;
     try (RocksIterator rows = database.within(Column.MEMBERS)) {
-      rows.seek(asked.after() == null ? prefix : endOf(chat, asked.after()));
-      while (rows.isValid() && Keys.startsWith(rows.key(), prefix)) {
+      rows.seek(asked.after() == null ? prefix : GroupKeys.member(chat, asked.after()));
+      for (; rows.isValid() && Keys.startsWith(rows.key(), prefix); rows.next()) {
+        Address user = GroupKeys.userOf(rows.key());
+        if (user.equals(asked.after())) {
+          continue;
+        }
         if (page.size() == asked.limit() || former == MAX_FORMER_MEMBERS) {
-          return new MembersPage(group.kind(), group.title(), page, last);
+          return page(chat, group, page, last);
         }
-        last = GroupKeys.userOf(rows.key());
-        Membership now = GroupRows.standing(rows, chat, last, Long.MAX_VALUE).membership();
-        if (now == null) {
-          former++;
+        last = user;
+        byte[] value = rows.value();
+        if (MemberRow.isMember(value)) {
+          page.put(user, MemberRow.decode(value));
         } else {
-          page.add(new MembersPage.Member(last, now.role(), now.since()));
+          former++;
         }
-        rows.seek(endOf(chat, last));
       }
     }
-    return new MembersPage(group.kind(), group.title(), page, null);
+    return page(chat, group, page, null);
   }
 
-  /** Behind all standings of {@code user}. */
-  private static byte[] endOf(Hash chat, Address user) {
-    return GroupKeys.standing(chat, user, -1L);
+  private MembersPage page(Hash chat, GroupRow group, Map<Address, MemberRow> rows, Address next) {
+    Map<Address, Integer> ranks = ranks(chat, rows);
+    Iterator<ReadPosition> reads =
+        positions
+            .at(rows.keySet().stream().map(user -> Keys.readMark(user, chat)).toList())
+            .iterator();
+    List<MembersPage.Member> members = new ArrayList<>(rows.size());
+    rows.forEach(
+        (user, row) ->
+            members.add(
+                new MembersPage.Member(
+                    user,
+                    row.role(),
+                    row.since(),
+                    row.by(),
+                    ranks.getOrDefault(user, 0),
+                    reads.next())));
+    return new MembersPage(
+        group.group().kind(), group.group().title(), group.heads(), members, next);
+  }
+
+  /** The ranks of the admins among {@code members}: 1 for the most senior one of the group. */
+  private Map<Address, Integer> ranks(Hash chat, Map<Address, MemberRow> members) {
+    long admins = members.values().stream().filter(MemberRow::isAdmin).count();
+    Map<Address, Integer> ranks = new HashMap<>();
+    byte[] prefix = GroupKeys.prefix(chat, GroupKeys.ADMIN);
+    try (RocksIterator rows = database.within(Column.MEMBERS)) {
+      rows.seek(prefix);
+      for (int rank = 1; rank <= MAX_RANK && ranks.size() < admins; rank++, rows.next()) {
+        if (!rows.isValid() || !Keys.startsWith(rows.key(), prefix)) {
+          break;
+        }
+        Address admin = Address.of(rows.value());
+        if (members.containsKey(admin)) {
+          ranks.put(admin, rank);
+        }
+      }
+    }
+    return ranks;
+  }
+
+  private GroupOpsPage ops(Query.GroupOps asked) {
+    Hash chat = asked.chat();
+    GroupRow group = groups.requireMember(chat, asked.reader());
+    List<MemberOp> page = new ArrayList<>();
+    byte[] prefix = GroupKeys.prefix(chat, GroupKeys.LISTED);
+    long last = asked.after();
+    try (RocksIterator rows = database.within(Column.MEMBERS)) {
+      rows.seek(GroupKeys.listed(chat, asked.after() + 1));
+      for (; rows.isValid() && Keys.startsWith(rows.key(), prefix); rows.next()) {
+        if (page.size() == asked.limit()) {
+          return new GroupOpsPage(group.heads(), page, last);
+        }
+        MemberOp op = groups.op(chat, Hash.of(rows.value()));
+        if (op == null) {
+          throw new Malformed("listed", "leads to no op");
+        }
+        page.add(op);
+        last = GroupKeys.numberOf(rows.key());
+      }
+    }
+    return new GroupOpsPage(group.heads(), page, 0);
   }
 }

@@ -1,6 +1,6 @@
 package dev.parley.store;
 
-import dev.parley.store.Layout.Family;
+import dev.parley.store.DatabaseLayout.Family;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.rocksdb.MutableColumnFamilyOptions;
@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out from failures which table is damaged, and leaves its column family uncompacted from
- * then on: a compaction that meets the damage would end all writes. Any thread may use it.
+ * Finds damaged tables from failed reads, and turns off compaction for their column families: a
+ * compaction that fails at the damage would stop all writes. Thread-safe.
  */
 final class TableDamage {
 
@@ -25,8 +25,8 @@ final class TableDamage {
     this.database = database;
   }
 
-  /** Looks whether a failure is that of a damaged table. */
-  void look(RocksDBException failure) {
+  /** Checks whether a failure is caused by a damaged table. */
+  void check(RocksDBException failure) {
     if (database.isReadOnly()) {
       return;
     }
@@ -38,7 +38,7 @@ final class TableDamage {
 
   private void found(String table, String problem) {
     String column = database.tables().get(table);
-    if (column == null || !database.damage().table(column, table)) {
+    if (column == null || !database.damage().addTable(column, table)) {
       return;
     }
     LOG.error(
@@ -49,11 +49,11 @@ final class TableDamage {
         problem);
     Family family = database.layout().family(column);
     if (family != null) {
-      isolate(family);
+      disableCompaction(family);
     }
   }
 
-  private void isolate(Family family) {
+  private void disableCompaction(Family family) {
     try {
       database
           .rocks()
@@ -67,7 +67,7 @@ final class TableDamage {
                   .setHardPendingCompactionBytesLimit(0)
                   .build());
     } catch (RocksDBException e) {
-      LOG.warn("cannot keep {} from being compacted: {}", family.columnName(), e.getMessage());
+      LOG.warn("cannot turn off compaction of {}: {}", family.columnName(), e.getMessage());
     }
   }
 }

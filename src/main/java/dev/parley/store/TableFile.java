@@ -11,15 +11,15 @@ import org.rocksdb.SstFileReader;
 import org.rocksdb.SstFileReaderIterator;
 import org.rocksdb.Status;
 
-/** A table of RocksDB that is read on its own, without the database around it. */
+/** Reads a single table file of RocksDB, without opening the database. */
 final class TableFile implements AutoCloseable {
 
-  /** Told of each row. */
+  /** Receives each row. */
   interface Listener {
     void row(byte[] key, byte[] value);
   }
 
-  /** As many bytes of a key as tell blocks apart. */
+  /** The length of a key's beginning that distinguishes blocks. */
   private static final int KEY = 48;
 
   private final Options options;
@@ -47,10 +47,7 @@ final class TableFile implements AutoCloseable {
     }
   }
 
-  /**
-   * Reads all blocks and compares them with their checksums, from the disk and not from the
-   * system's cache, where the file system permits it.
-   */
+  /** Verifies the checksums of all blocks, bypassing the system's cache if possible. */
   static void verify(Path file) throws RocksDBException {
     try (TableFile table = open(file, true)) {
       table.reader.verifyChecksum();
@@ -68,20 +65,20 @@ final class TableFile implements AutoCloseable {
     return e.getStatus() != null && e.getStatus().getCode() == Status.Code.Corruption;
   }
 
-  /** The name of the column family that the table belongs to. */
+  /** The name of the table's column family. */
   String column() throws RocksDBException {
     return new String(reader.getTableProperties().getColumnFamilyName(), StandardCharsets.US_ASCII);
   }
 
-  /** The number of the column family in the log. */
+  /** The number of its column family in the log. */
   int columnNumber() throws RocksDBException {
     return (int) reader.getTableProperties().getColumnFamilyId();
   }
 
   /**
-   * Reads every row that can be read, also behind damage.
+   * Reads every readable row, also after damage.
    *
-   * @return how many damaged blocks were passed over
+   * @return the number of skipped damaged blocks
    */
   int each(Listener listener) {
     int damages = 0;
@@ -97,13 +94,13 @@ final class TableFile implements AutoCloseable {
         if (damage == null) {
           return damages;
         }
-        last = pass(rows, last, damage);
+        last = skipDamage(rows, last, damage);
       }
     }
     return damages;
   }
 
-  /** What is wrong where an iterator stands; null if nothing is. */
+  /** The damage at the iterator's position, or null. */
   private static String damage(SstFileReaderIterator rows) {
     try {
       rows.status();
@@ -114,12 +111,12 @@ final class TableFile implements AutoCloseable {
   }
 
   /**
-   * Moves to the end of the damaged block that follows the key {@code last}. Where that is, only
-   * seeking tells: further and further away, then by halves.
+   * Moves to the end of the damaged block after the key {@code last}. It finds the end by seeking:
+   * first with growing steps, then by binary search.
    *
-   * @return the first key behind it that there can be, null if the damage has no end
+   * @return the first possible key after it, null if the damage reaches to the end
    */
-  private static byte[] pass(SstFileReaderIterator rows, byte[] last, String damage) {
+  private static byte[] skipDamage(SstFileReaderIterator rows, byte[] last, String damage) {
     int width = Math.max(last.length, KEY);
     BigInteger from = new BigInteger(1, Arrays.copyOf(last, width));
     BigInteger most = BigInteger.ONE.shiftLeft(8 * width).subtract(BigInteger.ONE).subtract(from);

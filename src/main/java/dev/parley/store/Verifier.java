@@ -17,18 +17,18 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /**
- * Recomputes everything that the store derives and names what disagrees: ids, fingerprints and
- * places of all records, their entries by key and in time, inboxes, groups. Every derived row is
- * looked for from its record, and every record from its derived rows.
+ * Checks the consistency of a database: ids, fingerprints and keys of all records, the indexes by
+ * key and by time, inboxes and groups. It looks for the index rows of each record, and for the
+ * record of each index row.
  */
 public final class Verifier {
 
-  /** Told of each disagreement: where, and what is wrong. */
+  /** Receives each error: where, and what is wrong. */
   public interface Listener {
     void disagreement(String place, String problem);
   }
 
-  /** What was looked at. */
+  /** The result of a verification. */
   public record Summary(long records, long derivedRows, long disagreements) {}
 
   private final Database database;
@@ -45,9 +45,9 @@ public final class Verifier {
   }
 
   /**
-   * Verifies a database as it is at this moment, also beside a running node.
+   * Verifies a snapshot of a database, also while the node is running.
    *
-   * @param signature whether a record's signature is right; it decides how long this takes
+   * @param signature verifies a record's signature, which takes most of the time
    */
   public static Summary verify(
       StoreOptions options, Predicate<SignedRecord> signature, Listener listener) {
@@ -59,7 +59,7 @@ public final class Verifier {
     }
   }
 
-  /** Reads all tables with their checksums: damage may be where no row is looked for. */
+  /** Verifies the checksums of all tables, to find damage in unused rows, too. */
   private void files(long acknowledged) {
     if (database.newest() < acknowledged) {
       report(
@@ -97,6 +97,7 @@ public final class Verifier {
     }
     each(Column.TIMELINE, this::timeline);
     each(Column.USER_INBOX, this::inbox);
+    each(Column.ARRIVALS, this::arrival);
     return new Summary(records, derivedRows, disagreements);
   }
 
@@ -131,12 +132,12 @@ public final class Verifier {
     }
   }
 
-  /** A record in its own column: by key, in time, signed. */
+  /** Checks a record: its index by key, its index by time, and its signature. */
   void record(SignedRecord record, Column column, byte[] key, byte[] place) {
     records++;
     long fingerprint = Fingerprint.of(record);
     byte[] seen = database.get(Column.seen(record.domain().ordinal()), record.key().view());
-    byte[] wanted = new Seen(place, record.hlc(), fingerprint).encode();
+    byte[] wanted = new IndexEntry(place, record.hlc(), fingerprint).encode();
     expect(seen != null, column, key, "is not known by its key " + record.key());
     expect(
         seen == null || Arrays.equals(seen, wanted),
@@ -163,7 +164,7 @@ public final class Verifier {
     return database.get(Column.USER_INBOX, InboxKeys.accepted(user, chat)) != null;
   }
 
-  /** The row that a conversation should have in the inbox of {@code user}. */
+  /** The expected row of a conversation in the inbox of {@code user}. */
   byte[] inboxRow(Address user, byte list, long hlc, Hash chat) {
     return InboxKeys.row(user, isAccepted(user, chat) ? list : InboxKeys.REQUESTS, hlc, chat);
   }
@@ -177,7 +178,7 @@ public final class Verifier {
   private void seen(Domain domain, byte[] key, byte[] value) {
     derivedRows++;
     Column column = Column.seen(domain.ordinal());
-    Seen seen = Seen.of(value);
+    IndexEntry seen = IndexEntry.of(value);
     Hash id = Hash.of(key);
     expect(
         database.get(Column.TIMELINE, Keys.timeline(domain, seen.hlc(), id)) != null,
@@ -186,9 +187,8 @@ public final class Verifier {
         "is not in the timeline");
     byte[] held =
         switch (domain) {
-          case MESSAGES -> database.get(Column.MESSAGES, MessageWrites.keyOf(database, id, seen));
-          case MEMBERS ->
-              database.get(Column.MEMBERS, GroupKeys.op(Hash.of(seen.place()), seen.hlc(), id));
+          case MESSAGES -> database.get(Column.MESSAGES, MessageWrites.keyOf(id, seen));
+          case MEMBERS -> database.get(Column.MEMBERS, GroupKeys.op(Hash.of(seen.place()), id));
           case IDENTITY -> database.get(Column.IDENTITY, seen.place());
           case READS -> database.get(Column.READS, seen.place());
         };
@@ -198,9 +198,9 @@ public final class Verifier {
     }
   }
 
-  private Hash idOf(Domain domain, Hash id, Seen seen, byte[] held) {
+  private Hash idOf(Domain domain, Hash id, IndexEntry seen, byte[] held) {
     return domain == Domain.MESSAGES
-        ? MessageValue.decode(MessageWrites.keyOf(database, id, seen), held).key()
+        ? MessageValue.decode(MessageWrites.keyOf(id, seen), held).key()
         : RecordCodec.decode(domain, held).key();
   }
 
@@ -208,7 +208,7 @@ public final class Verifier {
     derivedRows++;
     byte[] id = Keys.slice(key, 1 + Keys.HLC, Hash.LENGTH);
     byte[] found = database.get(Column.seen(key[0]), id);
-    Seen seen = found == null ? null : Seen.of(found);
+    IndexEntry seen = found == null ? null : IndexEntry.of(found);
     expect(
         key.length == Keys.TIMELINE
             && seen != null
@@ -219,10 +219,16 @@ public final class Verifier {
         "has no such record");
   }
 
+  /** The record may have expired, or another one may have replaced it. */
+  private void arrival(byte[] key, byte[] value) {
+    derivedRows++;
+    Arrival.of(key, value);
+  }
+
   private void inbox(byte[] key, byte[] value) {
     derivedRows++;
     if (InboxKeys.listOf(key) == InboxKeys.ACCEPTED) {
-      // The records by which the user accepted the chat may have expired.
+      // The records that accepted the chat may have expired.
       boolean intact = Arrays.equals(value, InboxKeys.checksum(key));
       expect(intact, Column.USER_INBOX, key, "is damaged");
       return;
@@ -247,17 +253,16 @@ public final class Verifier {
     }
   }
 
-  /** Messages come chat by chat, so the last one of each shows where its inbox rows belong. */
+  /** Checks the inbox rows of dialogs, which the last message of each chat determines. */
   private final class Dialogs {
 
     private void message(byte[] key, byte[] value) {
       Message message = MessageValue.decode(key, value);
       byte[] place = MessageKeys.place(message);
-      byte[] wanted =
-          MessageWrites.keyOf(database, message.key(), new Seen(place, message.hlc(), 0));
+      byte[] wanted = MessageKeys.message(place, message.hlc(), message.key());
       expect(Arrays.equals(key, wanted), Column.MESSAGES, key, "is not in its place");
       record(message, Column.MESSAGES, key, place);
-      if (message.peer() != null && isLatest(message)) {
+      if (message.peer() != null && !message.isPart() && isLatest(message)) {
         row(message.author(), message.peer(), message, key);
         row(message.peer(), message.author(), message, key);
       }

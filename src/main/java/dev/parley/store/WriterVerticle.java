@@ -4,11 +4,12 @@ import dev.parley.bus.Addresses;
 import dev.parley.bus.Committed;
 import dev.parley.bus.Outcome;
 import dev.parley.bus.Outcomes;
-import dev.parley.bus.Refusal;
 import dev.parley.bus.Submission;
+import dev.parley.protocol.Domain;
 import dev.parley.protocol.SignedRecord;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.util.ArrayList;
@@ -19,31 +20,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The only writer of the store, on one worker thread. All submissions that wait when it gets to
- * work share one write and, if asked for, one sync.
+ * The only writer of the store, on one worker thread (group commit): all waiting submissions share
+ * one write and, if requested, one sync.
  */
 final class WriterVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(WriterVerticle.class);
+
+  private static final DeliveryOptions LOCAL = new DeliveryOptions().setLocalOnly(true);
 
   private static final long EXPIRY_MS = 3_600_000;
   private static final long EXPIRY_AGAIN_MS = 60_000;
   private static final int EXPIRY_CHUNK = 1_000;
   private static final int EXPIRY_LIMIT = 100_000;
 
-  /** What may wait: a queue of the largest records would take gigabytes. */
+  /** The most bytes that may wait, since the largest records would need gigabytes. */
   private static final long MAX_QUEUED_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
   private final StoreOptions options;
   private final Addresses addresses;
   private final RecordWrites writes;
   private final AtomicInteger queued;
-  private final Health health;
+  private final StoreHealth health;
+  private final Database database;
   private final DiskGuard disk;
   private MessageConsumer<Submission> consumer;
-  private List<Message<Submission>> waiting = new ArrayList<>();
-  private long queuedBytes;
-  private boolean stopped;
+  private WriteQueue<Submission> queue;
+  private GroupReplayQueue replays;
 
   WriterVerticle(
       StoreOptions options,
@@ -51,20 +54,26 @@ final class WriterVerticle extends VerticleBase {
       Database database,
       RecordWrites writes,
       AtomicInteger queued,
-      Health health) {
+      StoreHealth health) {
     this.options = options;
     this.addresses = addresses;
     this.writes = writes;
     this.queued = queued;
     this.health = health;
+    this.database = database;
     this.disk = new DiskGuard(options, database, health);
   }
 
   @Override
   public Future<?> start() {
     disk.start(vertx);
+    replays =
+        new GroupReplayQueue(
+            vertx, addresses.writer(), database, writes.groups(), this::wakeEventFeed);
+    replays.look();
     vertx.setTimer(EXPIRY_AGAIN_MS, timer -> expire(0));
-    consumer = vertx.eventBus().<Submission>consumer(addresses.writer()).handler(this::enqueue);
+    queue = new WriteQueue<>(context, bounds(), queued, disk, health, this::commit);
+    consumer = vertx.eventBus().<Submission>consumer(addresses.writer()).handler(queue::add);
     return consumer.completion();
   }
 
@@ -72,57 +81,31 @@ final class WriterVerticle extends VerticleBase {
   public Future<?> stop() {
     return consumer
         .unregister()
-        .onComplete(
-            silent -> {
-              drain();
-              disk.syncIfNeeded();
-              stopped = true;
-              writes.close();
-            })
+        .onComplete(silent -> queue.stop())
+        .eventually(replays::stop)
+        .onComplete(silent -> writes.close())
         .compose(closed -> Store.afterQueuedTasks(context));
   }
 
-  private void enqueue(Message<Submission> message) {
-    if (stopped) {
-      refuse(message, Refusal.UNAVAILABLE, "the node is stopping");
-      return;
-    }
-    int records = message.body().records().size();
-    long bytes = message.body().bytes();
-    boolean tooLong = queuedBytes > 0 && queuedBytes + bytes > MAX_QUEUED_BYTES;
-    if (tooLong || queued.get() + records > options.queueLimit()) {
-      refuse(message, Refusal.OVERLOADED, "the writer's queue is full");
-      return;
-    }
-    queued.addAndGet(records);
-    queuedBytes += bytes;
-    waiting.add(message);
-    if (waiting.size() == 1) {
-      // Runs behind the submissions that have arrived meanwhile, and takes them all.
-      context.runOnContext(turn -> drain());
-    }
-  }
-
-  private void drain() {
-    List<Message<Submission>> taken = waiting;
-    waiting = new ArrayList<>();
-    queuedBytes = 0;
-    if (!disk.mayWrite()) {
-      taken.forEach(message -> refuse(message, Refusal.UNAVAILABLE, health.reason()));
-    } else if (!taken.isEmpty()) {
-      commit(taken);
-    }
-    taken.forEach(message -> queued.addAndGet(-message.body().records().size()));
+  private WriteQueue.Bounds<Submission> bounds() {
+    return new WriteQueue.Bounds<>(
+        submission -> submission.records().size(),
+        options.queueLimit(),
+        Submission::bytes,
+        MAX_QUEUED_BYTES,
+        true);
   }
 
   private void commit(List<Message<Submission>> taken) {
     List<Outcomes> outcomes = new ArrayList<>(taken.size());
+    long messages;
     disk.writing();
     try {
       for (Message<Submission> message : taken) {
         outcomes.add(apply(message.body()));
       }
       List<SignedRecord> committed = writes.write();
+      messages = committed.stream().filter(record -> record.domain() == Domain.MESSAGES).count();
       reply(taken, outcomes, false);
       announce(committed);
       if (anyDurable(taken)) {
@@ -134,12 +117,19 @@ final class WriterVerticle extends VerticleBase {
       return;
     }
     reply(taken, outcomes, true);
+    health.stored(messages);
+    replays.look();
   }
 
   private void announce(List<SignedRecord> committed) {
     if (!committed.isEmpty()) {
       vertx.eventBus().publish(addresses.committed(), new Committed(committed));
+      wakeEventFeed();
     }
+  }
+
+  private void wakeEventFeed() {
+    vertx.eventBus().send(addresses.arrivals(), null, LOCAL);
   }
 
   private Outcomes apply(Submission submission) throws RocksDBException {
@@ -167,17 +157,12 @@ final class WriterVerticle extends VerticleBase {
     LOG.error("cannot write: {}", e.getMessage());
     announce(writes.reset());
     disk.failed("the store cannot write: " + e.getMessage());
-    // Whoever was answered already ignores a second answer.
-    taken.forEach(message -> refuse(message, Refusal.UNAVAILABLE, health.reason()));
+    queue.refuseAll(taken);
   }
 
-  private static void refuse(Message<Submission> message, Refusal refusal, String detail) {
-    message.fail(refusal.ordinal(), detail);
-  }
-
-  /** One chunk a turn, so that writes go on in between. */
+  /** Deletes one chunk, so that writes can run before the next. */
   private void expire(int alreadyDeleted) {
-    if (stopped) {
+    if (queue.isStopped()) {
       return;
     }
     try {
@@ -188,7 +173,7 @@ final class WriterVerticle extends VerticleBase {
         return;
       }
       if (total > 0) {
-        LOG.info("expired messages={}", total);
+        LOG.info("deleted {} expired messages", total);
       }
       vertx.setTimer(total >= EXPIRY_LIMIT ? EXPIRY_AGAIN_MS : EXPIRY_MS, timer -> expire(0));
     } catch (RocksDBException | RuntimeException e) {

@@ -1,5 +1,7 @@
 package dev.parley.sync;
 
+import dev.parley.base.Malformed;
+import dev.parley.bus.SyncAnswer;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
@@ -7,7 +9,6 @@ import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Malformed;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.sync.Comparison.Copy;
@@ -17,7 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** One of the two nodes of a {@link Comparison}: what fails, fails in its name. */
+/** One of the two nodes of a {@link Comparison}; its failures begin with its name. */
 final class ComparedNode {
 
   private final String name;
@@ -34,21 +35,22 @@ final class ComparedNode {
         .recover(failure -> Future.failedFuture(named(side.name(), failure)));
   }
 
-  /** The same asked of both at the same time. */
-  record Pair<T>(T left, T right) {}
+  /** The answers of both nodes. */
+  record Pair<A>(A left, A right) {}
 
-  static <T extends SyncAnswer> Future<Pair<T>> both(
-      ComparedNode left, ComparedNode right, SyncRequest request, Class<T> kind) {
-    Future<T> one = left.ask(request, kind);
-    Future<T> other = right.ask(request, kind);
+  /** Asks both nodes at the same time. */
+  static <A extends SyncAnswer> Future<Pair<A>> both(
+      ComparedNode left, ComparedNode right, SyncRequest<A> request) {
+    Future<A> one = left.ask(request);
+    Future<A> other = right.ask(request);
     return Future.all(one, other).map(done -> new Pair<>(one.result(), other.result()));
   }
 
-  <T extends SyncAnswer> Future<T> ask(SyncRequest request, Class<T> kind) {
-    return channel.ask(request, kind).recover(failure -> Future.failedFuture(named(name, failure)));
+  <A extends SyncAnswer> Future<A> ask(SyncRequest<A> request) {
+    return channel.ask(request).recover(failure -> Future.failedFuture(named(name, failure)));
   }
 
-  /** A failure for what the node answered. */
+  /** A failure because of an invalid answer. */
   Libp2pException violation(String what) {
     return new Libp2pException(Reason.VIOLATION, name + ": " + what);
   }
@@ -58,16 +60,17 @@ final class ComparedNode {
     return new Libp2pException(reason, name + ": " + failure.getMessage());
   }
 
-  /** What a node holds under a key, and the hash of all its bytes. */
-  record Held(Copy copy, Bytes hash) {}
+  /** A node's copy of a record, and the hash of its encoding. */
+  record HashedCopy(Copy copy, Bytes hash) {}
 
-  /** What the node holds now under some keys. */
-  Future<Map<Hash, Held>> held(Domain domain, List<Hash> keys) {
-    return held(domain, keys, new HashMap<>());
+  /** The copies that the node has now, by key. */
+  Future<Map<Hash, HashedCopy>> copies(Domain domain, List<Hash> keys) {
+    return copies(domain, keys, new HashMap<>());
   }
 
-  private Future<Map<Hash, Held>> held(Domain domain, List<Hash> keys, Map<Hash, Held> found) {
-    return ask(new SyncRequest.Records(domain, keys), SyncAnswer.Records.class)
+  private Future<Map<Hash, HashedCopy>> copies(
+      Domain domain, List<Hash> keys, Map<Hash, HashedCopy> found) {
+    return ask(new SyncRequest.Records(domain, keys))
         .compose(
             answer -> {
               Hash last = read(domain, answer.records(), found);
@@ -76,24 +79,24 @@ final class ComparedNode {
               }
               int at = keys.indexOf(last);
               return at < 0
-                  ? Future.failedFuture(violation("it answers with other records than asked for"))
-                  : held(domain, keys.subList(at + 1, keys.size()), found);
+                  ? Future.failedFuture(violation("it sends other records than requested"))
+                  : copies(domain, keys.subList(at + 1, keys.size()), found);
             });
   }
 
-  /** The key of the last one; null if there is none. */
-  private Hash read(Domain domain, List<byte[]> records, Map<Hash, Held> found) {
+  /** Adds records to {@code found} and returns the key of the last one; null if there is none. */
+  private Hash read(Domain domain, List<byte[]> records, Map<Hash, HashedCopy> found) {
     Hash last = null;
     for (byte[] encoded : records) {
       SignedRecord record;
       try {
         record = RecordCodec.decode(domain, encoded);
       } catch (Malformed e) {
-        throw violation("it holds a record that is none: " + e.getMessage());
+        throw violation("it has a malformed record: " + e.getMessage());
       }
       Copy copy = new Copy(record.hlc(), record.author(), record.signed().origin());
       last = record.key();
-      found.put(last, new Held(copy, Bytes.of(Blake3.hash(encoded))));
+      found.put(last, new HashedCopy(copy, Bytes.of(Blake3.hash(encoded))));
     }
     return last;
   }

@@ -1,6 +1,7 @@
 package dev.parley.sync;
 
 import dev.parley.bus.DayDigest;
+import dev.parley.bus.PeerDifferences.DayCounts;
 import dev.parley.bus.SyncQuery.Span;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.PeerId;
@@ -8,9 +9,11 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.NodeId;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -18,34 +21,45 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * Compares two nodes record by record from outside, storing nothing: days by their digests, and
- * those that differ as two streams in the same order. Only for the loop's thread.
+ * Compares two remote nodes record by record and stores nothing. Days with equal digests are
+ * skipped; of the others, the records of both nodes are merged in (hlc, key) order. For one loop
+ * only.
  *
- * <p>What lies behind the earlier one of the two live edges is compared, so clocks that disagree
- * make no differences, and neither does what is still on its way.
+ * <p>The youngest records are left out, because they may still be on their way by gossip.
  */
 public final class Comparison {
 
-  /** A node to compare, and what to call it in failures. */
+  /** A node to compare, and its name in failures. */
   public record Side(String name, PeerId peer) {}
 
   /** A node's copy of a record. */
-  public record Copy(long hlc, Address author, dev.parley.protocol.PeerId origin) {}
+  public record Copy(long hlc, Address author, NodeId origin) {}
 
-  /**
-   * A record that is not the same on both sides.
-   *
-   * @param left null if that node lacks it
-   * @param right null if that node lacks it
-   */
+  /** A record that differs. The copy of a node that does not have it is null. */
   public record Difference(Domain domain, Hash key, Copy left, Copy right) {}
 
-  /** How many records of a domain were compared on each side, and how many of them differ. */
-  public record Total(Domain domain, long left, long right, long differences) {}
+  /**
+   * How many records of a domain were compared on each side, and how many of them differ.
+   *
+   * @param days the days that differ, with the records on the left as those that are here
+   * @param complete whether all differences were counted
+   */
+  public record Total(
+      Domain domain,
+      long left,
+      long right,
+      long differences,
+      List<DayCounts> days,
+      boolean complete) {
+
+    public Total {
+      days = List.copyOf(days);
+    }
+  }
 
   /**
-   * @param fromMs where messages were compared from: those before are old enough to be gone
-   * @param toMs where all records were compared to
+   * @param fromMs older messages were not compared, because they may be deleted
+   * @param toMs younger records were not compared
    */
   public record Result(long fromMs, long toMs, List<Total> totals) {
 
@@ -54,11 +68,16 @@ public final class Comparison {
     }
 
     public boolean equal() {
-      return totals.stream().allMatch(total -> total.differences() == 0);
+      return complete() && totals.stream().allMatch(total -> total.differences() == 0);
+    }
+
+    /** Whether all differences were counted. */
+    public boolean complete() {
+      return totals.stream().allMatch(Total::complete);
     }
   }
 
-  /** Takes what was found; nothing more is looked for until the future ends. */
+  /** Takes the differences. The comparison waits until the future ends. */
   public interface Listener {
     Future<Void> differ(List<Difference> found);
   }
@@ -67,14 +86,24 @@ public final class Comparison {
   private final ComparedNode right;
   private final Bytes nonce;
   private final Listener listener;
+  private final int enough;
   private final List<Total> totals = new ArrayList<>();
   private Span span;
 
   Comparison(ComparedNode left, ComparedNode right, Random random, Listener listener) {
+    this(left, right, random, listener, Integer.MAX_VALUE);
+  }
+
+  /**
+   * @param enough the comparison of a domain may end after so many differences; then it begins with
+   *     the newest day
+   */
+  Comparison(ComparedNode left, ComparedNode right, Random random, Listener listener, int enough) {
     this.left = left;
     this.right = right;
     this.listener = listener;
-    this.nonce = SyncRequest.Hello.freshNonce(random);
+    this.enough = enough;
+    this.nonce = SyncRequest.Hello.newNonce(random);
   }
 
   /** Compares two peers that the host is connected with. */
@@ -103,8 +132,8 @@ public final class Comparison {
 
   Future<Result> run() {
     return greet(0)
-        // Again, so that both begin with the same day.
-        .compose(alone -> greet(alone.fromMs()))
+        // A second time, so that both nodes use the later cutoff.
+        .compose(first -> greet(first.fromMs()))
         .compose(
             both -> {
               span = both;
@@ -114,12 +143,11 @@ public final class Comparison {
   }
 
   private Future<Span> greet(long cutoff) {
-    return ComparedNode.both(
-            left, right, new SyncRequest.Hello(nonce, cutoff), SyncAnswer.Hello.class)
+    return ComparedNode.both(left, right, new SyncRequest.Hello(nonce, cutoff))
         .map(
             pair -> {
-              long from = Math.max(pair.left().cutoff(), pair.right().cutoff());
-              long to = Math.min(pair.left().edge(), pair.right().edge());
+              long from = Math.max(pair.left().cutoffMs(), pair.right().cutoffMs());
+              long to = Math.min(pair.left().edgeMs(), pair.right().edgeMs());
               return new Span(Math.max(cutoff, from), to);
             });
   }
@@ -130,10 +158,10 @@ public final class Comparison {
     }
     Domain domain = Domain.of(number);
     Span compared = span.in(domain);
-    return ComparedNode.both(left, right, new SyncRequest.Days(domain), SyncAnswer.Days.class)
+    return ComparedNode.both(left, right, new SyncRequest.Days(domain))
         .compose(
             pair -> {
-              DayMerge merge = new DayMerge(left, right, domain, compared, listener);
+              DayMerge merge = new DayMerge(left, right, domain, compared, listener, enough);
               return days(merge, pair.left().days(), pair.right().days());
             })
         .compose(
@@ -143,23 +171,29 @@ public final class Comparison {
             });
   }
 
-  private static Future<Total> days(DayMerge merge, List<DayDigest> left, List<DayDigest> right) {
+  private Future<Total> days(DayMerge merge, List<DayDigest> left, List<DayDigest> right) {
     Map<Integer, DayDigest> other = new TreeMap<>();
     right.forEach(day -> other.put(day.day(), day));
-    List<Integer> differing = new ArrayList<>();
+    List<DayCounts> differing = new ArrayList<>();
     for (DayDigest day : left) {
-      if (day.equals(other.remove(day.day()))) {
-        merge.equal(day.count());
+      DayDigest same = other.remove(day.day());
+      if (day.equals(same)) {
+        merge.unread(day.count(), day.count());
       } else {
-        differing.add(day.day());
+        differing.add(new DayCounts(day.day(), day.count(), same == null ? 0 : same.count()));
       }
     }
-    differing.addAll(other.keySet());
-    differing.sort(null);
-    return each(merge, differing.iterator()).map(done -> merge.total());
+    other.values().forEach(day -> differing.add(new DayCounts(day.day(), 0, day.count())));
+    Comparator<DayCounts> oldestFirst = Comparator.comparingInt(DayCounts::day);
+    differing.sort(enough == Integer.MAX_VALUE ? oldestFirst : oldestFirst.reversed());
+    return each(merge, differing.iterator()).map(done -> merge.total(differing));
   }
 
-  private static Future<Void> each(DayMerge merge, Iterator<Integer> days) {
+  private static Future<Void> each(DayMerge merge, Iterator<DayCounts> days) {
+    while (merge.hasEnough() && days.hasNext()) {
+      DayCounts skipped = days.next();
+      merge.unread(skipped.here(), skipped.there());
+    }
     return days.hasNext()
         ? merge.day(days.next()).compose(done -> each(merge, days))
         : Future.succeededFuture();

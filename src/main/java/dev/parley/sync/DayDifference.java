@@ -1,7 +1,7 @@
 package dev.parley.sync;
 
+import dev.parley.base.Malformed;
 import dev.parley.bus.DayDigest;
-import dev.parley.protocol.Malformed;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -11,38 +11,38 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A day that is not the same on both sides.
+ * A day whose digests differ.
  *
- * @param mine how many records are here
- * @param theirs what the peer says of it
+ * @param own how many records this node has
+ * @param theirs the peer's digest
  */
-record DayDifference(int mine, DayDigest theirs) {
+record DayDifference(int own, DayDigest theirs) {
 
   static final Comparator<DayDifference> NEWEST_FIRST =
       Comparator.comparingInt(DayDifference::day).reversed();
 
-  /** Fewer are found by a sketch of several days at once, in fewer round trips than days. */
-  private static final int WORTH_STREAMING = 1_000;
+  /** For fewer records, one sketch of several days takes fewer round trips than their streams. */
+  private static final int MIN_STREAMED = 1_000;
 
-  /** Of a day of which so much is here, a stream would mostly bring what is known. */
-  private static final int MUCH_MORE = 8;
+  /** A stream is worth it if one node has more than eight times as many records. */
+  private static final int MIN_RATIO = 8;
 
-  /** Differences that one sketch is for: its symbols and what peels them fit in memory. */
+  /** Differences in one sketch: its symbols and their decoding fit in memory. */
   private static final int MAX_SKETCHED = 400_000;
 
-  /** The days that differ, in their order there, then those that are only here. */
-  static List<DayDifference> between(List<DayDigest> mine, List<DayDigest> theirs) {
+  /** The days that differ: in the peer's order, followed by those that only this node has. */
+  static List<DayDifference> between(List<DayDigest> own, List<DayDigest> theirs) {
     Map<Integer, DayDigest> here = new LinkedHashMap<>();
-    mine.forEach(day -> here.put(day.day(), day));
+    own.forEach(day -> here.put(day.day(), day));
     List<DayDifference> differences = new ArrayList<>();
-    Set<Integer> named = new HashSet<>();
+    Set<Integer> seen = new HashSet<>();
     for (DayDigest day : theirs) {
-      if (!named.add(day.day())) {
+      if (!seen.add(day.day())) {
         throw new Malformed("days", "name a day twice");
       }
-      DayDigest own = here.remove(day.day());
-      if (!day.equals(own)) {
-        differences.add(new DayDifference(own == null ? 0 : own.count(), day));
+      DayDigest ownDay = here.remove(day.day());
+      if (!day.equals(ownDay)) {
+        differences.add(new DayDifference(ownDay == null ? 0 : ownDay.count(), day));
       }
     }
     for (DayDigest day : here.values()) {
@@ -51,38 +51,38 @@ record DayDifference(int mine, DayDigest theirs) {
     return differences;
   }
 
-  /** Days for one sketch each time, so that a peer's sketch can be peeled. */
-  static List<List<Integer>> groups(List<DayDifference> differences) {
-    List<List<Integer>> groups = new ArrayList<>();
+  /** Groups days for one sketch each, so that its symbols fit in memory. */
+  static List<List<DayDifference>> groups(List<DayDifference> differences) {
+    List<List<DayDifference>> groups = new ArrayList<>();
     long size = MAX_SKETCHED;
-    for (DayDifference difference : differences) {
-      size += difference.size();
+    for (DayDifference day : differences) {
+      size += day.size();
       if (size >= MAX_SKETCHED) {
         groups.add(new ArrayList<>());
-        size = difference.size();
+        size = day.size();
       }
-      groups.get(groups.size() - 1).add(difference.day());
+      groups.get(groups.size() - 1).add(day);
     }
     return groups;
   }
 
   /**
-   * About how many records differ in days. Where both sides lack some, most of it does not show in
-   * a day's count: so many steps, up or down by chance, lead as far away as the square root of
-   * their number.
+   * Estimates how many records differ. If both nodes miss records, the counts cancel out like a
+   * random walk: the visible difference is about the square root of the real one, so it is squared.
    */
-  static long guess(List<DayDifference> differences) {
-    long more = 0;
-    long fewer = 0;
+  static long estimate(List<DayDifference> differences) {
+    long missing = 0;
+    long surplus = 0;
     double squares = 0;
-    for (DayDifference difference : differences) {
-      long ahead = (long) difference.theirs.count() - difference.mine;
-      more += Math.max(0, ahead);
-      fewer += Math.max(0, -ahead);
-      squares += (double) ahead * ahead;
+    for (DayDifference day : differences) {
+      long more = (long) day.theirs.count() - day.own;
+      missing += Math.max(0, more);
+      surplus += Math.max(0, -more);
+      squares += (double) more * more;
     }
-    boolean bothLack = Math.min(more, fewer) > Math.max(more, fewer) / 4;
-    return bothLack ? Math.max(more + fewer, (long) squares) : more + fewer;
+    boolean bothMiss = Math.min(missing, surplus) > Math.max(missing, surplus) / 4;
+    long visible = missing + surplus;
+    return bothMiss ? Math.max(visible, (long) squares) : visible;
   }
 
   int day() {
@@ -91,31 +91,30 @@ record DayDifference(int mine, DayDigest theirs) {
 
   /** How many records differ at least. */
   long size() {
-    return Math.abs((long) theirs.count() - mine);
+    return Math.abs((long) theirs.count() - own);
   }
 
-  /** Whether to stream the day: it is as good as missing here, or too much for a sketch. */
-  boolean isFar() {
-    return isMost(theirs.count(), mine) || (long) theirs.count() - mine > MAX_SKETCHED;
+  /** Whether almost all of the day is missing here, or too much for a sketch. */
+  boolean isWorthStreaming() {
+    return isMost(theirs.count(), own) || (long) theirs.count() - own > MAX_SKETCHED;
   }
 
-  /** Whether so many may be behind the newest record here that a stream is tried first. */
+  /** Whether so many records are missing that the end of the day is streamed first. */
   boolean mayBeTail() {
-    return !isFar() && (long) theirs.count() - mine >= WORTH_STREAMING;
+    return !isWorthStreaming() && (long) theirs.count() - own >= MIN_STREAMED;
   }
 
-  /** Whether the peer, which can stream days too, had better get this one by itself. */
-  boolean isForThePeer() {
-    return isMost(mine, theirs.count());
+  /** Whether almost all of the day is missing at the peer, which then streams it by itself. */
+  boolean isForPeer() {
+    return isMost(own, theirs.count());
   }
 
-  /** Whether one side holds so much that next to nothing of it is on the other. */
   private static boolean isMost(long many, long few) {
-    return many - few >= WORTH_STREAMING && MUCH_MORE * few < many;
+    return many - few >= MIN_STREAMED && MIN_RATIO * few < many;
   }
 
-  /** Whether a broken stream is worth going on with, and what it had stored is still here. */
-  boolean mayGoOnFrom(int stored) {
-    return stored > 0 && mine >= stored && theirs.count() > mine;
+  /** Whether a stream that had stored so many records can be resumed. */
+  boolean canResumeAt(int stored) {
+    return stored > 0 && own >= stored && theirs.count() > own;
   }
 }

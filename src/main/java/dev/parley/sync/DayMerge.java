@@ -1,9 +1,10 @@
 package dev.parley.sync;
 
+import dev.parley.bus.PeerDifferences.DayCounts;
 import dev.parley.bus.SyncQuery.Span;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
-import dev.parley.sync.ComparedNode.Held;
+import dev.parley.sync.ComparedNode.HashedCopy;
 import dev.parley.sync.Comparison.Copy;
 import dev.parley.sync.Comparison.Difference;
 import dev.parley.sync.Comparison.Listener;
@@ -15,9 +16,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Goes through days that differ on both sides at once. What looks different is asked for again by
- * its key: that brings the two copies of one record together, whose stamps may be days apart, and
- * leaves out what came or changed while it was read.
+ * Merges the records that two nodes have of a day, and reports those that differ. Each suspect is
+ * requested again by its key, because the other node may have it with another stamp, and because it
+ * may have changed during the comparison.
  */
 final class DayMerge {
 
@@ -28,61 +29,83 @@ final class DayMerge {
   private final Domain domain;
   private final Span span;
   private final Listener listener;
-  private final List<Place> suspects = new ArrayList<>();
+  private final int enough;
+  private final List<RecordPosition> suspects = new ArrayList<>();
   private long leftCount;
   private long rightCount;
-  private long found;
+  private long reported;
 
-  DayMerge(ComparedNode left, ComparedNode right, Domain domain, Span span, Listener listener) {
+  /**
+   * @param enough the rest is left out after so many differences
+   */
+  DayMerge(
+      ComparedNode left,
+      ComparedNode right,
+      Domain domain,
+      Span span,
+      Listener listener,
+      int enough) {
     this.left = left;
     this.right = right;
     this.domain = domain;
     this.span = span;
     this.listener = listener;
+    this.enough = enough;
   }
 
-  /** Counts a day that both have alike. */
-  void equal(int count) {
-    leftCount += count;
-    rightCount += count;
+  /** Counts a day whose records are not compared. */
+  void unread(int left, int right) {
+    leftCount += left;
+    rightCount += right;
   }
 
-  Total total() {
-    return new Total(domain, leftCount, rightCount, found);
+  boolean hasEnough() {
+    return reported >= enough;
   }
 
-  /** Compares what both hold of a day. */
-  Future<Void> day(int day) {
-    DayPages one = new DayPages(left, domain, day, span);
-    DayPages other = new DayPages(right, domain, day, span);
+  /**
+   * @param days the days that differ
+   */
+  Total total(List<DayCounts> days) {
+    return new Total(domain, leftCount, rightCount, reported, days, !hasEnough());
+  }
+
+  /** Compares the records of a day. */
+  Future<Void> day(DayCounts day) {
+    DayPages one = new DayPages(left, domain, day.day(), span);
+    DayPages other = new DayPages(right, domain, day.day(), span);
     return merge(one, other)
-        .compose(done -> clear())
+        .compose(done -> checkSuspects())
         .onSuccess(
             done -> {
-              leftCount += one.passed();
-              rightCount += other.passed();
+              leftCount += hasEnough() ? day.here() : one.visited();
+              rightCount += hasEnough() ? day.there() : other.visited();
             });
   }
 
   private Future<Void> merge(DayPages one, DayPages other) {
+    if (hasEnough()) {
+      return Future.succeededFuture();
+    }
     while (!one.isDry() && !other.isDry() && suspects.size() < MAX_SUSPECTS) {
-      if (one.place() == null && other.place() == null) {
+      if (one.position() == null && other.position() == null) {
         return Future.succeededFuture();
       }
       step(one, other);
     }
-    Future<Void> cleared = suspects.size() < MAX_SUSPECTS ? Future.succeededFuture() : clear();
-    return cleared
+    Future<Void> checked =
+        suspects.size() < MAX_SUSPECTS ? Future.succeededFuture() : checkSuspects();
+    return checked
         .compose(done -> Future.all(one.fill(), other.fill()))
         .compose(filled -> merge(one, other));
   }
 
   private void step(DayPages one, DayPages other) {
-    int order = compare(one.place(), other.place());
+    int order = compare(one.position(), other.position());
     if (order != 0) {
-      suspects.add(order < 0 ? one.place() : other.place());
+      suspects.add(order < 0 ? one.position() : other.position());
     } else if (!Arrays.equals(one.record(), other.record())) {
-      suspects.add(one.place());
+      suspects.add(one.position());
     }
     if (order <= 0) {
       one.advance();
@@ -92,55 +115,56 @@ final class DayMerge {
     }
   }
 
-  private static int compare(Place one, Place other) {
+  private static int compare(RecordPosition one, RecordPosition other) {
     if (one == null || other == null) {
       return one == null ? 1 : -1;
     }
     return one.bytes().compareTo(other.bytes());
   }
 
-  private Future<Void> clear() {
+  private Future<Void> checkSuspects() {
     if (suspects.isEmpty()) {
       return Future.succeededFuture();
     }
-    List<Place> asked = List.copyOf(suspects);
+    List<RecordPosition> asked = List.copyOf(suspects);
     suspects.clear();
-    List<Hash> keys = asked.stream().map(Place::key).distinct().toList();
-    Future<Map<Hash, Held>> one = left.held(domain, keys);
-    Future<Map<Hash, Held>> other = right.held(domain, keys);
-    return Future.all(one, other).compose(done -> tell(asked, one.result(), other.result()));
+    List<Hash> keys = asked.stream().map(RecordPosition::key).distinct().toList();
+    Future<Map<Hash, HashedCopy>> one = left.copies(domain, keys);
+    Future<Map<Hash, HashedCopy>> other = right.copies(domain, keys);
+    return Future.all(one, other).compose(done -> report(asked, one.result(), other.result()));
   }
 
-  private Future<Void> tell(List<Place> asked, Map<Hash, Held> one, Map<Hash, Held> other) {
+  private Future<Void> report(
+      List<RecordPosition> asked, Map<Hash, HashedCopy> one, Map<Hash, HashedCopy> other) {
     List<Difference> differences = new ArrayList<>();
-    for (Place place : asked) {
-      Held left = one.get(place.key());
-      Held right = other.get(place.key());
-      if (differs(place, left, right)) {
-        differences.add(new Difference(domain, place.key(), copy(left), copy(right)));
+    for (RecordPosition position : asked) {
+      HashedCopy left = one.get(position.key());
+      HashedCopy right = other.get(position.key());
+      if (differs(position, left, right)) {
+        differences.add(new Difference(domain, position.key(), copy(left), copy(right)));
       }
     }
-    found += differences.size();
+    reported += differences.size();
     return differences.isEmpty() ? Future.succeededFuture() : listener.differ(differences);
   }
 
-  private boolean differs(Place place, Held one, Held other) {
+  private boolean differs(RecordPosition position, HashedCopy one, HashedCopy other) {
     boolean same = one == null ? other == null : other != null && one.hash().equals(other.hash());
-    // Two copies with two stamps are found twice, and told of where the first stands.
-    boolean first = place.hlc() <= Math.min(stamp(one), stamp(other));
-    return !same && first && !isOnItsWay(one) && !isOnItsWay(other);
+    // Copies with different stamps are found twice, and reported at the earlier position.
+    boolean first = position.hlc() <= Math.min(stamp(one), stamp(other));
+    return !same && first && !isChanging(one) && !isChanging(other);
   }
 
-  /** Written while it was read, or old enough to go. */
-  private boolean isOnItsWay(Held held) {
-    return held != null && !span.holds(held.copy().hlc());
+  /** Whether it was written during the comparison, or may expire. */
+  private boolean isChanging(HashedCopy found) {
+    return found != null && !span.contains(found.copy().hlc());
   }
 
-  private static long stamp(Held held) {
-    return held == null ? Long.MAX_VALUE : held.copy().hlc();
+  private static long stamp(HashedCopy found) {
+    return found == null ? Long.MAX_VALUE : found.copy().hlc();
   }
 
-  private static Copy copy(Held held) {
-    return held == null ? null : held.copy();
+  private static Copy copy(HashedCopy found) {
+    return found == null ? null : found.copy();
   }
 }

@@ -1,14 +1,14 @@
 package dev.parley.sync;
 
+import dev.parley.base.Malformed;
 import dev.parley.bus.SyncQuery.Span;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Malformed;
 import io.vertx.core.Future;
 import java.util.Iterator;
 import java.util.List;
 
-/** A node's records of a day within a span, of which no more than one answer is in memory. */
+/** Iterates over a node's records of a day, with one answer at a time in memory. */
 final class DayPages {
 
   private final ComparedNode node;
@@ -18,9 +18,9 @@ final class DayPages {
   private Iterator<byte[]> page = List.<byte[]>of().iterator();
   private boolean more = true;
   private Bytes last = Bytes.EMPTY;
-  private Place place;
+  private RecordPosition position;
   private byte[] record;
-  private long passed;
+  private long visited;
 
   DayPages(ComparedNode node, Domain domain, int day, Span span) {
     this.node = node;
@@ -29,21 +29,21 @@ final class DayPages {
     this.span = span;
   }
 
-  /** Whether the next record is to be asked for. */
+  /** Whether the next record must be requested by {@link #fill}. */
   boolean isDry() {
-    return place == null && more;
+    return position == null && more;
   }
 
-  /** Asks for more; does nothing where that is not needed. */
+  /** Requests the next records, if there are none in memory. */
   Future<Void> fill() {
     if (!isDry()) {
       return Future.succeededFuture();
     }
-    return node.ask(new SyncRequest.Day(domain, day, last), SyncAnswer.Day.class)
+    return node.ask(new SyncRequest.Day(domain, day, last))
         .map(
             answer -> {
               if (answer.more() && answer.records().isEmpty()) {
-                throw node.violation("a day goes on behind an answer without records");
+                throw node.violation("a day continues after an answer without records");
               }
               page = answer.records().iterator();
               more = answer.more();
@@ -52,43 +52,43 @@ final class DayPages {
             });
   }
 
-  /** Where the current record stands; null at the end. */
-  Place place() {
-    return place;
+  /** The position of the current record; null at the end. */
+  RecordPosition position() {
+    return position;
   }
 
   byte[] record() {
     return record;
   }
 
-  /** How many records there were so far. */
-  long passed() {
-    return passed;
+  /** How many records were visited. */
+  long visited() {
+    return visited;
   }
 
-  /** Goes to the next record of the span. */
+  /** Moves to the next record of the span. */
   void advance() {
     do {
       read();
-    } while (place != null && !span.holds(place.hlc()));
-    passed += place == null ? 0 : 1;
+    } while (position != null && !span.contains(position.hlc()));
+    visited += position == null ? 0 : 1;
   }
 
   private void read() {
-    place = null;
+    position = null;
     if (!page.hasNext()) {
       return;
     }
     record = page.next();
     try {
-      place = Place.of(domain, record);
+      position = RecordPosition.of(domain, record);
     } catch (Malformed e) {
-      throw node.violation("it holds a record that is none: " + e.getMessage());
+      throw node.violation("it has a malformed record: " + e.getMessage());
     }
-    Bytes here = place.bytes();
-    if (here.compareTo(last) <= 0) {
+    Bytes current = position.bytes();
+    if (current.compareTo(last) <= 0) {
       throw node.violation("its records are out of order");
     }
-    last = here;
+    last = current;
   }
 }

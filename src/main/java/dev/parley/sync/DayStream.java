@@ -1,166 +1,180 @@
 package dev.parley.sync;
 
+import dev.parley.base.Malformed;
 import dev.parley.bus.DayDigest;
+import dev.parley.bus.SyncAnswer;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Malformed;
+import dev.parley.replica.Replica.Stored;
 import io.vertx.core.Future;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes a whole day from a peer that has much more of it, in (hlc, key) order. The next answer is
- * asked for as soon as the last one is here, while those before it are checked and stored; what is
- * stored is marked, so that a broken stream goes on where it was, with this peer or another.
+ * Streams the records of a day from a peer, in (hlc, key) order. The next answer is requested while
+ * earlier ones are verified and stored. A mark remembers what is stored, so that a broken stream
+ * can be resumed, with this peer or another one.
  */
 final class DayStream {
 
   private static final Logger LOG = LoggerFactory.getLogger(DayStream.class);
 
   /**
-   * A peer may be filling its days itself, but none grows for ever while it is read: the rest is
-   * for the next session, where the peer has to promise it first.
+   * How many more records than announced are accepted: the peer's day may still grow. The next
+   * session gets the rest, once the peer has announced it.
    */
   private static final int MAX_GROWTH = 65_536;
 
-  private final Session session;
-  private final DayDigest promised;
+  private final SyncContext context;
+  private final DayDigest announced;
   private final Blake3.Hasher hasher = new Blake3.Hasher();
-  private final boolean whole;
-  private Bytes asked;
+  private final boolean fromStart;
+  private Bytes requestedUpTo;
   private boolean ended;
-  private int come;
+  private int received;
 
-  /** The place of the last record of each lot, known once all before it are checked. */
+  /** The position of the last checked record. */
   private Future<Bytes> checked;
 
-  /** What is stored without a gap. */
+  /** All records before it are stored. */
   private Progress.Mark mark;
 
-  private final InTwos storing = new InTwos();
+  private final TwoInFlight storing = new TwoInFlight();
   private Future<Void> stored = Future.succeededFuture();
+  private boolean complete;
 
-  private boolean matched;
+  /**
+   * @param mark where to resume the stream, null to begin with the first record
+   */
+  DayStream(SyncContext context, DayDigest announced, Progress.Mark mark) {
+    this.context = context;
+    this.announced = announced;
+    fromStart = mark == null;
+    this.mark = fromStart ? new Progress.Mark(Bytes.EMPTY, 0) : mark;
+    requestedUpTo = this.mark.position();
+    received = this.mark.count();
+    checked = Future.succeededFuture(requestedUpTo);
+  }
 
-  /** Whether the peer sent nothing that no honest node would have: others do not start behind. */
-  private boolean clean = true;
+  /**
+   * Streams one day after the other. The newest should be the first: users read it, its messages
+   * need fewer updates of the inbox, and older days expire sooner.
+   */
+  static Pipeline.Source all(List<DayStream> streams) {
+    Deque<DayStream> left = new ArrayDeque<>(streams);
+    return new Pipeline.Source() {
+      @Override
+      public boolean hasNext() {
+        while (!left.isEmpty() && left.peek().ended) {
+          left.poll();
+        }
+        return !left.isEmpty();
+      }
 
-  /** A stream that goes on behind {@code mark}, or begins a day if that is null. */
-  DayStream(Session session, DayDigest promised, Progress.Mark mark) {
-    this.session = session;
-    this.promised = promised;
-    whole = mark == null;
-    this.mark = whole ? new Progress.Mark(Bytes.EMPTY, 0) : mark;
-    asked = this.mark.place();
-    come = this.mark.count();
-    checked = Future.succeededFuture(asked);
+      @Override
+      public Future<Future<Void>> next() {
+        return left.peek().request();
+      }
+    };
   }
 
   int day() {
-    return promised.day();
+    return announced.day();
   }
 
-  /** Whether all that the peer has of the day came, as it had promised. */
+  /** Whether the whole day was received, with the announced digest. */
   boolean isComplete() {
-    return matched;
+    return complete;
   }
 
-  boolean more() {
-    return !ended;
-  }
-
-  /** Asks for the next lot; once it is here, tells when it and all before it are stored. */
-  Future<Future<Void>> ask() {
-    return session
+  private Future<Future<Void>> request() {
+    return context
         .channel()
-        .ask(new SyncRequest.Day(session.domain(), promised.day(), asked), SyncAnswer.Day.class)
-        .map(this::take);
+        .ask(new SyncRequest.Day(context.domain(), announced.day(), requestedUpTo))
+        .map(this::received);
   }
 
-  private Future<Void> take(SyncAnswer.Day answer) {
+  /** Ends when these records and all before them are stored. */
+  private Future<Void> received(SyncAnswer.Records answer) {
     List<byte[]> records = answer.records();
-    bound(records, answer.more());
-    come += records.size();
-    boolean endless = come > (long) promised.count() + MAX_GROWTH;
-    ended = !answer.more() || endless;
+    if (records.isEmpty() && answer.more()) {
+      throw new Malformed("day", "continues after an answer without records");
+    }
+    SyncContext.requireSize(records);
+    received += records.size();
+    ended = !answer.more() || received > (long) announced.count() + MAX_GROWTH;
     if (answer.more()) {
-      // Only this one is looked at here; the others are checked against it off the loop.
-      asked = Place.of(session.domain(), records.get(records.size() - 1)).bytes();
+      // Only the last record is decoded here; a worker checks the others.
+      requestedUpTo = RecordPosition.of(context.domain(), records.get(records.size() - 1)).bytes();
     }
     Future<Bytes> last =
-        checked.compose(before -> session.cores().run(() -> check(before, records)));
+        checked.compose(before -> context.workers().run(() -> check(before, records)));
     checked = last;
-    Future<Replica.Stored> lot = storing.run(() -> last.compose(place -> store(records)));
-    // A mark has no gaps before it.
+    Future<Stored> result = storing.run(() -> last.compose(position -> store(records)));
     stored =
         stored
-            .compose(before -> lot)
-            .compose(outcome -> advance(last.result(), records.size(), outcome));
-    return answer.more() ? stored : stored.compose(done -> finish());
+            .compose(before -> result)
+            .map(
+                added -> {
+                  advance(last.result(), records.size(), added);
+                  return null;
+                });
+    return answer.more() ? stored : stored.onSuccess(done -> finish());
   }
 
-  private Future<Replica.Stored> store(List<byte[]> records) {
-    return Pieces.store(
-        session.replica(), session.domain(), records, session.tally()::fetchedOfDay);
+  private Future<Stored> store(List<byte[]> records) {
+    return ChunkedStore.store(
+        context.replica(), context.domain(), records, context.stats()::fetchedOfDay);
   }
 
-  private void bound(List<byte[]> records, boolean more) {
-    if (records.isEmpty() && more) {
-      throw new Malformed("day", "goes on behind an answer without records");
-    }
-    Session.bound(records);
-  }
-
-  /** Off the loop, one lot after the other. */
+  /** Runs on a worker, for one answer after the other. */
   private Bytes check(Bytes before, List<byte[]> records) {
     Bytes last = before;
     for (byte[] record : records) {
-      Place place = Place.of(session.domain(), record);
-      Bytes bytes = place.bytes();
-      if (Hlc.day(place.hlc()) != promised.day() || !session.span().holds(place.hlc())) {
+      RecordPosition position = RecordPosition.of(context.domain(), record);
+      Bytes bytes = position.bytes();
+      if (Hlc.day(position.hlc()) != announced.day() || !context.span().contains(position.hlc())) {
         throw new Malformed("day", "has a record of another time");
       }
       if (bytes.compareTo(last) <= 0) {
         throw new Malformed("day", "has records out of order");
       }
-      if (whole) {
-        hasher.update(place.item(record));
+      if (fromStart) {
+        hasher.update(position.item(record));
       }
       last = bytes;
     }
     return last;
   }
 
-  private Future<Void> advance(Bytes place, int records, Replica.Stored lot) {
-    session.tally().streamed(records);
-    int kept = lot.stored() + lot.known();
-    if (lot.refused() > kept + lot.untimely()) {
-      throw new Malformed("day", "consists of records that no honest node would send");
+  private void advance(Bytes position, int records, Stored added) {
+    context.stats().streamed(records);
+    if (records > 0) {
+      mark = new Progress.Mark(position, mark.count() + added.stored() + added.known());
+      context.progress().save(context.domain(), announced.day(), mark);
     }
-    clean = clean && lot.refused() == 0;
-    if (clean && records > 0) {
-      mark = new Progress.Mark(place, mark.count() + kept);
-      session.progress().save(session.domain(), promised.day(), mark);
-    }
-    return Future.succeededFuture();
   }
 
-  /** A late record changes a day honestly, so a wrong digest is no fault: the sketch finds why. */
-  private Future<Void> finish() {
-    session.progress().forget(session.domain(), promised.day());
-    matched =
-        whole && promised.digest().equals(Brief.of(Bytes.of(hasher.digest()), session.salt()));
-    if (whole && !matched) {
-      session.tally().mismatched();
-      LOG.debug(
-          "event=day_mismatched domain={} day={} promised={} come={}",
-          session.domain(),
-          promised.day(),
-          promised.count(),
-          come);
+  /** A late record changes the digest too, so another digest is no offence. */
+  private void finish() {
+    context.progress().forget(context.domain(), announced.day());
+    if (!fromStart) {
+      return;
     }
-    return Future.succeededFuture();
+    Bytes digest = CompactEncoding.of(Bytes.of(hasher.digest()), context.salt());
+    complete = announced.digest().equals(digest);
+    if (!complete) {
+      context.stats().mismatched();
+      LOG.debug(
+          "day {} of {} has another digest than announced: {} records instead of {}",
+          announced.day(),
+          context.domain(),
+          received,
+          announced.count());
+    }
   }
 }

@@ -1,14 +1,15 @@
 package dev.parley.sync;
 
 import dev.parley.bus.DayDigest;
-import dev.parley.bus.SyncFound;
+import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
 import dev.parley.bus.SyncQuery.Span;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
-import dev.parley.replica.Cores;
+import dev.parley.replica.Replica;
+import dev.parley.replica.WorkerPool;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,9 +18,8 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * The asking side of a session of version 2: compares the days of a domain with a peer, streams
- * those that are as good as missing here, finds what differs in the others by sketches, fetches
- * what is missing here and pushes what is missing there.
+ * The asking side of version 2. Compares the days of a domain with a peer, streams days of which
+ * almost nothing is here, and finds the differences of the others by sketches.
  */
 final class DaySync {
 
@@ -27,20 +27,18 @@ final class DaySync {
   private final SyncChannel channel;
   private final Domain domain;
   private final Progress progress;
-  private final Cores cores;
-  private final Tally tally;
+  private final WorkerPool workers;
+  private final SessionStats.Listener listener;
+  private final SessionStats stats;
   private final Bytes nonce;
-  private Session session;
+  private SyncContext context;
   private List<DayDigest> theirs;
-  private boolean brief = true;
 
-  /** Days of which this node had nothing and got all: what it did not keep of them, it refused. */
-  private final Set<Integer> taken = new HashSet<>();
+  /** Whether the peer supports the {@link CompactEncoding}. */
+  private boolean compact = true;
 
-  /** For small differences: without a memory for streams, and without other threads. */
-  DaySync(Replica replica, SyncChannel channel, Domain domain, Random random) {
-    this(replica, channel, domain, random, new MemoryProgress(), Cores.HERE);
-  }
+  /** Days that were empty here and streamed completely. What is missing now was refused. */
+  private final Set<Integer> complete = new HashSet<>();
 
   DaySync(
       Replica replica,
@@ -48,170 +46,170 @@ final class DaySync {
       Domain domain,
       Random random,
       Progress progress,
-      Cores cores) {
+      WorkerPool workers,
+      SessionStats.Listener listener) {
     this.replica = replica;
     this.channel = channel;
     this.domain = domain;
     this.progress = progress;
-    this.cores = cores;
-    this.tally = new Tally(domain, channel);
-    this.nonce = SyncRequest.Hello.freshNonce(random);
+    this.workers = workers;
+    this.listener = listener;
+    this.stats = new SessionStats(domain, channel, listener);
+    this.nonce = SyncRequest.Hello.newNonce(random);
   }
 
-  /** What was done up to now, also after a failure. */
+  /** What was done until now, also after a failure. */
   SyncReport report() {
-    return tally.report();
+    return stats.report();
   }
 
   Future<SyncReport> run() {
-    long cutoff = replica.cutoffMs();
-    // Both at once: the answer to the second holds for the span that the first one agreed on.
-    Future<SyncAnswer.Hello> hello =
-        channel.ask(new SyncRequest.Hello(nonce, cutoff), SyncAnswer.Hello.class);
-    Future<SyncAnswer.BriefDays> days =
-        channel.ask(new SyncRequest.BriefDays(domain), SyncAnswer.BriefDays.class);
+    long cutoffMs = replica.cutoffMs();
+    // Both at once, to save a round trip: the second answer uses the span of the first.
+    Future<SyncAnswer.Hello> hello = channel.ask(new SyncRequest.Hello(nonce, cutoffMs));
+    Future<SyncAnswer.Days> days = channel.ask(new SyncRequest.BriefDays(domain));
     return hello
         .compose(
             greeted -> {
-              replica.peerClock(greeted.edge() + SyncServer.LIVE_EDGE_MS);
-              session = begin(cutoff, greeted);
-              return days.map(SyncAnswer.BriefDays::days).recover(this::askForWhole);
+              listener.peerClock(greeted.edgeMs() + SyncServer.LIVE_EDGE_MS);
+              context = begin(cutoffMs, greeted);
+              return days.map(SyncAnswer.Days::days).recover(this::askForFullDigests);
             })
         .compose(
             answer -> {
               theirs = answer;
-              return mine();
+              return ownDays();
             })
         .compose(this::compare)
-        .map(done -> tally.report());
+        .map(done -> stats.report());
   }
 
-  /** To be brief is not in the specification, so others need not know how. */
-  private Future<List<DayDigest>> askForWhole(Throwable failure) {
+  /** Other implementations need not support the compact encoding. */
+  private Future<List<DayDigest>> askForFullDigests(Throwable failure) {
     if (!(failure instanceof Libp2pException error) || error.reason() != Reason.UNSUPPORTED) {
       return Future.failedFuture(failure);
     }
-    brief = false;
+    compact = false;
     return channel
-        .ask(new SyncRequest.Days(domain), SyncAnswer.Days.class)
-        .map(answer -> Brief.of(answer.days(), session.salt()));
+        .ask(new SyncRequest.Days(domain))
+        .map(answer -> CompactEncoding.of(answer.days(), context.salt()));
   }
 
-  private Session begin(long cutoff, SyncAnswer.Hello greeted) {
-    Bytes salt = Salt.of(nonce, greeted.nonce());
-    Span span = new Span(Math.max(cutoff, greeted.cutoff()), greeted.edge()).in(domain);
-    return new Session(replica, channel, cores, progress, domain, salt, span, tally);
+  private SyncContext begin(long cutoffMs, SyncAnswer.Hello greeted) {
+    Bytes salt = ShortKeys.salt(nonce, greeted.nonce());
+    Span span = new Span(Math.max(cutoffMs, greeted.cutoffMs()), greeted.edgeMs()).in(domain);
+    return new SyncContext(replica, channel, workers, progress, domain, salt, span, stats);
   }
 
-  private Future<List<DayDigest>> mine() {
+  private Future<List<DayDigest>> ownDays() {
     return replica
-        .<SyncFound.Days>ask(new SyncQuery.Days(domain, session.span()))
-        .map(found -> Brief.of(found.days(), session.salt()));
+        .ask(new SyncQuery.Days(domain, context.span()))
+        .map(found -> CompactEncoding.of(found.days(), context.salt()));
   }
 
-  private Future<Void> compare(List<DayDigest> mine) {
-    List<DayDifference> differences = DayDifference.between(mine, theirs);
+  private Future<List<DayDifference>> compareAgain() {
+    return ownDays().map(own -> DayDifference.between(own, theirs));
+  }
+
+  private Future<Void> compare(List<DayDigest> own) {
+    List<DayDifference> differences = DayDifference.between(own, theirs);
     if (differences.isEmpty()) {
-      tally.equal();
+      stats.equal();
       return Future.succeededFuture();
     }
-    return markTail(mine, differences).compose(marked -> move(differences));
+    return markTail(own, differences).compose(marked -> exchange(differences));
   }
 
   /**
-   * Who was cut off for a while lacks what is newer than all it has: to go on behind the newest
-   * record takes no sketch. If something else is missing, it is found afterwards.
+   * A node that was offline misses only newer records than it has. Then it is cheaper to stream the
+   * rest of its newest day than to sketch it; if more is missing, the sketch afterwards finds it.
    */
-  private Future<Void> markTail(List<DayDigest> mine, List<DayDifference> differences) {
-    int newest = mine.stream().mapToInt(DayDigest::day).max().orElse(-1);
+  private Future<Void> markTail(List<DayDigest> own, List<DayDifference> differences) {
+    int newest = own.stream().mapToInt(DayDigest::day).max().orElse(-1);
     DayDifference tail =
         differences.stream().filter(one -> one.day() == newest).findFirst().orElse(null);
-    if (!brief || tail == null || !tail.mayBeTail() || mark(tail) != null) {
+    if (!compact || tail == null || !tail.mayBeTail() || mark(tail) != null) {
       return Future.succeededFuture();
     }
     return replica
-        .<SyncFound.Newest>ask(new SyncQuery.Newest(domain, session.span()))
+        .ask(new SyncQuery.Newest(domain, context.span()))
         .map(
             found -> {
-              // What a day held may have aged since it was counted.
-              if (!found.place().isEmpty()) {
-                progress.save(domain, newest, new Progress.Mark(found.place(), tail.mine()));
+              // The records of the day may have expired since they were counted.
+              if (!found.position().isEmpty()) {
+                progress.save(domain, newest, new Progress.Mark(found.position(), tail.own()));
               }
               return null;
             });
   }
 
-  private Future<Void> move(List<DayDifference> differences) {
-    List<DayDifference> far = far(differences);
-    if (far.isEmpty()) {
+  private Future<Void> exchange(List<DayDifference> differences) {
+    List<DayDifference> streamed = toStream(differences);
+    if (streamed.isEmpty()) {
       return sketch(differences);
     }
-    boolean resumed = far.stream().anyMatch(difference -> mark(difference) != null);
-    return stream(far)
-        .compose(done -> mine())
-        .compose(now -> settle(DayDifference.between(now, theirs), resumed));
+    boolean resumed = streamed.stream().anyMatch(day -> mark(day) != null);
+    return stream(streamed)
+        .compose(done -> compareAgain())
+        .compose(left -> resumed ? streamAgain(left) : sketch(left));
   }
 
-  /** A mark may have come from a peer that left most of a day out: then that day begins anew. */
-  private Future<Void> settle(List<DayDifference> left, boolean resumed) {
-    List<DayDifference> far = resumed ? far(left) : List.of();
-    if (far.isEmpty()) {
-      return sketch(left);
-    }
-    return stream(far)
-        .compose(done -> mine())
-        .compose(now -> sketch(DayDifference.between(now, theirs)));
+  /** A mark may come from a peer that left out most of a day. Then the day is streamed again. */
+  private Future<Void> streamAgain(List<DayDifference> differences) {
+    List<DayDifference> streamed = toStream(differences);
+    return streamed.isEmpty()
+        ? sketch(differences)
+        : stream(streamed).compose(done -> compareAgain()).compose(this::sketch);
   }
 
-  private List<DayDifference> far(List<DayDifference> differences) {
+  private List<DayDifference> toStream(List<DayDifference> differences) {
     return differences.stream()
-        .filter(difference -> difference.isFar() || mark(difference) != null)
+        .filter(day -> day.isWorthStreaming() || mark(day) != null)
         .sorted(DayDifference.NEWEST_FIRST)
         .toList();
   }
 
-  /** Where to go on with a day: where it was, if what was stored then is still here. */
-  private Progress.Mark mark(DayDifference difference) {
-    Progress.Mark mark = progress.load(domain, difference.day());
-    return mark != null && difference.mayGoOnFrom(mark.count()) ? mark : null;
+  /** Where to resume the stream of a day; null if what was stored before is not here any more. */
+  private Progress.Mark mark(DayDifference day) {
+    Progress.Mark mark = progress.load(domain, day.day());
+    return mark != null && day.canResumeAt(mark.count()) ? mark : null;
   }
 
-  /** A peer that gives no whole days is compared with by sketches, which takes longer. */
-  private Future<Void> stream(List<DayDifference> far) {
+  /** If the peer does not support streams, sketches find the same differences more slowly. */
+  private Future<Void> stream(List<DayDifference> days) {
     List<DayStream> streams = new ArrayList<>();
-    List<DayStream> fromNothing = new ArrayList<>();
-    for (DayDifference difference : far) {
-      DayStream stream = new DayStream(session, difference.theirs(), mark(difference));
+    List<DayStream> ofEmptyDays = new ArrayList<>();
+    for (DayDifference day : days) {
+      DayStream stream = new DayStream(context, day.theirs(), mark(day));
       streams.add(stream);
-      if (difference.mine() == 0) {
-        fromNothing.add(stream);
+      if (day.own() == 0) {
+        ofEmptyDays.add(stream);
       }
     }
-    return Pipeline.run(Session.LOTS_IN_HAND, new DayStreams(streams))
+    return Pipeline.run(SyncContext.MAX_IN_FLIGHT, DayStream.all(streams))
         .onSuccess(
             done ->
-                fromNothing.stream()
+                ofEmptyDays.stream()
                     .filter(DayStream::isComplete)
-                    .forEach(stream -> taken.add(stream.day())))
-        .recover(StreamChannel::unlessRefused);
+                    .forEach(stream -> complete.add(stream.day())))
+        .recover(StreamChannel::unlessUnsupported);
   }
 
   private Future<Void> sketch(List<DayDifference> all) {
     List<DayDifference> differences = new ArrayList<>();
-    for (DayDifference difference : all) {
-      if (brief && difference.isForThePeer()) {
-        // Sketched and pushed, it would cost both sides several times as much.
-        tally.differs(0, (int) difference.size());
-      } else if (!taken.contains(difference.day())) {
-        differences.add(difference);
+    for (DayDifference day : all) {
+      if (compact && day.isForPeer()) {
+        // The peer will stream it, which costs both nodes much less than a sketch and a push.
+        stats.differs(0, (int) day.size());
+      } else if (!complete.contains(day.day())) {
+        differences.add(day);
       }
     }
     Future<Void> done = Future.succeededFuture();
-    for (List<Integer> days : DayDifference.groups(differences)) {
-      long difference =
-          DayDifference.guess(
-              differences.stream().filter(one -> days.contains(one.day())).toList());
-      done = done.compose(before -> new Sketching(session, days, brief).run(difference));
+    for (List<DayDifference> group : DayDifference.groups(differences)) {
+      List<Integer> days = group.stream().map(DayDifference::day).toList();
+      long estimate = DayDifference.estimate(group);
+      done = done.compose(before -> new SketchPhase(context, days, compact).run(estimate));
     }
     return done;
   }

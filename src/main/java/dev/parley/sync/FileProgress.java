@@ -1,5 +1,6 @@
 package dev.parley.sync;
 
+import dev.parley.base.BoundedMap;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
@@ -16,7 +17,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -27,48 +27,47 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Remembers across restarts, in a small file that is replaced as a whole. A file that cannot be
- * read, or was cut off, is the same as none. The newest state is written, not each one in between.
+ * Keeps the marks in a small file too, which is replaced as a whole. A damaged file counts as an
+ * empty one. Changes that arrive while the file is written are written together.
  */
 public final class FileProgress implements Progress {
 
   private static final Logger LOG = LoggerFactory.getLogger(FileProgress.class);
 
   private static final byte[] MAGIC = "parley sync 1\n".getBytes(StandardCharsets.US_ASCII);
-  private static final int PLACE = Long.BYTES + Hash.LENGTH;
-  private static final int ENTRY = 1 + Integer.BYTES + Integer.BYTES + PLACE;
+  private static final int POSITION = Long.BYTES + Hash.LENGTH;
+  private static final int ENTRY = 1 + Integer.BYTES + Integer.BYTES + POSITION;
   private static final int MAX_BYTES = MAGIC.length + MAX_MARKS * ENTRY + Hash.LENGTH;
 
   private final Path file;
   private final Executor disk;
   private final MemoryProgress memory = new MemoryProgress();
 
-  /** What the file holds, or will in a moment; only for the disk's thread. */
+  /** The content of the file. For the disk's thread only. */
   private final MemoryProgress written = new MemoryProgress();
 
-  /** Changes that are not in it yet; the loop does no more than to note them. */
+  /** Changes that are not in the file yet, so that the loop never waits for the disk. */
   private final AtomicReference<Map<Day, Optional<Mark>>> changes = new AtomicReference<>();
 
-  /** Whether somebody will come and take them. */
-  private final AtomicBoolean awaited = new AtomicBoolean();
+  private final AtomicBoolean scheduled = new AtomicBoolean();
 
   private FileProgress(Path file, Executor disk) {
     this.file = file;
     this.disk = disk;
   }
 
-  /** Reads what is there. Blocks on the disk; later on, only {@code disk} does. */
+  /** Reads the file on the calling thread; later writes run on {@code disk}. */
   public static FileProgress open(Path file, Executor disk) {
     FileProgress progress = new FileProgress(file, disk);
     try (InputStream in = Files.newInputStream(file)) {
       progress.decode(in.readNBytes(MAX_BYTES + 1));
     } catch (NoSuchFileException e) {
-      LOG.debug("event=progress_new file={}", file);
+      LOG.debug("{} does not exist yet", file);
     } catch (IOException | RuntimeException e) {
       progress.memory.marks().clear();
       progress.written.marks().clear();
-      String reason = e instanceof IOException io ? words(io) : "it is damaged";
-      LOG.warn("{} cannot be read, so sync compares everything once more: {}", file, reason);
+      String reason = e instanceof IOException io ? reason(io) : "it is damaged";
+      LOG.warn("{} cannot be read, so sync streams some records again: {}", file, reason);
     }
     return progress;
   }
@@ -92,19 +91,15 @@ public final class FileProgress implements Progress {
     }
   }
 
-  /** Only one thread notes changes, and it never adds to a map that the disk's thread has taken. */
+  /** Takes the map out while it is changed, so that the disk's thread never reads it half-way. */
   private void changed(Day day, Optional<Mark> mark) {
-    Map<Day, Optional<Mark>> noted = changes.getAndSet(null);
-    if (noted == null) {
-      noted = new LinkedHashMap<>();
+    Map<Day, Optional<Mark>> taken = changes.getAndSet(null);
+    if (taken == null) {
+      taken = new BoundedMap<>(MAX_MARKS);
     }
-    noted.remove(day);
-    noted.put(day, mark);
-    if (noted.size() > MAX_MARKS) {
-      noted.remove(noted.keySet().iterator().next());
-    }
-    changes.set(noted);
-    if (awaited.compareAndSet(false, true)) {
+    taken.put(day, mark);
+    changes.set(taken);
+    if (scheduled.compareAndSet(false, true)) {
       writeSoon();
     }
   }
@@ -113,19 +108,19 @@ public final class FileProgress implements Progress {
     try {
       disk.execute(this::write);
     } catch (RejectedExecutionException e) {
-      awaited.set(false);
-      LOG.debug("event=progress_not_written file={} reason=stopping", file);
+      scheduled.set(false);
+      LOG.debug("{} is not written, because the node stops", file);
     }
   }
 
-  /** One at a time, or an older state might replace a newer one. */
+  /** Synchronized, so that an older state never replaces a newer one. */
   private synchronized void write() {
-    awaited.set(false);
-    Map<Day, Optional<Mark>> noted = changes.getAndSet(null);
-    if (noted == null) {
+    scheduled.set(false);
+    Map<Day, Optional<Mark>> taken = changes.getAndSet(null);
+    if (taken == null) {
       return;
     }
-    noted.forEach(
+    taken.forEach(
         (day, mark) ->
             mark.ifPresentOrElse(
                 held -> written.save(day.domain(), day.day(), held),
@@ -135,11 +130,11 @@ public final class FileProgress implements Progress {
       Files.write(fresh, encode());
       Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
-      LOG.warn("{} cannot be written, so sync does more after a restart: {}", file, words(e));
+      LOG.warn("{} cannot be written, so sync does more after a restart: {}", file, reason(e));
     }
   }
 
-  private static String words(IOException failure) {
+  private static String reason(IOException failure) {
     return failure instanceof AccessDeniedException ? "permission denied" : failure.getMessage();
   }
 
@@ -152,7 +147,7 @@ public final class FileProgress implements Progress {
             out.put((byte) day.domain().ordinal())
                 .putInt(day.day())
                 .putInt(mark.count())
-                .put(mark.place().view()));
+                .put(mark.position().view()));
     int length = out.position();
     return out.put(Blake3.hash(out.array(), 0, length)).array();
   }
@@ -162,7 +157,7 @@ public final class FileProgress implements Progress {
     if (length < MAGIC.length
         || content.length > MAX_BYTES
         || !Arrays.equals(content, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
-      throw new IOException("it is no file of this kind");
+      throw new IOException("it is another kind of file");
     }
     byte[] check = Arrays.copyOfRange(content, length, content.length);
     if (!Arrays.equals(Blake3.hash(content, 0, length), check)) {
@@ -174,9 +169,9 @@ public final class FileProgress implements Progress {
         Domain domain = Domain.values()[in.get()];
         int day = in.getInt();
         int count = in.getInt();
-        byte[] place = new byte[PLACE];
-        in.get(place);
-        Mark mark = new Mark(Bytes.of(place), count);
+        byte[] position = new byte[POSITION];
+        in.get(position);
+        Mark mark = new Mark(Bytes.of(position), count);
         memory.save(domain, day, mark);
         written.save(domain, day, mark);
       }

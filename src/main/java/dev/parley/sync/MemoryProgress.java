@@ -1,16 +1,15 @@
 package dev.parley.sync;
 
+import dev.parley.base.BoundedMap;
 import dev.parley.protocol.Domain;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Remembers until the node stops. */
+/** Keeps the marks in memory; the least recently saved one is dropped first. */
 final class MemoryProgress implements Progress {
 
   record Day(Domain domain, int day) {}
 
-  private final Map<Day, Mark> marks = new LinkedHashMap<>();
+  private final Map<Day, Mark> marks = new BoundedMap<>(MAX_MARKS);
 
   @Override
   public Mark load(Domain domain, int day) {
@@ -19,14 +18,7 @@ final class MemoryProgress implements Progress {
 
   @Override
   public void save(Domain domain, int day, Mark mark) {
-    Day key = new Day(domain, day);
-    marks.remove(key);
-    marks.put(key, mark);
-    if (marks.size() > MAX_MARKS) {
-      Iterator<Day> longestUntouched = marks.keySet().iterator();
-      longestUntouched.next();
-      longestUntouched.remove();
-    }
+    marks.put(new Day(domain, day), mark);
   }
 
   @Override
@@ -34,7 +26,7 @@ final class MemoryProgress implements Progress {
     marks.remove(new Day(domain, day));
   }
 
-  /** All marks, the one that was not touched for longest first. */
+  /** All marks, the oldest first. */
   Map<Day, Mark> marks() {
     return marks;
   }

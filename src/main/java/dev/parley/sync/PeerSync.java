@@ -10,32 +10,32 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** What sync knows of a connected peer. */
+/** What {@link Sync} knows about a connected peer. */
 final class PeerSync {
 
-  private record Known(long equalAt, long missingHere, long missingThere) {}
+  private record Compared(long equalAt, long missingHere, long missingThere) {}
 
-  private static final long FIRST_PAUSE_MILLIS = 20;
-  private static final int MAX_PAUSES = 16;
+  private static final long FIRST_DELAY_MILLIS = 20;
+  private static final int MAX_DOUBLINGS = 16;
 
   private final PeerId peer;
-  private final Map<Domain, Known> domains = new EnumMap<>(Domain.class);
+  private final Map<Domain, Compared> domains = new EnumMap<>(Domain.class);
   private final boolean dialled;
   private final boolean tellsTime;
 
-  /** By how much its clock is ahead of the loop's, which nobody sets; null if it did not say. */
+  /** How far its clock is ahead of the loop's monotonic clock; null if it did not tell the time. */
   private Long clockOffset;
 
   private String lastSession = "";
   private long differences = Long.MAX_VALUE;
-  private long notBefore;
+  private long retryAt;
   private int failures;
-  private int pauses;
-  private boolean hurrying;
+  private int doublings;
+  private boolean urgentScheduled;
 
   /**
    * @param dialled whether this node chose the peer
-   * @param tellsTime whether the peer speaks a version that says what time it is
+   * @param tellsTime whether the peer supports version 2, which tells the time
    */
   PeerSync(PeerId peer, boolean dialled, boolean tellsTime) {
     this.peer = peer;
@@ -48,97 +48,101 @@ final class PeerSync {
   }
 
   void compared(Domain domain, SyncReport report, long wallClock) {
-    Known before = domains.get(domain);
+    Compared before = domains.get(domain);
     long equalAt = before == null ? 0 : before.equalAt();
     domains.put(
         domain,
-        new Known(report.equal() ? wallClock : equalAt, report.missing(), report.surplus()));
+        new Compared(report.equal() ? wallClock : equalAt, report.missing(), report.surplus()));
   }
 
-  /** Takes note of what the peer's clock says. */
+  /** Saves what the peer's clock shows now. */
   void clock(long peerMs, long loopNow) {
     clockOffset = peerMs - loopNow;
   }
 
   /**
-   * What the clocks of these peers say now: of those that were dialled, if there are any. This
-   * node's may have been set since they were asked, so the loop's clock tells how long ago that
-   * was.
+   * What the clocks of the peers show now; only of dialled peers, if there are any. The offsets are
+   * relative to the monotonic clock, because this node's wall clock may have been set since.
    */
   static PeerClocks clocks(Collection<PeerSync> peers, long loopNow, long wallClock) {
     List<PeerSync> telling = peers.stream().filter(peer -> peer.tellsTime).toList();
     List<PeerSync> chosen = telling.stream().filter(peer -> peer.dialled).toList();
-    List<PeerSync> asked = chosen.isEmpty() ? telling : chosen;
+    List<PeerSync> counted = chosen.isEmpty() ? telling : chosen;
     return new PeerClocks(
-        asked.size(),
-        asked.stream()
+        counted.size(),
+        counted.stream()
             .filter(peer -> peer.clockOffset != null)
-            .map(peer -> peer.clockOffset + loopNow - wallClock)
+            .map(peer -> peer.clockAhead(loopNow, wallClock))
             .toList());
   }
 
-  void ended(String how) {
-    lastSession = how;
+  /** How far its clock is ahead of {@code wallClock}; null if it did not tell the time. */
+  Long clockAhead(long loopNow, long wallClock) {
+    return clockOffset == null ? null : clockOffset + loopNow - wallClock;
+  }
+
+  void ended(String result) {
+    lastSession = result;
   }
 
   String lastSession() {
     return lastSession;
   }
 
-  /** Whether another session is worth it at once: this one helped, or left less to do. */
-  boolean isGettingCloser(long stored, long left) {
-    boolean closer = stored > 0 || left > 0 && left < differences;
+  /** Whether another session should follow at once: this one brought records, or left fewer. */
+  boolean isConverging(long stored, long left) {
+    boolean converging = stored > 0 || left > 0 && left < differences;
     differences = left == 0 ? Long.MAX_VALUE : left;
-    pauses = closer ? pauses : 0;
-    return closer;
+    doublings = converging ? doublings : 0;
+    return converging;
   }
 
-  /** Before another session at once; the longer, the more there were in a row. */
-  long pause(long mostMillis) {
-    long pause = Math.min(mostMillis, FIRST_PAUSE_MILLIS << pauses);
-    pauses = Math.min(pauses + 1, MAX_PAUSES);
-    return pause;
+  /** The delay before the next urgent session, which doubles each time. */
+  long nextDelay(long maxMillis) {
+    long delay = Math.min(maxMillis, FIRST_DELAY_MILLIS << doublings);
+    doublings = Math.min(doublings + 1, MAX_DOUBLINGS);
+    return delay;
   }
 
-  /** Whether another session at once is to be planned, since none is yet. */
-  boolean hurry() {
-    boolean first = !hurrying;
-    hurrying = true;
+  /** Marks an urgent session as scheduled; false if one already was. */
+  boolean scheduleUrgent() {
+    boolean first = !urgentScheduled;
+    urgentScheduled = true;
     return first;
   }
 
-  void hurried() {
-    hurrying = false;
+  void urgentStarted() {
+    urgentScheduled = false;
   }
 
-  /** A peer that fails is asked later and later. */
+  /** Delays the next session; the delay doubles with each failure. */
   void failed(long now) {
     failures = Math.min(failures + 1, 6);
-    notBefore = now + (500L << failures);
+    retryAt = now + (500L << failures);
   }
 
   void succeeded() {
     failures = 0;
-    notBefore = 0;
+    retryAt = 0;
   }
 
   boolean mayBeAsked(long now) {
-    return now >= notBefore;
+    return now >= retryAt;
   }
 
-  /** Whether the peer was found to hold the same in every domain, each at some time. */
+  /** Whether each domain was equal in some session. */
   boolean wasEqual() {
     return domains.size() == Domain.values().length
-        && domains.values().stream().allMatch(known -> known.equalAt() > 0);
+        && domains.values().stream().allMatch(domain -> domain.equalAt() > 0);
   }
 
   List<DomainState> states() {
     List<DomainState> states = new ArrayList<>();
     domains.forEach(
-        (domain, known) ->
+        (domain, last) ->
             states.add(
                 new DomainState(
-                    domain.kind(), known.equalAt(), known.missingHere(), known.missingThere())));
+                    domain.kind(), last.equalAt(), last.missingHere(), last.missingThere())));
     return states;
   }
 }

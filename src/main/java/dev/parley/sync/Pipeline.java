@@ -4,86 +4,82 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 
 /**
- * Asks for one lot after the other while those that came are still being dealt with. So many may be
- * on their way or in hand: a slow store makes the asking wait. Only for the loop's thread.
+ * Requests items one after the other while earlier ones are still being processed. A limit on the
+ * items in flight gives backpressure: slow processing delays the next request. For one loop only.
  */
 final class Pipeline {
 
-  /** What there is to ask for. */
-  interface Lots {
+  /** Where the items come from. */
+  interface Source {
 
-    /** Whether there is another lot; not called while one is on its way. */
-    boolean more();
+    /** Whether there is another item; not called while a request is outstanding. */
+    boolean hasNext();
 
-    /** Asks for the next lot; once it is here, tells when it is dealt with. */
-    Future<Future<Void>> ask();
+    /** Requests an item. The outer future ends when it is received, the inner when processed. */
+    Future<Future<Void>> next();
   }
 
-  private final int limit;
-  private final Lots lots;
+  private final int maxInFlight;
+  private final Source source;
   private final Promise<Void> done = Promise.promise();
-  private int inHand;
-  private boolean asking;
-  private boolean pumping;
+  private int inFlight;
+  private boolean requesting;
+  private boolean looping;
   private Throwable failure;
 
-  private Pipeline(int limit, Lots lots) {
-    this.limit = limit;
-    this.lots = lots;
+  private Pipeline(int maxInFlight, Source source) {
+    this.maxInFlight = maxInFlight;
+    this.source = source;
   }
 
-  /** Done when all lots are dealt with; a failure waits for those that are in hand. */
-  static Future<Void> run(int limit, Lots lots) {
-    Pipeline pipeline = new Pipeline(limit, lots);
-    pipeline.pump();
+  /** Ends when all items are processed; after a failure, when those in flight are. */
+  static Future<Void> run(int maxInFlight, Source source) {
+    Pipeline pipeline = new Pipeline(maxInFlight, source);
+    pipeline.proceed();
     return pipeline.done.future();
   }
 
-  /** A loop rather than a recursion, as answers may be there at once. */
-  private void pump() {
-    if (pumping) {
+  /** A loop instead of a recursion, because futures may be complete at once. */
+  private void proceed() {
+    if (looping) {
       return;
     }
-    pumping = true;
-    while (wantsMore()) {
-      asking = true;
-      inHand++;
-      ask().onComplete(asked -> arrived(asked.result(), asked.cause()));
+    looping = true;
+    while (failure == null && !requesting && inFlight < maxInFlight && source.hasNext()) {
+      requesting = true;
+      inFlight++;
+      request().onComplete(received -> received(received.result(), received.cause()));
     }
-    pumping = false;
-    if (!asking && inHand == 0) {
+    looping = false;
+    if (!requesting && inFlight == 0) {
       finish();
     }
   }
 
-  private boolean wantsMore() {
-    return failure == null && !asking && inHand < limit && lots.more();
-  }
-
-  private Future<Future<Void>> ask() {
+  private Future<Future<Void>> request() {
     try {
-      return lots.ask();
+      return source.next();
     } catch (RuntimeException e) {
       return Future.failedFuture(e);
     }
   }
 
-  private void arrived(Future<Void> dealtWith, Throwable cause) {
-    asking = false;
+  private void received(Future<Void> processing, Throwable cause) {
+    requesting = false;
     if (cause != null) {
-      left(cause);
+      processed(cause);
       return;
     }
-    dealtWith.onComplete(dealt -> left(dealt.cause()));
-    pump();
+    processing.onComplete(result -> processed(result.cause()));
+    proceed();
   }
 
-  private void left(Throwable cause) {
-    inHand--;
+  private void processed(Throwable cause) {
+    inFlight--;
     if (failure == null) {
       failure = cause;
     }
-    pump();
+    proceed();
   }
 
   private void finish() {

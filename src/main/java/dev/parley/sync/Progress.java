@@ -4,24 +4,24 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 
 /**
- * How far the days that are being streamed have come, for whoever goes on with another peer or
- * after a restart. A mark is a hint: a wrong one costs time and never a record, as the digests of
- * the days are compared again when a stream has ended. Only for the loop's thread.
+ * Remembers how far each day was streamed, so that a stream can be resumed with another peer or
+ * after a restart. A wrong mark costs time but no records, because the digests are compared again
+ * after each stream. For one loop only.
  */
 public interface Progress {
 
-  /** Days that are remembered: all that one answer can name, in every domain. */
+  /** All days that one answer can name, in all domains. */
   int MAX_MARKS = 4 * SyncCodec.MAX_DAYS;
 
   /**
-   * A place up to which a day is stored.
+   * The last stored record of a stream.
    *
-   * @param place hlc and key of the last record
-   * @param count how many records it is the last of
+   * @param position its hlc and key
+   * @param count how many records are stored up to it
    */
-  record Mark(Bytes place, int count) {}
+  record Mark(Bytes position, int count) {}
 
-  /** The mark of a day, null if there is none. */
+  /** The mark of a day; null if there is none. */
   Mark load(Domain domain, int day);
 
   void save(Domain domain, int day, Mark mark);

@@ -1,18 +1,27 @@
 package dev.parley.sync;
 
+import dev.parley.base.Malformed;
+import dev.parley.base.SipHash;
+import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Malformed;
-import dev.parley.protocol.SipHash;
 import java.util.Arrays;
 import java.util.List;
 
-/** The salted short keys by which a session names records, whole or by their first bytes. */
+/** Short keys: 64-bit salted hashes that identify records within one session. */
 final class ShortKeys {
 
   private ShortKeys() {}
 
-  /** The first {@code length} bytes of each. */
+  /** The salt of a session. Both nodes contribute, so neither can prepare collisions. */
+  static Bytes salt(Bytes askerNonce, Bytes answererNonce) {
+    Blake3.Hasher hasher = new Blake3.Hasher();
+    hasher.update(askerNonce.view());
+    hasher.update(answererNonce.view());
+    return Bytes.of(Arrays.copyOf(hasher.digest(), SipHash.KEY_LENGTH));
+  }
+
+  /** Encodes the first {@code length} bytes of each key. */
   static Bytes encode(long[] keys, int length) {
     byte[] encoded = new byte[length * keys.length];
     for (int i = 0; i < encoded.length; i++) {
@@ -21,7 +30,7 @@ final class ShortKeys {
     return Bytes.of(encoded);
   }
 
-  /** The keys as far as they were named, followed by zeros. */
+  /** Decodes keys of {@code length} bytes; their other bytes are zero. */
   static long[] decode(Bytes encoded, int length) {
     if (encoded.length() % length != 0) {
       throw new Malformed("short", "must be keys of %d bytes".formatted(length));
@@ -34,14 +43,14 @@ final class ShortKeys {
     return keys;
   }
 
-  /** Those of the keys that name none of the records. */
+  /** Returns the keys that belong to none of the records. */
   static long[] without(long[] keys, List<byte[]> records, Domain domain, Bytes salt) {
     SipHash hash = new SipHash(salt.view());
-    long[] come =
+    long[] received =
         records.stream()
-            .mapToLong(encoded -> hash.hash(Place.of(domain, encoded).item(encoded)))
+            .mapToLong(encoded -> hash.hash(RecordPosition.of(domain, encoded).item(encoded)))
             .sorted()
             .toArray();
-    return Arrays.stream(keys).filter(key -> Arrays.binarySearch(come, key) < 0).toArray();
+    return Arrays.stream(keys).filter(key -> Arrays.binarySearch(received, key) < 0).toArray();
   }
 }

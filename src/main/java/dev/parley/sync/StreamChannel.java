@@ -1,13 +1,14 @@
 package dev.parley.sync;
 
+import dev.parley.base.Malformed;
+import dev.parley.bus.SyncAnswer;
 import dev.parley.libp2p.FramedStream;
 import dev.parley.libp2p.FramedStream.Prefix;
-import dev.parley.libp2p.HalfArrived;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.PartialMessageBudget;
 import dev.parley.libp2p.Stream;
-import dev.parley.protocol.Malformed;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -16,51 +17,51 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** A session's requests over a stream to a peer. Only for the loop's thread. */
+/** Sends requests over a libp2p stream. For its loop only. */
 final class StreamChannel implements SyncChannel {
 
-  /** A full answer of 16 MiB over a slow line, or a store that is busy. */
-  private static final long PATIENCE_MILLIS = 60_000;
+  /** Enough for an answer of 16 MiB over a slow line, or from a busy store. */
+  private static final long TIMEOUT_MILLIS = 60_000;
 
-  /** In front of each message. */
-  private static final int LENGTH = 4;
+  /** The length in front of each frame. */
+  private static final int PREFIX_BYTES = 4;
 
-  private record Asked<T extends SyncAnswer>(Class<T> kind, Promise<T> promise, Loop.Timer timer) {
+  private record Pending<A extends SyncAnswer>(
+      SyncRequest<A> request, Promise<A> promise, Loop.Timer timeout) {
 
+    @SuppressWarnings("unchecked") // The codec decodes the type that belongs to the request.
     void answer(SyncAnswer answer) {
-      timer.cancel();
-      if (kind.isInstance(answer)) {
-        promise.complete(kind.cast(answer));
-      } else if (answer instanceof SyncAnswer.Error error) {
+      timeout.cancel();
+      if (answer instanceof SyncAnswer.Error error) {
         promise.fail(new Libp2pException(Reason.UNSUPPORTED, "the peer says: " + error.message()));
       } else {
-        promise.fail(new Libp2pException(Reason.VIOLATION, "an answer is of another kind"));
+        promise.complete((A) answer);
       }
     }
 
     void fail(Throwable cause) {
-      timer.cancel();
+      timeout.cancel();
       promise.tryFail(cause);
     }
   }
 
   private final FramedStream frames;
   private final Loop loop;
-  private final Deque<Asked<?>> waiting = new ArrayDeque<>();
+  private final Deque<Pending<?>> pending = new ArrayDeque<>();
   private long bytes;
   private int roundTrips;
   private Throwable ended;
 
   StreamChannel(Stream stream, Loop loop) {
-    this(stream, loop, new HalfArrived(Long.MAX_VALUE));
+    this(stream, loop, new PartialMessageBudget(Long.MAX_VALUE));
   }
 
   /**
-   * @param halfArrived what the answers of all streams may take before they are whole
+   * @param budget memory for partially received answers, shared by all streams
    */
-  StreamChannel(Stream stream, Loop loop, HalfArrived halfArrived) {
+  StreamChannel(Stream stream, Loop loop, PartialMessageBudget budget) {
     this.loop = loop;
-    frames = new FramedStream(stream, Prefix.INT32, SyncCodec.MAX_FRAME).within(halfArrived);
+    frames = new FramedStream(stream, Prefix.INT32, SyncCodec.MAX_FRAME).within(budget);
     frames.failureHandler(this::fail);
     frames.handler(this::received);
     stream.closeHandler(this::closed);
@@ -71,8 +72,8 @@ final class StreamChannel implements SyncChannel {
     frames.reset();
   }
 
-  /** For requests that a peer need not know: an error in answer is as good as none. */
-  static Future<Void> unlessRefused(Throwable failure) {
+  /** Recovers from an error answer to a request that peers may leave out. */
+  static Future<Void> unlessUnsupported(Throwable failure) {
     return failure instanceof Libp2pException error && error.reason() == Reason.UNSUPPORTED
         ? Future.succeededFuture()
         : Future.failedFuture(failure);
@@ -83,16 +84,15 @@ final class StreamChannel implements SyncChannel {
   }
 
   @Override
-  public <T extends SyncAnswer> Future<T> ask(SyncRequest request, Class<T> kind) {
+  public <A extends SyncAnswer> Future<A> ask(SyncRequest<A> request) {
     if (ended != null) {
       return Future.failedFuture(ended);
     }
     byte[] encoded = SyncCodec.encode(request);
-    bytes += LENGTH + encoded.length;
-    roundTrips += waiting.isEmpty() ? 1 : 0;
-    Promise<T> promise = Promise.promise();
-    Loop.Timer timer = loop.schedule(PATIENCE_MILLIS, this::late);
-    waiting.add(new Asked<>(kind, promise, timer));
+    bytes += PREFIX_BYTES + encoded.length;
+    roundTrips += pending.isEmpty() ? 1 : 0;
+    Promise<A> promise = Promise.promise();
+    pending.add(new Pending<>(request, promise, loop.schedule(TIMEOUT_MILLIS, this::timedOut)));
     frames.write(Buffer.buffer(encoded));
     return promise.future();
   }
@@ -108,28 +108,33 @@ final class StreamChannel implements SyncChannel {
   }
 
   private void received(Buffer frame) {
-    bytes += LENGTH + frame.length();
-    SyncAnswer answer;
-    try {
-      answer = SyncCodec.decodeAnswer(frame.getBytes());
-    } catch (Malformed e) {
-      abort(new Libp2pException(Reason.VIOLATION, "an answer cannot be read: " + e.getMessage()));
+    bytes += PREFIX_BYTES + frame.length();
+    Pending<?> next = pending.peek();
+    if (next == null) {
+      abort(new Libp2pException(Reason.VIOLATION, "the peer answers without a request"));
       return;
     }
-    Asked<?> asked = waiting.poll();
-    if (asked == null) {
-      abort(new Libp2pException(Reason.VIOLATION, "an answer came that nobody asked for"));
-    } else {
-      asked.answer(answer);
+    SyncAnswer answer;
+    try {
+      answer = SyncCodec.decodeAnswer(next.request(), frame.getBytes());
+    } catch (Malformed e) {
+      abort(new Libp2pException(Reason.VIOLATION, "an answer is malformed: " + e.getMessage()));
+      return;
     }
+    pending.remove();
+    next.answer(answer);
   }
 
-  private void late() {
-    abort(new Libp2pException(Reason.TIMEOUT, "the peer did not answer in time"));
+  private void timedOut() {
+    abort("the peer did not answer in time");
   }
 
-  /** Throws the stream away; what was asked fails. */
-  void abort(Throwable cause) {
+  /** Resets the stream; pending requests fail. */
+  void abort(String reason) {
+    abort(new Libp2pException(Reason.TIMEOUT, reason));
+  }
+
+  private void abort(Throwable cause) {
     fail(cause);
     frames.reset();
   }
@@ -139,12 +144,12 @@ final class StreamChannel implements SyncChannel {
       return;
     }
     ended = cause;
-    List<Asked<?>> left = new ArrayList<>(waiting);
-    waiting.clear();
-    left.forEach(asked -> asked.fail(cause));
+    List<Pending<?>> failed = new ArrayList<>(pending);
+    pending.clear();
+    failed.forEach(one -> one.fail(cause));
   }
 
-  /** Says that nothing more will be asked. */
+  /** Tells the peer that no more requests follow. */
   void end() {
     frames.stream().end();
   }

@@ -1,91 +1,97 @@
 package dev.parley.sync;
 
 import dev.parley.bus.NetworkState;
-import dev.parley.bus.PeerClocks;
+import dev.parley.bus.PeerDifferences;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.PeerListener;
-import dev.parley.replica.Intake;
+import dev.parley.replica.RecordVerifier;
+import io.vertx.core.Future;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares this node with its peers, one after the other: at once when one comes and while
- * something differs, now and then when nothing does. Only for the loop's thread.
+ * Schedules sync sessions with the connected peers, usually one at a time: at once after connecting
+ * and while records differ, at intervals otherwise. For the loop of its host only.
  */
 public final class Sync implements PeerListener {
 
   private static final Logger LOG = LoggerFactory.getLogger(Sync.class);
 
-  /** Nodes that meet do not all begin at the same moment. */
-  private static final int GREETING_MILLIS = 250;
+  /** The first session begins after a random delay, so that two nodes do not begin together. */
+  private static final int MAX_FIRST_DELAY_MILLIS = 250;
 
-  /** Beside those that stall. */
+  /** One session that makes progress, beside stalled ones. */
   private static final int MAX_SESSIONS = 3;
 
   private final Host host;
   private final Loop loop;
-  private final Intake intake;
+  private final RecordVerifier verifier;
   private final SyncOptions options;
   private final SyncProtocol protocol;
-  private final Offences offences;
+  private final PeerPenalties penalties;
   private final SyncCounters counters = new SyncCounters();
 
-  /** In the order in which they were asked last. */
+  /** The peer whose last session is longest ago comes first. */
   private final Map<PeerId, PeerSync> peers = new LinkedHashMap<>();
 
+  /** Peers that should not wait for the next tick. */
   private final Set<PeerId> urgent = new LinkedHashSet<>();
 
-  /** In the order in which they began. */
-  private final Map<PeerId, SyncRun> running = new LinkedHashMap<>();
+  /** The oldest session comes first. */
+  private final Map<PeerId, SyncSession> sessions = new LinkedHashMap<>();
 
-  /** Whether it is time for the peer that was not asked for longest, whoever is urgent. */
-  private boolean due;
+  /** Whether the first of {@link #peers} is next, before all urgent ones. */
+  private boolean tickDue;
 
-  private boolean closed;
+  private boolean active;
 
-  public Sync(Host host, Intake intake, SyncOptions options) {
+  /** Answers peers from now on; must be called before the host listens. */
+  public Sync(Host host, RecordVerifier verifier, SyncOptions options) {
     this.host = host;
     this.loop = host.loop();
-    this.intake = intake;
+    this.verifier = verifier;
     this.options = options;
-    this.offences = new Offences(host, options);
+    this.penalties = new PeerPenalties(host, options);
     this.protocol =
         new SyncProtocol(
             host,
-            peer -> PeerReplica.answering(intake, forgeriesOf(peer)),
+            verifier,
             options.progress() == null ? new MemoryProgress() : options.progress(),
-            intake.cores());
+            verifier.workers(),
+            this::punish);
     host.addListener(this);
-    compareClocks();
-    scheduleTick();
   }
 
-  private IntConsumer forgeriesOf(PeerId peer) {
-    return forged -> {
-      counters.refused += forged;
-      offences.add(peer, forged);
-    };
+  /** Begins to open sessions. */
+  public void start() {
+    active = true;
+    compareClocks();
+    scheduleTick();
+    startSessions();
+  }
+
+  private void punish(PeerId peer, int forgedRecords) {
+    counters.refused += forgedRecords;
+    penalties.add(peer, forgedRecords);
   }
 
   @Override
   public void identified(Connection connection, PeerInfo info) {
-    boolean speaks = info.speaks(SyncProtocol.DAYS) || info.speaks(SyncProtocol.TREES);
-    PeerId peer = connection.remotePeer();
-    if (speaks && !peers.containsKey(peer)) {
-      PeerSync greeted =
-          new PeerSync(peer, connection.isInitiator(), info.speaks(SyncProtocol.DAYS));
-      peers.put(peer, greeted);
-      again(greeted, loop.random().nextInt(GREETING_MILLIS));
+    boolean supported = info.speaks(SyncProtocol.DAYS) || info.speaks(SyncProtocol.TREES);
+    PeerId id = connection.remotePeer();
+    if (supported && !peers.containsKey(id)) {
+      PeerSync peer = new PeerSync(id, connection.isInitiator(), info.speaks(SyncProtocol.DAYS));
+      peers.put(id, peer);
+      scheduleUrgent(peer, loop.random().nextInt(MAX_FIRST_DELAY_MILLIS));
     }
   }
 
@@ -95,21 +101,21 @@ public final class Sync implements PeerListener {
     urgent.remove(peer);
   }
 
-  private void again(PeerSync peer, long delayMillis) {
-    if (peer.hurry()) {
-      loop.schedule(delayMillis, () -> hurry(peer));
+  private void scheduleUrgent(PeerSync peer, long delayMillis) {
+    if (peer.scheduleUrgent()) {
+      loop.schedule(delayMillis, () -> makeUrgent(peer));
     }
   }
 
-  private void hurry(PeerSync peer) {
-    peer.hurried();
+  private void makeUrgent(PeerSync peer) {
+    peer.urgentStarted();
     if (peers.get(peer.peer()) == peer) {
       urgent.add(peer.peer());
-      startWaiting();
+      startSessions();
     }
   }
 
-  /** Between three and five quarters of the tick, or nodes that started together go in step. */
+  /** Adds jitter of a quarter, so that nodes which started together do not tick together. */
   private void scheduleTick() {
     long tick = options.tickMillis();
     long delay = tick * 3 / 4 + loop.random().nextInt((int) Math.max(1, tick / 2));
@@ -117,123 +123,119 @@ public final class Sync implements PeerListener {
   }
 
   private void tick() {
-    if (closed) {
+    if (!active) {
       return;
     }
     compareClocks();
-    due = true;
-    startWaiting();
-    if (due && running.size() == MAX_SESSIONS && allStalled()) {
-      running.values().iterator().next().end("it stalled, and others wait");
+    tickDue = true;
+    startSessions();
+    if (tickDue && sessions.size() == MAX_SESSIONS && allStalled()) {
+      sessions.values().iterator().next().abort("it stalled, and other peers wait");
     }
     scheduleTick();
   }
 
   private void compareClocks() {
-    PeerClocks clocks = PeerSync.clocks(peers.values(), loop.now(), intake.store().nowMs());
-    intake.store().compareClocks(clocks);
+    verifier.compareClocks(PeerSync.clocks(peers.values(), loop.now(), verifier.nowMs()));
   }
 
-  private void startWaiting() {
-    while (!closed && (due || !urgent.isEmpty()) && mayStart()) {
-      PeerSync next = due ? longestNotAsked() : mostUrgent();
-      due = false;
+  private void startSessions() {
+    while (active && (tickDue || !urgent.isEmpty()) && mayStart()) {
+      PeerSync next = tickDue ? leastRecent() : firstUrgent();
+      tickDue = false;
       if (next != null) {
-        start(next);
+        startSession(next);
       }
     }
   }
 
-  private PeerSync longestNotAsked() {
+  private PeerSync leastRecent() {
     return peers.values().stream().filter(this::mayBeAsked).findFirst().orElse(null);
   }
 
-  private PeerSync mostUrgent() {
+  private PeerSync firstUrgent() {
     PeerId first = urgent.iterator().next();
     urgent.remove(first);
     PeerSync peer = peers.get(first);
     return peer != null && mayBeAsked(peer) ? peer : null;
   }
 
-  /** A session moves records both ways, so one between two nodes is enough. */
+  /** A session exchanges records in both directions, so two nodes need only one. */
   private boolean mayBeAsked(PeerSync peer) {
-    return !running.containsKey(peer.peer())
+    return !sessions.containsKey(peer.peer())
         && peer.mayBeAsked(loop.now())
         && !protocol.isServing(peer.peer());
   }
 
-  /** One at a time, or what is missing would be fetched from everybody. */
+  /** One session makes progress at a time, else several peers would send the same records. */
   private boolean mayStart() {
-    return running.size() < MAX_SESSIONS && allStalled();
+    return sessions.size() < MAX_SESSIONS && allStalled();
   }
 
   private boolean allStalled() {
-    return running.values().stream().allMatch(SyncRun::isStalled);
+    return sessions.values().stream().allMatch(SyncSession::isStalled);
   }
 
-  private void start(PeerSync peer) {
+  private void startSession(PeerSync peer) {
     urgent.remove(peer.peer());
     peers.remove(peer.peer());
     peers.put(peer.peer(), peer);
-    PeerReplica replica =
-        PeerReplica.asking(
-            intake, forgeriesOf(peer.peer()), clock -> peer.clock(clock, loop.now()));
-    SyncRun session = new SyncRun(loop, peer, replica, counters);
-    running.put(peer.peer(), session);
+    SyncSession session = new SyncSession(loop, peer, counters, this::punish);
+    sessions.put(peer.peer(), session);
     session
         .run(protocol)
         .onComplete(
             done -> {
-              running.remove(peer.peer());
+              sessions.remove(peer.peer());
               if (done.succeeded()) {
                 succeeded(session);
               } else {
                 failed(session, done.cause());
               }
-              startWaiting();
+              startSessions();
             });
   }
 
-  private void succeeded(SyncRun session) {
+  private void succeeded(SyncSession session) {
     counters.sessions++;
     PeerSync peer = session.peer();
     peer.succeeded();
     peer.ended(session.summary());
     compareClocks();
-    if (session.foundNothing()) {
-      LOG.debug("sync peer={} equal ms={}", peer.peer(), session.millis());
+    if (session.isEqual()) {
+      LOG.debug("compared with {} in {} ms: equal", peer.peer(), session.millis());
     } else {
-      LOG.info("sync peer={} {} ms={}", peer.peer(), session.summary(), session.millis());
+      LOG.info("compared with {} in {} ms: {}", peer.peer(), session.millis(), session.summary());
     }
-    if (peer.isGettingCloser(session.stored(), session.left())) {
-      again(peer, peer.pause(options.tickMillis()));
+    if (peer.isConverging(session.stored(), session.differences())) {
+      scheduleUrgent(peer, peer.nextDelay(options.tickMillis()));
     }
   }
 
-  private void failed(SyncRun session, Throwable cause) {
+  private void failed(SyncSession session, Throwable cause) {
     counters.failures++;
     PeerSync peer = session.peer();
     if (session.stored() == 0) {
       peer.failed(loop.now());
     } else {
-      again(peer, peer.pause(options.tickMillis()));
+      scheduleUrgent(peer, peer.nextDelay(options.tickMillis()));
     }
     peer.ended("failed: " + cause.getMessage());
     LOG.info(
-        "sync peer={} failed={} in={} bytes={} ms={}",
+        "the comparison with {} failed after {} ms, {} new records and {} bytes: {}",
         peer.peer(),
-        cause.getMessage(),
+        session.millis(),
         session.stored(),
         session.bytes(),
-        session.millis());
+        cause.getMessage());
   }
 
-  /** What sync makes of a peer: negative for one that sent invalid records. */
+  /** The score of a peer: 0, or negative if it sent forged records. */
   public double score(PeerId peer) {
-    return offences.score(peer);
+    return penalties.score(peer);
   }
 
-  /** Whether there are peers and none has been found to hold the same yet. */
+  /** Whether there are peers, but none was found to have the same records yet. */
   public boolean isCatchingUp() {
     return !peers.isEmpty() && peers.values().stream().noneMatch(PeerSync::wasEqual);
   }
@@ -244,19 +246,30 @@ public final class Sync implements PeerListener {
     return known == null ? List.of() : known.states();
   }
 
+  /** How far a peer's clock is ahead of this node's; null if it is unknown. */
+  public Long clockOf(PeerId peer) {
+    PeerSync known = peers.get(peer);
+    return known == null ? null : known.clockAhead(loop.now(), verifier.nowMs());
+  }
+
   /** How the last session with a peer ended; empty before the first. */
   public String lastSessionWith(PeerId peer) {
     PeerSync known = peers.get(peer);
     return known == null ? "" : known.lastSession();
   }
 
-  public NetworkState.Sync state() {
-    return counters.state(intake.signatureChecks());
+  /** Compares this node with a connected peer, and stores nothing. */
+  public Future<PeerDifferences> differences(PeerId peer) {
+    return protocol.differences(peer);
   }
 
-  /** Answers and asks no more; sessions that go on fail with the host. */
+  public NetworkState.Sync state() {
+    return counters.state(verifier.signatureChecks());
+  }
+
+  /** Stops to answer peers and to open sessions; open sessions end with the host. */
   public void close() {
-    closed = true;
+    active = false;
     host.removeListener(this);
     protocol.close();
   }

@@ -1,19 +1,20 @@
 package dev.parley.sync;
 
+import dev.parley.bus.SyncAnswer;
 import io.vertx.core.Future;
 
-/** A stream to a peer: each request gets an answer, in order. */
+/** A stream to a peer, which answers requests in their order. */
 interface SyncChannel {
 
-  /** Asks; fails if the stream does, or if the answer is an error or of another kind. */
-  <T extends SyncAnswer> Future<T> ask(SyncRequest request, Class<T> kind);
+  /** Sends a request; fails if the stream does, or if the peer answers by an error. */
+  <A extends SyncAnswer> Future<A> ask(SyncRequest<A> request);
 
-  /** How much went over the channel, both ways, lengths included; 0 if it does not count. */
+  /** Bytes sent and received, with the lengths of the frames; 0 if they are not counted. */
   default long bytes() {
     return 0;
   }
 
-  /** How often something was asked while nothing was on its way; 0 if it does not count. */
+  /** How many requests were sent while no answer was outstanding; 0 if they are not counted. */
   default int roundTrips() {
     return 0;
   }

@@ -2,7 +2,7 @@ package dev.parley.sync;
 
 import dev.parley.bus.NetworkState;
 
-/** What sync counts. Only for the loop's thread. */
+/** Counters of all sessions. For one loop only. */
 final class SyncCounters {
 
   long sessions;

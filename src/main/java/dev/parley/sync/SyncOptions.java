@@ -1,23 +1,24 @@
 package dev.parley.sync;
 
+import dev.parley.base.Records;
+
 /**
- * How a node compares itself with its peers.
+ * Options of {@link Sync}.
  *
- * @param tickMillis how often it does when nothing differs
- * @param offences of how many invalid batches a peer is banned
- * @param banMillis for how long
- * @param progress remembers how far whole days have come that are being fetched; null for no longer
- *     than the node runs
+ * @param tickMillis how often a node compares itself with a peer when nothing differs
+ * @param offences a peer is banned after so many batches with forged records
+ * @param banMillis how long a ban lasts
+ * @param progress remembers how far days were streamed; null to keep it in memory only
  */
 public record SyncOptions(long tickMillis, int offences, long banMillis, Progress progress) {
 
   public static final SyncOptions DEFAULT = new SyncOptions(5_000, 3, 3_600_000, null);
 
-  public SyncOptions withProgress(Progress kept) {
-    return new SyncOptions(tickMillis, offences, banMillis, kept);
+  public SyncOptions withProgress(Progress progress) {
+    return Records.with(this, "progress", progress);
   }
 
-  public SyncOptions withTickMillis(long millis) {
-    return new SyncOptions(millis, offences, banMillis, progress);
+  public SyncOptions withTickMillis(long tickMillis) {
+    return Records.with(this, "tickMillis", tickMillis);
   }
 }

@@ -1,83 +1,128 @@
 package dev.parley.sync;
 
+import dev.parley.bus.PeerDifferences;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.FramedStream.Prefix;
-import dev.parley.libp2p.HalfArrived;
 import dev.parley.libp2p.Host;
+import dev.parley.libp2p.PartialMessageBudget;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.RequestOptions;
 import dev.parley.libp2p.Requests;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
-import dev.parley.replica.Cores;
+import dev.parley.protocol.Domain;
+import dev.parley.replica.Replica;
+import dev.parley.replica.WorkerPool;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import java.util.function.Function;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.ObjIntConsumer;
 
-/** Sync on a host: answers peers, and asks them. Only for the loop's thread. */
+/** The sync protocol on a libp2p host: answers peers, and opens sessions with them. */
 final class SyncProtocol {
 
+  /** Version 1, which compares trees. */
   static final String TREES = "/p2p-mes/sync/1.0.0";
+
+  /** Version 2, which compares days. */
   static final String DAYS = "/p2p-mes/sync/2.0.0";
 
-  /**
-   * A session at a time each way, and those that are just ending; a peer that may open more can
-   * have more of its pushes and sketches held in memory.
-   */
-  static final StreamLimits LIMITS = new StreamLimits(3, 8);
+  /** Some clients open a stream for each request; 32 is the usual limit of libp2p's libraries. */
+  static final StreamLimits LIMITS = new StreamLimits(32, 8);
 
   /**
-   * Two requests at a time: one push is checked while the last one is written, and a peer cannot
-   * pile up work; twice as patient as who asks.
+   * How many streams of a peer are served at a time; the others wait unread. Each served stream may
+   * hold pushed records and a sketch in memory.
+   */
+  static final int SERVED = 3;
+
+  /**
+   * Two requests of a stream at a time: one push is verified while another one is written. The
+   * timeout is twice that of the asking side.
    */
   private static final RequestOptions ANSWERING =
       new RequestOptions(Prefix.INT32, SyncCodec.MAX_FRAME, 120_000, 2);
 
   /**
-   * Of all peers together: four of the largest messages, or thousands of the usual ones; one of the
-   * largest where the heap is small.
+   * Memory for partially received messages of all peers together: 64 MiB, or an eighth of a small
+   * heap, but at least one message.
    */
-  static final long MAX_HALF_ARRIVED =
+  static final long PARTIAL_MESSAGE_BYTES =
       Math.min(64 << 20, Math.max(SyncCodec.MAX_FRAME, Runtime.getRuntime().maxMemory() / 8));
 
   private final Host host;
-  private final HalfArrived halfArrived = new HalfArrived(MAX_HALF_ARRIVED);
-  private final Function<PeerId, Replica> replicas;
+  private final PartialMessageBudget budget = new PartialMessageBudget(PARTIAL_MESSAGE_BYTES);
+  private final Replica replica;
   private final Progress progress;
-  private final Cores cores;
-  private final Serving serving;
+  private final WorkerPool workers;
+  private final SyncServer.Shared shared;
+  private final Map<PeerId, PeerQueue> queues = new HashMap<>();
 
-  /** Without other threads, and without a memory of streams beyond this run. */
-  SyncProtocol(Host host, Function<PeerId, Replica> replicas) {
-    this(host, replicas, new MemoryProgress(), Cores.HERE);
+  /** The streams of one peer. */
+  private static final class PeerQueue {
+    private final ArrayDeque<Stream> waiting = new ArrayDeque<>();
+    private int served;
+  }
+
+  /** Without worker threads, and without progress that outlasts this object. */
+  SyncProtocol(Host host, Replica replica) {
+    this(host, replica, new MemoryProgress(), WorkerPool.INLINE, (peer, forged) -> {});
   }
 
   /**
-   * @param replicas the store in a session with a peer
-   * @param progress how far days have come that are being streamed
+   * @param forgeries takes how many forged records a peer has pushed
    */
-  SyncProtocol(Host host, Function<PeerId, Replica> replicas, Progress progress, Cores cores) {
+  SyncProtocol(
+      Host host,
+      Replica replica,
+      Progress progress,
+      WorkerPool workers,
+      ObjIntConsumer<PeerId> forgeries) {
     this.host = host;
-    this.replicas = replicas;
+    this.replica = replica;
     this.progress = progress;
-    this.cores = cores;
-    this.serving = Serving.on(cores);
-    host.handle(TREES, LIMITS, this::serve);
-    host.handle(DAYS, LIMITS, this::serve);
+    this.workers = workers;
+    this.shared = SyncServer.Shared.of(workers, SyncServer.MAX_RECORD_BYTES, forgeries);
+    host.handle(TREES, LIMITS, this::accept);
+    host.handle(DAYS, LIMITS, this::accept);
   }
 
-  private void serve(Stream stream) {
+  private void accept(Stream stream) {
     PeerId peer = stream.connection().remotePeer();
-    SyncServer server = new SyncServer(replicas.apply(peer), peer, host.loop().random(), serving);
-    Requests.answer(
+    PeerQueue queue = queues.computeIfAbsent(peer, first -> new PeerQueue());
+    queue.waiting.add(stream);
+    stream.closeHandler(closed -> queue.waiting.remove(stream));
+    serveNext(peer, queue);
+  }
+
+  private void serveNext(PeerId peer, PeerQueue queue) {
+    while (queue.served < SERVED && !queue.waiting.isEmpty()) {
+      queue.served++;
+      serve(queue.waiting.poll(), peer)
+          .onComplete(
+              closed -> {
+                queue.served--;
+                serveNext(peer, queue);
+              });
+    }
+    if (queue.served == 0) {
+      queues.remove(peer, queue);
+    }
+  }
+
+  private Future<Void> serve(Stream stream, PeerId peer) {
+    SyncServer server = new SyncServer(replica, peer, host.loop().random(), shared);
+    return Requests.answer(
         stream,
         host.loop(),
         ANSWERING,
-        halfArrived,
+        budget,
         request -> server.answer(request.getBytes()).map(Buffer::buffer));
   }
 
-  /** Whether a peer has a session with this node. */
+  /** Whether a peer has opened a session with this node. */
   boolean isServing(PeerId peer) {
     Connection connection = host.connection(peer);
     return connection != null
@@ -87,11 +132,24 @@ final class SyncProtocol {
             .anyMatch(protocol -> DAYS.equals(protocol) || TREES.equals(protocol));
   }
 
-  /** Opens a session in the best version that both speak. */
-  Future<SyncSession> open(PeerId peer, Replica replica) {
+  /** Opens a stream in the highest version that both nodes support. */
+  Future<StreamChannel> open(PeerId peer) {
     return host.open(peer, DAYS, TREES)
-        .map(stream -> new StreamChannel(stream, host.loop(), halfArrived))
-        .map(channel -> new SyncSession(replica, progress, cores, channel, host.loop()));
+        .map(stream -> new StreamChannel(stream, host.loop(), budget));
+  }
+
+  /** Compares a domain with a peer and exchanges the records that differ. */
+  Future<SyncReport> compare(StreamChannel channel, Domain domain, SessionStats.Listener listener) {
+    return channel.protocol().equals(DAYS)
+        ? new DaySync(replica, channel, domain, host.loop().random(), progress, workers, listener)
+            .run()
+        : new TreeSync(replica, channel, domain, listener).run();
+  }
+
+  /** Compares this node with a connected peer, and stores nothing. */
+  Future<PeerDifferences> differences(PeerId peer) {
+    SyncServer own = new SyncServer(replica, host.peerId(), host.loop().random(), shared);
+    return PeerComparison.run(host, own, peer);
   }
 
   void close() {

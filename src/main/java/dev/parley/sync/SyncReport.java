@@ -1,26 +1,27 @@
 package dev.parley.sync;
 
 import dev.parley.protocol.Domain;
+import dev.parley.replica.Replica.Stored;
 
 /**
- * What a session with a peer did for a domain.
+ * The result of a session in one domain.
  *
- * @param equal whether both sides held the same from the beginning
- * @param missing how many records were found missing here
- * @param surplus how many were found missing there
- * @param fetched what became of those that came
- * @param pushed how many of those that went were new there
- * @param streamed how many records came as parts of whole days
- * @param mismatched how many streamed days did not have the digest that the peer had promised
- * @param bytes how much went over the channel, both ways
- * @param roundTrips how often an answer was waited for
+ * @param equal whether both nodes had the same records from the start
+ * @param missing how many records were missing here
+ * @param surplus how many records were missing at the peer
+ * @param fetched what happened to the records that the peer sent
+ * @param pushed how many of the sent records were new at the peer
+ * @param streamed how many records arrived as parts of whole days
+ * @param mismatched how many streamed days had another digest than the peer had announced
+ * @param bytes sent and received
+ * @param roundTrips how often the session waited for an answer
  */
 record SyncReport(
     Domain domain,
     boolean equal,
     int missing,
     int surplus,
-    Replica.Stored fetched,
+    Stored fetched,
     int pushed,
     int streamed,
     int mismatched,

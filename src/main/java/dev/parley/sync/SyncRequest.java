@@ -1,53 +1,62 @@
 package dev.parley.sync;
 
+import dev.parley.bus.SyncAnswer;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import java.util.List;
 import java.util.Random;
 
-/** What one side of a session asks of the other. */
-sealed interface SyncRequest {
+/**
+ * A request to a peer. Its simple class name is its name in the protocol.
+ *
+ * @param <A> the type of the answer
+ */
+sealed interface SyncRequest<A extends SyncAnswer> {
 
-  /** The four roots, to see at one glance whether anything differs. */
-  record Roots() implements SyncRequest {}
+  /** The roots of all trees. */
+  record Roots() implements SyncRequest<SyncAnswer.Roots> {}
 
   /** The 256 inner nodes of a tree. */
-  record Level1(Domain domain) implements SyncRequest {}
+  record Level1(Domain domain) implements SyncRequest<SyncAnswer.Hashes> {}
 
-  /** The leaves under some inner nodes, 256 each. */
-  record Leaves(Domain domain, Bytes parents) implements SyncRequest {}
+  /**
+   * The 256 leaves below each of some inner nodes.
+   *
+   * @param parents numbers of the inner nodes, one byte each
+   */
+  record Leaves(Domain domain, Bytes parents) implements SyncRequest<SyncAnswer.Hashes> {}
 
   /** The items in some buckets. */
-  record Items(Domain domain, List<Integer> buckets) implements SyncRequest {
+  record Items(Domain domain, List<Integer> buckets) implements SyncRequest<SyncAnswer.Items> {
 
     public Items {
       buckets = List.copyOf(buckets);
     }
   }
 
-  /** Whole records by key. */
-  record Records(Domain domain, List<Hash> keys) implements SyncRequest {
+  /** Records by key. */
+  record Records(Domain domain, List<Hash> keys) implements SyncRequest<SyncAnswer.Records> {
 
     public Records {
       keys = List.copyOf(keys);
     }
   }
 
-  /** Records that the asker has and the other side has not. */
-  record Push(Domain domain, List<byte[]> records) implements SyncRequest {
+  /** Sends records that the peer does not have. */
+  record Push(Domain domain, List<byte[]> records) implements SyncRequest<SyncAnswer.Push> {
 
     public Push {
       records = List.copyOf(records);
     }
   }
 
-  /** Begins a session of version 2: what both make the salt of, and how old a message may be. */
-  record Hello(Bytes nonce, long cutoff) implements SyncRequest {
+  /** Begins a session of version 2. Both nonces make the salt of its short keys. */
+  record Hello(Bytes nonce, long cutoffMs) implements SyncRequest<SyncAnswer.Hello> {
 
     static final int NONCE_LENGTH = 16;
 
-    static Bytes freshNonce(Random random) {
+    static Bytes newNonce(Random random) {
       byte[] nonce = new byte[NONCE_LENGTH];
       random.nextBytes(nonce);
       return Bytes.of(nonce);
@@ -55,21 +64,23 @@ sealed interface SyncRequest {
   }
 
   /** The digests of all days of a domain. */
-  record Days(Domain domain) implements SyncRequest {}
+  record Days(Domain domain) implements SyncRequest<SyncAnswer.Days> {}
 
-  /** The same in eight bytes each, and whatever follows in this session as {@link Brief} says. */
-  record BriefDays(Domain domain) implements SyncRequest {}
+  /** As {@link Days}; the rest of the session uses the {@link CompactEncoding}. */
+  record BriefDays(Domain domain) implements SyncRequest<SyncAnswer.Days> {}
 
-  /** Coded symbols of what some days hold. */
-  record Sketch(Domain domain, List<Integer> days, int from, int count) implements SyncRequest {
+  /** Coded symbols of the short keys of some days. */
+  record Sketch(Domain domain, List<Integer> days, int from, int count)
+      implements SyncRequest<SyncAnswer.Sketch> {
 
     public Sketch {
       days = List.copyOf(days);
     }
   }
 
-  /** Whole records of some days by {@link ShortKeys}. */
-  record Fetch(Domain domain, List<Integer> days, Bytes shortKeys) implements SyncRequest {
+  /** Records of some days by {@linkplain ShortKeys short key}. */
+  record Fetch(Domain domain, List<Integer> days, Bytes shortKeys)
+      implements SyncRequest<SyncAnswer.Records> {
 
     public Fetch {
       days = List.copyOf(days);
@@ -77,9 +88,9 @@ sealed interface SyncRequest {
   }
 
   /**
-   * All records of a day in (hlc, key) order, for a node that has none of it.
+   * The records of a day in (hlc, key) order.
    *
-   * @param after the place of the last record that is there already, empty for none
+   * @param after the {@linkplain RecordPosition position} behind which to begin, empty for none
    */
-  record Day(Domain domain, int day, Bytes after) implements SyncRequest {}
+  record Day(Domain domain, int day, Bytes after) implements SyncRequest<SyncAnswer.Records> {}
 }

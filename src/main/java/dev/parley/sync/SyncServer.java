@@ -1,216 +1,245 @@
 package dev.parley.sync;
 
-import dev.parley.bus.SyncFound;
+import dev.parley.base.Malformed;
+import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
 import dev.parley.bus.SyncQuery.Span;
 import dev.parley.libp2p.PeerId;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Malformed;
-import dev.parley.replica.Cores;
+import dev.parley.replica.Replica;
+import dev.parley.replica.WorkerPool;
+import dev.parley.sync.sketch.Sketch;
+import dev.parley.sync.sketch.Symbols;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Random;
+import java.util.function.ObjIntConsumer;
 
-/** Answers one peer's requests over one stream: a session of either version. */
+/** Answers the requests of one peer on one stream, in both versions of the protocol. */
 final class SyncServer {
 
-  /** What is younger may still be on its way by gossip, and is no difference. */
+  /** Younger records may still be on their way by gossip, so they are not compared. */
   static final long LIVE_EDGE_MS = 10_000;
 
   /** Records of one answer. */
   static final int MAX_RECORD_BYTES = 4 << 20;
 
-  /** Records of the first answer to a fetch: the peer is idle until it comes. */
-  private static final int FIRST_BYTES = 1 << 20;
+  /** The first answer to a fetch is smaller, because the peer has nothing to do until it comes. */
+  private static final int FIRST_FETCH_BYTES = 1 << 20;
+
+  /**
+   * What the servers of all peers share.
+   *
+   * @param reads limits how many reads of the store run at the same time
+   * @param maxRecordBytes where answers are cut
+   * @param forgeries takes how many forged records a peer has pushed
+   */
+  record Shared(
+      FairQueue reads,
+      SketchCache sketches,
+      WorkerPool workers,
+      int maxRecordBytes,
+      ObjIntConsumer<PeerId> forgeries) {
+
+    /** Half of the usual number of reader verticles: the others are for the users. */
+    private static final int MAX_READS = 2;
+
+    static Shared of(WorkerPool workers, int maxRecordBytes, ObjIntConsumer<PeerId> forgeries) {
+      return new Shared(
+          new FairQueue(MAX_READS), new SketchCache(), workers, maxRecordBytes, forgeries);
+    }
+  }
 
   private final Replica replica;
   private final PeerId peer;
   private final Random random;
-  private final Serving serving;
+  private final Shared shared;
   private final int session;
   private Bytes salt;
   private Span span;
-  private List<Integer> named = List.of();
-  private boolean brief;
 
-  /** Where the last answer to a fetch was cut: what is asked for next stands behind it. */
+  /** The days of the last request that named any. */
+  private List<Integer> days = List.of();
+
+  /** Whether the peer asked for the {@link CompactEncoding}. */
+  private boolean compact;
+
+  /** The position at which the last answer to a fetch was cut; the next search begins there. */
   private Bytes fetchedUpTo = Bytes.EMPTY;
 
-  /** For one peer that shares this node with no others. */
-  SyncServer(Replica replica, Random random) {
-    this(replica, random, Cores.HERE, MAX_RECORD_BYTES);
-  }
-
-  SyncServer(Replica replica, Random random, Cores cores, int maxRecordBytes) {
-    this(replica, null, random, Serving.cutAt(maxRecordBytes, cores));
-  }
-
-  SyncServer(Replica replica, PeerId peer, Random random, Serving serving) {
+  SyncServer(Replica replica, PeerId peer, Random random, Shared shared) {
     this.replica = replica;
     this.peer = peer;
     this.random = random;
-    this.serving = serving;
-    this.session = serving.sketches().begin();
+    this.shared = shared;
+    this.session = shared.sketches().newSession();
   }
 
-  /** Never fails: what cannot be answered is answered by an error. */
+  /** Answers an encoded request. Never fails: failures become error answers. */
   Future<byte[]> answer(byte[] frame) {
-    Future<SyncAnswer> answer;
+    SyncRequest<?> request;
     try {
-      answer = inTurn(SyncCodec.decodeRequest(frame));
+      request = SyncCodec.decodeRequest(frame);
     } catch (Malformed e) {
-      answer = error("malformed", e.getMessage());
+      return Future.succeededFuture(malformed(e));
     }
-    return answer
-        .recover(
-            failure ->
-                failure instanceof Malformed
-                    ? error("malformed", failure.getMessage())
-                    : error("unavailable", "the store cannot answer now"))
-        .map(SyncCodec::encode);
-  }
-
-  /** What is read waits for the peer's turn; what is pushed waits for the writer anyway. */
-  private Future<SyncAnswer> inTurn(SyncRequest request) {
+    // Pushed records wait for the writer anyway.
     boolean reads = !(request instanceof SyncRequest.Hello || request instanceof SyncRequest.Push);
-    return reads ? serving.turns().take(peer, () -> answer(request)) : answer(request);
+    Future<byte[]> answer =
+        reads ? shared.reads().run(peer, () -> encoded(request)) : encoded(request);
+    return answer.otherwise(
+        failure ->
+            failure instanceof Malformed
+                ? malformed(failure)
+                : error("unavailable", "the store cannot answer now"));
   }
 
-  private Future<SyncAnswer> answer(SyncRequest request) {
+  private static byte[] malformed(Throwable failure) {
+    return error("malformed", failure.getMessage());
+  }
+
+  private static byte[] error(String code, String message) {
+    return SyncCodec.encode(new SyncAnswer.Error(code, message));
+  }
+
+  private Future<byte[]> encoded(SyncRequest<?> request) {
+    return answer(request).map(answer -> SyncCodec.encode(request, answer));
+  }
+
+  private Future<? extends SyncAnswer> answer(SyncRequest<?> request) {
     if (request instanceof SyncRequest.Roots) {
-      return this.<SyncFound.Roots>ask(new SyncQuery.Roots())
-          .map(found -> new SyncAnswer.Roots(found.roots(), found.counts(), found.cutoffMs()));
+      return replica.ask(new SyncQuery.Roots());
     } else if (request instanceof SyncRequest.Level1 asked) {
-      return this.<SyncFound.Hashes>ask(new SyncQuery.Level1(asked.domain()))
-          .map(found -> new SyncAnswer.Level1(found.hashes()));
+      return replica.ask(new SyncQuery.Level1(asked.domain()));
     } else if (request instanceof SyncRequest.Leaves asked) {
-      return this.<SyncFound.Hashes>ask(new SyncQuery.Leaves(asked.domain(), asked.parents()))
-          .map(found -> new SyncAnswer.Leaves(found.hashes()));
+      return replica.ask(new SyncQuery.Leaves(asked.domain(), asked.parents()));
     } else if (request instanceof SyncRequest.Items asked) {
-      SyncQuery query = new SyncQuery.Items(asked.domain(), asked.buckets(), replica.cutoffMs());
-      return this.<SyncFound.Items>ask(query)
-          .map(found -> new SyncAnswer.Items(found.items(), found.more()));
+      return replica.ask(new SyncQuery.Items(asked.domain(), asked.buckets(), replica.cutoffMs()));
     } else if (request instanceof SyncRequest.Records asked) {
-      return this.<SyncFound.Records>ask(
-              new SyncQuery.ByKey(asked.domain(), asked.keys(), serving.maxRecordBytes()))
-          .map(found -> new SyncAnswer.Records(found.records(), found.more()));
+      return replica.ask(
+          new SyncQuery.ByKey(asked.domain(), asked.keys(), shared.maxRecordBytes()));
     } else if (request instanceof SyncRequest.Push pushed) {
-      int all = pushed.records().size();
-      return Pieces.store(replica, pushed.domain(), pushed.records(), piece -> {})
-          .map(
-              done ->
-                  new SyncAnswer.Push(
-                      done.stored(), done.known(), all - done.stored() - done.known()));
+      return store(pushed);
     } else if (request instanceof SyncRequest.Hello hello) {
       return Future.succeededFuture(greet(hello));
+    } else if (span == null) {
+      return Future.succeededFuture(new SyncAnswer.Error("order", "Hello comes first"));
     }
-    return span == null ? error("order", "Hello comes first") : answerGreeted(request);
+    return answerInSession(request);
   }
 
-  private SyncAnswer greet(SyncRequest.Hello hello) {
-    Bytes nonce = SyncRequest.Hello.freshNonce(random);
+  private Future<SyncAnswer.Push> store(SyncRequest.Push pushed) {
+    int all = pushed.records().size();
+    return ChunkedStore.store(
+            replica,
+            pushed.domain(),
+            pushed.records(),
+            chunk -> {
+              if (chunk.forged() > 0) {
+                shared.forgeries().accept(peer, chunk.forged());
+              }
+            })
+        .map(
+            done ->
+                new SyncAnswer.Push(
+                    done.stored(), done.known(), all - done.stored() - done.known()));
+  }
+
+  private SyncAnswer.Hello greet(SyncRequest.Hello hello) {
+    Bytes nonce = SyncRequest.Hello.newNonce(random);
     long edge = Math.max(0, replica.nowMs() - LIVE_EDGE_MS);
-    salt = Salt.of(hello.nonce(), nonce);
-    // The asker says nothing of its own edge, so the one that it is told holds for both.
-    span = new Span(Math.max(hello.cutoff(), replica.cutoffMs()), edge);
-    serving.sketches().forget(session);
-    serving.sketches().expire(replica.nowMs());
-    named = List.of();
-    brief = false;
+    salt = ShortKeys.salt(hello.nonce(), nonce);
+    // The edge of this node holds for both, because the request has none.
+    span = new Span(Math.max(hello.cutoffMs(), replica.cutoffMs()), edge);
+    shared.sketches().remove(session);
+    shared.sketches().expire(replica.nowMs());
+    days = List.of();
+    compact = false;
     fetchedUpTo = Bytes.EMPTY;
     return new SyncAnswer.Hello(nonce, replica.cutoffMs(), edge);
   }
 
-  private Future<SyncAnswer> answerGreeted(SyncRequest request) {
+  /** Answers requests that need a {@link SyncRequest.Hello} before them. */
+  private Future<? extends SyncAnswer> answerInSession(SyncRequest<?> request) {
     if (request instanceof SyncRequest.Days asked) {
-      return this.<SyncFound.Days>ask(new SyncQuery.Days(asked.domain(), span.in(asked.domain())))
-          .map(found -> new SyncAnswer.Days(found.days()));
+      return replica.ask(new SyncQuery.Days(asked.domain(), span.in(asked.domain())));
     } else if (request instanceof SyncRequest.BriefDays asked) {
-      brief = true;
-      return this.<SyncFound.Days>ask(new SyncQuery.Days(asked.domain(), span.in(asked.domain())))
-          .map(found -> new SyncAnswer.BriefDays(Brief.of(found.days(), salt)));
+      compact = true;
+      return replica
+          .ask(new SyncQuery.Days(asked.domain(), span.in(asked.domain())))
+          .map(found -> new SyncAnswer.Days(CompactEncoding.of(found.days(), salt)));
     } else if (request instanceof SyncRequest.Sketch asked) {
-      boolean abridged = brief;
+      boolean compactCounts = compact;
       return sketch(asked)
-          .compose(sketch -> serving.cores().run(() -> symbols(asked, sketch, abridged)))
-          .map(SyncAnswer.Sketch::new);
+          .compose(sketch -> shared.workers().run(() -> symbols(asked, sketch, compactCounts)));
     } else if (request instanceof SyncRequest.Fetch asked) {
       return fetch(asked);
     }
     SyncRequest.Day asked = (SyncRequest.Day) request;
-    SyncQuery query =
+    return replica.ask(
         new SyncQuery.Day(
             asked.domain(),
             asked.day(),
             span.in(asked.domain()),
             asked.after(),
-            serving.maxRecordBytes());
-    return this.<SyncFound.Records>ask(query)
-        .map(found -> new SyncAnswer.Day(found.records(), found.more()));
+            shared.maxRecordBytes()));
   }
 
-  private Future<SyncAnswer> fetch(SyncRequest.Fetch asked) {
-    int most = serving.maxRecordBytes();
-    int keyLength = brief ? Brief.KEY_LENGTH : Long.BYTES;
-    SyncQuery query =
-        new SyncQuery.ByShortKey(
-            asked.domain(),
-            named(asked.days()),
-            span.in(asked.domain()),
-            salt,
-            ShortKeys.decode(asked.shortKeys(), keyLength),
-            keyLength * Byte.SIZE,
-            fetchedUpTo,
-            fetchedUpTo.isEmpty() ? Math.min(FIRST_BYTES, most) : most);
-    return this.<SyncFound.Records>ask(query)
+  private Future<SyncAnswer.Records> fetch(SyncRequest.Fetch asked) {
+    int maxBytes = shared.maxRecordBytes();
+    int keyLength = compact ? CompactEncoding.KEY_LENGTH : Long.BYTES;
+    return replica
+        .ask(
+            new SyncQuery.ByShortKey(
+                asked.domain(),
+                daysOf(asked.days()),
+                span.in(asked.domain()),
+                salt,
+                ShortKeys.decode(asked.shortKeys(), keyLength),
+                keyLength * Byte.SIZE,
+                fetchedUpTo,
+                fetchedUpTo.isEmpty() ? Math.min(FIRST_FETCH_BYTES, maxBytes) : maxBytes))
         .map(
             found -> {
               List<byte[]> records = found.records();
               fetchedUpTo =
                   found.more() && !records.isEmpty()
-                      ? Place.of(asked.domain(), records.get(records.size() - 1)).bytes()
+                      ? RecordPosition.of(asked.domain(), records.get(records.size() - 1)).bytes()
                       : Bytes.EMPTY;
-              return new SyncAnswer.Fetch(records, found.more());
+              return found;
             });
   }
 
   private Future<Sketch> sketch(SyncRequest.Sketch asked) {
-    List<Integer> days = named(asked.days());
-    Sketch last = serving.sketches().get(session, asked.domain(), days);
-    if (last != null) {
-      return Future.succeededFuture(last);
+    List<Integer> named = daysOf(asked.days());
+    Sketch cached = shared.sketches().get(session, asked.domain(), named);
+    if (cached != null) {
+      return Future.succeededFuture(cached);
     }
-    SyncQuery query = new SyncQuery.ShortKeys(asked.domain(), days, span.in(asked.domain()), salt);
-    return this.<SyncFound.ShortKeys>ask(query)
+    return replica
+        .ask(new SyncQuery.ShortKeys(asked.domain(), named, span.in(asked.domain()), salt))
         .map(
             found -> {
               Sketch sketch = new Sketch(found.shortKeys());
-              serving.sketches().put(session, asked.domain(), days, sketch, replica.nowMs());
+              shared.sketches().put(session, asked.domain(), named, sketch, replica.nowMs());
               return sketch;
             });
   }
 
-  private static byte[] symbols(SyncRequest.Sketch asked, Sketch sketch, boolean abridged) {
+  private static SyncAnswer.Sketch symbols(
+      SyncRequest.Sketch asked, Sketch sketch, boolean compactCounts) {
     Symbols symbols = sketch.symbols(asked.from(), asked.count());
-    if (abridged) {
-      symbols.abridge(asked.from(), sketch.size());
+    if (compactCounts) {
+      symbols.compactCounts(asked.from(), sketch.size());
     }
-    return symbols.encode();
+    return new SyncAnswer.Sketch(symbols.encode());
   }
 
-  /** Who names no days means those named last. */
-  private List<Integer> named(List<Integer> days) {
-    if (!days.isEmpty()) {
-      named = days;
+  /** An empty list stands for the days that were named last. */
+  private List<Integer> daysOf(List<Integer> named) {
+    if (!named.isEmpty()) {
+      days = named;
     }
-    return named;
-  }
-
-  private <T> Future<T> ask(SyncQuery query) {
-    return replica.ask(query);
-  }
-
-  private static Future<SyncAnswer> error(String code, String message) {
-    return Future.succeededFuture(new SyncAnswer.Error(code, message));
+    return days;
   }
 }

@@ -1,6 +1,7 @@
 /**
- * Anti-entropy: finds what two replicas do not share, and moves it. A session compares the days of
- * a domain and finds the difference by a rateless sketch (version 2), or goes down a tree of hashes
- * (version 1).
+ * Anti-entropy: {@link dev.parley.sync.SyncVerticle} compares the records of this node with those
+ * of its peers and exchanges what differs. Version 2 of the protocol compares days, and finds the
+ * differences in a day by a {@linkplain dev.parley.sync.sketch sketch}; version 1 compares trees of
+ * hashes.
  */
 package dev.parley.sync;

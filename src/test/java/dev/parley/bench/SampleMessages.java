@@ -6,7 +6,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
-import dev.parley.protocol.PeerId;
+import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
 import dev.parley.protocol.SigningString;
@@ -21,14 +21,14 @@ final class SampleMessages {
 
   private final SplittableRandom random = new SplittableRandom(1);
   private final Address[] users = new Address[USERS];
-  private final PeerId node;
+  private final NodeId node;
   private long ts = System.currentTimeMillis();
 
   SampleMessages() {
     byte[] key = new byte[32];
     random.nextBytes(key);
     key[0] = 1;
-    node = PeerId.of(PrivateKey.of(KeyType.SECP256K1, key).peerId().bytes());
+    node = NodeId.of(PrivateKey.of(KeyType.SECP256K1, key).peerId().bytes());
     for (int i = 0; i < USERS; i++) {
       byte[] address = new byte[Address.LENGTH];
       random.nextBytes(address);
@@ -36,7 +36,7 @@ final class SampleMessages {
     }
   }
 
-  PeerId node() {
+  NodeId node() {
     return node;
   }
 

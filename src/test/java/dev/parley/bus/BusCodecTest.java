@@ -10,6 +10,7 @@ import dev.parley.protocol.Domain;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.RandomRecords;
+import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.SignedRecord;
@@ -36,18 +37,18 @@ class BusCodecTest {
     Outcome refused = Outcome.refused(random.hash(), Refusal.NOT_ADMIN);
     Bytes cursor = random.hash();
     Letter letter = new Letter("l2ps:one", "ann", "bob", "h1", Bytes.of(new byte[] {1, 2}));
-    Posted posted = new Posted(Posted.Kind.KEPT, "id", 7, 8, true);
+    PostResult posted = new PostResult(PostResult.Kind.KEPT, "id", 7, 8, true);
     return Stream.of(
         new Submission(records, Source.LOCAL, true),
         new Submission(List.of(), Source.REPLICA, false),
         new Outcomes(List.of(stored, known, refused)),
         new Committed(records),
-        new Query.Messages(random.address(), random.hash(), true, MessageRange.latest(7)),
+        new Query.Messages(random.address(), random.hash(), null, MessageRange.latest(7)),
         new Query.Messages(
             random.address(),
             random.hash(),
-            false,
-            new MessageRange(cursor, cursor, 1, Long.MAX_VALUE, true, 500)),
+            random.address(),
+            new MessageRange(cursor, cursor, 1, Long.MAX_VALUE, true, 500, true)),
         new Query.Conversations(random.address(), InboxFilter.REQUESTS, 50, cursor),
         new Query.Conversations(random.address(), InboxFilter.ALL, 50, null),
         new Query.Members(random.address(), random.hash(), 50, random.address()),
@@ -55,8 +56,9 @@ class BusCodecTest {
         new Query.KindOf(random.hash()),
         new Query.IdentityOf(random.address()),
         new Query.Stats(),
-        new MessagesPage(List.of(random.message(), random.message()), cursor),
-        new MessagesPage(List.of(), null),
+        new MessagesPage(
+            List.of(random.message(), random.message()), cursor, new ReadPosition(7, 8)),
+        new MessagesPage(List.of(), null, null),
         new ConversationsPage(
             List.of(
                 new Conversation(
@@ -68,21 +70,58 @@ class BusCodecTest {
                     Preview.of(random.message()),
                     1_000,
                     true,
-                    random.number()),
+                    random.number(),
+                    new ReadPosition(random.number(), random.number())),
                 new Conversation(
-                    random.hash(), ChatKind.CHANNEL, null, "tïtle", false, null, 0, false, 0)),
+                    random.hash(),
+                    ChatKind.CHANNEL,
+                    null,
+                    "tïtle",
+                    false,
+                    null,
+                    0,
+                    false,
+                    0,
+                    null)),
             cursor),
         new ConversationsPage(List.of(), null),
         new MembersPage(
             ChatKind.GROUP,
             "title",
-            List.of(new MembersPage.Member(random.address(), Role.ADMIN, random.number())),
+            List.of(random.hash()),
+            List.of(
+                new MembersPage.Member(
+                    random.address(),
+                    Role.ADMIN,
+                    random.number(),
+                    random.address(),
+                    7,
+                    new ReadPosition(7, 8))),
             random.address()),
-        new MembersPage(ChatKind.GROUP, "", List.of(), null),
-        new Answer.Kind(ChatKind.CHANNEL),
-        new Answer.Kind(null),
-        new Answer.Profile(random.identity()),
-        new Answer.Profile(null),
+        new MembersPage(ChatKind.GROUP, "", List.of(), List.of(), null),
+        new Query.GroupOps(random.address(), random.hash(), 50, 7),
+        new GroupOpsPage(List.of(random.hash()), List.of(random.memberOp()), 7),
+        new EventQuery.Read("listener", 7, random.address(), "1.a", 1 << 16),
+        new EventQuery.Close("listener", 7),
+        new EventQuery.Check("listener"),
+        new EventQuery.Checked(random.number(), 7, "2.b"),
+        new EventPage(
+            List.of(new Event("1.a", random.memberOp(), ChatKind.GROUP, null, Role.MEMBER)),
+            "2.b",
+            true,
+            null,
+            random.number()),
+        new EventPage(List.of(), "2.b", false, EventPage.Resync.EXPIRED, 7),
+        new LiveEvents(
+            7,
+            List.of(
+                new LiveEvents.Delivery(
+                    new Event("1.a", random.message(), ChatKind.DM, random.address(), null),
+                    List.of(1L, 1L << 40)))),
+        new OptionalAnswer.Kind(ChatKind.CHANNEL),
+        new OptionalAnswer.Kind(null),
+        new OptionalAnswer.Profile(random.identity()),
+        new OptionalAnswer.Profile(null),
         new StoreStats(
             List.of(1L, 2L, 3L, 4L),
             1L << 40,
@@ -93,16 +132,16 @@ class BusCodecTest {
         new MailChange.Batch(
             List.of(
                 new MailChange.Post(letter, true, 100),
-                new MailChange.Missed(letter, posted),
-                new MailChange.Taken("l2ps:one", "bob", List.of(1L, 1L << 40)),
-                new MailChange.Know("signaling", "bob", letter.content()))),
+                new MailChange.Enqueue(letter, posted),
+                new MailChange.Delivered("l2ps:one", "bob", List.of(1L, 1L << 40)),
+                new MailChange.SetValue("signaling", "bob", letter.content()))),
         new MailChange.Done(List.of(posted, MailChange.Done.NOTHING)),
         new MailQuery.Queue("signaling", "bob", 7, 50),
         new MailQuery.History("l2ps:one", "ann", "bob", Long.MAX_VALUE, null, 50),
-        new MailQuery.Known("signaling", "bob"),
+        new MailQuery.ValueOf("signaling", "bob"),
         new MailQuery.Stats(),
-        new MailQuery.Letters(List.of(new Waiting(7, 8, "id", "ann", "", letter.content()))),
-        new MailQuery.Fact(null),
+        new MailQuery.Letters(List.of(new WaitingLetter(7, 8, "id", "ann", "", letter.content()))),
+        new MailQuery.NameValue(null),
         new LetterPage(
             List.of(
                 new LetterPage.Kept(
@@ -197,7 +236,7 @@ class BusCodecTest {
   @Test
   void the_wrong_type_fails() {
     Buffer wire = Buffer.buffer();
-    encode(new Answer.Kind(ChatKind.GROUP), wire);
+    encode(new OptionalAnswer.Kind(ChatKind.GROUP), wire);
     assertThatThrownBy(() -> decode(Outcomes.class, 0, wire)).isInstanceOf(RuntimeException.class);
   }
 

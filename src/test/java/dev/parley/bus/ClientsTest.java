@@ -117,10 +117,10 @@ class ClientsTest {
     Future<ChatKind> first = onContext(() -> client.kindOf(query));
     Future<ChatKind> second = onContext(() -> client.kindOf(query));
     assertThat(Refusal.of(failure(second))).isEqualTo(Refusal.OVERLOADED);
-    next(asked).reply(new Answer.Kind(ChatKind.GROUP));
+    next(asked).reply(new OptionalAnswer.Kind(ChatKind.GROUP));
     assertThat(first.await()).isEqualTo(ChatKind.GROUP);
     Future<ChatKind> third = onContext(() -> client.kindOf(query));
-    next(asked).reply(new Answer.Kind(null));
+    next(asked).reply(new OptionalAnswer.Kind(null));
     assertThat(third.await()).isNull();
   }
 

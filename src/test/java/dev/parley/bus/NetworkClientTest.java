@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.NodeId;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class NetworkClientTest {
 
   private static final Addresses ADDRESSES =
-      new Addresses("writer", "reader", "committed", "clocks", "network", "mail", "mail-reader");
+      Addresses.of(NodeId.parse("16Uiu2HAmLhLvBoYaoZfaMUKuibM6ac163GwKY74c5kiSLg5KvLpY"));
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
   private final Vertx vertx = Vertx.vertx();
@@ -124,6 +125,7 @@ class NetworkClientTest {
   private MessageConsumer<Object> answer() {
     MessageConsumer<Object> consumer = vertx.eventBus().consumer(ADDRESSES.network(), this::answer);
     await(consumer::completion);
+    await(() -> vertx.eventBus().consumer(ADDRESSES.mesh(), this::answer).completion());
     return consumer;
   }
 

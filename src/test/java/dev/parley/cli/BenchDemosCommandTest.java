@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bridge.demos.SocketLimits;
 import dev.parley.bridge.demos.SocketOptions;
-import dev.parley.bridge.demos.signaling.SignalingOptions;
+import dev.parley.bridge.demos.signaling.SignalingServerOptions;
 import dev.parley.cli.Shell.Result;
-import dev.parley.node.DemosOptions;
+import dev.parley.node.DemosServerOptions;
 import dev.parley.node.NodeRole;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
@@ -14,6 +14,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,16 +23,17 @@ class BenchDemosCommandTest {
   @TempDir private Path data;
 
   @Test
+  @Tag("slow")
   void messages_between_clients_arrive_and_are_counted() {
     Vertx vertx = Vertx.vertx();
-    SignalingOptions signaling =
-        SignalingOptions.DEFAULT.withSockets(
+    SignalingServerOptions signaling =
+        SignalingServerOptions.DEFAULT.withSockets(
             new SocketOptions("127.0.0.1", 0, false, SocketLimits.DEFAULT));
     ParleyOptions options =
         ParleyOptions.at(data)
             .withRoles(Set.of(NodeRole.DEMOS_SIGNALING))
-            .withDemos(DemosOptions.DEFAULT.withSignaling(signaling));
-    Parley node = Waiting.await(Parley.create(vertx, options));
+            .withDemos(DemosServerOptions.DEFAULT.withSignaling(signaling));
+    Parley node = Await.await(Parley.create(vertx, options));
     String server = "ws://127.0.0.1:" + node.demosPorts().get("demos-signaling");
 
     Result result =
@@ -57,7 +59,7 @@ class BenchDemosCommandTest {
     assertThat(report.getInteger("lost_connections")).isZero();
     assertThat(report.getInteger("lost_messages")).isZero();
     assertThat(report.getString("refusal")).isEmpty();
-    Waiting.await(node.close().eventually(vertx::close));
+    Await.await(node.close().eventually(vertx::close));
   }
 
   @Test

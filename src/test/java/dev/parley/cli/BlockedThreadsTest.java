@@ -43,7 +43,7 @@ class BlockedThreadsTest {
     assertThat(told.list)
         .extracting(ILoggingEvent::getFormattedMessage)
         .containsExactly(
-            "clients and peers have been waiting for 2.3 s: the machine is overloaded, or was"
+            "clients and peers had to wait for 2.3 s: the machine is overloaded, or was"
                 + " suspended");
   }
 }

@@ -3,11 +3,11 @@ package dev.parley.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Delivery;
 import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Message;
 import io.vertx.core.Future;
@@ -62,7 +62,7 @@ class ClockIT {
   }
 
   private void send(JarNode node, String text, Duration ahead) throws Exception {
-    await(client(node, ahead).send(bob, Draft.text(text), Delivery.COMMITTED));
+    await(client(node, ahead).send(bob, Draft.text(text), WriteConcern.COMMITTED));
   }
 
   private List<String> texts(JarNode node) throws Exception {

@@ -115,7 +115,7 @@ final class Crowd implements AutoCloseable {
 
   private static byte[] request(String method, String path, Signed signed, String body) {
     StringBuilder text = new StringBuilder(600 + body.length());
-    text.append(method).append(' ').append(path).append(" HTTP/1.1\r\nHost: x");
+    text.append(method).append(' ').append(path).append(" HTTP/1.1\r\nHost: localhost");
     text.append("\r\nX-User: ").append(signed.author());
     text.append("\r\nX-Ts: ").append(signed.originTs());
     text.append("\r\nX-Node: ").append(signed.origin());

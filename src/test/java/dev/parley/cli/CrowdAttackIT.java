@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.client.Author;
 import dev.parley.crypto.SigningKey;
-import dev.parley.protocol.PeerId;
+import dev.parley.protocol.NodeId;
 import dev.parley.protocol.SigningString;
 import dev.parley.store.OpenFiles;
 import io.vertx.core.json.JsonObject;
@@ -26,8 +26,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Hundreds of clients ask for as much as they may, at once, of a node with the documented heap. */
+@Isolated("it keeps every core busy")
 class CrowdAttackIT {
 
   private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -44,7 +46,7 @@ class CrowdAttackIT {
     JarNode node = JarNode.small(directory.resolve("data"), JarNode.UNLIMITED, http);
     HttpRequest who = HttpRequest.newBuilder(node.url().resolve("/node")).build();
     String answer = HttpClient.newHttpClient().send(who, BodyHandlers.ofString()).body();
-    PeerId id = PeerId.parse(new JsonObject(answer).getString("peer_id"));
+    NodeId id = NodeId.parse(new JsonObject(answer).getString("peer_id"));
     alice = new Author(SigningKey.random(), SigningString.PLAIN, id);
     bob = new Author(SigningKey.random(), SigningString.PLAIN, id);
     return node;
@@ -125,7 +127,7 @@ class CrowdAttackIT {
   @Test
   void five_thousand_connections_that_do_nothing_keep_nobody_out() throws Exception {
     assumeTrue(OpenFiles.limit() > 8_000, "ulimit -n is too low for this");
-    byte[] live = "GET /health/live HTTP/1.1\r\nhost: x\r\n\r\n".getBytes(US_ASCII);
+    byte[] live = "GET /health/live HTTP/1.1\r\nhost: localhost\r\n\r\n".getBytes(US_ASCII);
     try (JarNode node = start("127.0.0.1:0");
         Crowd idle = new Crowd(node.url())) {
       for (int i = 0; i < 5_000; i++) {

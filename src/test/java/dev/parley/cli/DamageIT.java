@@ -4,7 +4,7 @@ import static dev.parley.cli.Writing.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Jar.Result;
-import dev.parley.client.Delivery;
+import dev.parley.client.WriteConcern;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.URI;
@@ -37,7 +37,7 @@ class DamageIT {
   private final Vertx vertx = Vertx.vertx();
   private final HttpClient http = HttpClient.newHttpClient();
   private final Writing writing =
-      new Writing(vertx, Delivery.COMMITTED, 200, new CountDownLatch(1));
+      new Writing(vertx, WriteConcern.COMMITTED, 200, new CountDownLatch(1));
   private JarNetwork network;
 
   @BeforeEach
@@ -45,7 +45,8 @@ class DamageIT {
     network = new JarNetwork(vertx, directory, 2);
     network.startAll();
     await(writing.until(network.url(0), MESSAGES));
-    network.awaitSame(0, 1);
+    // The comparison of nodes leaves out the youngest messages.
+    Awaitility.await().until(() -> writing.missingOn(network.url(1)).isEmpty());
   }
 
   @AfterEach

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.parley.bridge.demos.SocketLimits;
 import dev.parley.bridge.demos.SocketOptions;
-import dev.parley.bridge.demos.signaling.SignalingOptions;
+import dev.parley.bridge.demos.signaling.SignalingServerOptions;
 import dev.parley.cli.Shell.Result;
-import dev.parley.node.DemosOptions;
+import dev.parley.node.DemosServerOptions;
 import dev.parley.node.NodeRole;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
@@ -41,14 +41,14 @@ class DemosCommandTest {
   @BeforeAll
   static void start() {
     vertx = Vertx.vertx();
-    SignalingOptions signaling =
-        SignalingOptions.DEFAULT.withSockets(
+    SignalingServerOptions signaling =
+        SignalingServerOptions.DEFAULT.withSockets(
             new SocketOptions("127.0.0.1", 0, false, SocketLimits.DEFAULT));
     ParleyOptions options =
         ParleyOptions.at(directory.resolve("node"))
             .withRoles(Set.of(NodeRole.DEMOS_SIGNALING))
-            .withDemos(DemosOptions.DEFAULT.withSignaling(signaling));
-    node = Waiting.await(Parley.create(vertx, options));
+            .withDemos(DemosServerOptions.DEFAULT.withSignaling(signaling));
+    node = Await.await(Parley.create(vertx, options));
     server = "ws://127.0.0.1:" + node.demosPorts().get("demos-signaling");
     for (String name : List.of("alice", "bob", "eve")) {
       new Shell().run("demos", "keys", "new", "--keys", seed(name));
@@ -57,7 +57,7 @@ class DemosCommandTest {
 
   @AfterAll
   static void stop() {
-    Waiting.await(node.close().eventually(vertx::close));
+    Await.await(node.close().eventually(vertx::close));
   }
 
   private static String seed(String name) {
@@ -123,7 +123,7 @@ class DemosCommandTest {
   void who_is_away_finds_it_later() throws Exception {
     result(as("bob-away", "chat"));
     Result sent = as("alice-away", "send", "bob-away", "later");
-    assertThat(sent.out()).startsWith("queued: bob-away is away").hasLineCount(1);
+    assertThat(sent.out()).startsWith("queued: bob-away is offline").hasLineCount(1);
 
     Result found = as("bob-away", "listen", "--count", "1", "--seconds", "30", "--json");
     JsonObject message = new JsonObject(found.out());
@@ -172,7 +172,7 @@ class DemosCommandTest {
     assertOneLine(as("alice-lost", "send", "nobody", "?"), 1, "cannot write to nobody");
     String[] otherProof = words("alice-lost", "listen");
     otherProof[9] = "rsa";
-    assertOneLine(new Shell().run(otherProof), 2, "--proof is ml-dsa");
+    assertOneLine(new Shell().run(otherProof), 2, "--proof must be ml-dsa");
     String[] elsewhere = words("alice-lost", "peers");
     elsewhere[3] = "http://127.0.0.1:1";
     assertOneLine(new Shell().run(elsewhere), 2, "ws://host:port");
@@ -195,10 +195,10 @@ class DemosCommandTest {
     as("alice-chat", "send", "bob-chat", "are you there?");
     await().untilAsserted(() -> assertThat(screen.toString()).contains("> are you there?"));
     keyboard.println("yes");
-    await().untilAsserted(() -> assertThat(screen.toString()).contains("!! to whom?"));
+    await().untilAsserted(() -> assertThat(screen.toString()).contains("!! choose a recipient"));
     keyboard.println("/to alice-chat");
     keyboard.println("yes");
-    await().untilAsserted(() -> assertThat(screen.toString()).contains("alice-chat is away"));
+    await().untilAsserted(() -> assertThat(screen.toString()).contains("alice-chat is offline"));
     keyboard.println("/quit");
 
     assertThat(result(bob).code()).isZero();

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bridge.demos.SocketLimits;
 import dev.parley.bridge.demos.SocketOptions;
-import dev.parley.bridge.demos.l2ps.L2psOptions;
+import dev.parley.bridge.demos.l2ps.L2psServerOptions;
 import dev.parley.cli.Shell.Result;
 import dev.parley.crypto.HexSecretFile;
-import dev.parley.node.DemosOptions;
+import dev.parley.node.DemosServerOptions;
 import dev.parley.node.NodeRole;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
@@ -34,15 +34,15 @@ class DemosL2psCommandTest {
   @BeforeAll
   static void start() throws IOException {
     vertx = Vertx.vertx();
-    L2psOptions l2ps =
-        L2psOptions.DEFAULT
+    L2psServerOptions l2ps =
+        L2psServerOptions.DEFAULT
             .withSockets(new SocketOptions("127.0.0.1", 0, false, SocketLimits.DEFAULT))
-            .withNetworks(List.of(new L2psOptions.Network("net", Set.of())));
+            .withNetworks(List.of(new L2psServerOptions.Network("net", Set.of())));
     ParleyOptions options =
         ParleyOptions.at(directory.resolve("node"))
             .withRoles(Set.of(NodeRole.DEMOS_L2PS))
-            .withDemos(DemosOptions.DEFAULT.withL2ps(l2ps));
-    node = Waiting.await(Parley.create(vertx, options));
+            .withDemos(DemosServerOptions.DEFAULT.withL2ps(l2ps));
+    node = Await.await(Parley.create(vertx, options));
     server = "ws://127.0.0.1:" + node.demosPorts().get("demos-l2ps");
     HexSecretFile.create(directory.resolve("key"), new byte[32]);
     HexSecretFile.create(directory.resolve("other"), "0123456789abcdef".repeat(2).getBytes());
@@ -50,7 +50,7 @@ class DemosL2psCommandTest {
 
   @AfterAll
   static void stop() {
-    Waiting.await(node.close().eventually(vertx::close));
+    Await.await(node.close().eventually(vertx::close));
   }
 
   private static String address(String who) {
@@ -113,7 +113,7 @@ class DemosL2psCommandTest {
 
     Result late = as("frank", "key", "history", frank, "--before", "noon");
     assertThat(late.code()).isEqualTo(2);
-    assertThat(late.err()).contains("noon is no time such as 2026").hasLineCount(1);
+    assertThat(late.err()).contains("noon is not a time such as 2026").hasLineCount(1);
 
     Result keyless =
         new Shell().run("demos", "l2ps", "listen", "--network", "net", "--server", server);

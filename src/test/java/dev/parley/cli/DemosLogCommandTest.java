@@ -9,12 +9,12 @@ import dev.parley.bus.MailClient;
 import dev.parley.cli.Shell.Result;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
-import dev.parley.libp2p.keys.KeyFile;
+import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.PeerId;
-import dev.parley.store.Checkpoint.Signer;
+import dev.parley.protocol.NodeId;
 import dev.parley.store.Mail;
 import dev.parley.store.MailOptions;
+import dev.parley.store.SignedCheckpoint.Signer;
 import dev.parley.store.StoreOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -41,9 +41,9 @@ class DemosLogCommandTest {
   /** The mail stays open while commands read its log. */
   @BeforeEach
   void write() throws Exception {
-    key = KeyFile.loadOrCreate(data.resolve("node.key"), KeyType.SECP256K1, new Random(5));
+    key = HostKeyFile.loadOrCreate(data.resolve("node.key"), KeyType.SECP256K1, new Random(5));
     BusCodec.registerAll(vertx.eventBus());
-    Addresses addresses = Addresses.of(PeerId.of(key.peerId().bytes()));
+    Addresses addresses = Addresses.of(NodeId.of(key.peerId().bytes()));
     Signer signer = new Signer(Bytes.of(key.publicKey().encoded()), key::sign);
     mail = Mail.open(MailOptions.at(data, StoreOptions.at(data), signer), InstantSource.system());
     mail.deploy(vertx, addresses).await();
@@ -123,10 +123,10 @@ class DemosLogCommandTest {
     assertThat(unnamed.code()).isEqualTo(1);
     assertThat(unnamed.err()).hasLineCount(1).contains("--signer");
 
-    KeyFile.loadOrCreate(data.resolve("node.key"), KeyType.SECP256K1, new Random(6));
+    HostKeyFile.loadOrCreate(data.resolve("node.key"), KeyType.SECP256K1, new Random(6));
     Result another = run("--verify", "--json");
     assertThat(another.code()).isEqualTo(1);
-    assertThat(another.lines().get(0)).contains("is of another node: " + key.peerId());
+    assertThat(another.lines().get(0)).contains("was made by another node: " + key.peerId());
 
     assertThat(run("--verify", "--signer", key.peerId().toString()).code()).isZero();
   }

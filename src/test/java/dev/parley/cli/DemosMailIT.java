@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bridge.demos.SocketLimits;
 import dev.parley.bridge.demos.SocketOptions;
-import dev.parley.bridge.demos.l2ps.L2psOptions;
-import dev.parley.bridge.demos.signaling.SignalingOptions;
+import dev.parley.bridge.demos.l2ps.L2psServerOptions;
+import dev.parley.bridge.demos.signaling.SignalingServerOptions;
 import dev.parley.cli.Shell.Result;
 import dev.parley.client.demos.L2psClient;
 import dev.parley.crypto.HexSecretFile;
 import dev.parley.crypto.proof.NetworkKey;
 import dev.parley.crypto.proof.ProofAlgorithm;
 import dev.parley.crypto.proof.ProofKeys;
-import dev.parley.node.DemosOptions;
+import dev.parley.node.DemosServerOptions;
 import dev.parley.node.NodeRole;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
@@ -65,7 +65,7 @@ class DemosMailIT {
 
   @AfterEach
   void stop() {
-    Waiting.await(vertx.close());
+    Await.await(vertx.close());
   }
 
   private String seed(int who) {
@@ -78,25 +78,25 @@ class DemosMailIT {
 
   private Parley node() {
     SocketOptions sockets = new SocketOptions("127.0.0.1", 0, false, SocketLimits.DEFAULT);
-    L2psOptions l2ps =
-        L2psOptions.DEFAULT
+    L2psServerOptions l2ps =
+        L2psServerOptions.DEFAULT
             .withSockets(sockets)
-            .withNetworks(List.of(new L2psOptions.Network("net", Set.of())));
+            .withNetworks(List.of(new L2psServerOptions.Network("net", Set.of())));
     ParleyOptions options =
         ParleyOptions.at(directory.resolve("node"))
             .withRoles(Set.of(NodeRole.DEMOS_SIGNALING, NodeRole.DEMOS_L2PS))
             .withDemos(
-                DemosOptions.DEFAULT
-                    .withSignaling(SignalingOptions.DEFAULT.withSockets(sockets))
+                DemosServerOptions.DEFAULT
+                    .withSignaling(SignalingServerOptions.DEFAULT.withSockets(sockets))
                     .withL2ps(l2ps));
-    return Waiting.await(Parley.create(vertx, options));
+    return Await.await(Parley.create(vertx, options));
   }
 
   @Test
   void on_the_signaling_server_of_this_node() throws IOException {
     Parley node = node();
     signaling("ws://127.0.0.1:" + node.demosPorts().get("demos-signaling"));
-    Waiting.await(node.close());
+    Await.await(node.close());
   }
 
   @Test
@@ -110,7 +110,7 @@ class DemosMailIT {
   void on_the_l2ps_server_of_this_node() throws IOException {
     Parley node = node();
     l2ps("ws://127.0.0.1:" + node.demosPorts().get("demos-l2ps"));
-    Waiting.await(node.close());
+    Await.await(node.close());
   }
 
   @Test
@@ -124,7 +124,7 @@ class DemosMailIT {
   void who_is_told_to_end_while_messages_arrive_finds_the_others_later() throws Exception {
     try (OriginalServer server = OriginalServer.start(vertx)) {
       KnownKeysFile known = new KnownKeysFile(vertx, Path.of(seed(0) + ".peers"), server.url());
-      Waiting.await(known.remember("p1", keys(1).kem().publicKey()));
+      Await.await(known.remember("p1", keys(1).kem().publicKey()));
       String lines = IntStream.range(0, MANY).mapToObj(MESSAGE).collect(Collectors.joining("\n"));
       assertThat(
               new Shell()
@@ -152,7 +152,9 @@ class DemosMailIT {
         assertThat(reader.exitCode()).isEqualTo(143);
         found.addAll(texts(reader.lines()));
       }
-      found.addAll(texts(as(server.url(), 1, "listen", "--json", "--seconds", "3")));
+      String others = String.valueOf(MANY - found.size());
+      found.addAll(
+          texts(as(server.url(), 1, "listen", "--json", "--count", others, "--seconds", "60")));
       assertThat(found).isEqualTo(IntStream.range(0, MANY).mapToObj(MESSAGE).toList());
     }
   }
@@ -160,7 +162,7 @@ class DemosMailIT {
   private void signaling(String server) throws IOException {
     KnownKeysFile known = new KnownKeysFile(vertx, Path.of(seed(0) + ".peers"), server);
     for (int i = 1; i <= PEOPLE; i++) {
-      Waiting.await(known.remember("p" + i, keys(i).kem().publicKey()));
+      Await.await(known.remember("p" + i, keys(i).kem().publicKey()));
     }
     for (int message = 0; message < MESSAGES; message++) {
       for (int i = 1; i <= PEOPLE; i++) {
@@ -227,14 +229,14 @@ class DemosMailIT {
                 "net",
                 InstantSource.system()),
             message -> Future.failedFuture("not read here"));
-    Waiting.await(client.connect());
+    Await.await(client.connect());
     for (int message = 0; message < MESSAGES; message++) {
       for (int i = 1; i <= PEOPLE; i++) {
         String to = DemosKeysCommand.address(keys(i));
-        Waiting.await(client.send(to, MESSAGE.apply(message), NetworkKey.of(new byte[32])));
+        Await.await(client.send(to, MESSAGE.apply(message), NetworkKey.of(new byte[32])));
       }
     }
-    Waiting.await(client.close());
+    Await.await(client.close());
   }
 
   private Result onL2ps(String server, int who, String action, String... more) {

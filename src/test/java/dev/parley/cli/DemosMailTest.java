@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server forgets what it has sent; the commands of {@code parley demos} must not. */
+@Tag("slow")
 class DemosMailTest {
 
   @TempDir static Path directory;
@@ -36,7 +38,7 @@ class DemosMailTest {
   @AfterAll
   static void stop() {
     server.close();
-    Waiting.await(vertx.close());
+    Await.await(vertx.close());
   }
 
   private static ProofKeys keys(String who) {
@@ -62,7 +64,7 @@ class DemosMailTest {
   /** Five messages that wait for somebody, whose key the sender has known before. */
   private static void fiveWaitFor(String who) {
     KnownKeysFile known = new KnownKeysFile(vertx, directory.resolve("alice.peers"), server.url());
-    Waiting.await(known.remember(who, keys(who).kem().publicKey()));
+    Await.await(known.remember(who, keys(who).kem().publicKey()));
     for (int i = 0; i < 5; i++) {
       assertThat(as("alice", "send", who, "message " + i).out()).startsWith("queued");
     }

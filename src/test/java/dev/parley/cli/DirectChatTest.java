@@ -61,7 +61,7 @@ class DirectChatTest {
       running.type("after all");
       assertThat(peer.hear()).isEqualTo("friend> after all");
       running.sees(
-          "!! there is no /quitnow; /help shows what there is, and // begins a line with a slash");
+          "!! there is no /quitnow; /help lists the commands, and // sends a line that begins with a slash");
       running.sees("!! no file is offered");
       running.sees(Pattern.compile("-- Safety code: (\\d{5} ){7}\\d{5}"));
       running.sees(Pattern.compile("-- parley .*"));
@@ -80,7 +80,7 @@ class DirectChatTest {
       running.type("y".repeat(200_000));
       running.type("short");
       assertThat(peer.hear()).isEqualTo("friend> short");
-      running.sees("!! that is too long for a message: not sent");
+      running.sees("!! not sent: the line is too long for a message");
       assertThat(running.lines()).anyMatch(line -> line.contains("at most 65495"));
     }
   }

@@ -13,13 +13,10 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The two commands as they are shipped, each in a process of its own. */
-@Execution(ExecutionMode.CONCURRENT)
 class DirectIT {
 
   private static final Map<String, String> PASSPHRASE =

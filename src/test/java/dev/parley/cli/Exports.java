@@ -1,6 +1,6 @@
 package dev.parley.cli;
 
-import dev.parley.bus.SyncFound;
+import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
 import dev.parley.bus.SyncQuery.Span;
 import dev.parley.node.ParleyOptions;
@@ -40,7 +40,7 @@ final class Exports {
     StoreOptions options = StoreOptions.at(ParleyOptions.database(data));
     try (InlineStore store = Store.open(options, InstantSource.system()).inline()) {
       for (Domain domain : Domain.values()) {
-        SyncFound.Days days = (SyncFound.Days) store.answer(new SyncQuery.Days(domain, ALWAYS));
+        SyncAnswer.Days days = (SyncAnswer.Days) store.answer(new SyncQuery.Days(domain, ALWAYS));
         days.days().forEach(day -> read(store, domain, day.day(), records));
       }
     }
@@ -49,9 +49,9 @@ final class Exports {
 
   private static void read(InlineStore store, Domain domain, int day, List<byte[]> records) {
     Bytes after = Bytes.EMPTY;
-    SyncFound.Records lot;
+    SyncAnswer.Records lot;
     do {
-      lot = (SyncFound.Records) store.answer(new SyncQuery.Day(domain, day, ALWAYS, after, LOT));
+      lot = (SyncAnswer.Records) store.answer(new SyncQuery.Day(domain, day, ALWAYS, after, LOT));
       records.addAll(lot.records());
       after = lot.more() ? place(domain, lot.records().get(lot.records().size() - 1)) : after;
     } while (lot.more());

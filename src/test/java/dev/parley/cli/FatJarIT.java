@@ -165,6 +165,7 @@ class FatJarIT {
     String bob = run("key", "new", "--light", "--key", "b.json").out().lines().toList().get(0);
     try (JarNode node = JarNode.start(data(), Map.of())) {
       String url = node.url().toString();
+      assertThat(run("chat", "--node", url, "--key", "b.json", "inbox").out()).isEmpty();
       Result sent =
           run("chat", "--node", url, "--key", "a.json", "send", "--committed", bob, "hello, Bob");
       assertThat(sent.out()).matches("committed [0-9a-f]{64}\n");
@@ -177,7 +178,7 @@ class FatJarIT {
       assertThat(stats.code()).isZero();
       assertThat(stats.out()).contains("message   records=1 ");
       Result verified = run("verify", "--signatures", "--data", "data");
-      assertThat(verified.out()).startsWith("records=1 ").endsWith("disagreements=0\n");
+      assertThat(verified.out()).startsWith("records=3 ").endsWith("disagreements=0\n");
       assertThat(verified.code()).isZero();
       assertThat(verified.err()).doesNotContain("Exception");
     }

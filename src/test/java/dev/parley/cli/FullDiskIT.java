@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.cli.Jar.Result;
-import dev.parley.client.Delivery;
+import dev.parley.client.WriteConcern;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -30,7 +30,7 @@ class FullDiskIT {
 
   private final Vertx vertx = Vertx.vertx();
   private final Writing writing =
-      new Writing(vertx, Delivery.COMMITTED, TEXT, new CountDownLatch(1));
+      new Writing(vertx, WriteConcern.COMMITTED, TEXT, new CountDownLatch(1));
   private Path disk;
 
   @AfterEach
@@ -88,7 +88,8 @@ class FullDiskIT {
       Writing.await(writing.until(url));
 
       assertRefusedForLackOfSpace();
-      assertThat(node.log()).contains("writes refused: the disk is nearly full", "8 MiB needed");
+      assertThat(node.log())
+          .contains("writes are refused: the disk is nearly full", "8 MiB needed");
       writing.requireAllOn(url);
 
       Files.delete(ballast);

@@ -17,8 +17,46 @@ final class Jar {
 
   private static final Path FILE = Path.of(System.getProperty("parley.jar", "target/parley.jar"));
 
-  /** What the JVM is told: tests start many that live for seconds. */
+  /** A system property with other flags for the JVM than those for processes that live briefly. */
   static final String FLAGS = "parley.jar.flags";
+
+  private static final List<String> BRIEF =
+      List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xlog:disable");
+
+  /**
+   * A class data sharing archive of the classes that a node loads. Without it, each start takes
+   * half as much CPU again.
+   */
+  private static final class ClassArchive {
+
+    private static final Path ARCHIVE = create();
+
+    private static Path create() {
+      try {
+        Path directory = FILE.toAbsolutePath().resolveSibling("class-archive");
+        Path archive = directory.resolve("parley.jsa");
+        if (Files.exists(archive)
+            && Files.getLastModifiedTime(archive).compareTo(Files.getLastModifiedTime(FILE)) > 0) {
+          return archive;
+        }
+        Files.createDirectories(directory);
+        List<String> command = java(BRIEF);
+        command.add("-XX:ArchiveClassesAtExit=" + archive);
+        command.addAll(List.of("-jar", FILE.toAbsolutePath().toString()));
+        command.addAll(List.of("node", "--http", "127.0.0.1:0", "--data", "data"));
+        Process node =
+            builder(directory, Map.of(), command)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        node.inputReader().readLine();
+        node.destroy();
+        node.waitFor();
+        return archive;
+      } catch (IOException | InterruptedException e) {
+        throw new IllegalStateException(e);
+      }
+    }
+  }
 
   private Jar() {}
 
@@ -38,19 +76,47 @@ final class Jar {
     return process(workingDirectory, environment, List.of("-cp", path, main.getName()), args);
   }
 
+  /** A process that compiles and runs a source file with the jar, as its readers do. */
+  static ProcessBuilder source(Path workingDirectory, String file, String... args) {
+    List<String> what = List.of("-cp", FILE.toAbsolutePath().toString(), file);
+    return process(workingDirectory, Map.of(), what, args);
+  }
+
   private static ProcessBuilder process(
       Path workingDirectory, Map<String, String> environment, List<String> what, String... args) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(
-        List.of(System.getProperty(FLAGS, "-Xmx256m -XX:TieredStopAtLevel=1").split(" ")));
+    List<String> command = java(flags());
     command.addAll(what);
     command.addAll(List.of(args));
+    return builder(workingDirectory, environment, command);
+  }
+
+  private static List<String> flags() {
+    String given = System.getProperty(FLAGS);
+    if (given != null) {
+      return List.of(given.split(" "));
+    }
+    List<String> flags = new ArrayList<>(BRIEF);
+    flags.add("-XX:SharedArchiveFile=" + ClassArchive.ARCHIVE);
+    return flags;
+  }
+
+  private static List<String> java(List<String> flags) {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(flags);
+    return command;
+  }
+
+  private static ProcessBuilder builder(
+      Path workingDirectory, Map<String, String> environment, List<String> command) {
     ProcessBuilder builder = new ProcessBuilder(command).directory(workingDirectory.toFile());
     builder.environment().keySet().removeIf(name -> name.startsWith("PARLEY_"));
     builder.environment().remove("JAVA_TOOL_OPTIONS");
     // Tests run beside each other, and beside nodes of this machine.
     builder.environment().put("PARLEY_P2P_LISTEN", "/ip4/127.0.0.1/tcp/0");
+    builder.environment().put("PARLEY_P2P_MDNS", "false");
+    // A kept key would outlive its test.
+    builder.environment().put("PARLEY_KEEP_KEY", "0");
     builder.environment().putAll(environment);
     return builder;
   }

@@ -1,7 +1,7 @@
 package dev.parley.cli;
 
 import dev.parley.libp2p.KeyType;
-import dev.parley.libp2p.keys.KeyFile;
+import dev.parley.libp2p.keys.HostKeyFile;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -46,7 +46,8 @@ final class JarNetwork implements AutoCloseable {
       places.add(
           new Place(
               data,
-              KeyFile.loadOrCreate(data.resolve("node.key"), KeyType.SECP256K1, new SecureRandom())
+              HostKeyFile.loadOrCreate(
+                      data.resolve("node.key"), KeyType.SECP256K1, new SecureRandom())
                   .peerId()
                   .toString(),
               freePort()));
@@ -159,8 +160,8 @@ final class JarNetwork implements AutoCloseable {
     };
     Awaitility.await()
         .atMost(Duration.ofMinutes(2))
-        .pollInterval(Duration.ofSeconds(2))
-        .until(() -> Jar.run(directory, Map.of(), command), result -> result.code() == 0);
+        .pollInterval(Duration.ofMillis(500))
+        .until(() -> new Shell().run(command), result -> result.code() == 0);
   }
 
   /** Ends all nodes in order. */

@@ -109,6 +109,11 @@ final class JarNode implements AutoCloseable {
     return URI.create(words.get(1).substring("http=".length()));
   }
 
+  /** Its libp2p address. */
+  String address() throws IOException {
+    return output().strip().split(" ")[2].substring("p2p=".length());
+  }
+
   long pid() {
     return process.pid();
   }

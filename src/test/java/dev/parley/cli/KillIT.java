@@ -3,7 +3,7 @@ package dev.parley.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Jar.Result;
-import dev.parley.client.Delivery;
+import dev.parley.client.WriteConcern;
 import dev.parley.node.ParleyOptions;
 import dev.parley.store.StoreOptions;
 import dev.parley.store.Verifier;
@@ -73,8 +73,12 @@ class KillIT {
   private List<Writing> writeAndKill(JarNode node) throws Exception {
     CountDownLatch enough = new CountDownLatch(50 + random.nextInt(2_000));
     List<Writing> writings = new ArrayList<>();
-    for (Delivery delivery :
-        List.of(Delivery.ACCEPTED, Delivery.COMMITTED, Delivery.ACCEPTED, Delivery.COMMITTED)) {
+    for (WriteConcern delivery :
+        List.of(
+            WriteConcern.ACCEPTED,
+            WriteConcern.COMMITTED,
+            WriteConcern.ACCEPTED,
+            WriteConcern.COMMITTED)) {
       writings.add(new Writing(vertx, delivery, random.nextInt(4_000), enough));
     }
     List<Future<Void>> ends = new ArrayList<>();

@@ -14,19 +14,21 @@ class MainTest {
 
   static List<List<String>> every_command() {
     List<List<String>> found = new ArrayList<>();
-    collect(Main.commandLine(Terminal.system()), List.of(), found);
+    collect(List.of(), found);
     return found;
   }
 
-  private static void collect(CommandLine line, List<String> words, List<List<String>> found) {
+  private static void collect(List<String> words, List<List<String>> found) {
     found.add(words);
-    line.getSubcommands()
-        .forEach(
-            (name, child) -> {
-              List<String> deeper = new ArrayList<>(words);
-              deeper.add(name);
-              collect(child, deeper, found);
-            });
+    CommandLine line = Main.commandLine(Terminal.system(), words);
+    for (String word : words) {
+      line = line.getSubcommands().get(word);
+    }
+    for (String name : line.getSubcommands().keySet()) {
+      List<String> deeper = new ArrayList<>(words);
+      deeper.add(name);
+      collect(deeper, found);
+    }
   }
 
   @ParameterizedTest
@@ -45,12 +47,6 @@ class MainTest {
     Result version = new Shell().run("--version");
     assertThat(version.code()).isZero();
     assertThat(version.out()).startsWith("parley ").hasLineCount(1);
-  }
-
-  @Test
-  void a_simulation_of_nothing_is_wrong_usage() {
-    assertThat(new Shell().run("sim", "--seeds", "0").code()).isEqualTo(2);
-    assertThat(new Shell().run("sim", "--nodes", "1").err()).hasLineCount(1).contains("2 to 100");
   }
 
   @Test

@@ -4,7 +4,6 @@ import static dev.parley.cli.Writing.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Delivery;
 import dev.parley.client.Draft;
 import dev.parley.client.MemberPage;
 import dev.parley.client.MemberPage.Member;
@@ -12,6 +11,7 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -30,11 +30,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Three nodes, each a process of its own, and people who write on any of them. */
-@Execution(ExecutionMode.CONCURRENT)
 class NetworkIT {
 
   /** Far more than it takes, for machines that are busy with other things. */
@@ -66,9 +63,9 @@ class NetworkIT {
       SigningKey author = SigningKey.random();
       ParleyClient client = as(author, from);
       Recipient.Peer to = new Recipient.Peer(bob.address());
-      Receipt message = await(client.send(to, Draft.text("from " + from), Delivery.COMMITTED));
-      Hash group = await(client.createGroup(ChatKind.GROUP, "of " + from)).chat();
-      await(client.add(group, bob.address(), Role.MEMBER));
+      Receipt message = await(client.send(to, Draft.text("from " + from), WriteConcern.COMMITTED));
+      Hash group = await(client.groups().create(ChatKind.GROUP, "of " + from)).chat();
+      await(client.groups().add(group, bob.address(), Role.MEMBER));
       await(client.putIdentity(Bytes.of(new byte[] {1, (byte) from})));
       await(client.markRead(to, message.hlc()));
 
@@ -112,21 +109,21 @@ class NetworkIT {
     start();
     SigningKey cat = SigningKey.random();
     SigningKey dan = SigningKey.random();
-    Hash group = await(as(ann, 0).createGroup(ChatKind.GROUP, "club")).chat();
-    await(as(ann, 0).add(group, bob.address(), Role.MEMBER));
-    await(as(ann, 0).add(group, cat.address(), Role.MEMBER));
+    Hash group = await(as(ann, 0).groups().create(ChatKind.GROUP, "club")).chat();
+    await(as(ann, 0).groups().add(group, bob.address(), Role.MEMBER));
+    await(as(ann, 0).groups().add(group, cat.address(), Role.MEMBER));
     for (int at = 0; at < 3; at++) {
       ParleyClient there = as(ann, at);
       eventually(() -> members(there, group).size() == 3);
     }
 
     network.partition(LAST);
-    await(as(ann, 0).remove(group, bob.address()));
-    await(as(ann, 2).add(group, bob.address(), Role.ADMIN));
-    await(as(ann, 2).remove(group, cat.address()));
-    await(as(ann, 1).add(group, cat.address(), Role.ADMIN));
-    await(as(ann, 1).add(group, dan.address(), Role.MEMBER));
-    await(as(ann, 2).setTitle(group, "apart"));
+    await(as(ann, 0).groups().remove(group, bob.address()));
+    await(as(ann, 2).groups().add(group, bob.address(), Role.ADMIN));
+    await(as(ann, 2).groups().remove(group, cat.address()));
+    await(as(ann, 1).groups().add(group, cat.address(), Role.ADMIN));
+    await(as(ann, 1).groups().add(group, dan.address(), Role.MEMBER));
+    await(as(ann, 2).groups().setTitle(group, "apart"));
     assertThat(members(as(ann, 2), group)).doesNotContain(dan.address().toString());
     network.heal(LAST);
 
@@ -173,10 +170,10 @@ class NetworkIT {
     network.start(2, -3_600);
     Recipient.Peer to = new Recipient.Peer(bob.address());
     // Half a minute is what a node allows its clients; an hour is too much for them.
-    await(as(ann, 1).send(to, Draft.text("from the future"), Delivery.COMMITTED));
-    await(as(ann, 0).send(to, Draft.text("from the present"), Delivery.COMMITTED));
+    await(as(ann, 1).send(to, Draft.text("from the future"), WriteConcern.COMMITTED));
+    await(as(ann, 0).send(to, Draft.text("from the present"), WriteConcern.COMMITTED));
     ParleyClient late = as(ann, 2, Duration.ofHours(-1));
-    await(late.send(to, Draft.text("from the past"), Delivery.COMMITTED));
+    await(late.send(to, Draft.text("from the past"), WriteConcern.COMMITTED));
 
     eventually(() -> texts(as(ann, 0), to) == 3);
     eventually(() -> texts(as(ann, 1), to) == 3);
@@ -191,7 +188,7 @@ class NetworkIT {
     network.startAll();
     for (int node = 0; node < 3; node++) {
       ParleyClient client = as(ann, node);
-      eventually(() -> await(client.node()).peers() == 2);
+      eventually(() -> await(client.status()).getInteger("peers") == 2);
     }
   }
 
@@ -210,7 +207,7 @@ class NetworkIT {
   /** Writes about so many messages to a node, all of them committed. */
   private Writing write(int node, int count) throws Exception {
     CountDownLatch enough = new CountDownLatch(count);
-    Writing writing = new Writing(vertx, Delivery.COMMITTED, 200, enough);
+    Writing writing = new Writing(vertx, WriteConcern.COMMITTED, 200, enough);
     await(writing.until(network.url(node), count));
     return writing;
   }
@@ -220,7 +217,7 @@ class NetworkIT {
   }
 
   private static List<String> members(ParleyClient client, Hash group) throws Exception {
-    MemberPage page = await(client.members(group, 100, null).otherwise((MemberPage) null));
+    MemberPage page = await(client.groups().members(group, 100, null).otherwise((MemberPage) null));
     return page == null ? List.of() : page.members().stream().map(NetworkIT::nameAndRole).toList();
   }
 

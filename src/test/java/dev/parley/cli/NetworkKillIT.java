@@ -3,7 +3,7 @@ package dev.parley.cli;
 import static dev.parley.cli.Writing.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.Delivery;
+import dev.parley.client.WriteConcern;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
@@ -80,7 +80,7 @@ class NetworkKillIT {
   }
 
   private void write(JarNetwork network, int node) throws Exception {
-    Writing writing = new Writing(vertx, Delivery.COMMITTED, 200, new CountDownLatch(1));
+    Writing writing = new Writing(vertx, WriteConcern.COMMITTED, 200, new CountDownLatch(1));
     writing.pauses(Duration.ofMillis(200));
     writings.add(writing);
     ends.add(writing.until(network.url(node)));

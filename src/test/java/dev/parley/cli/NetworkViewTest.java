@@ -37,8 +37,17 @@ class NetworkViewTest {
             gossip  out 10 messages of 25 records, in 1.2k messages of 90k records
                     0 rejected, 1 ignored, 0 dropped; commits p50 0.9ms, p99 14ms
             sync    30 sessions, 0 failed; 2 records in, 5 out, 0 refused; 51kB, 61 trips
-            known   4 peers, 3 in the routing table; kademlia: server"""
+            known   4 peers, 3 in the routing table; kademlia: server
+            reach   peers can dial this node"""
                 .formatted(NAME));
+  }
+
+  @Test
+  void without_names_the_peers_are_counted() {
+    JsonObject peer = new JsonObject().put("sync", equal(3_000));
+    assertThat(NetworkView.of(node(1, peer)))
+        .contains("1 of 1 peer hold the same")
+        .anyMatch(line -> line.contains("--data DIR"));
   }
 
   @Test
@@ -65,6 +74,15 @@ class NetworkViewTest {
     JsonObject peer = peer("aa", true, true).put("last_session", "failed: it went away");
     assertThat(NetworkView.of(node(1, peer)))
         .anyMatch(line -> line.endsWith("last comparison failed: it went away"));
+  }
+
+  @Test
+  void a_peer_that_does_not_answer_in_gossip_is_named_and_reconnects_are_counted() {
+    JsonObject node = node(1, peer("aa", true, true).put("silent_ms", 20_000));
+    node.getJsonObject("network").getJsonObject("gossip").put("reconnects", 2);
+    assertThat(NetworkView.of(node))
+        .anyMatch(line -> line.endsWith("has not answered in gossip for 20s"))
+        .anyMatch(line -> line.endsWith("connected again to silent peers: 2 times"));
   }
 
   @Test
@@ -107,12 +125,12 @@ class NetworkViewTest {
              "warnings": [],
              "network": {"catching_up": false,
               "gossip": {"published": 10, "announced": 25, "received": 1234, "records": 90000,
-               "rejected": 0, "ignored": 1, "dropped": 0, "commit_p50_us": 900,
+               "rejected": 0, "ignored": 1, "dropped": 0, "reconnects": 0, "commit_p50_us": 900,
                "commit_p99_us": 14800},
               "sync": {"sessions": 30, "failures": 0, "equal": 118, "missing_here": 2,
                "missing_there": 5, "stored": 2, "refused": 0, "pushed": 5, "bytes": 51200,
                "round_trips": 61, "signature_checks": 92},
-              "discovery": {"known": 4, "routing_table": 3, "mode": "server"}}}
+              "discovery": {"known": 4, "routing_table": 3, "mode": "server", "reachability": "reachable"}}}
             """
                 .formatted(NAME, NAME))
         .put("peers", count)
@@ -137,6 +155,7 @@ class NetworkViewTest {
         .put("round_trip_ms", 35)
         .put("score", 12.5)
         .put("mesh", mesh ? new JsonArray().add("p2p-mes/commands") : new JsonArray())
+        .put("silent_ms", 0)
         .put("sync", domains)
         .put("last_session", domains.isEmpty() ? "" : "equal");
   }

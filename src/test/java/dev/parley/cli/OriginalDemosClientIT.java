@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.demos.DemosOptions;
 import dev.parley.client.demos.KnownKeys;
-import dev.parley.client.demos.Sending;
+import dev.parley.client.demos.SendResult;
 import dev.parley.client.demos.SignalingClient;
 import dev.parley.client.demos.SignalingListener;
 import dev.parley.client.demos.SignalingOptions;
@@ -28,8 +28,11 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** One session of the original signaling client with this server and this client, in order. */
+@Execution(ExecutionMode.SAME_THREAD)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OriginalDemosClientIT {
 
@@ -62,7 +65,7 @@ class OriginalDemosClientIT {
 
   @AfterAll
   static void part() throws Exception {
-    Waiting.await(bob.close().eventually(vertx::close));
+    Await.await(bob.close().eventually(vertx::close));
     alice.close();
     node.close();
   }
@@ -82,7 +85,7 @@ class OriginalDemosClientIT {
           return Future.succeededFuture();
         };
     SignalingClient client = SignalingClient.create(vertx, options, listener);
-    Waiting.await(client.connect());
+    Await.await(client.connect());
     return client;
   }
 
@@ -99,7 +102,7 @@ class OriginalDemosClientIT {
   void both_see_who_is_there() {
     JsonArray peers = alice.does("discover", nothing()).getJsonArray("result");
     assertThat(peers).containsExactly("alice", "bob");
-    assertThat(Waiting.await(bob.discover())).containsExactly("alice", "bob");
+    assertThat(Await.await(bob.discover())).containsExactly("alice", "bob");
   }
 
   @Test
@@ -108,7 +111,7 @@ class OriginalDemosClientIT {
     alice.does("send", order("to", "bob").put("text", "grüße ✓"));
     assertThat(ARRIVED.poll(20, TimeUnit.SECONDS)).isEqualTo("alice: grüße ✓");
 
-    assertThat(Waiting.await(bob.send("alice", "danke ✓"))).isEqualTo(Sending.FORWARDED);
+    assertThat(Await.await(bob.send("alice", "danke ✓"))).isEqualTo(SendResult.FORWARDED);
     assertThat(alice.event("message")).isEqualTo(event("message", "from", "bob", "danke ✓"));
   }
 
@@ -144,7 +147,7 @@ class OriginalDemosClientIT {
   @Test
   @Order(6)
   void who_leaves_is_told_of_and_written_to_all_the_same() throws Exception {
-    Waiting.await(bob.close());
+    Await.await(bob.close());
     assertThat(alice.event("left").getString("peer")).isEqualTo("bob");
 
     alice.does("send", order("to", "bob").put("text", "for later"));
@@ -158,7 +161,7 @@ class OriginalDemosClientIT {
   void who_was_away_gets_what_was_kept() throws Exception {
     alice.does("disconnect", nothing());
     // Its leaving and this sending race; kept or passed on, it is not lost.
-    Waiting.await(bob.send("alice", "while you were away"));
+    Await.await(bob.send("alice", "while you were away"));
     alice.does("connect", order("url", url).put("id", "alice").put("seed", "a1".repeat(64)));
     assertThat(alice.event("message").getString("text")).isEqualTo("while you were away");
   }

@@ -13,11 +13,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Programs that are written as the documentation of the original clients says: they listen only
  * once they are connected, and send one message right after the other.
  */
+@Execution(ExecutionMode.SAME_THREAD)
 class OriginalDemosQueueIT {
 
   private static final int RUNS = 20;

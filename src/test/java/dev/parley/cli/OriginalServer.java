@@ -32,7 +32,7 @@ final class OriginalServer implements AutoCloseable {
     HttpServer server = vertx.createHttpServer();
     OriginalServer original = new OriginalServer(server);
     server.webSocketHandler(original::accept);
-    Waiting.await(server.listen(0, "127.0.0.1"));
+    Await.await(server.listen(0, "127.0.0.1"));
     return original;
   }
 
@@ -134,6 +134,6 @@ final class OriginalServer implements AutoCloseable {
   @Override
   public void close() {
     Future<Void> closed = server.close();
-    Waiting.await(closed);
+    Await.await(closed);
   }
 }

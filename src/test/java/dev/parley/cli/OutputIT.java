@@ -39,8 +39,10 @@ class OutputIT {
     run("key new --light --key alice.json");
     bob = run("key new --light --key bob.json").out().lines().findFirst().orElseThrow();
     run("demos keys new --keys seed");
+    // It publishes a key too, without which nothing is sent to Bob.
+    assertThat(run("chat name Bob --node URL --key bob.json").code()).isZero();
+    assertThat(run("chat name Alice --node URL --key alice.json").code()).isZero();
     assertThat(run("chat send BOB hello --node URL --key alice.json").code()).isZero();
-    assertThat(run("chat identity set me --node URL --key alice.json").code()).isZero();
   }
 
   @AfterAll
@@ -92,15 +94,15 @@ class OutputIT {
         "chat inbox --node URL --key alice.json",
         "chat mark BOB --node URL --key alice.json",
         "chat group create Title --node URL --key alice.json",
-        "chat identity get --node URL --key alice.json",
+        "chat name --node URL --key alice.json",
+        "chat events --node URL --key alice.json",
         "chat --node URL --key alice.json",
         "stats --data data",
         "stats --node URL",
         "stats --node URL --watch",
         "verify --data data",
         "verify --node URL --against OTHER",
-        "listen 0",
-        "sim --seeds 1 --nodes 2 --minutes 1"
+        "listen 0"
       })
   void a_full_disk_fails_every_command(String command) throws Exception {
     Process process = start(command, ProcessBuilder.Redirect.to(FULL));

@@ -5,11 +5,11 @@ import static dev.parley.cli.Writing.await;
 import dev.parley.bus.Submission.Source;
 import dev.parley.client.Author;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Delivery;
 import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.PeerId;
 import dev.parley.node.ParleyOptions;
@@ -138,7 +138,7 @@ final class ReplicationBenchmark {
       long now = System.nanoTime();
       writers
           .get(from)
-          .send(to, Draft.text("number " + i + "x".repeat(200)), Delivery.ACCEPTED)
+          .send(to, Draft.text("number " + i + "x".repeat(200)), WriteConcern.ACCEPTED)
           .onSuccess(receipt -> sent.get(from).put(receipt.key(), now));
     }
   }
@@ -184,7 +184,7 @@ final class ReplicationBenchmark {
       for (int round = 1; round <= OUTAGES; round++) {
         network.partition(Set.of(1));
         await(
-            new Writing(vertx, Delivery.COMMITTED, 250, new CountDownLatch(0))
+            new Writing(vertx, WriteConcern.COMMITTED, 250, new CountDownLatch(0))
                 .until(network.url(0), count));
         Thread.sleep(EDGE_MS);
         double cpu = cpuSeconds(network);
@@ -242,7 +242,7 @@ final class ReplicationBenchmark {
     return cpuSeconds(network.node(0)) + cpuSeconds(network.node(1));
   }
 
-  private static double cpuSeconds(JarNode node) {
+  static double cpuSeconds(JarNode node) {
     return ProcessHandle.of(node.pid())
         .flatMap(process -> process.info().totalCpuDuration())
         .map(used -> used.toMillis() / 1e3)
@@ -251,8 +251,8 @@ final class ReplicationBenchmark {
 
   private static void fill(JarNetwork network, int node, int count, long overMs)
       throws IOException {
-    dev.parley.protocol.PeerId origin =
-        dev.parley.protocol.PeerId.of(PeerId.parse(network.peerId(node)).bytes());
+    dev.parley.protocol.NodeId origin =
+        dev.parley.protocol.NodeId.of(PeerId.parse(network.peerId(node)).bytes());
     long now = System.currentTimeMillis() - 15_000;
     Random random = new Random(1);
     List<Author> authors =
@@ -286,7 +286,7 @@ final class ReplicationBenchmark {
         .stamped(Hlc.of(ts, number % 16));
   }
 
-  private static void delete(Path directory) throws IOException {
+  static void delete(Path directory) throws IOException {
     try (Stream<Path> files = Files.walk(directory)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(file);

@@ -4,20 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell.Result;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Delivery;
 import dev.parley.client.Draft;
 import dev.parley.client.NodeInfo;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.TestNode;
+import dev.parley.client.WriteConcern;
 import dev.parley.crypto.SigningKey;
 import dev.parley.http.HttpOptions;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.node.NetworkOptions;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
-import dev.parley.protocol.PeerId;
+import dev.parley.protocol.NodeId;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -72,6 +72,25 @@ class RunningNodesTest {
     JsonObject json = new JsonObject(result.out());
     assertThat(json.getString("peer_id")).isEqualTo(ann.peerId().toString());
     assertThat(json.getJsonObject("network").getBoolean("catching_up")).isFalse();
+  }
+
+  @Test
+  void doctor_says_that_a_node_is_well_to_who_can_read_its_key() {
+    String data = directory.resolve("ann").toString();
+    Result result = new Shell().run("doctor", "--node", url(ann), "--data", data);
+    assertThat(result.code()).as(result.err()).isZero();
+    assertThat(result.out()).startsWith("This node is well. No other nodes. ");
+    Result json = new Shell().run("doctor", "--node", url(ann), "--data", data, "--json");
+    assertThat(new JsonObject(json.out()).getString("state")).isEqualTo("well");
+  }
+
+  @Test
+  void doctor_tells_others_nothing() {
+    String data = directory.resolve("bob").toString();
+    Result result = new Shell().run("doctor", "--node", url(ann), "--data", data);
+    assertThat(result.code()).isEqualTo(1);
+    assertThat(result.out()).isEmpty();
+    assertThat(result.err()).contains("is no operator of", "`operators`").hasLineCount(1);
   }
 
   @Test
@@ -176,8 +195,8 @@ class RunningNodesTest {
   }
 
   private List<String> addresses(String url, String... announced) {
-    PeerId peer = ann.peerId();
-    NodeInfo info = new NodeInfo(peer, List.of(announced), "p2p-mes-1", "test", Map.of(), 0);
+    NodeId peer = ann.peerId();
+    NodeInfo info = new NodeInfo(peer, List.of(announced), "p2p-mes-1", "test", Map.of());
     return NodeComparison.addresses(URI.create(url), info).stream()
         .map(Multiaddr::toString)
         .toList();
@@ -209,7 +228,7 @@ class RunningNodesTest {
         client.send(
             new Recipient.Peer(SigningKey.random().address()),
             Draft.text("hi"),
-            Delivery.COMMITTED));
+            WriteConcern.COMMITTED));
   }
 
   private static String url(Parley node) {

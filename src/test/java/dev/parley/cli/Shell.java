@@ -21,7 +21,7 @@ final class Shell {
     }
   }
 
-  private final Map<String, String> environment = new HashMap<>();
+  private final Map<String, String> environment = new HashMap<>(Map.of("PARLEY_KEEP_KEY", "0"));
   private final Deque<String> secrets = new ArrayDeque<>();
   private String input = "";
   private boolean attended;
@@ -50,7 +50,7 @@ final class Shell {
     StringWriter err = new StringWriter();
     Terminal terminal =
         new Terminal(in, attended ? prompt -> secrets.pop().toCharArray() : null, environment);
-    CommandLine line = Main.commandLine(terminal);
+    CommandLine line = Main.commandLine(terminal, List.of(words));
     line.setOut(new PrintWriter(out, true));
     line.setErr(new PrintWriter(err, true));
     int code = line.execute(words);

@@ -68,22 +68,20 @@ class TemporaryDirectoryIT {
   }
 
   @Test
-  void a_killed_node_leaves_no_copy_of_the_database_library() throws Exception {
+  void a_killed_node_leaves_no_library_behind() throws Exception {
     Path tmp = Files.createDirectory(directory.resolve("tmp"));
     try (JarNode node = JarNode.start(directory.resolve("data"), temporary(tmp))) {
       node.kill();
     }
 
-    try (var left = Files.walk(tmp)) {
-      assertThat(left.map(Path::toString)).noneMatch(name -> name.contains("rocksdb"));
-    }
+    assertThat(tmp).isDirectoryNotContaining("glob:**parley-native*");
   }
 
   @Test
   void a_heap_that_is_too_small_is_one_line() throws Exception {
     ProcessBuilder starting =
         Jar.process(directory, Map.of(), "node", "--http", "127.0.0.1:0", "--data", "data");
-    starting.command().replaceAll(word -> word.startsWith("-Xmx") ? "-Xmx18m" : word);
+    starting.command().replaceAll(word -> word.startsWith("-Xmx") ? "-Xmx12m" : word);
     Process process = starting.redirectErrorStream(true).start();
     try {
       assertThat(process.inputReader().lines().filter(line -> !line.startsWith("20")))

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Delivery;
 import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
@@ -32,13 +32,14 @@ final class Writing {
   private static final int AT_ONCE = 24;
 
   private final Vertx vertx;
-  private final Delivery delivery;
+  private final WriteConcern delivery;
   private final int textLength;
   private final CountDownLatch enough;
   private final SigningKey author = SigningKey.random();
   private final Recipient peer = new Recipient.Peer(SigningKey.random().address());
   private final Set<Hash> acknowledged = ConcurrentHashMap.newKeySet();
   private final AtomicInteger sent = new AtomicInteger();
+  private int parallel = AT_ONCE;
   private volatile int most = Integer.MAX_VALUE;
   private volatile long pauseMs;
   private volatile Throwable ended;
@@ -46,7 +47,7 @@ final class Writing {
   /**
    * @param enough counted down at every answer
    */
-  Writing(Vertx vertx, Delivery delivery, int textLength, CountDownLatch enough) {
+  Writing(Vertx vertx, WriteConcern delivery, int textLength, CountDownLatch enough) {
     this.vertx = vertx;
     this.delivery = delivery;
     this.textLength = textLength;
@@ -63,7 +64,7 @@ final class Writing {
   Future<Void> until(URI node) {
     ParleyClient client = ParleyClient.create(vertx, ClientOptions.of(node, author));
     List<Future<?>> senders = new ArrayList<>();
-    for (int i = 0; i < AT_ONCE; i++) {
+    for (int i = 0; i < parallel; i++) {
       Promise<Void> end = Promise.promise();
       send(client, end);
       senders.add(end.future());
@@ -100,9 +101,33 @@ final class Writing {
     pauseMs = pause.toMillis();
   }
 
+  /** Sends the next message only when the last one was answered. */
+  void oneAtATime() {
+    parallel = 1;
+  }
+
   /** Ends the writing with what is on its way. */
   void enough() {
     most = 0;
+  }
+
+  /** A client of this user. */
+  ParleyClient client(URI node) {
+    return ParleyClient.create(vertx, ClientOptions.of(node, author));
+  }
+
+  /** All messages that the node has, oldest first. */
+  List<Hash> storedOn(URI node) throws Exception {
+    ParleyClient client = client(node);
+    List<Hash> stored = new ArrayList<>();
+    MessageFilter filter = MessageFilter.since(null, 500);
+    for (String next = ""; next != null; filter = filter.next(next)) {
+      MessagePage page = await(client.messages(peer, filter));
+      page.messages().forEach(message -> stored.add(message.key()));
+      next = page.next();
+    }
+    await(client.close());
+    return stored;
   }
 
   int count() {
@@ -149,7 +174,7 @@ final class Writing {
     ParleyClient client = ParleyClient.create(vertx, ClientOptions.of(node, author));
     return await(
         client
-            .send(peer, Draft.text("again"), Delivery.COMMITTED)
+            .send(peer, Draft.text("again"), WriteConcern.COMMITTED)
             .onSuccess(receipt -> acknowledged.add(receipt.key()))
             .map(true)
             .otherwise(false)

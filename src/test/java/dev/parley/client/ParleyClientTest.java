@@ -4,14 +4,16 @@ import static dev.parley.client.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.base.Malformed;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Malformed;
+import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
+import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.SigningString;
 import io.vertx.core.Future;
@@ -26,6 +28,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ParleyClientTest {
 
@@ -78,7 +82,7 @@ class ParleyClientTest {
 
   @Test
   void a_message_reaches_its_peer_verified() {
-    Receipt receipt = await(alice.send(to(bob), Draft.text("hi, Bob 👋"), Delivery.ACCEPTED));
+    Receipt receipt = await(alice.send(to(bob), Draft.text("hi, Bob 👋"), WriteConcern.ACCEPTED));
 
     MessagePage page = await(bob.messages(to(alice), MessageFilter.latest(10)));
     assertThat(page.rejected()).isEmpty();
@@ -92,14 +96,14 @@ class ParleyClientTest {
 
   @Test
   void a_committed_send_says_so() {
-    Receipt receipt = await(alice.send(to(bob), Draft.text("safe"), Delivery.COMMITTED));
+    Receipt receipt = await(alice.send(to(bob), Draft.text("safe"), WriteConcern.COMMITTED));
     assertThat(receipt.status()).isEqualTo("committed");
   }
 
   @Test
   void a_control_message_needs_no_text() {
     Bytes control = Bytes.of(new byte[] {0, 1, -1});
-    await(alice.send(to(bob), Draft.control(7, control), Delivery.ACCEPTED));
+    await(alice.send(to(bob), Draft.control(7, control), WriteConcern.ACCEPTED));
 
     Message message = await(bob.messages(to(alice), MessageFilter.latest(1))).messages().get(0);
     assertThat(message.type()).isEqualTo(7);
@@ -107,9 +111,20 @@ class ParleyClientTest {
   }
 
   @Test
+  void bytes_without_text_may_be_a_regular_message() {
+    Bytes control = Bytes.of(new byte[] {42});
+    await(alice.send(to(bob), Draft.control(0, control), WriteConcern.ACCEPTED));
+
+    Conversation conversation = await(bob.conversations(1, null)).conversations().get(0);
+    assertThat(conversation.unread()).isEqualTo(1);
+    assertThat(conversation.last().control()).isEqualTo(control);
+    assertThat(conversation.last().controlOmitted()).isFalse();
+  }
+
+  @Test
   void text_and_control_travel_together() {
     Bytes control = Bytes.of(new byte[] {42});
-    await(alice.send(to(bob), new Draft("both", 3, control), Delivery.ACCEPTED));
+    await(alice.send(to(bob), new Draft("both", 3, control), WriteConcern.ACCEPTED));
 
     Message message = await(bob.messages(to(alice), MessageFilter.latest(1))).messages().get(0);
     assertThat(message.text()).isEqualTo("both");
@@ -118,8 +133,8 @@ class ParleyClientTest {
 
   @Test
   void the_same_words_at_once_are_two_messages() {
-    Future<Receipt> one = alice.send(to(bob), Draft.text("again"), Delivery.ACCEPTED);
-    Future<Receipt> other = alice.send(to(bob), Draft.text("again"), Delivery.ACCEPTED);
+    Future<Receipt> one = alice.send(to(bob), Draft.text("again"), WriteConcern.ACCEPTED);
+    Future<Receipt> other = alice.send(to(bob), Draft.text("again"), WriteConcern.ACCEPTED);
     assertThat(await(one).key()).isNotEqualTo(await(other).key());
   }
 
@@ -129,7 +144,7 @@ class ParleyClientTest {
         ClientOptions.of(node.url(), SigningKey.random())
             .withSignatureVersion(SigningString.PERSONAL_SIGN);
     ParleyClient wallet = ParleyClient.create(vertx, options);
-    await(wallet.send(to(bob), Draft.text("from a wallet"), Delivery.ACCEPTED));
+    await(wallet.send(to(bob), Draft.text("from a wallet"), WriteConcern.ACCEPTED));
 
     assertThat(texts(bob.messages(to(wallet), MessageFilter.latest(1))))
         .containsExactly("from a wallet");
@@ -138,7 +153,7 @@ class ParleyClientTest {
   @Test
   void pages_follow_each_other_in_both_directions() {
     for (int i = 1; i <= 5; i++) {
-      await(alice.send(to(bob), Draft.text("m" + i), Delivery.ACCEPTED));
+      await(alice.send(to(bob), Draft.text("m" + i), WriteConcern.ACCEPTED));
     }
     MessageFilter newest = MessageFilter.latest(2);
     MessagePage first = await(bob.messages(to(alice), newest));
@@ -155,7 +170,7 @@ class ParleyClientTest {
 
   @Test
   void an_author_learns_whether_a_message_arrived() {
-    Receipt sent = await(alice.send(to(bob), Draft.text("hello"), Delivery.ACCEPTED));
+    Receipt sent = await(alice.send(to(bob), Draft.text("hello"), WriteConcern.ACCEPTED));
 
     assertThat(await(alice.isStored(sent.key()))).isTrue();
     assertThat(await(bob.isStored(sent.key()))).isFalse();
@@ -163,8 +178,8 @@ class ParleyClientTest {
 
   @Test
   void reading_clears_what_is_unread() {
-    await(alice.send(to(bob), Draft.text("one"), Delivery.ACCEPTED));
-    Receipt last = await(alice.send(to(bob), Draft.text("two"), Delivery.ACCEPTED));
+    await(alice.send(to(bob), Draft.text("one"), WriteConcern.ACCEPTED));
+    Receipt last = await(alice.send(to(bob), Draft.text("two"), WriteConcern.ACCEPTED));
 
     Conversation before = await(bob.conversations(10, null)).conversations().get(0);
     assertThat(before.unread()).isEqualTo(2);
@@ -178,59 +193,71 @@ class ParleyClientTest {
   }
 
   @Test
+  void an_author_sees_how_far_the_peer_has_read() {
+    Receipt sent = await(alice.send(to(bob), Draft.text("seen?"), WriteConcern.ACCEPTED));
+    assertThat(await(alice.messages(to(bob), MessageFilter.latest(1))).peerRead()).isNull();
+
+    Receipt marked = await(bob.markRead(to(alice), sent.hlc()));
+    ReadPosition read = new ReadPosition(sent.hlc(), marked.ts());
+    assertThat(await(alice.messages(to(bob), MessageFilter.latest(1))).peerRead()).isEqualTo(read);
+    assertThat(await(alice.conversations(1, null)).conversations().get(0).peerRead())
+        .isEqualTo(read);
+  }
+
+  @Test
   void a_group_lives_from_create_to_leave() {
-    Hash chat = await(alice.createGroup(ChatKind.GROUP, "Tea")).chat();
+    Hash chat = await(alice.groups().create(ChatKind.GROUP, "Tea")).chat();
     Recipient group = new Recipient.Group(chat);
-    await(alice.add(chat, bob.address(), Role.MEMBER));
-    await(bob.send(group, Draft.text("milk?"), Delivery.ACCEPTED));
-    await(alice.setTitle(chat, "Coffee"));
+    await(alice.groups().add(chat, bob.address(), Role.MEMBER));
+    await(bob.send(group, Draft.text("milk?"), WriteConcern.ACCEPTED));
+    await(alice.groups().setTitle(chat, "Coffee"));
 
     assertThat(texts(alice.messages(group, MessageFilter.latest(5)))).containsExactly("milk?");
-    MemberPage members = await(bob.members(chat, 10, null));
+    MemberPage members = await(bob.groups().members(chat, 10, null));
     assertThat(members.title()).isEqualTo("Coffee");
     assertThat(members.kind()).isEqualTo(ChatKind.GROUP);
     assertThat(members.members())
         .extracting(Member::address)
         .containsExactlyInAnyOrder(alice.address(), bob.address());
 
-    await(bob.leave(chat));
-    assertThat(await(alice.members(chat, 10, null)).members())
+    await(bob.groups().leave(chat));
+    assertThat(await(alice.groups().members(chat, 10, null)).members())
         .extracting(Member::address)
         .containsExactly(alice.address());
   }
 
   @Test
   void a_removed_member_is_refused() {
-    Hash chat = await(alice.createGroup(ChatKind.GROUP, "Tea")).chat();
-    await(alice.add(chat, bob.address(), Role.MEMBER));
-    await(alice.remove(chat, bob.address()));
+    Hash chat = await(alice.groups().create(ChatKind.GROUP, "Tea")).chat();
+    await(alice.groups().add(chat, bob.address(), Role.MEMBER));
+    await(alice.groups().remove(chat, bob.address()));
 
     ApiException failure =
         (ApiException)
-            failure(bob.send(new Recipient.Group(chat), Draft.text("?"), Delivery.ACCEPTED));
+            failure(bob.send(new Recipient.Group(chat), Draft.text("?"), WriteConcern.ACCEPTED));
     assertThat(failure.status()).isEqualTo(403);
     assertThat(failure.code()).isEqualTo("not_member");
   }
 
   @Test
   void a_rejected_op_carries_its_code() {
-    Hash chat = await(alice.createGroup(ChatKind.GROUP, "Tea")).chat();
-    await(alice.add(chat, bob.address(), Role.MEMBER));
+    Hash chat = await(alice.groups().create(ChatKind.GROUP, "Tea")).chat();
+    await(alice.groups().add(chat, bob.address(), Role.MEMBER));
 
-    ApiException failure = (ApiException) failure(bob.setTitle(chat, "mine"));
+    ApiException failure = (ApiException) failure(bob.groups().setTitle(chat, "mine"));
     assertThat(failure.status()).isEqualTo(403);
     assertThat(failure.code()).isEqualTo("not_admin");
   }
 
   @Test
   void only_admins_write_into_a_channel() {
-    Hash chat = await(alice.createGroup(ChatKind.CHANNEL, "News")).chat();
-    await(alice.add(chat, bob.address(), Role.MEMBER));
+    Hash chat = await(alice.groups().create(ChatKind.CHANNEL, "News")).chat();
+    await(alice.groups().add(chat, bob.address(), Role.MEMBER));
     Recipient channel = new Recipient.Group(chat);
-    await(alice.send(channel, Draft.text("extra!"), Delivery.ACCEPTED));
+    await(alice.send(channel, Draft.text("extra!"), WriteConcern.ACCEPTED));
 
     assertThat(texts(bob.messages(channel, MessageFilter.latest(5)))).containsExactly("extra!");
-    assertThat(failure(bob.send(channel, Draft.text("me too"), Delivery.ACCEPTED)))
+    assertThat(failure(bob.send(channel, Draft.text("me too"), WriteConcern.ACCEPTED)))
         .isInstanceOf(ApiException.class);
   }
 
@@ -250,15 +277,30 @@ class ParleyClientTest {
         .hasMessage("blob must be at most 128 bytes");
   }
 
-  @Test
-  void a_wrong_clock_is_named_and_not_corrected() {
-    InstantSource late = InstantSource.offset(InstantSource.system(), Duration.ofSeconds(95));
-    ClientOptions options = ClientOptions.of(node.url(), SigningKey.random()).withClock(late);
-    ParleyClient ahead = ParleyClient.create(vertx, options);
+  private static ParleyClient clientAhead(Duration skew) {
+    InstantSource clock = InstantSource.offset(InstantSource.system(), skew);
+    ClientOptions options = ClientOptions.of(node.url(), SigningKey.random()).withClock(clock);
+    return ParleyClient.create(vertx, options);
+  }
 
-    ApiException failure = (ApiException) failure(ahead.conversations(1, null));
+  @ParameterizedTest
+  @ValueSource(strings = {"PT95S", "-PT1H1M"})
+  void a_wrong_clock_is_corrected_by_the_nodes(Duration skew) {
+    ParleyClient ahead = clientAhead(skew);
+    Hash chat = await(ahead.groups().create(ChatKind.GROUP, "Tea")).chat();
+    await(ahead.send(new Recipient.Group(chat), Draft.text("milk?"), WriteConcern.ACCEPTED));
+
+    ParleyClient other = clientAhead(skew);
+    Receipt receipt = await(other.send(to(bob), Draft.text("hi"), WriteConcern.ACCEPTED));
+    assertThat(Math.abs(receipt.ts() - Hlc.physicalMs(receipt.hlc()))).isLessThan(30_000);
+  }
+
+  @Test
+  void a_clock_that_is_too_wrong_is_named_and_not_corrected() {
+    ApiException failure =
+        (ApiException) failure(clientAhead(Duration.ofHours(3)).conversations(1, null));
     assertThat(failure.code()).isEqualTo("stale_timestamp");
-    assertThat(failure.clockSkew()).isBetween(Duration.ofSeconds(-97), Duration.ofSeconds(-93));
+    assertThat(failure.clockSkew()).isBetween(Duration.ofSeconds(-10_802), Duration.ofHours(-2));
     assertThat(failure).hasMessageContaining("s ahead of the node's");
   }
 

@@ -1,16 +1,17 @@
 package dev.parley.client;
 
+import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
-import dev.parley.crypto.Secp256k1;
 import dev.parley.crypto.Signatures;
 import dev.parley.http.HttpOptions;
-import dev.parley.http.HttpRoom;
+import dev.parley.http.HttpService;
 import dev.parley.http.HttpServices;
+import dev.parley.http.OperatorOptions;
 import dev.parley.http.RateLimit;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
-import dev.parley.protocol.PeerId;
+import dev.parley.protocol.NodeId;
 import dev.parley.store.Store;
 import dev.parley.store.StoreOptions;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -22,20 +23,20 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 
-/** A node on a free port, made of the real parts. */
+/** A node on a free port. */
 public final class TestNode implements AutoCloseable {
 
   private final Vertx vertx = Vertx.vertx();
   private final Store store;
-  private final HttpRoom http;
-  private final PeerId peerId;
+  private final HttpService http;
+  private final NodeId peerId;
 
-  private TestNode(Path data, RateLimit limit) {
+  private TestNode(Path data, RateLimit limit, InstantSource clock) {
     PrivateKey key = PrivateKey.generate(KeyType.SECP256K1, new SecureRandom());
-    peerId = PeerId.of(key.peerId().bytes());
+    peerId = NodeId.of(key.peerId().bytes());
     Addresses addresses = Addresses.of(peerId);
     BusCodec.registerAll(vertx.eventBus());
-    store = Store.open(StoreOptions.at(data), InstantSource.system());
+    store = Store.open(StoreOptions.at(data), clock);
     await(store.deploy(vertx, addresses));
     HttpServices services =
         new HttpServices(
@@ -46,27 +47,32 @@ public final class TestNode implements AutoCloseable {
             addresses,
             peerId,
             new Signatures(Secp256k1.load()),
-            InstantSource.system(),
+            OperatorOptions.NONE,
+            clock,
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
             "test",
             null,
             java.util.Map.of());
-    http = await(HttpRoom.open(vertx, services));
+    http = await(HttpService.open(vertx, services));
   }
 
   public static TestNode start(Path data) {
-    return new TestNode(data, RateLimit.OFF);
+    return at(data, InstantSource.system());
+  }
+
+  public static TestNode at(Path data, InstantSource clock) {
+    return new TestNode(data, RateLimit.OFF, clock);
   }
 
   public static TestNode limited(Path data, RateLimit limit) {
-    return new TestNode(data, limit);
+    return new TestNode(data, limit, InstantSource.system());
   }
 
   public URI url() {
     return URI.create("http://127.0.0.1:" + http.port());
   }
 
-  public PeerId peerId() {
+  public NodeId peerId() {
     return peerId;
   }
 

@@ -12,7 +12,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.Message;
-import dev.parley.protocol.PeerId;
+import dev.parley.protocol.NodeId;
 import dev.parley.protocol.SigningString;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -28,11 +28,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a node may say is not what a client believes. */
+/** The client refuses invalid responses of a node. */
 class UntrustedNodeTest {
 
-  private static final PeerId NODE =
-      PeerId.of(PrivateKey.generate(KeyType.SECP256K1, new SecureRandom()).peerId().bytes());
+  private static final NodeId NODE =
+      NodeId.of(PrivateKey.generate(KeyType.SECP256K1, new SecureRandom()).peerId().bytes());
   private static final long TS = 1_767_225_600_123L;
 
   private final SigningKey author = SigningKey.random();
@@ -101,7 +101,7 @@ class UntrustedNodeTest {
   }
 
   private void assertRejected(JsonObject tampered, String reason) {
-    MessagePage page = read(tampered, RecordJson.message(message("true")));
+    MessagePage page = read(tampered, RecordJsonReader.message(message("true")));
     assertThat(page.messages()).extracting(Message::text).containsExactly("true");
     assertThat(page.rejected()).hasSize(1);
     assertThat(page.rejected().get(0).reason()).contains(reason);
@@ -109,14 +109,14 @@ class UntrustedNodeTest {
 
   @Test
   void honest_messages_pass() {
-    MessagePage page = read(RecordJson.message(message("true")));
+    MessagePage page = read(RecordJsonReader.message(message("true")));
     assertThat(page.messages()).hasSize(1);
     assertThat(page.rejected()).isEmpty();
   }
 
   @Test
   void changed_words_are_rejected() {
-    assertRejected(RecordJson.message(message("x")).put("text", "y"), "msg_id");
+    assertRejected(RecordJsonReader.message(message("x")).put("text", "y"), "msg_id");
   }
 
   @Test
@@ -125,16 +125,16 @@ class UntrustedNodeTest {
         new Author(reader, SigningString.PLAIN, NODE)
             .record(TS, signed -> Message.dialog(author.address(), 0, "y", Bytes.EMPTY, signed))
             .stamped(Hlc.of(TS, 0));
-    JsonObject forged = RecordJson.message(message("y"));
+    JsonObject forged = RecordJsonReader.message(message("y"));
     forged.put("sig", other.signed().signature().toHex());
     assertRejected(forged, "sig is not its author's");
   }
 
   @Test
   void a_message_signed_for_another_node_is_rejected() {
-    PeerId elsewhere =
-        PeerId.of(PrivateKey.generate(KeyType.SECP256K1, new SecureRandom()).peerId().bytes());
-    JsonObject moved = RecordJson.message(message("x")).put("origin", elsewhere.toString());
+    NodeId elsewhere =
+        NodeId.of(PrivateKey.generate(KeyType.SECP256K1, new SecureRandom()).peerId().bytes());
+    JsonObject moved = RecordJsonReader.message(message("x")).put("origin", elsewhere.toString());
     assertRejected(moved, "sig is not its author's");
   }
 
@@ -145,13 +145,13 @@ class UntrustedNodeTest {
         new Author(author, SigningString.PLAIN, NODE)
             .record(TS, signed -> Message.dialog(third, 0, "x", Bytes.EMPTY, signed))
             .stamped(Hlc.of(TS, 0));
-    assertRejected(RecordJson.message(elsewhere), "another chat's");
+    assertRejected(RecordJsonReader.message(elsewhere), "another chat's");
   }
 
   @Test
   void a_stamp_far_from_the_signed_time_is_rejected() {
     Message old = message("x").stamped(Hlc.of(TS + 41_000, 0));
-    assertRejected(RecordJson.message(old), "hlc");
+    assertRejected(RecordJsonReader.message(old), "hlc");
   }
 
   @Test
@@ -172,7 +172,7 @@ class UntrustedNodeTest {
         new Author(reader, SigningString.PLAIN, NODE)
             .record(TS, signed -> Identity.of(Bytes.of(new byte[] {1}), signed))
             .stamped(Hlc.of(TS, 0));
-    answer = RecordJson.identity(mine);
+    answer = RecordJsonReader.identity(mine);
     assertThat(failure(client.identity(author.address())))
         .isInstanceOf(UntrustedAnswerException.class)
         .hasMessageContaining("another user's");
@@ -185,8 +185,9 @@ class UntrustedNodeTest {
             .put("msg_id", Hash.of(new byte[32]).toHex())
             .put("hlc", "1")
             .put("status", "accepted");
-    assertThat(failure(client.send(peer, Draft.text("x"), Delivery.ACCEPTED)))
-        .isInstanceOf(UntrustedAnswerException.class)
+    assertThat(failure(client.send(peer, Draft.text("x"), WriteConcern.ACCEPTED)))
+        .isInstanceOf(UnconfirmedException.class)
+        .hasCauseInstanceOf(UntrustedAnswerException.class)
         .hasMessageContaining("not what was sent");
   }
 
@@ -214,7 +215,6 @@ class UntrustedNodeTest {
   void a_node_with_a_new_key_is_asked_again_who_it_is() {
     status = 401;
     answer = new JsonObject().put("code", "wrong_node");
-    failure(client.conversations(1, null));
     failure(client.conversations(1, null));
     assertThat(nodeRequests).isEqualTo(2);
   }

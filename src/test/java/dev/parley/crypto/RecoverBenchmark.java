@@ -1,5 +1,7 @@
 package dev.parley.crypto;
 
+import dev.parley.base.secp256k1.BouncySecp256k1;
+import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.protocol.Signature;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +38,7 @@ public class RecoverBenchmark {
     random.nextBytes(key);
     for (int i = 0; i < SIGNATURES; i++) {
       random.nextBytes(hashes[i]);
-      signatures[i] = Signature.of(fastest.sign(hashes[i], key));
+      signatures[i] = Signature.of(fastest.signRecoverable(hashes[i], key));
     }
   }
 
@@ -53,11 +55,11 @@ public class RecoverBenchmark {
   @Benchmark
   public byte[] sign() {
     next = (next + 1) % SIGNATURES;
-    return fastest.sign(hashes[next], key);
+    return fastest.signRecoverable(hashes[next], key);
   }
 
   private byte[] recover(Secp256k1 curve) {
     next = (next + 1) % SIGNATURES;
-    return curve.recover(hashes[next], signatures[next], signatures[next].recoveryId());
+    return curve.recover(hashes[next], signatures[next].view(), signatures[next].recoveryId());
   }
 }

@@ -5,13 +5,16 @@ import static dev.parley.protocol.SigningString.PLAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.base.Malformed;
+import dev.parley.base.secp256k1.BouncySecp256k1;
+import dev.parley.base.secp256k1.NativeSecp256k1;
+import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Identity;
-import dev.parley.protocol.Malformed;
-import dev.parley.protocol.PeerId;
+import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
 import dev.parley.protocol.SigningString;
@@ -109,8 +112,8 @@ class SignaturesTest {
   @Test
   void a_record_is_verified_by_what_its_author_signed() {
     Signatures signatures = new Signatures(Secp256k1.load());
-    PeerId node =
-        PeerId.of(PrivateKey.generate(KeyType.SECP256K1, new SecureRandom()).peerId().bytes());
+    NodeId node =
+        NodeId.of(PrivateKey.generate(KeyType.SECP256K1, new SecureRandom()).peerId().bytes());
     Signature placeholder = key.sign(PLAIN, TEXT);
     Bytes blob = Bytes.of(new byte[] {1, 2, 3});
     Signed unsigned = new Signed(key.address(), 1_000, node, PLAIN, placeholder, 5);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
@@ -12,12 +13,9 @@ import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.Ids;
-import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
-import dev.parley.protocol.OpType;
-import dev.parley.protocol.PeerId;
+import dev.parley.protocol.NodeId;
 import dev.parley.protocol.ReadMark;
-import dev.parley.protocol.Role;
 import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
 import dev.parley.protocol.SignedRecord;
@@ -65,17 +63,17 @@ class VectorsTest {
   @Test
   void the_nodes_peer_id_derives_from_its_private_key() {
     JsonNode node = PROTOCOL.get("node");
-    PeerId peerId = peerId(hex(node.get("private")));
+    NodeId peerId = peerId(hex(node.get("private")));
 
     assertThat(peerId).hasToString(node.get("peer_id").asText());
     assertThat(peerId.toHex()).isEqualTo(node.get("peer_id_hex").asText());
-    assertThat(PeerId.parse(node.get("peer_id").asText())).isEqualTo(peerId);
+    assertThat(NodeId.parse(node.get("peer_id").asText())).isEqualTo(peerId);
   }
 
   @ParameterizedTest
   @MethodSource("secp256k1_keys")
   void peer_ids_are_those_of_other_libp2p_nodes(JsonNode vector) {
-    PeerId peerId = peerId(hex(vector.get("rawPrivate")));
+    NodeId peerId = peerId(hex(vector.get("rawPrivate")));
 
     assertThat(peerId.view()).isEqualTo(hex(vector.get("peerIdMultihash")));
     assertThat(peerId).hasToString(vector.get("peerIdBase58").asText());
@@ -84,14 +82,12 @@ class VectorsTest {
   }
 
   @Test
-  void ids_derive_from_addresses_and_nonces() {
+  void ids_derive_from_addresses() {
     JsonNode ids = PROTOCOL.get("ids");
     Hash dialog = Ids.dmChat(author.address(), other.address());
 
     assertThat(dialog).hasToString(ids.get("dm_chat").asText());
     assertThat(Ids.dmChat(other.address(), author.address())).isEqualTo(dialog);
-    assertThat(Ids.groupChat(author.address(), Bytes.of(hex(ids.get("nonce")))))
-        .hasToString(ids.get("group_chat").asText());
     assertThat(Ids.identity(author.address())).hasToString(ids.get("identity_key").asText());
     assertThat(Ids.read(dialog, author.address())).hasToString(ids.get("read_key").asText());
   }
@@ -146,7 +142,7 @@ class VectorsTest {
         new Signed(
             author.address(),
             vector.get("ts").asLong(),
-            PeerId.parse(vector.get("node").asText()),
+            NodeId.parse(vector.get("node").asText()),
             vector.get("sig_version").asInt(),
             Signature.parse(vector.get("sig").asText()),
             0);
@@ -154,7 +150,6 @@ class VectorsTest {
     SignedRecord record =
         switch (vector.get("kind").asText()) {
           case "message" -> message(fields, signed);
-          case "member" -> member(fields, signed);
           case "identity" -> Identity.of(Bytes.of(hex(fields.get("blob_hex"))), signed);
           default ->
               ReadMark.of(
@@ -177,19 +172,6 @@ class VectorsTest {
         signed);
   }
 
-  private static MemberOp member(JsonNode fields, Signed signed) {
-    return MemberOp.of(
-        Hash.parse(fields.get("chat_id").asText()),
-        Address.parse(fields.get("target").asText()),
-        OpType.of(fields.get("op_type").asInt()),
-        Role.of(fields.get("role").asInt()),
-        ChatKind.of(fields.get("kind").asInt()),
-        Bytes.of(hex(fields.path("nonce"))),
-        fields.path("title").asText(),
-        MemberOp.NOT_OBSERVED,
-        signed);
-  }
-
   private static String expectedKey(JsonNode vector) {
     JsonNode ids = PROTOCOL.get("ids");
     if (vector.get("kind").asText().equals(Domain.IDENTITY.kind())) {
@@ -203,8 +185,8 @@ class VectorsTest {
     return SigningKey.of(hex(PROTOCOL.at("/keys/" + index + "/private")));
   }
 
-  private static PeerId peerId(byte[] privateKey) {
-    return PeerId.ofPublicKey(Secp256k1.load().publicKey(privateKey));
+  private static NodeId peerId(byte[] privateKey) {
+    return NodeId.ofPublicKey(Secp256k1.load().publicKey(privateKey));
   }
 
   private static byte[] hex(JsonNode node) {

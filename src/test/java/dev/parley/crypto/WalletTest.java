@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +97,7 @@ class WalletTest {
   }
 
   @Test
+  @Tag("slow")
   void a_wallet_of_another_program_opens() {
     SigningKey opened = open(SCRYPT.formatted(262144, 8, 1), "test!");
 

@@ -38,7 +38,8 @@ final class GossipAttack implements AutoCloseable {
     victim = network.start();
     behind = network.start();
     stranger = network.stranger();
-    List<Topic> topics = PeerNetwork.tattle(stranger, Gossip.COMMANDS, Gossip.RESPONSES);
+    List<Topic> topics =
+        PeerNetwork.tattle(stranger, RecordGossip.COMMANDS, RecordGossip.RESPONSES);
     commands = topics.get(0);
     responses = topics.get(1);
     network.connect(victim.host(), behind.host());

@@ -3,12 +3,12 @@ package dev.parley.gossip;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.base.Malformed;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.CborWriter;
 import dev.parley.protocol.DecoderFuzzTest;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Malformed;
 import dev.parley.protocol.RandomRecords;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;

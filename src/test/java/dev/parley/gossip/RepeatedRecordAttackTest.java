@@ -74,7 +74,7 @@ class RepeatedRecordAttackTest {
     for (int i = 0; i < 50; i++) {
       attack.tell(wrapped(message, i));
     }
-    assertThat(attack.victim.intake().signatureChecks()).isEqualTo(1);
+    assertThat(attack.victim.verifier().signatureChecks()).isEqualTo(1);
   }
 
   private static byte[] wrapped(Message message, int number) {

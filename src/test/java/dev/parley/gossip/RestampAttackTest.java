@@ -59,7 +59,7 @@ class RestampAttackTest {
       attack.tell(moved(message, -i));
     }
     assertThat(attack.passedOn()).isEqualTo(1);
-    assertThat(attack.victim.intake().signatureChecks()).isEqualTo(1);
+    assertThat(attack.victim.verifier().signatureChecks()).isEqualTo(1);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.parley.http;
 
+import dev.parley.http.pages.Resources;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.pointer.JsonPointer;
@@ -17,7 +18,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-/** The OpenAPI document, as tests look at it. */
+/** Reads the OpenAPI document for tests. */
 final class ApiDescription {
 
   private static final Set<String> METHODS = Set.of("get", "put", "post", "delete");
@@ -49,8 +50,10 @@ final class ApiDescription {
       return !json().containsKey("security");
     }
 
+    /** Whether it creates a record. */
     boolean isWrite() {
-      return isSigned() && !method.equals("get");
+      boolean storesRecord = !path.startsWith("/operator") && !path.startsWith("/push");
+      return isSigned() && !method.equals("get") && storesRecord;
     }
 
     boolean takesBody() {

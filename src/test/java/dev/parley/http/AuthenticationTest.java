@@ -9,36 +9,25 @@ import dev.parley.protocol.Message;
 import dev.parley.protocol.Signature;
 import dev.parley.protocol.SigningString;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who is not proven changes nothing: the store behind this node takes whatever reaches it. */
+/** Requests without a valid signature are refused before they reach the store. */
 class AuthenticationTest {
 
   private static final FaultyStore STORE = new FaultyStore();
   private static final String BODY = "{\"text\":\"hi\"}";
 
-  private static TestNode node;
+  @AutoClose private static final TestNode node = TestNode.with(STORE, TestNode.options());
 
   private TestUser alice;
   private Address bob;
   private String path;
   private Map<String, String> headers;
-
-  @BeforeAll
-  static void start() {
-    node = TestNode.with(STORE, TestNode.options());
-  }
-
-  @AfterAll
-  static void stop() {
-    node.close();
-  }
 
   @BeforeEach
   void sign() {

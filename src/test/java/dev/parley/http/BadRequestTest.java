@@ -5,35 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.http.TestUser.Reply;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Requests that no node should take, each with its status and nothing stored. */
+/** Invalid requests get the right status, and nothing is stored. */
 class BadRequestTest {
 
   private static final FaultyStore STORE = new FaultyStore();
 
-  private static TestNode node;
+  @AutoClose private static final TestNode node = TestNode.with(STORE, TestNode.options());
 
   private TestUser alice;
   private String path;
   private Map<String, String> headers;
-
-  @BeforeAll
-  static void start() {
-    node = TestNode.with(STORE, TestNode.options());
-  }
-
-  @AfterAll
-  static void stop() {
-    node.close();
-  }
 
   @BeforeEach
   void meet() {
@@ -213,7 +202,8 @@ class BadRequestTest {
   @Test
   void a_broken_escape_in_a_path_is_refused() {
     try (RawConnection connection = new RawConnection(node.port())) {
-      assertThat(connection.write("GET /dialogs/%zz HTTP/1.1\r\nhost: x\r\n\r\n").readAnswer())
+      assertThat(
+              connection.write("GET /dialogs/%zz HTTP/1.1\r\nhost: localhost\r\n\r\n").readAnswer())
           .startsWith("HTTP/1.1 400");
     }
   }
@@ -254,7 +244,8 @@ class BadRequestTest {
   }
 
   private String head(String method, String target, String more) {
-    StringBuilder head = new StringBuilder(method + " " + target + " HTTP/1.1\r\nhost: x\r\n");
+    StringBuilder head =
+        new StringBuilder(method + " " + target + " HTTP/1.1\r\nhost: localhost\r\n");
     alice
         .requestHeaders(method, target, "", alice.ts)
         .forEach((name, value) -> head.append(name).append(": ").append(value).append("\r\n"));

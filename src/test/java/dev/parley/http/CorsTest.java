@@ -7,26 +7,16 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** What browsers let pages of other origins do. */
+/** CORS headers for pages of other origins. */
 class CorsTest {
 
-  private static TestNode node;
-
-  @BeforeAll
-  static void start() {
-    node =
-        TestNode.with(
-            new FaultyStore(), TestNode.options().withCorsOrigins(List.of("https://chat.example")));
-  }
-
-  @AfterAll
-  static void stop() {
-    node.close();
-  }
+  @AutoClose
+  private static final TestNode node =
+      TestNode.with(
+          new FaultyStore(), TestNode.options().withCorsOrigins(List.of("https://chat.example")));
 
   @Test
   void a_preflight_names_what_a_page_may_send() {
@@ -58,6 +48,16 @@ class CorsTest {
 
     assertThat(new TestUser(node).call("GET", "/openapi.json", null, packed).header("vary"))
         .isEqualTo("accept-encoding, origin");
+  }
+
+  @Test
+  void the_sandboxed_reference_reads_the_description_whomever_the_operator_allows() {
+    Map<String, String> sandboxed = Map.of("Origin", "null");
+    Reply page = new TestUser(node).call("GET", "/api", null, Map.of());
+    Reply description = new TestUser(node).call("GET", "/openapi.json", null, sandboxed);
+
+    assertThat(page.header("content-security-policy")).contains("sandbox allow-scripts");
+    assertThat(description.header("access-control-allow-origin")).isEqualTo("*");
   }
 
   @Test

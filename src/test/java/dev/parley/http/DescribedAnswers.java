@@ -11,7 +11,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Holds every answer that a test gets against what openapi.json says of it. */
+/** Checks every response in a test against openapi.json. */
 final class DescribedAnswers {
 
   private static final ApiDescription API = new ApiDescription();

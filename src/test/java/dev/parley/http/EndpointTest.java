@@ -2,15 +2,17 @@ package dev.parley.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.http.pages.Resources;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The table of endpoints, the routes made of it, and the description that clients read. */
+/** The table of endpoints agrees with the routes and with openapi.json. */
 class EndpointTest {
 
   private static final Set<String> METHODS = Set.of("get", "put", "post", "delete");
@@ -39,23 +41,33 @@ class EndpointTest {
   @Test
   void every_template_leads_to_its_endpoint() {
     for (Endpoint endpoint : Endpoint.values()) {
-      String path = endpoint.template().replaceAll("\\{.*}", "some");
+      String path = endpoint.template().replaceAll("\\{[^}]*}", "some");
       Routes.Match match = routes.match(path);
 
       assertThat(match.endpoint(endpoint.method())).isEqualTo(endpoint);
-      assertThat(match.parameter()).isEqualTo(path.contains("some") ? "some" : null);
+      assertThat(match.parameter()).isEqualTo(parameters(endpoint));
     }
+  }
+
+  /** With a slash between them; null without any. */
+  private static String parameters(Endpoint endpoint) {
+    return Stream.of(endpoint.template().split("/"))
+        .filter(segment -> segment.startsWith("{"))
+        .map(segment -> "some")
+        .reduce((one, other) -> one + "/" + other)
+        .orElse(null);
   }
 
   @Test
   void parameters_are_decoded() {
-    assertThat(routes.match("/docs/%61%2Fb").parameter()).isEqualTo("a/b");
-    assertThat(routes.match("/docs/a+b").parameter()).isEqualTo("a+b");
+    assertThat(routes.match("/identity/%61%2Fb").parameter()).isEqualTo("a/b");
+    assertThat(routes.match("/identity/a+b").parameter()).isEqualTo("a+b");
   }
 
   @Test
   void nothing_else_matches() {
-    for (String path : List.of("", "node", "/x", "/docs/", "/docs/a/b", "//", "/dialogs/a", "*")) {
+    for (String path :
+        List.of("", "node", "/x", "/docs/", "/docs/a", "/docs/a/b/c", "//", "/dialogs/a", "*")) {
       assertThat(routes.match(path)).as(path).isNull();
     }
   }

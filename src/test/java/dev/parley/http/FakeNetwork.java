@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** A peer-to-peer side that says what a test tells it to. */
+/** A network whose state a test sets. */
 final class FakeNetwork {
 
   static final String COMMANDS = "p2p-mes/commands";
@@ -32,7 +32,9 @@ final class FakeNetwork {
 
   static FakeNetwork on(Vertx vertx, Addresses addresses) {
     FakeNetwork network = new FakeNetwork();
-    TestNode.await(vertx.eventBus().consumer(addresses.network(), network::answer).completion());
+    for (String address : List.of(addresses.network(), addresses.mesh())) {
+      TestNode.await(vertx.eventBus().consumer(address, network::answer).completion());
+    }
     return network;
   }
 
@@ -61,20 +63,23 @@ final class FakeNetwork {
         List.of("/ip4/192.0.2.1/tcp/4001"),
         catchingUp,
         List.of(peers),
-        new NetworkState.Gossip(10, 25, 40, 90, 3, 2, 1, 900, 4_800),
+        new NetworkState.Gossip(10, 25, 40, 90, 3, 2, 1, 6, 900, 4_800),
         new NetworkState.Sync(30, 4, 118, 2, 5, 6, 7, 8, 51_200, 61, 92),
-        new NetworkState.Discovery(4, 3, "server", List.of()));
+        new NetworkState.Discovery(4, 3, "server", "reachable", List.of(), List.of(), List.of()));
   }
 
   static Peer peer(String id, boolean outbound, List<String> mesh, DomainState... domains) {
     return new Peer(
         id,
         "/ip4/192.0.2.2/tcp/4001",
+        1_000,
         outbound,
         "parley/\"0.1\"",
         12,
+        -40L,
         -3.14159,
         mesh,
+        mesh.isEmpty() ? 0 : 20_000,
         List.of(domains),
         domains.length == 0 ? "" : "equal");
   }

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** A fault of the node: what its client gets, and what its operator finds. */
+/** Internal errors: the response of the client and the log of the operator. */
 class FaultTest {
 
-  private final Logger log = (Logger) LoggerFactory.getLogger(Call.class);
+  private final Logger log = (Logger) LoggerFactory.getLogger(HttpExchange.class);
   private final ListAppender<ILoggingEvent> told = new ListAppender<>();
   private final TestNode node = TestNode.with(new FaultyStore(), TestNode.options());
 
@@ -40,6 +40,6 @@ class FaultTest {
     assertThat(reply.json().getString("detail")).contains(id);
     assertThat(told.list)
         .extracting(ILoggingEvent::getFormattedMessage)
-        .containsExactly("CONVERSATIONS failed: request=" + id);
+        .containsExactly("request " + id + " (CONVERSATIONS) failed unexpectedly");
   }
 }

@@ -1,14 +1,16 @@
 package dev.parley.http;
 
 import dev.parley.bus.Addresses;
-import dev.parley.bus.Answer;
+import dev.parley.bus.OptionalAnswer;
 import dev.parley.bus.Outcome;
 import dev.parley.bus.Outcomes;
 import dev.parley.bus.Query;
 import dev.parley.bus.Refusal;
+import dev.parley.bus.StoreCondition;
+import dev.parley.bus.StoreCondition.TableCheck;
 import dev.parley.bus.StoreStats;
 import dev.parley.bus.Submission;
-import dev.parley.bus.SyncFound;
+import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
 import dev.parley.bus.Warning;
 import dev.parley.protocol.SignedRecord;
@@ -20,7 +22,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** A store whose faults a test chooses: it forgets what it takes. */
+/** A store with faults that a test chooses. It keeps nothing. */
 final class FaultyStore {
 
   final Queue<SignedRecord> taken = new ConcurrentLinkedQueue<>();
@@ -75,12 +77,14 @@ final class FaultyStore {
     } else if (message.body() instanceof Query.Stats) {
       List<Long> none = List.of(0L, 0L, 0L, 0L);
       reply(() -> message.reply(new StoreStats(none, 0, 0, 0, true, warnings)));
+    } else if (message.body() instanceof Query.Condition) {
+      reply(() -> message.reply(new StoreCondition("", 0, 0, 0, 0, 0, TableCheck.NONE)));
     } else if (message.body() instanceof Query.IdentityOf) {
-      reply(() -> message.reply(new Answer.Profile(null)));
+      reply(() -> message.reply(new OptionalAnswer.Profile(null)));
     } else if (message.body() instanceof SyncQuery.ByKey) {
-      reply(() -> message.reply(new SyncFound.Records(List.of(), false)));
+      reply(() -> message.reply(new SyncAnswer.Records(List.of(), false)));
     } else {
-      reply(() -> message.reply(new Answer.Kind(null)));
+      reply(() -> message.reply(new OptionalAnswer.Kind(null)));
     }
   }
 

@@ -1,26 +1,24 @@
 package dev.parley.http;
 
+import static dev.parley.http.FakeNetwork.equalAt;
+import static dev.parley.http.FakeNetwork.id;
+import static dev.parley.http.FakeNetwork.peer;
+import static dev.parley.http.FakeNetwork.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.http.TestUser.Reply;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** A page that somebody visits asks the node on their machine whom it talks to. */
+/** A web page asks the node on its visitor's machine for its peers. */
 class ForeignPageAttackTest {
 
-  private static final String FRIEND = "https://chat.example";
-
+  @AutoClose
   private final TestNode node =
-      TestNode.with(new FaultyStore(), TestNode.options().withCorsOrigins(List.of("*", FRIEND)));
-
-  @AfterEach
-  void close() {
-    node.close();
-  }
+      TestNode.with(new FaultyStore(), TestNode.options().withCorsOrigins(List.of("*")));
 
   @Test
   void pages_of_other_origins_do_not_read_metrics() {
@@ -32,20 +30,14 @@ class ForeignPageAttackTest {
 
   @Test
   void pages_of_other_origins_learn_what_a_client_needs_and_not_the_peers() {
+    node.network().says(state(false, peer(id(1), true, List.of(), equalAt(1))));
     for (String origin : List.of("https://evil.example", "null", "http://127.0.0.1:1")) {
       Reply reply = get("/node", origin);
       JsonObject network = reply.json().getJsonObject("network");
       assertThat(reply.header("access-control-allow-origin")).isEqualTo("*");
       assertThat(network.getBoolean("catching_up")).isFalse();
-      assertThat(network.containsKey("peers")).isFalse();
-    }
-  }
-
-  @Test
-  void the_nodes_own_pages_and_those_that_the_operator_named_see_the_peers() {
-    for (String origin : List.of("http://127.0.0.1:" + node.port(), FRIEND)) {
-      JsonObject network = get("/node", origin).json().getJsonObject("network");
-      assertThat(network.getJsonArray("peers")).isEmpty();
+      assertThat(network.getJsonArray("peers").getJsonObject(0).fieldNames())
+          .containsExactly("sync");
     }
   }
 

@@ -10,9 +10,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Rules that keep generated clients working. Common generators read valid OpenAPI that breaks them
- * as errors in the client: an answer that is refused, a type that exists twice, a field that must
- * be sent.
+ * Rules for openapi.json that generated clients depend on. Without them, common generators make
+ * clients that refuse valid responses, define a type twice, or require optional fields.
  */
 class GeneratorRulesTest {
 

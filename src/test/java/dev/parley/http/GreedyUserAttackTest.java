@@ -6,13 +6,16 @@ import static org.awaitility.Awaitility.await;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Message;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One user takes all the memory that there is for requests and answers, or tries to. */
+/** One user tries to take all the memory for requests and responses. */
+@Tag("slow")
 class GreedyUserAttackTest {
 
   private static final long MEMORY = 16 << 20;
@@ -33,7 +36,7 @@ class GreedyUserAttackTest {
 
   private static String read(TestUser user, TestUser peer) {
     String path = "/dialogs/" + peer.address() + "/messages?limit=500";
-    StringBuilder request = new StringBuilder("GET " + path + " HTTP/1.1\r\nhost: x\r\n");
+    StringBuilder request = new StringBuilder("GET " + path + " HTTP/1.1\r\nhost: localhost\r\n");
     user.requestHeaders("GET", path, "", user.ts)
         .forEach((name, value) -> request.append(name).append(": ").append(value).append("\r\n"));
     return request.append("\r\n").toString();
@@ -71,6 +74,29 @@ class GreedyUserAttackTest {
   }
 
   @Test
+  void who_takes_nothing_loses_his_connection_while_others_wait() {
+    HttpOptions patient =
+        options()
+            .withLimits(
+                HttpLimits.defaults()
+                    .withMemoryBytes(4 << 20)
+                    .withTimes(Duration.ofHours(1), Duration.ofSeconds(10)));
+    try (TestNode node = TestNode.withStore(directory, patient)) {
+      TestUser greedy = new TestUser(node);
+      TestUser peer = new TestUser(node);
+      for (int i = 0; i < 8; i++) {
+        greedy.send(peer.address(), "x".repeat(64 * 1024));
+      }
+      String request = read(greedy, peer);
+      for (int i = 0; i < 10; i++) {
+        open.add(new RawConnection(node.port()).write(request.repeat(40)));
+      }
+
+      await().until(() -> node.meters.get("parley.http.connections").gauge().value() < open.size());
+    }
+  }
+
+  @Test
   void large_writes_without_number_of_one_user_leave_room_for_another() {
     FaultyStore store = new FaultyStore();
     try (TestNode node = TestNode.with(store, options())) {
@@ -103,7 +129,7 @@ class GreedyUserAttackTest {
   @Test
   void a_client_that_only_asks_and_never_listens_is_not_read_any_more() {
     try (TestNode node = TestNode.with(new FaultyStore(), options())) {
-      String requests = "GET /openapi.json HTTP/1.1\r\nhost: x\r\n\r\n".repeat(1_000);
+      String requests = "GET /openapi.json HTTP/1.1\r\nhost: localhost\r\n\r\n".repeat(1_000);
       RawConnection deaf = new RawConnection(node.port());
       open.add(deaf);
       Thread asking =

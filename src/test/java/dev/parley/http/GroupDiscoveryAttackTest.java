@@ -31,7 +31,7 @@ class GroupDiscoveryAttackTest {
   static void start(@TempDir Path directory) {
     node = TestNode.withStore(directory);
     TestUser alice = new TestUser(node);
-    chat = Ids.groupChat(alice.address(), NONCE);
+    chat = Ids.groupChat(alice.address(), ChatKind.CHANNEL, NONCE);
     assertThat(alice.ops(chat, alice.create(chat, NONCE, ChatKind.CHANNEL, "T")).status())
         .isEqualTo(202);
   }
@@ -43,7 +43,7 @@ class GroupDiscoveryAttackTest {
 
   @Test
   void nobody_learns_without_a_key_which_groups_there_are() {
-    Hash missing = Ids.groupChat(stranger.address(), NONCE);
+    Hash missing = Ids.groupChat(stranger.address(), ChatKind.CHANNEL, NONCE);
     Map<String, String> forged =
         stranger.headers(stranger.ts, stranger.key.sign(1, new byte[] {1, 2, 3}));
 
@@ -58,7 +58,10 @@ class GroupDiscoveryAttackTest {
           stranger.post(path + "/control", "{\"msg_type\":1,\"control\":\"AAAA\"}", forged),
           401,
           "bad_signature");
-      refused(stranger.call("DELETE", path + "/membership", null, forged), 401, "bad_signature");
+      refused(
+          stranger.call("DELETE", path + "/membership?prev=" + chat, null, forged),
+          401,
+          "bad_signature");
     }
   }
 

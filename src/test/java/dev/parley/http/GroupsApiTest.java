@@ -50,7 +50,7 @@ class GroupsApiTest {
     byte[] random = new byte[16];
     new SecureRandom().nextBytes(random);
     nonce = Bytes.of(random);
-    chat = Ids.groupChat(alice.address(), nonce);
+    chat = Ids.groupChat(alice.address(), GROUP, nonce);
   }
 
   @Test
@@ -70,13 +70,28 @@ class GroupsApiTest {
         .allSatisfy(r -> assertThat(r.getString("hlc")).isNotNull());
     JsonObject members = bob.get("/groups/" + chat + "/members").json();
     assertThat(members.fieldNames())
-        .containsExactlyInAnyOrder("chat_id", "kind", "title", "members", "next");
+        .containsExactlyInAnyOrder("chat_id", "kind", "title", "heads", "members", "next");
     assertThat(members.getString("kind")).isEqualTo("group");
     assertThat(members.getString("title")).isEqualTo("Café");
     assertThat(roles(members)).containsExactlyInAnyOrder("admin", "member", "admin");
     JsonObject member = members.getJsonArray("members").getJsonObject(0);
     assertThat(member.getLong("since_ts"))
         .isEqualTo(Long.parseLong(member.getString("since")) >> 16);
+  }
+
+  @Test
+  void members_learn_how_far_each_of_them_has_read() {
+    makeGroup(GROUP);
+    String position = alice.sendTo(chat, GROUP, "hi").json().getString("hlc");
+    bob.markGroup(chat, Long.parseLong(position));
+
+    JsonObject page = alice.get("/groups/" + chat + "/members").json();
+    for (Object one : page.getJsonArray("members")) {
+      JsonObject member = (JsonObject) one;
+      boolean isBob = member.getString("address").equals(bob.address().toString());
+      assertThat(member.getJsonObject("read"))
+          .isEqualTo(isBob ? new JsonObject().put("position", position).put("ts", bob.ts) : null);
+    }
   }
 
   @Test
@@ -154,15 +169,47 @@ class GroupsApiTest {
   }
 
   @Test
-  void an_op_for_another_kind_names_the_kind_to_members_only() {
+  void ops_are_read_in_pages_with_all_that_proves_them() {
     makeGroup(GROUP);
-    TestUser stranger = new TestUser(node);
+    String path = "/groups/" + chat + "/ops?limit=1";
 
-    Reply member =
-        alice.ops(chat, alice.add(chat, ChatKind.CHANNEL, stranger.address(), Role.MEMBER));
-    assertThat(member.status()).isEqualTo(400);
-    assertThat(member.field()).isEqualTo("kind");
-    refused(stranger.ops(chat, stranger.title(chat, ChatKind.CHANNEL, "Mine")), 403, "not_member");
+    JsonObject first = bob.get(path).json();
+    JsonObject second = bob.get(path + "&after=" + first.getString("next")).json();
+    JsonObject create = first.getJsonArray("ops").getJsonObject(0);
+    JsonObject add = second.getJsonArray("ops").getJsonObject(0);
+    assertThat(create.getString("op")).isEqualTo("create");
+    assertThat(add.getJsonArray("prev")).containsExactly(create.getString("op_id"));
+    assertThat(add.getString("target")).isEqualTo(bob.address().toString());
+    assertThat(second.getJsonArray("heads")).containsExactly(add.getString("op_id"));
+    assertThat(second.getString("next")).isNull();
+    refused(new TestUser(node).get(path), 403, "not_member");
+  }
+
+  @Test
+  void who_does_not_know_of_the_newest_ops_makes_no_admin() {
+    makeGroup(GROUP);
+    Hash old = node.newestOps.get(chat);
+    alice.ops(chat, alice.title(chat, GROUP, "New"));
+    node.newestOps.put(chat, old);
+    JsonObject admin = alice.add(chat, GROUP, bob.address(), Role.ADMIN);
+
+    refused(alice.ops(chat, admin), 409, "stale_prev");
+    String undo =
+        new JsonObject().put("ops", new JsonArray().add(admin)).put("undo", true).encode();
+    assertThat(alice.ops(chat, undo, "").status()).isEqualTo(202);
+  }
+
+  @Test
+  void an_op_falls_with_an_earlier_one_of_its_request() {
+    makeGroup(GROUP);
+    MemberOp add =
+        alice.op(chat, OpType.ADD, alice.address(), Role.ADMIN, GROUP, Bytes.EMPTY, "", ++alice.ts);
+    JsonObject forged = alice.json(add, text -> bob.key.sign(1, text));
+
+    Reply reply = alice.ops(chat, forged, alice.title(chat, GROUP, "New"));
+    assertThat(results(reply))
+        .extracting(result -> result.getString("code"))
+        .containsExactly("bad_signature", "stale_prev");
   }
 
   @Test
@@ -233,10 +280,10 @@ class GroupsApiTest {
 
   @Test
   void a_chat_id_of_another_creator_is_refused() {
-    Reply reply = bob.ops(chat, bob.create(chat, nonce, GROUP, ""));
+    Hash own = Ids.groupChat(bob.address(), GROUP, nonce);
+    Reply reply = bob.ops(chat, bob.create(own, nonce, GROUP, ""));
 
-    assertThat(reply.status()).isEqualTo(403);
-    assertThat(results(reply).get(0).getString("code")).isEqualTo("user_mismatch");
+    refused(reply, 403, "user_mismatch");
   }
 
   @Test
@@ -286,6 +333,7 @@ class GroupsApiTest {
   }
 
   private void makeGroup(ChatKind kind) {
+    chat = Ids.groupChat(alice.address(), kind, nonce);
     Reply made =
         alice.ops(
             chat,

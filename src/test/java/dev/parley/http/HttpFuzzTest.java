@@ -11,16 +11,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random bytes and broken requests: each ends in a well-formed answer or a closed connection, and
- * nothing reaches the writer. Takes {@code -Dparley.fuzz.seconds} and {@code -Dparley.fuzz.seed}.
+ * Random bytes and invalid requests: each gets a valid response or a closed connection, and nothing
+ * reaches the writer. Takes {@code -Dparley.fuzz.seconds} and {@code -Dparley.fuzz.seed}.
  */
+@Tag("slow")
 class HttpFuzzTest {
 
   private static final Pattern ANSWER =
-      Pattern.compile("HTTP/1\\.[01] (100|200|204|400|401|403|404|405|408|413|414|415|431|501) .*");
+      Pattern.compile(
+          "HTTP/1\\.[01] (100|200|204|307|400|401|403|404|405|408|413|414|415|431|501) .*");
   private static final long SECONDS = Long.getLong("parley.fuzz.seconds", 4);
   private static final long SEED = Long.getLong("parley.fuzz.seed", System.nanoTime());
 
@@ -76,13 +79,14 @@ class HttpFuzzTest {
         post(user, message, "DELETE", group + "/membership", ""),
         post(user, message, "GET", dialog + "/messages?limit=3&order=asc", ""),
         post(user, message, "GET", "/conversations?after=00", ""),
-        post(user, message, "GET", "/docs/protocol", ""),
+        post(user, message, "GET", "/docs/protocol/records", ""),
         post(user, message, "OPTIONS", "/conversations", ""));
   }
 
   private static byte[] post(
       TestUser user, Message message, String method, String path, String body) {
-    StringBuilder request = new StringBuilder(method + " " + path + " HTTP/1.1\r\nhost: x\r\n");
+    StringBuilder request =
+        new StringBuilder(method + " " + path + " HTTP/1.1\r\nhost: localhost\r\n");
     user.headers(message)
         .forEach((name, value) -> request.append(name).append(": ").append(value).append("\r\n"));
     request.append("connection: close\r\n");

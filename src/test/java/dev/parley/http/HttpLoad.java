@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Where the time of a signed send goes: pre-signed sends over a few keep-alive connections, and the
- * CPU of everything but the senders. Arguments: {@code real} or {@code fake} store, sends a round.
+ * Measures the CPU time of a signed send, without that of the senders, with requests signed in
+ * advance. Arguments: {@code real} or {@code fake} store, sends a round.
  */
 final class HttpLoad {
 

@@ -15,31 +15,26 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** HTTP as clients of all kinds speak it. */
+/** HTTP as different clients use it. */
 class HttpProtocolTest {
 
-  private static TestNode node;
+  @AutoClose private static TestNode node;
 
   @BeforeAll
   static void start(@TempDir Path directory) {
     node = TestNode.withStore(directory);
   }
 
-  @AfterAll
-  static void stop() {
-    node.close();
-  }
-
   @Test
   void head_is_get_without_a_body() {
     try (RawConnection connection = new RawConnection(node.port())) {
-      String head = "HEAD /node HTTP/1.1\r\nhost: x\r\n\r\n";
-      String get = "GET /node HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n";
+      String head = "HEAD /node HTTP/1.1\r\nhost: localhost\r\n\r\n";
+      String get = "GET /node HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\n\r\n";
       String answers = connection.write(head + get).readAll();
 
       assertThat(answers.split("HTTP/1.1 200")).hasSize(3);
@@ -63,7 +58,7 @@ class HttpProtocolTest {
     TestUser alice = new TestUser(node);
     TestUser bob = new TestUser(node);
     String send = rawSend(alice, bob, "first", "");
-    String read = "GET /node HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n";
+    String read = "GET /node HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\n\r\n";
 
     try (RawConnection connection = new RawConnection(node.port())) {
       String answers = connection.write(send + send + read).readAll();
@@ -120,7 +115,7 @@ class HttpProtocolTest {
   void a_refusal_does_not_cost_the_connection() {
     TestUser alice = new TestUser(node);
     String refused = rawSend(alice, new TestUser(node), "hi", "").replace("X-Ts", "X-Tz");
-    String node1 = "GET /node HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n";
+    String node1 = "GET /node HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\n\r\n";
 
     try (RawConnection connection = new RawConnection(node.port())) {
       assertThat(connection.write(refused + node1).readAll())
@@ -144,7 +139,7 @@ class HttpProtocolTest {
   void conflicting_lengths_are_refused() {
     try (RawConnection connection = new RawConnection(node.port())) {
       String smuggled =
-          "POST /identity HTTP/1.1\r\nhost: x\r\ncontent-length: 3\r\ncontent-length: 9\r\n\r\n{}";
+          "POST /identity HTTP/1.1\r\nhost: localhost\r\ncontent-length: 3\r\ncontent-length: 9\r\n\r\n{}";
       assertThat(connection.write(smuggled).readAll()).startsWith("HTTP/1.1 400");
     }
   }
@@ -248,7 +243,7 @@ class HttpProtocolTest {
 
   static String raw(TestUser from, String path, Message message, String text, String more) {
     String body = "{\"text\":\"" + text + "\"}";
-    StringBuilder request = new StringBuilder("POST " + path + " HTTP/1.1\r\nhost: x\r\n");
+    StringBuilder request = new StringBuilder("POST " + path + " HTTP/1.1\r\nhost: localhost\r\n");
     from.headers(message)
         .forEach((name, value) -> request.append(name).append(": ").append(value).append("\r\n"));
     request.append(more).append("content-type: application/json\r\n");

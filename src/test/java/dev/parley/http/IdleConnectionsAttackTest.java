@@ -9,10 +9,10 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** One client opens as many connections as it can, and does nothing with them. */
+/** One client opens as many connections as it can, and leaves them idle. */
 class IdleConnectionsAttackTest {
 
-  private static final String REQUEST = "GET /health/live HTTP/1.1\r\nhost: x\r\n\r\n";
+  private static final String REQUEST = "GET /health/live HTTP/1.1\r\nhost: localhost\r\n\r\n";
 
   private final FaultyStore store = new FaultyStore();
   private final List<RawConnection> open = new ArrayList<>();
@@ -73,7 +73,7 @@ class IdleConnectionsAttackTest {
     try (TestNode node = TestNode.with(store, atMost(10, 10))) {
       TestUser alice = new TestUser(node);
       String path = "/identity/" + alice.address();
-      StringBuilder request = new StringBuilder("GET " + path + " HTTP/1.1\r\nhost: x\r\n");
+      StringBuilder request = new StringBuilder("GET " + path + " HTTP/1.1\r\nhost: localhost\r\n");
       alice
           .requestHeaders("GET", path, "", alice.ts)
           .forEach((name, value) -> request.append(name + ": " + value + "\r\n"));

@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Input that is larger than a node takes: refused before it is kept. */
+/** Input above the limits is refused before it takes memory. */
 class LargeInputAttackTest {
 
   private final FaultyStore store = new FaultyStore();
@@ -69,7 +70,7 @@ class LargeInputAttackTest {
   void headers_have_a_limit() {
     try (RawConnection connection = new RawConnection(node.port())) {
       String large = "x-large: " + "y".repeat(20_000) + "\r\n";
-      connection.tryWrite("GET /node HTTP/1.1\r\nhost: x\r\n" + large + "\r\n");
+      connection.tryWrite("GET /node HTTP/1.1\r\nhost: localhost\r\n" + large + "\r\n");
 
       assertThat(connection.readAll())
           .containsPattern("^HTTP/1.[01] 431")
@@ -80,13 +81,14 @@ class LargeInputAttackTest {
   @Test
   void a_path_has_a_limit() {
     try (RawConnection connection = new RawConnection(node.port())) {
-      connection.tryWrite("GET /" + "y".repeat(20_000) + " HTTP/1.1\r\nhost: x\r\n\r\n");
+      connection.tryWrite("GET /" + "y".repeat(20_000) + " HTTP/1.1\r\nhost: localhost\r\n\r\n");
 
       assertThat(connection.readAll()).containsPattern("^HTTP/1.[01] 414").contains("uri_too_long");
     }
   }
 
   @Test
+  @Tag("slow")
   void many_bodies_at_once_have_a_limit_together() {
     List<RawConnection> senders = new ArrayList<>();
     try {
@@ -109,10 +111,11 @@ class LargeInputAttackTest {
   }
 
   @Test
+  @Tag("slow")
   void thousands_of_requests_in_one_breath_are_answered_one_by_one() {
     try (RawConnection connection = new RawConnection(node.port())) {
-      String last = "GET /node HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n";
-      connection.write("GET /node HTTP/1.1\r\nhost: x\r\n\r\n".repeat(40_000) + last);
+      String last = "GET /node HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\n\r\n";
+      connection.write("GET /node HTTP/1.1\r\nhost: localhost\r\n\r\n".repeat(40_000) + last);
 
       assertThat(connection.readAll().split("HTTP/1.1 200")).hasSize(40_002);
     }
@@ -126,7 +129,7 @@ class LargeInputAttackTest {
   private String head(String length) {
     TestUser user = new TestUser(node);
     String path = "/dialogs/" + user.address() + "/messages";
-    StringBuilder head = new StringBuilder("POST " + path + " HTTP/1.1\r\nhost: x\r\n");
+    StringBuilder head = new StringBuilder("POST " + path + " HTTP/1.1\r\nhost: localhost\r\n");
     user.requestHeaders("POST", path, "", user.ts)
         .forEach((name, value) -> head.append(name).append(": ").append(value).append("\r\n"));
     return head.append("content-type: application/json\r\n")

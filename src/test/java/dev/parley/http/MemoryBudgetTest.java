@@ -114,7 +114,7 @@ class MemoryBudgetTest {
     List<String> closed = new ArrayList<>();
     List<Lease> held = takeAll("ip", "a");
     for (Lease lease : held) {
-      lease.atClient(
+      lease.startTransfer(
           () -> {
             closed.add("closed");
             lease.release();
@@ -124,7 +124,7 @@ class MemoryBudgetTest {
     budget.tick();
     assertThat(closed).isEmpty();
 
-    held.get(0).moved();
+    held.get(0).progress();
     queue("ip", "a");
     budget.tick();
     assertThat(closed).hasSize(1);

@@ -2,6 +2,7 @@ package dev.parley.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.bus.Preview;
 import dev.parley.http.TestUser.Reply;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -12,9 +13,10 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class MessagesApiTest {
 
-  private static TestNode node;
+  @AutoClose private static TestNode node;
 
   private TestUser alice;
   private TestUser bob;
@@ -30,11 +32,6 @@ class MessagesApiTest {
   @BeforeAll
   static void start(@TempDir Path directory) {
     node = TestNode.withStore(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    node.close();
   }
 
   @BeforeEach
@@ -136,6 +133,20 @@ class MessagesApiTest {
     assertThat(message.getString("control")).isEqualTo("AAH/");
     assertThat(message.getInteger("msg_type")).isEqualTo(1);
     assertThat(message.getString("text")).isEmpty();
+  }
+
+  @Test
+  void parts_of_files_are_listed_only_when_asked_for() {
+    alice.control(bob.address(), Message.PART, new byte[] {1});
+    alice.send(bob.address(), "the file");
+
+    assertThat(messages(bob, alice.address(), ""))
+        .extracting(message -> message.getString("text"))
+        .containsExactly("the file");
+    assertThat(messages(bob, alice.address(), "?only=parts"))
+        .extracting(message -> message.getString("control"))
+        .containsExactly("AQ==");
+    assertThat(read(bob, alice.address(), "?only=files").field()).isEqualTo("only");
   }
 
   @Test
@@ -242,6 +253,30 @@ class MessagesApiTest {
   }
 
   @Test
+  void both_users_learn_how_far_the_other_has_read() {
+    String position = alice.send(bob.address(), "hi").json().getString("hlc");
+    assertThat(conversation(alice).containsKey("peer_read")).isFalse();
+    assertThat(read(alice, bob.address(), "").json().containsKey("peer_read")).isFalse();
+
+    bob.mark(alice.address(), Long.parseLong(position));
+    JsonObject read = new JsonObject().put("position", position).put("ts", bob.ts);
+    assertThat(conversation(alice).getJsonObject("peer_read")).isEqualTo(read);
+    assertThat(read(alice, bob.address(), "").json().getJsonObject("peer_read")).isEqualTo(read);
+    assertThat(conversation(bob).containsKey("peer_read")).isFalse();
+  }
+
+  @Test
+  void a_stranger_does_not_learn_what_somebody_reads() {
+    long position = Long.parseLong(alice.send(bob.address(), "hi").json().getString("hlc"));
+    bob.mark(alice.address(), position);
+
+    TestUser stranger = new TestUser(node);
+    stranger.send(bob.address(), "what do you read?");
+    assertThat(conversation(stranger).containsKey("peer_read")).isFalse();
+    assertThat(read(stranger, bob.address(), "").json().containsKey("peer_read")).isFalse();
+  }
+
+  @Test
   void the_inbox_shows_a_preview_and_what_is_unread() {
     alice.send(bob.address(), "👋".repeat(200));
 
@@ -254,8 +289,23 @@ class MessagesApiTest {
     assertThat(line.getBoolean("unread_capped")).isFalse();
     assertThat(line.getJsonObject("last").getString("text")).isEqualTo("👋".repeat(140));
     assertThat(line.getJsonObject("last").fieldNames())
-        .containsExactlyInAnyOrder("msg_id", "author", "ts", "hlc", "msg_type", "text");
+        .containsExactlyInAnyOrder(
+            "msg_id", "author", "ts", "hlc", "msg_type", "text", "control_omitted");
     assertThat(conversation(alice).getInteger("unread")).isZero();
+  }
+
+  @Test
+  void a_preview_has_the_whole_control_or_says_that_it_is_longer() {
+    byte[] control = new byte[Preview.CONTROL_BYTES];
+    alice.control(bob.address(), 1, control);
+    JsonObject last = conversation(bob).getJsonObject("last");
+    assertThat(last.getString("control")).isEqualTo(Base64.getEncoder().encodeToString(control));
+    assertThat(last.getBoolean("control_omitted")).isFalse();
+
+    alice.control(bob.address(), 1, new byte[Preview.CONTROL_BYTES + 1]);
+    last = conversation(bob).getJsonObject("last");
+    assertThat(last.containsKey("control")).isFalse();
+    assertThat(last.getBoolean("control_omitted")).isTrue();
   }
 
   @Test

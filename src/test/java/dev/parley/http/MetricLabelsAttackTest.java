@@ -10,7 +10,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Clients that invent paths, peers that invent names: no new series come of it, or do not last. */
+/** Clients with made-up paths and peers with made-up ids cannot fill the metrics. */
 class MetricLabelsAttackTest {
 
   private final FaultyStore store = new FaultyStore();
@@ -32,10 +32,10 @@ class MetricLabelsAttackTest {
   @Test
   void peers_that_come_and_go_leave_no_series() {
     try (TestNode node = TestNode.with(store, TestNode.options().withInstances(1))) {
-      NetworkMetrics metrics = new NetworkMetrics(node.meters, InstantSource.system());
-      metrics.show(state(false, peers(400, 0).toArray(Peer[]::new)));
+      NetworkMetrics metrics = new NetworkMetrics(node.meters, InstantSource.system(), true);
+      metrics.update(state(false, peers(400, 0).toArray(Peer[]::new)));
       String before = node.meters.scrape();
-      metrics.show(state(false, peers(400, 400).toArray(Peer[]::new)));
+      metrics.update(state(false, peers(400, 400).toArray(Peer[]::new)));
       String after = node.meters.scrape();
 
       assertThat(before.lines()).filteredOn(MetricLabelsAttackTest::isOfPeer).hasSize(4 * 50);
@@ -53,7 +53,7 @@ class MetricLabelsAttackTest {
     for (int i = from; i < from + 50; i++) {
       mallory.call("GET", "/invented" + i, null, Map.of());
       mallory.call("GET", "/dialogs/0xfeed" + i + "/messages", null, Map.of());
-      mallory.call("GET", "/docs/invented" + i, null, Map.of());
+      mallory.call("GET", "/docs/start/invented" + i, null, Map.of());
       mallory.call("INVENTED" + i, "/node", null, Map.of());
       try (RawConnection connection = new RawConnection(node.port())) {
         connection.write("GET /node?invented" + i + " HTTP/1.1\r\nhost: invented\r\n\r\n");

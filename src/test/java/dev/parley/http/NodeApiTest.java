@@ -15,18 +15,15 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** What a node tells anybody of itself. Every answer is held against openapi.json, too. */
+/** The public description of a node. Every response is also checked against openapi.json. */
 class NodeApiTest {
 
-  private final TestNode node = TestNode.with(new FaultyStore(), TestNode.options());
-
-  @AfterEach
-  void close() {
-    node.close();
-  }
+  @AutoClose
+  private final TestNode node =
+      TestNode.with(new FaultyStore(), TestNode.options().withShowPeers(true));
 
   @Test
   void a_node_without_a_peer_to_peer_side_talks_to_nobody() {
@@ -54,6 +51,7 @@ class NodeApiTest {
     assertThat(peer.getInteger("round_trip_ms")).isEqualTo(12);
     assertThat(peer.getDouble("score")).isEqualTo(-3.14);
     assertThat(peer.getJsonArray("mesh")).containsExactly(COMMANDS);
+    assertThat(peer.getInteger("silent_ms")).isEqualTo(20_000);
     assertThat(peer.getString("last_session")).isEqualTo("equal");
   }
 
@@ -73,7 +71,8 @@ class NodeApiTest {
 
   @Test
   void what_was_not_measured_is_null() {
-    Peer unmeasured = new Peer(id(1), "", false, "", -1, Double.NaN, List.of(), List.of(), "");
+    Peer unmeasured =
+        new Peer(id(1), "", 0, false, "", -1, null, Double.NaN, List.of(), 0, List.of(), "");
     node.network().says(state(false, unmeasured));
     JsonObject peer = firstPeer(get());
     assertThat(peer.getValue("round_trip_ms")).isNull();
@@ -87,14 +86,15 @@ class NodeApiTest {
     assertThat(network.getJsonObject("gossip").encode())
         .isEqualTo(
             "{\"published\":10,\"announced\":25,\"received\":40,\"records\":90,\"rejected\":3,"
-                + "\"ignored\":2,\"dropped\":1,\"commit_p50_us\":900,\"commit_p99_us\":4800}");
+                + "\"ignored\":2,\"dropped\":1,\"reconnects\":6,\"commit_p50_us\":900,\"commit_p99_us\":4800}");
     assertThat(network.getJsonObject("sync").encode())
         .isEqualTo(
             "{\"sessions\":30,\"failures\":4,\"equal\":118,\"missing_here\":2,"
                 + "\"missing_there\":5,\"stored\":6,\"refused\":7,\"pushed\":8,\"bytes\":51200,"
                 + "\"round_trips\":61,\"signature_checks\":92}");
     assertThat(network.getJsonObject("discovery").encode())
-        .isEqualTo("{\"known\":4,\"routing_table\":3,\"mode\":\"server\"}");
+        .isEqualTo(
+            "{\"known\":4,\"routing_table\":3,\"mode\":\"server\",\"reachability\":\"reachable\"}");
   }
 
   @Test

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Warning;
 import dev.parley.http.ApiDescription.Operation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -12,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The description says what the node does, and the node does nothing that it does not say. */
+/** The node responds as openapi.json says. */
 class OpenApiAgreementTest {
 
   private final ApiDescription api = new ApiDescription();
@@ -52,8 +55,16 @@ class OpenApiAgreementTest {
   @Test
   void lists_the_codes_that_there_are_and_no_others() {
     Set<String> codes =
-        Stream.of(Code.values()).map(Code::toString).collect(Collectors.toCollection(TreeSet::new));
+        Stream.of(ErrorCode.values())
+            .map(ErrorCode::toString)
+            .collect(Collectors.toCollection(TreeSet::new));
     assertThat(api.codesOf(api.components("responses"))).isEqualTo(codes);
+  }
+
+  @Test
+  void every_code_is_explained_to_authors_of_clients() throws IOException {
+    String page = Files.readString(Path.of("src/main/resources/docs/build/errors.md"));
+    assertThat(ErrorCode.values()).allMatch(code -> page.contains("`" + code + "`"));
   }
 
   @Test
@@ -72,21 +83,6 @@ class OpenApiAgreementTest {
                     .forEach(status -> assertCodes(operation, status)));
   }
 
-  @Test
-  void lists_the_pages_that_there_are_and_no_others() {
-    List<Object> listed =
-        api
-            .components("parameters")
-            .getJsonObject("PageName")
-            .getJsonObject("schema")
-            .getJsonArray("enum")
-            .stream()
-            .toList();
-    List<Object> pages =
-        Documentation.load().stream().<Object>map(Documentation.Article::name).toList();
-    assertThat(listed).containsExactlyInAnyOrderElementsOf(pages);
-  }
-
   private static void assertCodes(Operation operation, String status) {
     boolean probe = operation.path().startsWith("/health/");
     Set<String> codes = operation.codes(status);
@@ -99,6 +95,6 @@ class OpenApiAgreementTest {
   }
 
   private static int statusOf(String code) {
-    return Code.valueOf(code.toUpperCase(ROOT)).status();
+    return ErrorCode.valueOf(code.toUpperCase(ROOT)).status();
   }
 }

@@ -3,6 +3,7 @@ package dev.parley.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.http.ApiDescription.Operation;
+import dev.parley.http.pages.Resources;
 import io.vertx.core.json.JsonObject;
 import io.vertx.json.schema.OutputUnit;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The description that clients are written from: whole in itself, and true to its examples. */
+/** openapi.json is complete, and its examples are valid. */
 class OpenApiTest {
 
   private final ApiDescription api = new ApiDescription();
@@ -139,7 +140,8 @@ class OpenApiTest {
 
   @Test
   void every_signature_in_an_example_is_a_vector() {
-    String vectors = Resources.text("/vectors/protocol-v1.json");
+    String vectors =
+        Resources.text("/vectors/protocol-v1.json") + Resources.text("/vectors/groups.json");
     Set<Object> signatures = new HashSet<>();
     api.walk(
         (place, object) -> {

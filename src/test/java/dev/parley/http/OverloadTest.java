@@ -6,6 +6,10 @@ import static org.awaitility.Awaitility.await;
 import dev.parley.bus.Refusal;
 import dev.parley.http.TestUser.Reply;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Ids;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A node that cannot keep up says so, and when to come back. */
+/** An overloaded node refuses requests, and says when to try again. */
 class OverloadTest {
 
   private final FaultyStore store = new FaultyStore();
@@ -48,11 +52,10 @@ class OverloadTest {
     try (TestNode node = TestNode.with(store, TestNode.options())) {
       TestUser alice = new TestUser(node);
       store.fault.set(Refusal.OVERLOADED);
-      dev.parley.protocol.Bytes nonce = dev.parley.protocol.Bytes.of(new byte[16]);
-      dev.parley.protocol.Hash chat = dev.parley.protocol.Ids.groupChat(alice.address(), nonce);
+      Bytes nonce = Bytes.of(new byte[16]);
+      Hash chat = Ids.groupChat(alice.address(), ChatKind.GROUP, nonce);
 
-      Reply reply =
-          alice.ops(chat, alice.create(chat, nonce, dev.parley.protocol.ChatKind.GROUP, ""));
+      Reply reply = alice.ops(chat, alice.create(chat, nonce, ChatKind.GROUP, ""));
       JsonObject result = reply.json().getJsonArray("results").getJsonObject(0);
       assertThat(reply.status()).isEqualTo(503);
       assertThat(reply.header("retry-after")).isEqualTo("1");
@@ -200,7 +203,7 @@ class OverloadTest {
 
   private static String rawIdentity(TestUser user) {
     String path = "/identity/" + user.address();
-    StringBuilder request = new StringBuilder("GET " + path + " HTTP/1.1\r\nhost: x\r\n");
+    StringBuilder request = new StringBuilder("GET " + path + " HTTP/1.1\r\nhost: localhost\r\n");
     user.requestHeaders("GET", path, "", user.ts)
         .forEach((name, value) -> request.append(name).append(": ").append(value).append("\r\n"));
     return request.append("\r\n").toString();

@@ -3,46 +3,47 @@ package dev.parley.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.http.TestUser.Reply;
+import dev.parley.http.health.Problem;
+import dev.parley.http.pages.Article;
+import dev.parley.http.pages.Documentation;
+import dev.parley.http.pages.Target;
 import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What people see of a node in a browser. */
+/** The pages and files for browsers. */
 class PagesTest {
 
   private static final Pattern LINK = Pattern.compile("(?:href|src)=\"(/[^\"#]*)");
 
-  private static TestNode node;
-
-  @BeforeAll
-  static void start() {
-    node = TestNode.with(new FaultyStore(), TestNode.options());
-  }
-
-  @AfterAll
-  static void stop() {
-    node.close();
-  }
+  @AutoClose
+  private static final TestNode node = TestNode.with(new FaultyStore(), TestNode.options());
 
   @ParameterizedTest
   @CsvSource({
     "/,text/html",
     "/docs,text/html",
-    "/docs/protocol,text/html",
+    "/docs/protocol/records,text/html",
     "/api,text/html",
     "/openapi.json,application/json",
     "/style.css,text/css",
     "/favicon.svg,image/svg+xml",
-    "/api/scalar.js,text/javascript"
+    "/api/scalar.js,text/javascript",
+    "/api/try.js,text/javascript"
   })
   void every_page_is_there_and_says_what_it_is(String path, String type) {
     Reply page = get(path);
@@ -63,9 +64,22 @@ class PagesTest {
     assertThat(again.body()).isEmpty();
   }
 
+  /** New connections go to the event loops in turn. */
+  @ParameterizedTest
+  @ValueSource(strings = {"/api/scalar.js", "/openapi.json"})
+  void each_event_loop_sends_large_pages(String path) throws Exception {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(node.url(path))).timeout(Duration.ofSeconds(30)).build();
+    for (int i = 0; i < 4; i++) {
+      HttpResponse<byte[]> page =
+          HttpClient.newHttpClient().send(request, BodyHandlers.ofByteArray());
+      assertThat(page.body()).hasSizeGreaterThan(32 * 1024);
+    }
+  }
+
   @Test
   void pages_are_packed_for_those_who_can_unpack() {
-    Reply packed = node("/docs/protocol", Map.of("Accept-Encoding", "gzip"));
+    Reply packed = node("/docs/protocol/records", Map.of("Accept-Encoding", "gzip"));
 
     assertThat(packed.header("content-encoding")).isEqualTo("gzip");
   }
@@ -115,13 +129,13 @@ class PagesTest {
         }
       }
     }
-    assertThat(seen).contains("/docs/protocol", "/docs/api", "/api", "/style.css");
+    assertThat(seen).contains("/docs/protocol/records", "/docs/build/client", "/api", "/style.css");
   }
 
   @Test
   void every_anchor_of_the_documentation_leads_somewhere() {
     Pattern anchor = Pattern.compile("href=\"((?:/docs[^\"#]*)?)#([^\"]+)\"");
-    for (Documentation.Article article : Documentation.load()) {
+    for (Article article : Documentation.load(Target.NODE)) {
       Matcher links = anchor.matcher(article.html());
       while (links.find()) {
         String target = links.group(1).isEmpty() ? article.html() : get(links.group(1)).body();
@@ -131,14 +145,38 @@ class PagesTest {
   }
 
   @Test
+  void every_problem_of_a_node_is_explained() {
+    for (Problem.Code code : Problem.Code.values()) {
+      String[] place = code.help().split("#");
+      String page = get(place[0]).body();
+      assertThat(page)
+          .as(code.help())
+          .contains(place.length == 1 ? "<h1" : "id=\"" + place[1] + "\"");
+    }
+  }
+
+  @Test
+  void the_search_index_has_all_pages_and_stays_small() {
+    String index = get("/docs-search.js").body();
+
+    assertThat(index).hasSizeLessThan(1_000_000).startsWith("parleySearch([");
+    assertThat(Documentation.load(Target.NODE))
+        .allMatch(article -> index.contains("\"" + article.title() + "\""));
+  }
+
+  @Test
   void documentation_links_to_its_pages_and_not_to_files() {
-    assertThat(get("/docs").body()).contains("href=\"/docs/protocol\"").doesNotContain(".md\"");
-    assertThat(get("/docs/protocol").body()).contains("aria-current=\"page\"").contains("<table>");
+    assertThat(get("/docs").body())
+        .contains("href=\"/docs/protocol/records\"")
+        .doesNotContain(".md\"");
+    assertThat(get("/docs/protocol/records").body())
+        .contains("aria-current=\"page\"")
+        .contains("<table>");
   }
 
   @Test
   void nothing_is_loaded_from_elsewhere() {
-    for (String path : List.of("/", "/docs", "/docs/protocol", "/api", "/style.css")) {
+    for (String path : List.of("/", "/docs", "/docs/protocol/records", "/api", "/style.css")) {
       assertThat(get(path).body())
           .doesNotContainPattern("(src|href)=\"(https?:)?//[^\"]*\\.(js|css|woff2?|png)")
           .doesNotContain("@import");
@@ -147,13 +185,8 @@ class PagesTest {
 
   @Test
   void an_unknown_page_is_not_found() {
-    assertThat(get("/docs/nothing").code()).isEqualTo("not_found");
-    assertThat(get("/docs/..%2fopenapi").code()).isEqualTo("not_found");
-  }
-
-  @Test
-  void the_front_page_names_the_node() {
-    assertThat(get("/").body()).contains(node.id.toString()).contains("parley.jar chat send");
+    assertThat(get("/docs/start/nothing").code()).isEqualTo("not_found");
+    assertThat(get("/docs/start/..%2f..%2fopenapi").code()).isEqualTo("not_found");
   }
 
   @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** A client that comes under ever new names: the memory for names has a bound. */
+/** A client that changes its key all the time cannot fill the memory of the rate limiter. */
 class RateLimitKeysAttackTest {
 
   private final AtomicLong now = new AtomicLong();

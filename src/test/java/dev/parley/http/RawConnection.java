@@ -8,7 +8,7 @@ import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** A socket, for what no decent client sends. */
+/** A socket for requests that no HTTP client sends. */
 final class RawConnection implements AutoCloseable {
 
   private final Socket socket;

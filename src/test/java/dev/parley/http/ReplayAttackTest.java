@@ -15,7 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What somebody on the way can do with a request that they saw: repeat it, to no effect. */
+/** Somebody who has seen a request repeats it, without effect. */
 class ReplayAttackTest {
 
   private static final BigInteger ORDER =

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A phone lost the answer to a write, and sends the same again an hour later. */
+/** A client that got no response to a write repeats it an hour later. */
 class SendingAgainTest {
 
   private static final Duration HOUR = Duration.ofHours(1);
@@ -152,12 +152,12 @@ class SendingAgainTest {
   }
 
   private Reply leave(MemberOp op) {
-    return alice.call("DELETE", "/groups/" + op.chat() + "/membership", null, alice.headers(op));
+    return alice.leave(op);
   }
 
   private Hash group() {
     Bytes nonce = Bytes.of(new byte[16]);
-    Hash chat = Ids.groupChat(alice.address(), nonce);
+    Hash chat = Ids.groupChat(alice.address(), ChatKind.GROUP, nonce);
     assertThat(alice.ops(chat, alice.create(chat, nonce, ChatKind.GROUP, "T")).status())
         .isEqualTo(202);
     return chat;

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Many connections that send almost nothing: they are closed, and others are served meanwhile. */
+/** Connections that send almost nothing are closed, and others are served meanwhile. */
+@Tag("slow")
 class SlowlorisAttackTest {
 
   private static final HttpOptions OPTIONS =
@@ -48,7 +50,7 @@ class SlowlorisAttackTest {
   void a_second_request_on_a_connection_has_no_more_time_than_the_first() {
     try (TestNode node = TestNode.with(store, OPTIONS);
         RawConnection connection = new RawConnection(node.port())) {
-      connection.write("GET /node HTTP/1.1\r\nhost: x\r\n\r\n");
+      connection.write("GET /node HTTP/1.1\r\nhost: localhost\r\n\r\n");
       assertThat(connection.readAnswer()).startsWith("HTTP/1.1 200");
       connection.write("GET /node HTTP/1.1\r\n");
       drip(connection, "x-slow: y\r\n");
@@ -112,7 +114,7 @@ class SlowlorisAttackTest {
   private static String unfinished(TestNode node) {
     TestUser user = new TestUser(node);
     String path = "/dialogs/" + user.address() + "/messages";
-    StringBuilder head = new StringBuilder("POST " + path + " HTTP/1.1\r\nhost: x\r\n");
+    StringBuilder head = new StringBuilder("POST " + path + " HTTP/1.1\r\nhost: localhost\r\n");
     user.requestHeaders("POST", path, "", user.ts)
         .forEach((name, value) -> head.append(name).append(": ").append(value).append("\r\n"));
     return head.append("content-type: application/json\r\ncontent-length: 1000\r\n\r\n{")

@@ -1,46 +1,63 @@
 package dev.parley.http;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
-import dev.parley.crypto.Secp256k1;
+import dev.parley.bus.Outcome;
+import dev.parley.bus.Outcomes;
+import dev.parley.bus.PeerCommand;
+import dev.parley.bus.Submission;
 import dev.parley.crypto.Signatures;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.node.BlockedLoops;
-import dev.parley.protocol.PeerId;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.NodeId;
+import dev.parley.protocol.SignedRecord;
 import dev.parley.store.Store;
 import dev.parley.store.StoreOptions;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.Message;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** A node's HTTP side over real sockets, before a real store or a faulty one. */
+/** An HTTP server on a free port, with a real store or a faulty one. */
 final class TestNode implements AutoCloseable {
 
   private static final long PATIENCE_SECONDS = 30;
 
-  final PeerId id =
-      PeerId.of(PrivateKey.generate(KeyType.SECP256K1, new SecureRandom()).peerId().bytes());
+  final NodeId id =
+      NodeId.of(PrivateKey.generate(KeyType.SECP256K1, new SecureRandom()).peerId().bytes());
   final PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
   /** How much later than the machine's the clock of the HTTP side is. */
+  /** The newest op that was made for each group. */
+  final Map<Hash, Hash> newestOps = new ConcurrentHashMap<>();
+
   final AtomicReference<Duration> later = new AtomicReference<>(Duration.ZERO);
 
+  private final OperatorOptions operators;
   private final Vertx vertx;
   private BlockedLoops loops;
   private Store store;
-  private HttpRoom room;
+  private HttpService server;
 
-  private TestNode() {
+  private TestNode(OperatorOptions operators) {
+    this.operators = operators;
     vertx = Vertx.vertx(BlockedLoops.options());
     BusCodec.registerAll(vertx.eventBus());
   }
@@ -51,7 +68,11 @@ final class TestNode implements AutoCloseable {
   }
 
   static TestNode withStore(Path directory, HttpOptions options) {
-    TestNode node = new TestNode();
+    return withStore(directory, options, OperatorOptions.NONE);
+  }
+
+  static TestNode withStore(Path directory, HttpOptions options, OperatorOptions operators) {
+    TestNode node = new TestNode(operators);
     node.store = Store.open(StoreOptions.at(directory), InstantSource.system());
     await(node.store.deploy(node.vertx, node.addresses()));
     node.open(options);
@@ -60,7 +81,11 @@ final class TestNode implements AutoCloseable {
 
   /** A node before a store that does what a test tells it to. */
   static TestNode with(FaultyStore store, HttpOptions options) {
-    TestNode node = new TestNode();
+    return with(store, options, OperatorOptions.NONE);
+  }
+
+  static TestNode with(FaultyStore store, HttpOptions options, OperatorOptions operators) {
+    TestNode node = new TestNode(operators);
     store.serve(node.vertx, node.addresses());
     node.open(options);
     return node;
@@ -75,20 +100,43 @@ final class TestNode implements AutoCloseable {
   }
 
   int port() {
-    return room.port();
+    return server.port();
   }
 
   int operationsPort() {
-    return room.operationsPort();
+    return server.operationsPort();
   }
 
   String url(String pathAndQuery) {
     return "http://127.0.0.1:" + port() + pathAndQuery;
   }
 
+  /** The code for the first operator. */
+  String operatorCode() {
+    return server.operatorCode();
+  }
+
   /** A peer-to-peer side beside it. */
   FakeNetwork network() {
     return FakeNetwork.on(vertx, addresses());
+  }
+
+  /** Answers operators' commands in place of a peer-to-peer side. */
+  void peers(Handler<Message<PeerCommand>> answer) {
+    await(vertx.eventBus().consumer(addresses().peers(), answer).completion());
+  }
+
+  /** An event feed beside it. */
+  FakeFeed feed() {
+    return FakeFeed.on(vertx, addresses());
+  }
+
+  /** Stores records as if clients had sent them, and waits until they are stored. */
+  void store(List<SignedRecord> records) {
+    Submission submission = new Submission(records, Submission.Source.LOCAL, false);
+    Outcomes outcomes =
+        await(vertx.eventBus().<Outcomes>request(addresses().writer(), submission)).body();
+    assertThat(outcomes.outcomes()).allMatch(outcome -> outcome.status() == Outcome.Status.STORED);
   }
 
   Vertx vertx() {
@@ -112,7 +160,7 @@ final class TestNode implements AutoCloseable {
 
   private void open(HttpOptions options) {
     warmUp();
-    room = await(HttpRoom.open(vertx, services(options, meters)));
+    server = await(HttpService.open(vertx, services(options, meters)));
     loops = BlockedLoops.watchWork(vertx);
   }
 
@@ -122,6 +170,7 @@ final class TestNode implements AutoCloseable {
         addresses(),
         id,
         new Signatures(Secp256k1.load()),
+        operators,
         () -> Instant.now().plus(later.get()),
         registry,
         "test",
@@ -132,7 +181,7 @@ final class TestNode implements AutoCloseable {
   /** With the first requests, event loops load the classes that they run. */
   private void warmUp() {
     PrometheusMeterRegistry unread = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    room = await(HttpRoom.open(vertx, services(options(), unread)));
+    server = await(HttpService.open(vertx, services(options(), unread)));
     TestUser first = new TestUser(this);
     String path = "/dialogs/" + first.address() + "/messages";
     for (int i = 0; i < 3; i++) {
@@ -140,13 +189,13 @@ final class TestNode implements AutoCloseable {
       first.post(path, "{\"text\":\"forged\"}", first.requestHeaders("POST", path, "", first.ts));
       first.call("GET", "/nothing", null, Map.of());
     }
-    await(room.close());
+    await(server.close());
   }
 
   /** Stops, and fails if an event loop was blocked meanwhile. */
   @Override
   public void close() {
-    await(room.close());
+    await(server.close());
     if (store != null) {
       await(store.undeploy(vertx));
       store.close();

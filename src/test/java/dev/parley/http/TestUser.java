@@ -26,10 +26,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
-/** A client that signs as a stranger would: by the rules, or as a test bends them. */
+/** A client with its own signing code, which a test can make sign wrongly. */
 final class TestUser {
 
   static final HttpClient HTTP =
@@ -55,13 +57,18 @@ final class TestUser {
     }
   }
 
-  final SigningKey key = SigningKey.random();
+  final SigningKey key;
   final TestNode node;
   long ts = System.currentTimeMillis();
   int version = SigningString.PLAIN;
 
   TestUser(TestNode node) {
+    this(node, SigningKey.random());
+  }
+
+  TestUser(TestNode node, SigningKey key) {
     this.node = node;
+    this.key = key;
   }
 
   Address address() {
@@ -118,11 +125,22 @@ final class TestUser {
 
   Reply leave(Hash chat, ChatKind kind) {
     MemberOp op = op(chat, OpType.REMOVE, address(), Role.MEMBER, kind, Bytes.EMPTY, "", ++ts);
-    return call("DELETE", "/groups/" + chat + "/membership", null, headers(op));
+    return leave(op);
+  }
+
+  Reply leave(MemberOp op) {
+    String prev = op.prev().stream().map(Hash::toHex).collect(Collectors.joining(","));
+    String path = "/groups/" + op.chat() + "/membership?prev=" + prev;
+    return call("DELETE", path, null, headers(op));
   }
 
   Reply get(String path) {
     return call("GET", path, null, requestHeaders("GET", path, "", ++ts));
+  }
+
+  /** A request that stores no record, with a body or null. */
+  Reply signed(String method, String path, String body) {
+    return call(method, path, body, requestHeaders(method, path, body == null ? "" : body, ++ts));
   }
 
   Reply ops(Hash chat, JsonObject... ops) {
@@ -214,6 +232,7 @@ final class TestUser {
     return json(op(chat, OpType.SET_TITLE, address(), Role.MEMBER, kind, Bytes.EMPTY, title, ++ts));
   }
 
+  /** An op that names the newest one that anybody has made for this group in the test. */
   MemberOp op(
       Hash chat,
       OpType type,
@@ -223,8 +242,11 @@ final class TestUser {
       Bytes nonce,
       String title,
       long time) {
-    return MemberOp.of(
-        chat, target, type, role, kind, nonce, title, MemberOp.NOT_OBSERVED, unsigned(time));
+    List<Hash> prev =
+        type == OpType.CREATE ? List.of() : List.of(node.newestOps.getOrDefault(chat, chat));
+    MemberOp op = MemberOp.of(chat, target, type, role, kind, nonce, title, prev, unsigned(time));
+    node.newestOps.put(chat, op.key());
+    return op;
   }
 
   JsonObject json(MemberOp op) {
@@ -240,6 +262,9 @@ final class TestUser {
     }
     if (!op.title().isEmpty()) {
       json.put("title", op.title());
+    }
+    if (!op.prev().isEmpty()) {
+      json.put("prev", new JsonArray(op.prev().stream().map(Hash::toHex).toList()));
     }
     json.put("ts", op.signed().originTs()).put("sig_version", version);
     return json.put("sig", signer.apply(SigningString.ofRecord(op)).toHex());

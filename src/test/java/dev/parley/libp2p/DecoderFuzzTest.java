@@ -2,18 +2,21 @@ package dev.parley.libp2p;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.base.Malformed;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Nothing from outside does more to the decoders of keys, names and addresses than be refused: good
  * ones, mutated at random for as long as {@code parley.fuzz.seconds} says.
  */
+@Tag("slow")
 class DecoderFuzzTest {
 
   private static final Duration SEARCH = Duration.ofSeconds(Long.getLong("parley.fuzz.seconds", 1));

@@ -3,6 +3,7 @@ package dev.parley.libp2p;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.FramedStream.Prefix;
 import dev.parley.libp2p.wire.Varint;
 import io.netty.buffer.ByteBuf;

@@ -3,6 +3,7 @@ package dev.parley.libp2p;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import dev.parley.base.Malformed;
 import java.nio.charset.StandardCharsets;
 
 /**

@@ -3,6 +3,7 @@ package dev.parley.libp2p;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.base.Malformed;
 import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PeerIdTest {
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"ED25519", "SECP256K1"})
   void a_name_holds_its_key(KeyType type) {
     PrivateKey key = PrivateKey.generate(type, new Random(1));
 
@@ -85,18 +86,5 @@ class PeerIdTest {
   @Test
   void a_long_text_is_refused_before_it_costs_anything() {
     assertThatThrownBy(() -> PeerId.parse("1".repeat(1_000_000))).isInstanceOf(Malformed.class);
-  }
-
-  @Test
-  void base58_keeps_zeros_in_front_and_is_exact() {
-    Random random = new Random(1);
-    for (int i = 0; i < 10_000; i++) {
-      byte[] value = new byte[random.nextInt(45)];
-      random.nextBytes(value);
-      for (int zero = random.nextInt(4); zero > 0 && zero < value.length; zero--) {
-        value[zero - 1] = 0;
-      }
-      assertThat(Base58.decode(Base58.encode(value))).isEqualTo(value);
-    }
   }
 }

@@ -53,7 +53,7 @@ class VectorsTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"ED25519", "SECP256K1"})
   void signatures_are_those_that_others_make(KeyType type) {
     boolean edwards = type == KeyType.ED25519;
     JsonNode key = VECTORS.get("keys").get(edwards ? "specEd25519" : "specSecp256k1");

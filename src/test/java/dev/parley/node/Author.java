@@ -11,16 +11,18 @@ import dev.parley.protocol.Ids;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
+import dev.parley.protocol.NodeId;
 import dev.parley.protocol.OpType;
-import dev.parley.protocol.PeerId;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.SigningString;
+import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** A user whose signatures are genuine. What it makes is not stamped, as a request has it. */
 public final class Author {
@@ -29,10 +31,10 @@ public final class Author {
   private static final Bytes NONCE = Bytes.of(new byte[Limits.NONCE_BYTES]);
 
   private final SigningKey key;
-  private final PeerId node;
+  private final NodeId node;
 
   /** The user of a number, who writes at a node. */
-  public Author(int number, PeerId node) {
+  public Author(int number, NodeId node) {
     byte[] secret = new byte[32];
     new Random(number).nextBytes(secret);
     secret[0] &= 0x7f;
@@ -58,36 +60,28 @@ public final class Author {
 
   /** The only group that this user creates. */
   public Hash group() {
-    return Ids.groupChat(address(), NONCE);
+    return Ids.groupChat(address(), ChatKind.GROUP, NONCE);
   }
 
   public MemberOp create(String title, long ts) {
-    return op(group(), OpType.CREATE, address(), Role.ADMIN, NONCE, title, ts);
+    return sign(ts, signed -> MemberOp.create(ChatKind.GROUP, NONCE, title, signed));
   }
 
-  public MemberOp add(Hash group, Address target, Role role, long ts) {
-    return op(group, OpType.ADD, target, role, Bytes.EMPTY, "", ts);
+  public MemberOp add(Hash group, Address target, Role role, long ts, MemberOp... prev) {
+    return op(group, OpType.ADD, target, role, ts, prev);
   }
 
-  public MemberOp remove(Hash group, Address target, long ts) {
-    return op(group, OpType.REMOVE, target, Role.MEMBER, Bytes.EMPTY, "", ts);
+  public MemberOp remove(Hash group, Address target, long ts, MemberOp... prev) {
+    return op(group, OpType.REMOVE, target, Role.MEMBER, ts, prev);
   }
 
   private MemberOp op(
-      Hash group, OpType type, Address target, Role role, Bytes nonce, String title, long ts) {
+      Hash group, OpType type, Address target, Role role, long ts, MemberOp... prev) {
+    List<Hash> named = Stream.of(prev).map(MemberOp::key).sorted().toList();
     return sign(
         ts,
         signed ->
-            MemberOp.of(
-                group,
-                target,
-                type,
-                role,
-                ChatKind.GROUP,
-                nonce,
-                title,
-                MemberOp.NOT_OBSERVED,
-                signed));
+            MemberOp.of(group, target, type, role, ChatKind.GROUP, Bytes.EMPTY, "", named, signed));
   }
 
   /** Signs whatever is made of authorship and signature. */

@@ -8,13 +8,14 @@ import dev.parley.bus.Committed;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.Delivery;
 import dev.parley.client.Draft;
+import dev.parley.client.LiveEvent;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
 import dev.parley.crypto.SigningKey;
 import dev.parley.http.HttpOptions;
 import dev.parley.node.cluster.Cluster;
@@ -40,14 +41,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node in two parts, one with the records and one with the clients, over a real cluster. */
+@Tag("slow")
 class ClusterTest {
 
   private static final String LOOPBACK = "127.0.0.1";
@@ -169,13 +174,13 @@ class ClusterTest {
 
   @Test
   void messages_travel_there_and_back() {
-    await(alice.send(to(bob), Draft.text("hello"), Delivery.ACCEPTED));
+    await(alice.send(to(bob), Draft.text("hello"), WriteConcern.ACCEPTED));
     Receipt receipt =
         await(
             alice.send(
                 to(bob),
                 new Draft("Ünïcödé 👋", 0, Bytes.of(new byte[] {0, 1, 2})),
-                Delivery.COMMITTED));
+                WriteConcern.COMMITTED));
 
     assertThat(receipt.status()).isEqualTo("committed");
     assertThat(read(bob, to(alice))).containsExactly("Ünïcödé 👋", "hello");
@@ -187,22 +192,22 @@ class ClusterTest {
 
   @Test
   void groups_work_and_refusals_arrive_as_themselves() {
-    Hash chat = await(alice.createGroup(ChatKind.GROUP, "Café")).chat();
+    Hash chat = await(alice.groups().create(ChatKind.GROUP, "Café")).chat();
     Recipient group = new Recipient.Group(chat);
-    await(alice.add(chat, bob.address(), Role.MEMBER));
-    await(bob.send(group, Draft.text("hello, all"), Delivery.ACCEPTED));
+    await(alice.groups().add(chat, bob.address(), Role.MEMBER));
+    await(bob.send(group, Draft.text("hello, all"), WriteConcern.ACCEPTED));
 
     assertThat(read(alice, group)).containsExactly("hello, all");
-    assertThat(await(alice.members(chat, 10, null)).members())
+    assertThat(await(alice.groups().members(chat, 10, null)).members())
         .extracting(Member::address)
         .containsExactlyInAnyOrder(alice.address(), bob.address());
 
-    ApiException outside = refusal(carol.members(chat, 10, null));
+    ApiException outside = refusal(carol.groups().members(chat, 10, null));
     assertThat(outside.status()).isEqualTo(403);
     assertThat(outside.code()).isEqualTo("not_member");
-    assertThat(refusal(bob.setTitle(chat, "Mine")).code()).isEqualTo("not_admin");
-    await(bob.leave(chat));
-    assertThat(refusal(bob.send(group, Draft.text("still?"), Delivery.ACCEPTED)).code())
+    assertThat(refusal(bob.groups().setTitle(chat, "Mine")).code()).isEqualTo("not_admin");
+    await(bob.groups().leave(chat));
+    assertThat(refusal(bob.send(group, Draft.text("still?"), WriteConcern.ACCEPTED)).code())
         .isEqualTo("not_member");
   }
 
@@ -210,7 +215,7 @@ class ClusterTest {
   void a_group_that_is_none_is_refused() {
     Hash nowhere = Hash.parse("ab".repeat(32));
 
-    assertThat(refusal(alice.members(nowhere, 10, null)).status()).isEqualTo(403);
+    assertThat(refusal(alice.groups().members(nowhere, 10, null)).status()).isEqualTo(403);
   }
 
   @Test
@@ -232,10 +237,25 @@ class ClusterTest {
             .<Committed>consumer(
                 front.addresses().committed(), event -> told.complete(event.body()))
             .completion());
-    Receipt sent = await(carol.send(to(bob), Draft.text("news"), Delivery.ACCEPTED));
+    Receipt sent = await(carol.send(to(bob), Draft.text("news"), WriteConcern.ACCEPTED));
 
     assertThat(told.get(30, TimeUnit.SECONDS).records())
         .anyMatch(record -> record.key().equals(sent.key()));
+  }
+
+  @Test
+  void events_travel_to_a_client_that_listens() throws Exception {
+    BlockingQueue<LiveEvent> told = new LinkedBlockingQueue<>();
+    bob.events().handler(told::add);
+    assertThat(told.poll(30, TimeUnit.SECONDS)).isInstanceOf(LiveEvent.Ready.class);
+
+    for (String text : List.of("one", "two")) {
+      await(alice.send(to(bob), Draft.text(text), WriteConcern.ACCEPTED));
+      assertThat(told.poll(30, TimeUnit.SECONDS))
+          .isInstanceOfSatisfying(
+              LiveEvent.NewMessage.class,
+              event -> assertThat(event.message().text()).isEqualTo(text));
+    }
   }
 
   @Test
@@ -257,7 +277,7 @@ class ClusterTest {
     URI url = URI.create("http://" + LOOPBACK + ":" + alone.httpPort());
     ParleyClient dave = ParleyClient.create(serving, ClientOptions.of(url, SigningKey.random()));
 
-    ApiException refusal = refusal(dave.send(to(bob), Draft.text("?"), Delivery.ACCEPTED));
+    ApiException refusal = refusal(dave.send(to(bob), Draft.text("?"), WriteConcern.ACCEPTED));
 
     assertThat(refusal.status()).isEqualTo(503);
     await(dave.close().eventually(alone::close));

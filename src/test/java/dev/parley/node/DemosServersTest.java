@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bridge.demos.SocketOptions;
 import dev.parley.bridge.demos.TestSocket;
-import dev.parley.bridge.demos.l2ps.L2psOptions;
-import dev.parley.bridge.demos.l2ps.L2psOptions.Network;
-import dev.parley.bridge.demos.signaling.SignalingOptions;
+import dev.parley.bridge.demos.l2ps.L2psServerOptions;
+import dev.parley.bridge.demos.l2ps.L2psServerOptions.Network;
+import dev.parley.bridge.demos.signaling.SignalingServerOptions;
 import dev.parley.http.HttpOptions;
 import dev.parley.libp2p.Multiaddr;
 import io.vertx.core.Vertx;
@@ -47,14 +47,14 @@ class DemosServersTest {
   }
 
   private ParleyOptions options(String name, Set<NodeRole> roles) {
-    SignalingOptions signaling = SignalingOptions.DEFAULT;
+    SignalingServerOptions signaling = SignalingServerOptions.DEFAULT;
     return ParleyOptions.at(directory.resolve(name))
         .withRoles(roles)
         .withHttp(HttpOptions.defaults().listenOn("127.0.0.1", 0).withInstances(1))
         .withNetwork(
             NetworkOptions.DEFAULT.withListen(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0"))))
         .withDemos(
-            DemosOptions.DEFAULT.withSignaling(
+            DemosServerOptions.DEFAULT.withSignaling(
                 signaling.withSockets(signaling.sockets().listenOn("127.0.0.1", 0))));
   }
 
@@ -106,7 +106,7 @@ class DemosServersTest {
 
   @Test
   void both_servers_share_one_mail() {
-    SocketOptions anywhere = L2psOptions.DEFAULT.sockets().listenOn("127.0.0.1", 0);
+    SocketOptions anywhere = L2psServerOptions.DEFAULT.sockets().listenOn("127.0.0.1", 0);
     ParleyOptions options = options("a", Set.of(NodeRole.DEMOS_SIGNALING, NodeRole.DEMOS_L2PS));
     Parley node =
         Parley.create(
@@ -115,7 +115,7 @@ class DemosServersTest {
                     options
                         .demos()
                         .withL2ps(
-                            L2psOptions.DEFAULT
+                            L2psServerOptions.DEFAULT
                                 .withSockets(anywhere)
                                 .withNetworks(List.of(new Network("one", Set.of()))))))
             .await();

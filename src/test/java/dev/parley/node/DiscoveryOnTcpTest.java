@@ -24,6 +24,7 @@ import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,11 +69,13 @@ class DiscoveryOnTcpTest {
     return done.get(30, TimeUnit.SECONDS);
   }
 
-  private static Isolation watch(Host host, List<Multiaddr> bootstrap) throws Exception {
-    return on(host, () -> Isolation.watch(host, BootstrapPeers.start(host, bootstrap), 1_200));
+  private static IsolationWarning watch(Host host, List<Multiaddr> bootstrap) throws Exception {
+    return on(
+        host, () -> IsolationWarning.watch(host, BootstrapPeers.start(host, bootstrap), 1_200));
   }
 
-  private static void awaitWarning(Host host, Isolation isolation, Code code, String... words) {
+  private static void awaitWarning(
+      Host host, IsolationWarning isolation, Code code, String... words) {
     Awaitility.await()
         .atMost(Duration.ofSeconds(30))
         .untilAsserted(
@@ -86,6 +89,7 @@ class DiscoveryOnTcpTest {
   }
 
   @Test
+  @Tag("slow")
   void when_a_bootstrap_peer_has_lost_its_key_both_sides_say_so() throws Exception {
     Host before = host();
     Multiaddr address = before.addresses().get(0);
@@ -95,8 +99,8 @@ class DiscoveryOnTcpTest {
     Host other = host();
     String newId = after.peerId().toString();
 
-    Isolation there = watch(after, List.of());
-    Isolation here = watch(other, List.of(address.withPeer(before.peerId())));
+    IsolationWarning there = watch(after, List.of());
+    IsolationWarning here = watch(other, List.of(address.withPeer(before.peerId())));
 
     awaitWarning(other, here, Code.WRONG_PEER, oldId, newId, "p2p.bootstrap");
     awaitWarning(other, here, Code.NO_PEERS, "p2p.bootstrap");

@@ -6,6 +6,7 @@ import dev.parley.bus.Warning;
 import dev.parley.bus.Warning.Code;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.autonat.AutoNat.Reachability;
 import dev.parley.libp2p.kad.KademliaMode;
 import dev.parley.libp2p.mdns.TestLan;
 import dev.parley.libp2p.sim.Cluster;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,7 +52,7 @@ class DiscoveryTest {
             () -> Future.succeededFuture(lan.join(node.ip()))));
   }
 
-  private DiscoveryStats stats(int index) {
+  private Discovery.Stats stats(int index) {
     return discoveries.get(index).stats();
   }
 
@@ -161,7 +163,7 @@ class DiscoveryTest {
   @Test
   void a_bootstrap_peer_that_has_too_many_is_spared_by_those_who_have_others() {
     start(2, options -> options.withKademlia(false).withRememberPeers(false));
-    cluster.onStart(other -> {}).start(Acquaintances.ENOUGH);
+    cluster.onStart(other -> {}).start(ConnectionSummary.ENOUGH);
     for (int i = 2; i < cluster.size(); i++) {
       cluster.connect(cluster.node(1), cluster.node(i));
     }
@@ -180,8 +182,10 @@ class DiscoveryTest {
     start(5, options -> options.withKademlia(false));
     cluster.run(10 * MINUTE);
 
-    assertThat(stats(0)).isEqualTo(new DiscoveryStats(4, 4, 0, 0, 0, 0, null));
-    assertThat(stats(4)).isEqualTo(new DiscoveryStats(1, 1, 1, 1, 1, 0, null));
+    assertThat(stats(0))
+        .isEqualTo(new Discovery.Stats(4, 4, 0, 0, 0, 0, null, Reachability.UNKNOWN));
+    assertThat(stats(4))
+        .isEqualTo(new Discovery.Stats(1, 1, 1, 1, 1, 0, null, Reachability.UNKNOWN));
   }
 
   /** The others remember nobody, so whoever comes back has to come by himself. */
@@ -248,6 +252,7 @@ class DiscoveryTest {
   }
 
   @Test
+  @Tag("slow")
   void halves_of_a_divided_network_grow_together() {
     start(6, options -> options);
     cluster.until("all know all", MINUTE, this::allKnowAll);
@@ -308,7 +313,7 @@ class DiscoveryTest {
   void whoever_is_surrounded_by_a_crowd_goes_on_looking() {
     start(10, options -> options.withRememberPeers(false));
     cluster.run(MINUTE);
-    cluster.onStart(crowd -> {}).start(Acquaintances.ENOUGH);
+    cluster.onStart(crowd -> {}).start(ConnectionSummary.ENOUGH);
     for (int i = 10; i < cluster.size(); i++) {
       cluster.connect(cluster.node(i), cluster.node(9));
     }
@@ -319,7 +324,7 @@ class DiscoveryTest {
     }
     cluster.run(2 * MINUTE);
 
-    assertThat(stats(9).dialled()).isGreaterThanOrEqualTo(Acquaintances.ENOUGH_DIALLED);
+    assertThat(stats(9).dialled()).isGreaterThanOrEqualTo(ConnectionSummary.ENOUGH_DIALLED);
   }
 
   @Test

@@ -22,7 +22,7 @@ class HostPortTest {
         ":3000",
         "localhost",
         "localhost:",
-        "localhost:x",
+        "localhost: localhost",
         "localhost:65536",
         "localhost:999999",
         "::1:3000",

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.parley.bridge.demos.SocketLimits;
 import dev.parley.bridge.demos.SocketOptions;
-import dev.parley.bridge.demos.signaling.SignalingOptions;
+import dev.parley.bridge.demos.signaling.SignalingServerOptions;
 import dev.parley.crypto.HexSecretFile;
 import dev.parley.http.HttpOptions.OperationsListener;
 import dev.parley.http.RateLimit;
@@ -137,6 +137,8 @@ class NodeConfigTest {
             ip_rate = 11
             ip_burst = 12
             ip_connections = 51
+            address_streams = 52
+            ip_streams = 53
             [p2p]
             listen = ["/ip4/10.0.0.1/tcp/20", "/ip6/::/tcp/0"]
             announce = ["/dns4/a.example/tcp/21"]
@@ -208,6 +210,8 @@ class NodeConfigTest {
     assertThat(options.http().limits().inFlight()).isEqualTo(4);
     assertThat(options.http().limits().connections()).isEqualTo(50);
     assertThat(options.http().limits().connectionsPerIp()).isEqualTo(51);
+    assertThat(options.http().streams().perUser()).isEqualTo(52);
+    assertThat(options.http().streams().perIp()).isEqualTo(53);
     assertThat(options.http().limits().bodyBytes()).isEqualTo(5 * 1024);
     assertThat(options.http().limits().idle()).isEqualTo(Duration.ofSeconds(6));
     assertThat(options.http().limits().request()).isEqualTo(Duration.ofMinutes(7));
@@ -230,7 +234,7 @@ class NodeConfigTest {
     assertThat(options.store().retention()).isEqualTo(Duration.ofDays(19));
   }
 
-  private static SignalingOptions everySignalingSetting() {
+  private static SignalingServerOptions everySignalingSetting() {
     SocketLimits limits =
         SocketLimits.DEFAULT
             .withMessageBytes(33 << 10)
@@ -241,9 +245,9 @@ class NodeConfigTest {
                 Duration.ofSeconds(40),
                 SocketLimits.DEFAULT.patience(),
                 SocketLimits.DEFAULT.arrival());
-    return new SignalingOptions(
+    return new SignalingServerOptions(
         new SocketOptions("::1", 30, true, limits),
-        SignalingOptions.RegisterMode.STRICT,
+        SignalingServerOptions.RegisterMode.STRICT,
         false,
         32,
         true);

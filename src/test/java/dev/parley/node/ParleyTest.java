@@ -5,19 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Delivery;
 import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
 import dev.parley.crypto.SigningKey;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.HttpOptions.OperationsListener;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
-import dev.parley.libp2p.keys.KeyFile;
+import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
 import io.vertx.core.AbstractVerticle;
@@ -33,6 +33,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +43,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,6 +55,7 @@ class ParleyTest {
 
   private static final NetworkOptions LOCAL =
       NetworkOptions.DEFAULT.withListen(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0")));
+  private static final String POLICY = "content-security-policy";
   private static final SigningKey ALICE = SigningKey.random();
   private static final SigningKey BOB = SigningKey.random();
 
@@ -109,7 +112,8 @@ class ParleyTest {
   private Receipt send(Parley node, String text) {
     ParleyClient alice = client(node, ALICE);
     Recipient bob = new Recipient.Peer(BOB.address());
-    return await(alice.send(bob, Draft.text(text), Delivery.COMMITTED).eventually(alice::close));
+    return await(
+        alice.send(bob, Draft.text(text), WriteConcern.COMMITTED).eventually(alice::close));
   }
 
   private List<String> read(Parley node) {
@@ -183,16 +187,40 @@ class ParleyTest {
                       router.post().handler(RoutingContext::next);
                     }));
 
-    assertThat(get(node, "/hello")).isEqualTo("hello");
-    assertThat(get(node, "/node")).contains(node.peerId().toString());
+    assertThat(get(node, "/hello").body()).isEqualTo("hello");
+    assertThat(get(node, "/node").body()).contains(node.peerId().toString());
     send(node, "through the router");
     assertThat(read(node)).containsExactly("through the router");
   }
 
-  private static String get(Parley node, String path) throws Exception {
+  @Test
+  void pages_of_the_embedding_program_do_not_reach_what_the_web_client_keeps() throws Exception {
+    Parley node =
+        create(
+            options("pages")
+                .withRoutes(
+                    router ->
+                        router
+                            .get("/hello")
+                            .handler(
+                                context ->
+                                    context
+                                        .response()
+                                        .putHeader(POLICY, "script-src 'self'")
+                                        .end("hello"))));
+
+    assertThat(get(node, "/hello").headers().allValues(POLICY))
+        .contains("script-src 'self'")
+        .anyMatch(policy -> policy.startsWith("sandbox") && !policy.contains("same-origin"));
+    assertThat(get(node, "/").headers().allValues(POLICY))
+        .singleElement(InstanceOfAssertFactories.STRING)
+        .doesNotContain("sandbox");
+  }
+
+  private static HttpResponse<String> get(Parley node, String path) throws Exception {
     URI uri = URI.create("http://127.0.0.1:" + node.httpPort() + path);
     HttpRequest request = HttpRequest.newBuilder(uri).build();
-    return HttpClient.newHttpClient().send(request, BodyHandlers.ofString()).body();
+    return HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
   }
 
   private static void assertClosed(int port) {
@@ -219,10 +247,10 @@ class ParleyTest {
     Parley node = create(options("a"));
     ParleyClient alice = client(node, ALICE);
     Recipient bob = new Recipient.Peer(BOB.address());
-    await(alice.send(bob, Draft.text("first"), Delivery.ACCEPTED));
+    await(alice.send(bob, Draft.text("first"), WriteConcern.ACCEPTED));
     List<Future<Receipt>> sent =
         java.util.stream.IntStream.range(0, 200)
-            .mapToObj(i -> alice.send(bob, Draft.text("number " + i), Delivery.ACCEPTED))
+            .mapToObj(i -> alice.send(bob, Draft.text("number " + i), WriteConcern.ACCEPTED))
             .toList();
     await(node.close());
     await(Future.join(sent).otherwiseEmpty());
@@ -353,7 +381,7 @@ class ParleyTest {
   @Test
   void a_key_that_records_cannot_name_is_refused() throws IOException {
     Path key = options("a").keyFile();
-    KeyFile.create(key, PrivateKey.generate(KeyType.ED25519, new Random(1)));
+    HostKeyFile.create(key, PrivateKey.generate(KeyType.ED25519, new Random(1)));
 
     assertThat(failure(options("a"))).startsWith("cannot use the node's key: " + key);
   }
@@ -403,7 +431,8 @@ class ParleyTest {
                 .withClock(() -> then));
 
     Receipt receipt =
-        await(alice.send(new Recipient.Peer(BOB.address()), Draft.text("x"), Delivery.ACCEPTED));
+        await(
+            alice.send(new Recipient.Peer(BOB.address()), Draft.text("x"), WriteConcern.ACCEPTED));
 
     assertThat(Hlc.physicalMs(receipt.hlc())).isEqualTo(then.toEpochMilli());
   }

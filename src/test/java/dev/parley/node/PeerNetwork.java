@@ -1,14 +1,14 @@
 package dev.parley.node;
 
+import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.bus.Outcome;
 import dev.parley.bus.PeerClocks;
 import dev.parley.bus.Query;
 import dev.parley.bus.Submission.Source;
-import dev.parley.bus.SyncFound;
+import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
-import dev.parley.crypto.Secp256k1;
 import dev.parley.crypto.Signatures;
-import dev.parley.gossip.Gossip;
+import dev.parley.gossip.RecordGossip;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.PubSub;
@@ -21,12 +21,12 @@ import dev.parley.libp2p.sim.VirtualTime;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.PeerId;
+import dev.parley.protocol.NodeId;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
-import dev.parley.replica.Cores;
-import dev.parley.replica.Intake;
 import dev.parley.replica.RecordStore;
+import dev.parley.replica.RecordVerifier;
+import dev.parley.replica.WorkerPool;
 import dev.parley.store.InlineStore;
 import dev.parley.store.Store;
 import dev.parley.store.StoreOptions;
@@ -109,7 +109,7 @@ public final class PeerNetwork implements AutoCloseable {
 
   /** The topics of a stranger who finds everything valid. */
   public static List<Topic> tattle(Host stranger, String... topics) {
-    PubSub pubsub = GossipSub.start(stranger, GOSSIP.withMessageId(Gossip::messageId));
+    PubSub pubsub = GossipSub.start(stranger, GOSSIP.withMessageId(RecordGossip::messageId));
     return Stream.of(topics)
         .map(topic -> pubsub.join(topic, TopicOptions.DEFAULT.withMaxMessageSize(1 << 20)))
         .toList();
@@ -144,11 +144,11 @@ public final class PeerNetwork implements AutoCloseable {
   }
 
   /** One node. */
-  public final class Peer implements RecordStore, Cores {
+  public final class Peer implements RecordStore, WorkerPool {
 
     private final Host host;
     private final InlineStore store;
-    private final Intake intake;
+    private final RecordVerifier verifier;
     private final Peers peers;
     private long aheadMs;
 
@@ -161,8 +161,9 @@ public final class PeerNetwork implements AutoCloseable {
                   () -> Instant.ofEpochMilli(nowMs()),
                   () -> TimeUnit.MILLISECONDS.toNanos(loop.now()))
               .inline();
-      intake = new Intake(seam.apply(this), new Signatures(Secp256k1.load()), this);
-      peers = Peers.prepare(host, intake, GOSSIP, syncing);
+      verifier = new RecordVerifier(seam.apply(this), new Signatures(Secp256k1.load()), this);
+      peers = Peers.prepare(host, verifier, GOSSIP, syncing);
+      peers.sync().start();
     }
 
     public Host host() {
@@ -170,16 +171,16 @@ public final class PeerNetwork implements AutoCloseable {
     }
 
     /** This node, as records name it. */
-    public PeerId name() {
-      return PeerId.of(host.peerId().bytes());
+    public NodeId name() {
+      return NodeId.of(host.peerId().bytes());
     }
 
     public Peers peers() {
       return peers;
     }
 
-    public Intake intake() {
-      return intake;
+    public RecordVerifier verifier() {
+      return verifier;
     }
 
     /** A user of this node. */
@@ -206,10 +207,10 @@ public final class PeerNetwork implements AutoCloseable {
     /** All records of a domain as they are encoded; equal replicas are equal here. */
     public List<Bytes> export(Domain domain) {
       List<Integer> buckets = IntStream.range(0, 1 << 16).boxed().toList();
-      SyncFound.Items items = answer(new SyncQuery.Items(domain, buckets, 0));
+      SyncAnswer.Items items = answer(new SyncQuery.Items(domain, buckets, 0));
       List<Hash> keys =
           items.items().stream().map(item -> Hash.of(Arrays.copyOf(item, Hash.LENGTH))).toList();
-      SyncFound.Records found = answer(new SyncQuery.ByKey(domain, keys, Integer.MAX_VALUE));
+      SyncAnswer.Records found = answer(new SyncQuery.ByKey(domain, keys, Integer.MAX_VALUE));
       return found.records().stream().map(Bytes::of).toList();
     }
 
@@ -226,9 +227,9 @@ public final class PeerNetwork implements AutoCloseable {
 
     @Override
     @SuppressWarnings("unchecked")
-    public <T> Future<T> ask(Query query) {
+    public <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query) {
       try {
-        return Future.succeededFuture((T) store.answer(query));
+        return Future.succeededFuture((A) store.answer(query));
       } catch (RuntimeException e) {
         return Future.failedFuture(e);
       }
@@ -246,7 +247,7 @@ public final class PeerNetwork implements AutoCloseable {
 
     @Override
     public long cutoffMs() {
-      return this.<SyncFound.Cutoff>answer(new SyncQuery.Cutoff()).cutoffMs();
+      return this.<SyncAnswer.Cutoff>answer(new SyncQuery.Cutoff()).cutoffMs();
     }
 
     @Override

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.bus.MembersPage;
 import dev.parley.bus.Query;
 import dev.parley.node.PeerNetwork.Peer;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +27,10 @@ class RemovedAdminAttackTest {
   private Peer honest;
   private Peer accomplice;
   private Author alice;
+  private Author bob;
   private Author mallory;
+  private MemberOp appointment;
+  private MemberOp removal;
 
   @BeforeEach
   void start() {
@@ -35,15 +38,15 @@ class RemovedAdminAttackTest {
     honest = network.peer(0);
     accomplice = network.peer(1);
     alice = honest.author(1);
+    bob = honest.author(2);
     mallory = accomplice.author(666);
-    honest.write(alice.create("a group", network.nowMs()));
-    network.run(1_000);
-    honest.write(alice.add(alice.group(), mallory.address(), Role.ADMIN, network.nowMs()));
-    network.run(1_000);
-    assertThat(members()).isEqualTo(2);
-    honest.write(alice.remove(alice.group(), mallory.address(), network.nowMs()));
-    network.run(1_000);
-    assertThat(members()).isEqualTo(1);
+    MemberOp create = written(alice.create("a group", network.nowMs()));
+    MemberOp admin = written(add(alice, bob, create));
+    appointment = written(add(alice, mallory, admin));
+    assertThat(members())
+        .containsExactlyInAnyOrder(alice.address(), bob.address(), mallory.address());
+    removal = written(remove(alice, mallory, appointment));
+    assertThat(members()).containsExactlyInAnyOrder(alice.address(), bob.address());
   }
 
   @AfterEach
@@ -52,61 +55,84 @@ class RemovedAdminAttackTest {
   }
 
   @Test
-  void to_add_oneself_again_has_no_effect_anywhere() {
-    evade(mallory, network.nowMs());
-    assertThat(members()).isEqualTo(1);
-    theReplicasAgree();
+  void to_add_oneself_again_has_no_effect() {
+    spread(add(mallory, mallory, removal));
+    assertNothingChanged();
   }
 
   @Test
-  void to_add_an_accomplice_has_no_effect_anywhere() {
-    evade(accomplice.author(667), network.nowMs());
-    assertThat(members()).isEqualTo(1);
-    theReplicasAgree();
-  }
-
-  @Test
-  void to_remove_who_removed_it_has_no_effect_anywhere() {
-    spread(mallory.remove(alice.group(), alice.address(), network.nowMs()));
-    assertThat(members()).isEqualTo(1);
-    theReplicasAgree();
-  }
-
-  /** Nobody can prove that it was not so, but a remaining admin has the last word. */
-  @Test
-  void whom_it_backdates_can_be_removed_for_good() {
+  void to_pretend_not_to_know_of_the_removal_has_no_effect() {
     Author friend = accomplice.author(667);
-    evade(friend, network.nowMs() - 1_500);
-    assertThat(members()).isEqualTo(2);
-    honest.write(alice.remove(alice.group(), friend.address(), network.nowMs()));
-    network.run(20_000);
-    assertThat(members()).isEqualTo(1);
-    evade(friend, network.nowMs());
-    assertThat(members()).isEqualTo(1);
-    theReplicasAgree();
+    MemberOp friendly = add(mallory, friend, appointment);
+    spread(friendly, remove(mallory, bob, appointment), add(friend, mallory, friendly));
+    assertNothingChanged();
   }
 
-  private void evade(Author added, long ts) {
-    spread(mallory.add(alice.group(), added.address(), Role.ADMIN, ts));
+  @Test
+  void whom_it_backdates_gets_no_membership() {
+    long before = network.nowMs() - 1_500;
+    Author friend = accomplice.author(667);
+    spread(mallory.add(alice.group(), friend.address(), Role.ADMIN, before, appointment));
+    assertNothingChanged();
+  }
+
+  @Test
+  void to_leave_again_makes_nothing_void_and_nothing_valid() {
+    MemberOp add = add(mallory, accomplice.author(667), appointment);
+    spread(add, remove(mallory, mallory, add));
+    assertNothingChanged();
+  }
+
+  @Test
+  void an_admin_who_names_void_ops_does_not_make_them_count() {
+    MemberOp add = add(mallory, accomplice.author(667), appointment);
+    spread(add);
+    spread(bob.add(alice.group(), bob.address(), Role.ADMIN, network.nowMs(), add, removal));
+    assertNothingChanged();
+  }
+
+  @Test
+  void a_node_that_sends_the_removal_with_another_stamp_brings_nobody_back() {
+    long ts = removal.signed().originTs();
+    accomplice.hold(List.of(removal.stamped(ts - 30_000 << 16)));
+    network.run(60_000);
+    assertNothingChanged();
+  }
+
+  private MemberOp add(Author admin, Author target, MemberOp... prev) {
+    return admin.add(alice.group(), target.address(), Role.ADMIN, network.nowMs(), prev);
+  }
+
+  private MemberOp remove(Author admin, Author target, MemberOp... prev) {
+    return admin.remove(alice.group(), target.address(), network.nowMs(), prev);
+  }
+
+  private MemberOp written(MemberOp op) {
+    honest.write(op);
+    network.run(1_000);
+    return op;
   }
 
   /** Past the checks that an honest node makes of a client's request. */
-  private void spread(MemberOp op) {
-    accomplice.hold(
-        List.of(
-            op.type() == OpType.REMOVE
-                ? op.stamped(Author.stamped(op).hlc(), 0)
-                : Author.stamped(op)));
+  private void spread(MemberOp... ops) {
+    accomplice.hold(List.of(ops).stream().map(Author::stamped).toList());
     network.run(60_000);
   }
 
-  private int members() {
-    Query query = new Query.Members(alice.address(), alice.group(), 10, null);
-    return network.peer(2).<MembersPage>answer(query).members().size();
+  private List<Address> members() {
+    return members(2);
   }
 
-  private void theReplicasAgree() {
-    for (int node = 1; node < NODES; node++) {
+  private List<Address> members(int node) {
+    Query query = new Query.Members(alice.address(), alice.group(), 10, null);
+    return network.peer(node).<MembersPage>answer(query).members().stream()
+        .map(MembersPage.Member::address)
+        .toList();
+  }
+
+  private void assertNothingChanged() {
+    for (int node = 0; node < NODES; node++) {
+      assertThat(members(node)).containsExactlyInAnyOrder(alice.address(), bob.address());
       assertThat(network.peer(node).export(Domain.MEMBERS))
           .isEqualTo(honest.export(Domain.MEMBERS));
     }

@@ -2,6 +2,7 @@ package dev.parley.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -79,7 +80,7 @@ class AdmissionTest {
                   ChatKind.GROUP,
                   Bytes.EMPTY,
                   "",
-                  MemberOp.NOT_OBSERVED,
+                  List.of(random.hash()),
                   signed);
           case IDENTITY -> Identity.of(Bytes.EMPTY, signed);
           case READS -> ReadMark.of(random.hash(), 1, signed);

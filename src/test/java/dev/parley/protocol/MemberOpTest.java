@@ -1,14 +1,15 @@
 package dev.parley.protocol;
 
-import static dev.parley.protocol.MemberOp.NOT_OBSERVED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.base.Malformed;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class MemberOpTest {
 
@@ -19,93 +20,107 @@ class MemberOpTest {
 
   @Test
   void a_create_needs_a_nonce_of_16_bytes() {
-    assertThatCode(() -> op(OpType.CREATE, ChatKind.GROUP, NONCE, "", NOT_OBSERVED, 100))
+    assertThatCode(() -> MemberOp.create(ChatKind.GROUP, NONCE, "", signed))
         .doesNotThrowAnyException();
-    refused("nonce", OpType.CREATE, ChatKind.GROUP, Bytes.EMPTY, "", NOT_OBSERVED);
-    refused("nonce", OpType.CREATE, ChatKind.GROUP, Bytes.of(new byte[15]), "", NOT_OBSERVED);
-    refused("nonce", OpType.CREATE, ChatKind.GROUP, Bytes.of(new byte[17]), "", NOT_OBSERVED);
+    for (int length : new int[] {0, 15, 17}) {
+      refused("nonce", () -> MemberOp.create(ChatKind.GROUP, bytes(length), "", signed));
+    }
   }
 
   @ParameterizedTest
   @EnumSource(value = OpType.class, mode = EnumSource.Mode.EXCLUDE, names = "CREATE")
   void no_other_op_has_a_nonce(OpType type) {
-    refused("nonce", type, ChatKind.GROUP, NONCE, "", type == OpType.REMOVE ? 1 : NOT_OBSERVED);
+    refused("nonce", () -> op(type, ChatKind.GROUP, NONCE, "", prev(1)));
   }
 
-  @ParameterizedTest
-  @EnumSource(OpType.class)
-  void a_dialog_has_no_members(OpType type) {
-    refused("kind", type, ChatKind.DM, Bytes.EMPTY, "", NOT_OBSERVED);
+  @Test
+  void a_dialog_has_no_members() {
+    refused("kind", () -> op(OpType.ADD, ChatKind.DM, Bytes.EMPTY, "", prev(1)));
+    refused("kind", () -> MemberOp.create(ChatKind.DM, NONCE, "", signed));
   }
 
   @Test
   void a_title_at_the_limit_is_allowed_and_a_byte_more_is_not() {
     String full = "é".repeat(Limits.TITLE_BYTES / 2);
 
-    assertThatCode(() -> op(OpType.SET_TITLE, ChatKind.GROUP, Bytes.EMPTY, full, NOT_OBSERVED, 100))
-        .doesNotThrowAnyException();
-    refused("title", OpType.SET_TITLE, ChatKind.GROUP, Bytes.EMPTY, full + "x", NOT_OBSERVED);
+    assertThatCode(() -> title(full)).doesNotThrowAnyException();
+    refused("title", () -> title(full + "x"));
   }
 
   @Test
   void half_a_surrogate_pair_is_no_title() {
-    refused("title", OpType.SET_TITLE, ChatKind.GROUP, Bytes.EMPTY, "\ud800", NOT_OBSERVED);
-  }
-
-  @Test
-  void adds_and_removes_have_no_title() {
-    refused("title", OpType.ADD, ChatKind.GROUP, Bytes.EMPTY, "x", NOT_OBSERVED);
-    refused("title", OpType.REMOVE, ChatKind.GROUP, Bytes.EMPTY, "x", 1);
-  }
-
-  @Test
-  void only_a_remove_observes() {
-    refused("observed", OpType.ADD, ChatKind.GROUP, Bytes.EMPTY, "", 1);
-    refused("observed", OpType.SET_TITLE, ChatKind.GROUP, Bytes.EMPTY, "", 0);
-    refused("observed", OpType.CREATE, ChatKind.GROUP, NONCE, "", 0);
+    refused("title", () -> title("\ud800"));
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {0, 1, 100})
-  void a_remove_observes_nothing_later_than_itself(long observed) {
-    assertThatCode(() -> op(OpType.REMOVE, ChatKind.GROUP, Bytes.EMPTY, "", observed, 100))
-        .doesNotThrowAnyException();
+  @EnumSource(
+      value = OpType.class,
+      names = {"ADD", "REMOVE"})
+  void adds_and_removes_have_no_title(OpType type) {
+    refused("title", () -> op(type, ChatKind.GROUP, Bytes.EMPTY, "x", prev(1)));
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {NOT_OBSERVED, 101, Long.MAX_VALUE, Long.MIN_VALUE})
-  void a_stamped_remove_that_observes_the_future_or_nothing_is_refused(long observed) {
-    refused("observed", OpType.REMOVE, ChatKind.GROUP, Bytes.EMPTY, "", observed);
+  @EnumSource(value = OpType.class, mode = EnumSource.Mode.EXCLUDE, names = "CREATE")
+  void each_op_but_a_create_names_1_to_16_others(OpType type) {
+    for (int count : new int[] {1, 16}) {
+      assertThatCode(() -> op(type, ChatKind.GROUP, Bytes.EMPTY, "", prev(count)))
+          .doesNotThrowAnyException();
+    }
+    refused("prev", () -> op(type, ChatKind.GROUP, Bytes.EMPTY, "", List.of()));
+    refused("prev", () -> op(type, ChatKind.GROUP, Bytes.EMPTY, "", prev(17)));
   }
 
   @Test
-  void a_remove_is_signed_before_its_origin_says_what_it_observed() {
-    MemberOp unstamped = op(OpType.REMOVE, ChatKind.GROUP, Bytes.EMPTY, "", NOT_OBSERVED, 0);
-    MemberOp stamped = unstamped.stamped(100, 42);
+  void the_ops_that_one_names_are_in_ascending_order_and_none_is_there_twice() {
+    List<Hash> prev = prev(2);
 
-    assertThat(stamped.observed()).isEqualTo(42);
-    assertThat(stamped.hlc()).isEqualTo(100);
-    assertThat(stamped.key()).isEqualTo(unstamped.key());
+    refused("prev", () -> add(List.of(prev.get(1), prev.get(0))));
+    refused("prev", () -> add(List.of(prev.get(0), prev.get(0))));
   }
 
-  private void refused(
-      String field, OpType type, ChatKind kind, Bytes nonce, String title, long observed) {
-    assertThatThrownBy(() -> op(type, kind, nonce, title, observed, 100))
+  @Test
+  void only_its_creator_makes_a_group_and_only_for_himself() {
+    Hash chat = Ids.groupChat(signed.author(), ChatKind.GROUP, NONCE);
+
+    refused("chat_id", () -> create(random.hash(), signed.author(), ChatKind.GROUP));
+    refused("chat_id", () -> create(chat, signed.author(), ChatKind.CHANNEL));
+    refused("target", () -> create(chat, random.address(), ChatKind.GROUP));
+  }
+
+  @Test
+  void what_an_op_names_is_signed() {
+    assertThat(add(prev(1)).digest()).isNotEqualTo(add(prev(1)).digest());
+  }
+
+  private static void refused(String field, Runnable making) {
+    assertThatThrownBy(making::run)
         .isInstanceOfSatisfying(
             Malformed.class, refusal -> assertThat(refusal.field()).isEqualTo(field));
   }
 
-  private MemberOp op(
-      OpType type, ChatKind kind, Bytes nonce, String title, long observed, long hlc) {
+  private static Bytes bytes(int length) {
+    return Bytes.of(new byte[length]);
+  }
+
+  private List<Hash> prev(int count) {
+    return Stream.generate(random::hash).limit(count).sorted().toList();
+  }
+
+  private MemberOp title(String title) {
+    return op(OpType.SET_TITLE, ChatKind.GROUP, Bytes.EMPTY, title, prev(1));
+  }
+
+  private MemberOp add(List<Hash> prev) {
+    return op(OpType.ADD, ChatKind.GROUP, Bytes.EMPTY, "", prev);
+  }
+
+  private MemberOp create(Hash chat, Address target, ChatKind kind) {
+    return MemberOp.of(chat, target, OpType.CREATE, Role.ADMIN, kind, NONCE, "", List.of(), signed);
+  }
+
+  private MemberOp op(OpType type, ChatKind kind, Bytes nonce, String title, List<Hash> prev) {
     return MemberOp.of(
-        random.hash(),
-        random.address(),
-        type,
-        Role.MEMBER,
-        kind,
-        nonce,
-        title,
-        observed,
-        signed.withHlc(hlc));
+        random.hash(), signed.author(), type, Role.MEMBER, kind, nonce, title, prev, signed);
   }
 }

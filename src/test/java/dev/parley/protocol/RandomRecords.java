@@ -1,7 +1,9 @@
 package dev.parley.protocol;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 
 /** Well-formed records of every shape, the same for the same seed; their signatures are noise. */
 public final class RandomRecords {
@@ -34,18 +36,15 @@ public final class RandomRecords {
 
   public MemberOp memberOp() {
     OpType type = pick(OpType.values());
-    boolean titled = type == OpType.CREATE || type == OpType.SET_TITLE;
-    Signed signed = signed();
+    ChatKind kind = random.nextBoolean() ? ChatKind.GROUP : ChatKind.CHANNEL;
+    if (type == OpType.CREATE) {
+      return MemberOp.create(kind, bytes(Limits.NONCE_BYTES), text(20), signed());
+    }
+    String title = type == OpType.SET_TITLE ? text(20) : "";
+    List<Hash> prev =
+        Stream.generate(this::hash).limit(1 + random.nextInt(Limits.PREV_OPS)).sorted().toList();
     return MemberOp.of(
-        hash(),
-        address(),
-        type,
-        pick(Role.values()),
-        random.nextBoolean() ? ChatKind.GROUP : ChatKind.CHANNEL,
-        type == OpType.CREATE ? bytes(Limits.NONCE_BYTES) : Bytes.EMPTY,
-        titled ? text(20) : "",
-        type == OpType.REMOVE ? signed.hlc() >>> random.nextInt(64) : MemberOp.NOT_OBSERVED,
-        signed);
+        hash(), address(), type, pick(Role.values()), kind, Bytes.EMPTY, title, prev, signed());
   }
 
   public Identity identity() {
@@ -69,10 +68,10 @@ public final class RandomRecords {
     return Hash.of(array(Hash.LENGTH));
   }
 
-  public PeerId peerId() {
+  public NodeId peerId() {
     byte[] key = array(33);
     key[0] = (byte) (2 + random.nextInt(2));
-    return PeerId.ofPublicKey(key);
+    return NodeId.ofPublicKey(key);
   }
 
   public Signature signature() {

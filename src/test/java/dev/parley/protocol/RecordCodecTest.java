@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
+import dev.parley.base.Malformed;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -60,7 +61,7 @@ class RecordCodecTest {
     String own =
         switch (domain) {
           case MESSAGES -> "msg_id chat_id kind peer msg_type text control";
-          case MEMBERS -> "chat_id target op_type role kind nonce title observed";
+          case MEMBERS -> "chat_id target op_type role kind nonce title prev";
           case IDENTITY -> "blob";
           case READS -> "chat_id position";
         };
@@ -173,7 +174,7 @@ class RecordCodecTest {
   @ParameterizedTest
   @EnumSource(Domain.class)
   void a_missing_field_is_refused_unless_it_is_optional(Domain domain) throws Exception {
-    List<String> optional = List.of("peer", "control", "nonce", "title", "observed");
+    List<String> optional = List.of("peer", "control", "nonce", "title", "prev");
     List<Map.Entry<String, JsonNode>> fields = fields(RecordCodec.encode(records.of(domain)));
     for (Map.Entry<String, JsonNode> field : fields) {
       if (optional.contains(field.getKey())) {

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Committed;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Delivery;
 import dev.parley.client.Draft;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.LiveEvent;
+import dev.parley.client.LiveEvent.NewMessage;
+import dev.parley.client.LiveEvent.Ready;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
 import dev.parley.crypto.SigningKey;
 import dev.parley.http.HttpOptions;
 import dev.parley.libp2p.Multiaddr;
@@ -19,7 +21,6 @@ import dev.parley.protocol.Message;
 import io.reactivex.rxjava3.core.Completable;
 import io.reactivex.rxjava3.core.Single;
 import io.reactivex.rxjava3.subscribers.TestSubscriber;
-import io.vertx.rxjava3.SingleHelper;
 import io.vertx.rxjava3.core.Vertx;
 import java.net.URI;
 import java.nio.file.Path;
@@ -58,12 +59,35 @@ class ParleyTest {
     loops.requireNone();
   }
 
-  private Single<Receipt> send(Parley node, String text) {
+  private ParleyClient client(Parley node) {
     URI url = URI.create("http://127.0.0.1:" + node.httpPort());
-    ParleyClient client =
-        ParleyClient.create(vertx.getDelegate(), ClientOptions.of(url, SigningKey.random()));
-    return SingleHelper.toSingle(
-        done -> client.send(SOMEBODY, Draft.text(text), Delivery.COMMITTED).onComplete(done));
+    return ParleyClient.create(vertx, ClientOptions.of(url, SigningKey.random()));
+  }
+
+  private Single<Receipt> send(Parley node, String text) {
+    return client(node).send(SOMEBODY, Draft.text(text), WriteConcern.COMMITTED);
+  }
+
+  @Test
+  void a_subscriber_gets_as_many_events_as_it_asks_for() {
+    Parley node = Parley.create(vertx, options).blockingGet();
+    ParleyClient alice = client(node);
+    Recipient toAlice = new Recipient.Peer(alice.address());
+    TestSubscriber<LiveEvent> events = alice.events().test(1);
+    events.awaitCount(1).assertValue(Ready.class::isInstance);
+
+    ParleyClient bob = client(node);
+    for (String text : List.of("one", "two", "three")) {
+      bob.send(toAlice, Draft.text(text), WriteConcern.ACCEPTED).blockingGet();
+    }
+    events.request(2);
+    events.awaitCount(3).cancel();
+    events.assertValueAt(2, event -> ((NewMessage) event).message().text().equals("two"));
+
+    String cursor = events.values().get(2).cursor();
+    assertThat(((NewMessage) alice.events(cursor).blockingFirst()).message().text())
+        .isEqualTo("three");
+    Completable.mergeArray(alice.close(), bob.close()).blockingAwait();
   }
 
   @Test

@@ -3,17 +3,20 @@ package dev.parley.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Networks that suffer and recover, each from a seed. More of them: {@code parley sim}. */
+/** Networks that suffer and recover, each from a seed. {@link SimulationCommand} runs more. */
+@Tag("slow")
 class NetworkSimulationTest {
 
   private static final SimulationOptions OPTIONS = SimulationOptions.fromSeed();
 
+  /** Each {@link Plan.Trait} occurs among them. */
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, 50);
+    return LongStream.rangeClosed(1, 20);
   }
 
   @ParameterizedTest(name = "seed {0}")

@@ -7,9 +7,9 @@ import static dev.parley.store.TestMail.letter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.protocol.Bytes;
-import dev.parley.store.Checkpoint.Kind;
-import dev.parley.store.Checkpoint.Signer;
-import dev.parley.store.MailLog.Head;
+import dev.parley.store.AuditLog.Head;
+import dev.parley.store.SignedCheckpoint.Kind;
+import dev.parley.store.SignedCheckpoint.Signer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ class AuditLogTamperingAttackTest {
 
   /** What the attacker signs with. */
   private static final Signer OTHER =
-      new Signer(TestMail.SIGNER.key(), message -> new byte[LogEntry.HASH]);
+      new Signer(TestMail.SIGNER.key(), message -> new byte[AuditEntry.HASH]);
 
   @TempDir Path data;
 
@@ -38,11 +38,11 @@ class AuditLogTamperingAttackTest {
 
   @BeforeEach
   void fill() throws RocksDBException {
-    database = Database.open(TestMail.options(data).store(), Layout.MAIL);
-    LogWriter log = new LogWriter(database, TestMail.SIGNER);
+    database = Database.open(TestMail.options(data).store(), DatabaseLayout.MAIL);
+    AuditLogWriter log = new AuditLogWriter(database, TestMail.SIGNER);
     try (MailBatch batch = new MailBatch(database)) {
       for (int i = 1; i <= ENTRIES; i++) {
-        byte[] content = LogEntry.sha256().digest(new byte[] {(byte) i});
+        byte[] content = AuditEntry.sha256().digest(new byte[] {(byte) i});
         log.append(batch, Records.NOW + i, letter("ann", "bob", "", "hi"), content);
         log.sign(batch);
         batch.write();
@@ -74,7 +74,7 @@ class AuditLogTamperingAttackTest {
 
   @Test
   void a_changed_entry_with_its_own_hash_made_anew_is_found() throws RocksDBException {
-    LogEntry changed = changed(entry(5), "to", entry(5).hash());
+    AuditEntry changed = changed(entry(5), "to", entry(5).hash());
     write(changed(changed, "none", Bytes.of(changed.hashAfter(entry(4).hash().view()))));
 
     assertThat(problems())
@@ -87,7 +87,7 @@ class AuditLogTamperingAttackTest {
   void a_chain_that_was_made_anew_is_not_what_the_node_signed() throws RocksDBException {
     Bytes previous = entry(4).hash();
     for (long i = 5; i <= ENTRIES; i++) {
-      LogEntry changed = i == 5 ? changed(entry(i), "from", previous) : entry(i);
+      AuditEntry changed = i == 5 ? changed(entry(i), "from", previous) : entry(i);
       previous = Bytes.of(changed.hashAfter(previous.view()));
       write(changed(changed, "none", previous));
     }
@@ -100,14 +100,16 @@ class AuditLogTamperingAttackTest {
 
   @Test
   void a_forged_signature_is_found() throws RocksDBException {
-    LogEntry next = entry(ENTRIES);
+    AuditEntry next = entry(ENTRIES);
     byte[] previous = next.hash().view();
-    LogEntry forged =
-        LogEntry.after(previous, ENTRIES + 1, 1, next.realm(), "eve", "bob", next.content().view());
+    AuditEntry forged =
+        AuditEntry.after(
+            previous, ENTRIES + 1, 1, next.realm(), "eve", "bob", next.content().view());
     write(forged);
     assertThat(problems()).containsExactly("entries 10 to 10 were never signed");
 
-    Checkpoint checkpoint = Checkpoint.sign(Kind.END, forged.sequence(), 1, forged.hash(), OTHER);
+    SignedCheckpoint checkpoint =
+        SignedCheckpoint.sign(Kind.END, forged.sequence(), 1, forged.hash(), OTHER);
     put(CHECKPOINTS, MailKeys.sequence(forged.sequence()), checkpoint.encode());
     assertThat(problems()).containsExactly("the signature at entry 10 is not right");
   }
@@ -132,9 +134,9 @@ class AuditLogTamperingAttackTest {
 
   @Test
   void the_signature_under_an_end_does_not_say_that_the_log_starts_there() throws RocksDBException {
-    Checkpoint signed = checkpoint(3);
+    SignedCheckpoint signed = checkpoint(3);
     removed_first_entries_are_missed();
-    put(LOG_START, LogWriter.ONLY, signed.encode());
+    put(LOG_START, AuditLogWriter.ONLY, signed.encode());
 
     assertThat(problems()).containsExactly("the signature at entry 3 is not right");
   }
@@ -178,7 +180,7 @@ class AuditLogTamperingAttackTest {
   void signatures_that_changed_places_are_found() throws RocksDBException {
     put(CHECKPOINTS, MailKeys.sequence(6), checkpoint(5).encode());
 
-    assertThat(problems()).containsExactly("the signature at entry 6 is that of another entry");
+    assertThat(problems()).containsExactly("the signature at entry 6 belongs to another entry");
   }
 
   @Test
@@ -192,8 +194,8 @@ class AuditLogTamperingAttackTest {
             "the signature at entry 7 was altered: it cannot be read");
   }
 
-  private static LogEntry changed(LogEntry entry, String field, Bytes hash) {
-    return new LogEntry(
+  private static AuditEntry changed(AuditEntry entry, String field, Bytes hash) {
+    return new AuditEntry(
         entry.sequence(),
         field.equals("time") ? entry.timeMs() + 1 : entry.timeMs(),
         field.equals("realm") ? "l2ps:two" : entry.realm(),
@@ -203,16 +205,16 @@ class AuditLogTamperingAttackTest {
         field.equals("hash") ? Bytes.of(new byte[32]) : hash);
   }
 
-  private LogEntry entry(long sequence) {
+  private AuditEntry entry(long sequence) {
     byte[] key = MailKeys.sequence(sequence);
-    return LogEntry.decode(key, database.get(LOG, key));
+    return AuditEntry.decode(key, database.get(LOG, key));
   }
 
-  private Checkpoint checkpoint(long sequence) {
-    return Checkpoint.decode(database.get(CHECKPOINTS, MailKeys.sequence(sequence)));
+  private SignedCheckpoint checkpoint(long sequence) {
+    return SignedCheckpoint.decode(database.get(CHECKPOINTS, MailKeys.sequence(sequence)));
   }
 
-  private void write(LogEntry entry) throws RocksDBException {
+  private void write(AuditEntry entry) throws RocksDBException {
     put(LOG, MailKeys.sequence(entry.sequence()), entry.encode());
   }
 
@@ -230,7 +232,7 @@ class AuditLogTamperingAttackTest {
     return problems;
   }
 
-  private MailLog.Summary verify(Head noted, List<String> problems) {
-    return new MailLog(database).verify(TestMail::objection, noted, problems::add);
+  private AuditLog.Summary verify(Head noted, List<String> problems) {
+    return new AuditLog(database).verify(TestMail::objection, noted, problems::add);
   }
 }

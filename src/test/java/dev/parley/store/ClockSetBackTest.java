@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Outcome;
 import dev.parley.bus.Outcome.Status;
-import dev.parley.bus.Refusal;
-import dev.parley.bus.SyncFound;
+import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -106,37 +105,14 @@ class ClockSetBackTest {
   }
 
   @Test
-  void what_has_no_effect_before_its_time_is_refused_in_these_words() {
+  void who_was_added_by_a_clock_that_was_ahead_is_a_member_at_once() {
     store.local(Records.create(alice, 1, ChatKind.GROUP, "T", store.nowMs));
     store.jump(HOUR);
     store.local(add(carol));
     store.jump(-HOUR);
     store.nowMs += 1;
-    assertThat(store.local(toGroup(carol, "hi")).refusal()).isEqualTo(Refusal.TOO_EARLY);
-    assertThat(
-            store
-                .local(
-                    Records.op(
-                        alice,
-                        group,
-                        OpType.REMOVE,
-                        carol,
-                        Role.MEMBER,
-                        ChatKind.GROUP,
-                        store.nowMs))
-                .refusal())
-        .isEqualTo(Refusal.TOO_EARLY);
-    store.nowMs += HOUR;
     assertThat(store.local(toGroup(carol, "hi")).status()).isEqualTo(Status.STORED);
-  }
-
-  @Test
-  void a_group_made_by_a_clock_that_was_ahead_begins_in_its_time() {
-    store.jump(HOUR);
-    store.local(Records.create(alice, 1, ChatKind.GROUP, "T", store.nowMs));
-    store.jump(-HOUR);
-    assertThat(store.local(toGroup(alice, "hi")).refusal()).isEqualTo(Refusal.TOO_EARLY);
-    assertThat(store.local(add(bob)).refusal()).isEqualTo(Refusal.TOO_EARLY);
+    assertThat(store.group(alice, group)).extracting(Message::text).containsExactly("hi");
   }
 
   @Test
@@ -153,15 +129,28 @@ class ClockSetBackTest {
 
   @Test
   void a_read_position_from_the_future_is_gone_after_a_restart() throws Exception {
-    store.jump(HOUR);
+    store.jump(3 * HOUR);
     mark(Hlc.of(store.nowMs, 0));
-    store.jump(-HOUR);
+    store.jump(-3 * HOUR);
     store.writes.expire(0);
-    long now = store.nowMs;
+    restart(store.nowMs);
+    assertThat(store.trees.of(Domain.READS).count()).isZero();
+  }
+
+  @Test
+  void a_read_position_stays_if_the_clock_was_put_back_before_a_restart() throws Exception {
+    store.writes.expire(0);
+    store.jump(HOUR / 2);
+    mark(Hlc.of(store.nowMs, 0));
+    restart(store.nowMs - HOUR);
+    assertThat(store.trees.of(Domain.READS).count()).isOne();
+  }
+
+  /** {@link TestStore} leaves out what {@link Store#open} does to records from the future. */
+  private void restart(long now) throws Exception {
     store.close();
     Store.open(StoreOptions.at(directory), () -> Instant.ofEpochMilli(now)).close();
     store = new TestStore(directory, now);
-    assertThat(store.trees.of(Domain.READS).count()).isZero();
   }
 
   @Test
@@ -171,8 +160,8 @@ class ClockSetBackTest {
     store.jump(-HOUR);
     send("now");
     List<Integer> buckets = IntStream.range(0, 1 << 16).boxed().toList();
-    SyncQuery query = new SyncQuery.Items(Domain.MESSAGES, buckets, 0);
-    assertThat(((SyncFound.Items) store.sync.answer(query)).items()).hasSize(1);
+    SyncQuery<?> query = new SyncQuery.Items(Domain.MESSAGES, buckets, 0);
+    assertThat(((SyncAnswer.Items) store.sync.answer(query)).items()).hasSize(1);
   }
 
   private Outcome send(String text) {

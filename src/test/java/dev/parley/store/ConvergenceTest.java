@@ -11,10 +11,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class ConvergenceTest {
 
   @TempDir Path directory;
@@ -31,15 +34,40 @@ class ConvergenceTest {
       try (TestStore store = new TestStore(directory.resolve("replica" + replica))) {
         deliver(records, random, store);
         assertThat(store.verify()).isEmpty();
-        assertThat(store.roots(store.trees)).isEqualTo(store.roots(Trees.load(store.database)));
+        assertThat(store.roots(store.trees))
+            .isEqualTo(store.roots(MerkleTrees.load(store.database)));
         if (rows == null) {
-          rows = store.dump();
+          rows = sameEverywhere(store.dump());
           roots = store.roots(store.trees);
         }
-        assertThat(store.dump()).isEqualTo(rows);
+        assertThat(sameEverywhere(store.dump())).isEqualTo(rows);
         assertThat(store.roots(store.trees)).isEqualTo(roots);
       }
     }
+  }
+
+  /**
+   * Leaves out in which order ops came that clients are told of. A replica also lists an op that
+   * counted for a while only.
+   */
+  private static Map<String, String> sameEverywhere(Map<String, String> dump) {
+    Map<String, String> rows = new TreeMap<>();
+    dump.forEach(
+        (key, value) -> {
+          if (isOfGroup(key, GroupKeys.PLACE)) {
+            int listed = 2 * (4 + 8);
+            rows.put(key, value.substring(0, listed) + "??" + value.substring(listed + 2));
+          } else if (!isOfGroup(key, GroupKeys.LISTED)) {
+            rows.put(key, value);
+          }
+        });
+    return rows;
+  }
+
+  private static boolean isOfGroup(String key, byte form) {
+    String column = Column.MEMBERS + " ";
+    return key.startsWith(column)
+        && key.startsWith("%02x".formatted(form), column.length() + 2 * GroupKeys.FORM);
   }
 
   private static void deliver(List<SignedRecord> records, Random random, TestStore store) {

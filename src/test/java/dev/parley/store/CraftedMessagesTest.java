@@ -80,7 +80,7 @@ class CraftedMessagesTest {
   }
 
   @Test
-  void a_crowded_message_is_known_when_it_comes_again() {
+  void a_message_with_a_crafted_id_is_known_when_it_comes_again() {
     List<Message> met = Records.colliding(alice, bob, HLC);
     met.forEach(store::replica);
     assertThat(store.replica(met.get(0)).status()).isEqualTo(Status.KNOWN);
@@ -88,7 +88,7 @@ class CraftedMessagesTest {
   }
 
   @Test
-  void a_crowded_message_gives_way_to_a_lower_copy() {
+  void a_message_with_a_crafted_id_gives_way_to_a_lower_copy() {
     List<Message> met = Records.colliding(alice, bob, HLC);
     met.forEach(store::replica);
     long lower = Hlc.of(NOW - 1, 0);
@@ -111,9 +111,15 @@ class CraftedMessagesTest {
     for (int page = 0; page < PAGES && (page == 0 || cursor != null); page++) {
       MessageRange range =
           new MessageRange(
-              ascending ? cursor : null, ascending ? null : cursor, 0, NOW * 2, ascending, 1);
+              ascending ? cursor : null,
+              ascending ? null : cursor,
+              0,
+              NOW * 2,
+              ascending,
+              1,
+              false);
       MessagesPage answer =
-          (MessagesPage) store.reads.answer(new Query.Messages(alice, dialog, false, range));
+          (MessagesPage) store.reads.answer(new Query.Messages(alice, dialog, bob, range));
       answer.messages().forEach(message -> read.add(message.key()));
       cursor = answer.next();
     }
@@ -156,7 +162,7 @@ class CraftedMessagesTest {
   @Test
   void a_message_of_another_kind_than_its_group_is_invisible() {
     store.local(Records.create(alice, 1, ChatKind.CHANNEL, "title", NOW));
-    Hash channel = Records.group(alice, 1);
+    Hash channel = Records.group(alice, 1, ChatKind.CHANNEL);
     store.replica(
         Records.toGroup(alice, channel, ChatKind.GROUP, "not a post", NOW).stamped(HLC + 5));
     assertThat(store.group(alice, channel)).isEmpty();

@@ -19,12 +19,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Accidents that happen to a node's database: what was acknowledged is there, or missed aloud. */
+@Tag("slow")
 class DamagedDatabaseTest {
 
   private static final int MESSAGES = 1_000;
@@ -276,7 +278,7 @@ class DamagedDatabaseTest {
   @Test
   void writes_end_when_the_files_are_moved_away_and_go_on_when_they_are_back() throws IOException {
     try (Store store = open(directory)) {
-      Health health = new Health();
+      StoreHealth health = new StoreHealth();
       DiskGuard disk = new DiskGuard(StoreOptions.at(directory), store.database(), health);
       disk.check();
       assertThat(disk.mayWrite()).isTrue();

@@ -98,7 +98,7 @@ class DatabaseTest {
     try (TestStore store = new TestStore(directory)) {
       store.database.rocks().put(FORMAT, new byte[] {0, 0, 0, 9});
     }
-    assertRefused(directory, "has format 9; this version reads and writes format 3 only");
+    assertRefused(directory, "has format 9; this version reads and writes format 6 only");
   }
 
   @Test

@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,6 +94,7 @@ class DayDigestsTest {
   }
 
   @Test
+  @Tag("slow")
   void digests_stay_right_when_late_records_land_between_the_hours_that_are_kept() {
     Random random = new Random(9);
     long start = NOW - 3 * DAY_MS;
@@ -114,15 +116,15 @@ class DayDigestsTest {
   @Test
   void a_budget_allows_so_much_at_once_and_more_with_time() {
     long[] now = {1_000};
-    HashBudget budget = new HashBudget(() -> now[0]);
-    assertThat(budget.allows(4_000_000)).isTrue();
-    assertThat(budget.allows(4_000_000)).isFalse();
-    assertThat(budget.allows(4_096)).isTrue();
+    DayDigests digests = new DayDigests(null, () -> now[0]);
+    assertThat(digests.mayRehash(4_000_000)).isTrue();
+    assertThat(digests.mayRehash(4_000_000)).isFalse();
+    assertThat(digests.mayRehash(4_096)).isTrue();
     now[0] += 60_000;
-    assertThat(budget.allows(4_000_000)).isTrue();
-    assertThat(budget.allows(100_000)).isFalse();
+    assertThat(digests.mayRehash(4_000_000)).isTrue();
+    assertThat(digests.mayRehash(100_000)).isFalse();
     now[0] += 1_000_000;
-    assertThat(budget.allows(50_000_000)).as("larger than the budget, after a rest").isTrue();
+    assertThat(digests.mayRehash(50_000_000)).as("larger than the budget, after a rest").isTrue();
   }
 
   private Message at(long ms) {

@@ -131,6 +131,14 @@ class ExpiryClockTest {
   }
 
   @Test
+  void of_two_clocks_nobody_knows_which_one_is_wrong() {
+    store.expiryClock.compare(new PeerClocks(1, List.of(-HOUR * 3)));
+    assertThat(store.reads.stats().warnings())
+        .singleElement()
+        .satisfies(warning -> assertThat(warning.detail()).contains("one of them is wrong"));
+  }
+
+  @Test
   void a_peer_alone_among_others_neither_confirms_nor_accuses() {
     store.jump(32 * DAY);
     store.expiryClock.compare(new PeerClocks(2, Collections.nCopies(1, 0L)));

@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class GroupSendCostTest {
 
-  /** The message, its id, its place in time. */
-  private static final int ROWS_OF_A_MESSAGE = 3;
+  /** The message, its id, its place in time, and its arrival. */
+  private static final int ROWS_OF_A_MESSAGE = 4;
 
   @TempDir Path directory;
 
@@ -33,7 +33,7 @@ class GroupSendCostTest {
 
   @ParameterizedTest
   @ValueSource(ints = {10, 100, 10_000})
-  void a_send_writes_three_rows_however_many_members_there_are(int members) {
+  void a_send_writes_four_rows_however_many_members_there_are(int members) {
     try (TestStore store = new TestStore(directory)) {
       fill(store, members);
       long before = store.database.rocks().getLatestSequenceNumber();
@@ -46,7 +46,7 @@ class GroupSendCostTest {
   }
 
   @Test
-  void a_message_of_a_busy_dialog_writes_three_rows_too() {
+  void a_message_of_a_busy_dialog_writes_four_rows_too() {
     try (TestStore store = new TestStore(directory)) {
       store.local(Records.dialog(alice, user(2), "first", NOW));
       long before = store.database.rocks().getLatestSequenceNumber();

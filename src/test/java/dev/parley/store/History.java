@@ -22,7 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -57,7 +56,7 @@ final class History {
   }
 
   static Hash group(int number) {
-    return Records.group(user(number), number);
+    return Records.group(user(number), number, kind(number));
   }
 
   private SignedRecord one() {
@@ -82,19 +81,16 @@ final class History {
     }
     OpType type = random.nextInt(3) == 0 ? OpType.REMOVE : OpType.ADD;
     Address admin = random.nextInt(4) == 0 ? author : user(number);
-    MemberOp op =
-        Records.op(admin, group(number), type, other, Role.of(random.nextInt(2)), kind(number), ts);
-    long hlc = near(ts);
-    return type == OpType.REMOVE ? op.stamped(hlc, hlc - random.nextInt(2)) : op.stamped(hlc);
+    Role role = Role.of(random.nextInt(2));
+    Hash[] prev = Records.named(random, records, group(number));
+    return Records.op(admin, group(number), type, other, role, kind(number), ts, prev)
+        .stamped(near(ts));
   }
 
   /** A record that was stamped once more, as by a node that got the same request. */
   private SignedRecord copy() {
     SignedRecord record = records.get(random.nextInt(records.size()));
-    long hlc = near(record.signed().originTs());
-    return record instanceof MemberOp op && op.type() == OpType.REMOVE
-        ? op.stamped(hlc, Math.min(op.observed(), hlc))
-        : record.stamped(hlc);
+    return record.stamped(near(record.signed().originTs()));
   }
 
   private long time() {
@@ -119,7 +115,7 @@ final class History {
                     message,
                     (one, other) -> one.hlc() <= other.hlc() ? one : other));
     return kept.values().stream()
-        .filter(message -> message.kind() == kind && mayWrite(message))
+        .filter(message -> message.kind() == kind && !message.isPart() && mayWrite(message))
         .sorted(Comparator.comparingLong(Message::hlc).thenComparing(Message::key))
         .toList();
   }
@@ -128,16 +124,14 @@ final class History {
     if (message.kind() == ChatKind.DM) {
       return true;
     }
-    GroupState then = state(message.chat(), op -> op.hlc() <= message.hlc());
-    Membership author = then.member(message.author());
-    return author != null && (message.kind() != ChatKind.CHANNEL || author.isAdmin());
+    Membership author = state(message.chat()).membership(message.author());
+    Role then = author.roleAt(message.hlc());
+    return message.kind() == ChatKind.CHANNEL
+        ? author.isAdmin() || then == Role.ADMIN
+        : author.isMember() || then != null;
   }
 
   GroupState state(Hash chat) {
-    return state(chat, op -> true);
-  }
-
-  private GroupState state(Hash chat, Predicate<MemberOp> seen) {
     Map<Hash, MemberOp> kept = new HashMap<>();
     of(MemberOp.class)
         .filter(op -> op.chat().equals(chat))
@@ -146,8 +140,8 @@ final class History {
                 kept.merge(
                     op.key(),
                     op,
-                    (one, other) -> Copies.OPS.compare(one, other) <= 0 ? one : other));
-    return GroupState.of(kept.values().stream().filter(seen).toList());
+                    (one, other) -> ConflictOrder.ORDER.compare(one, other) <= 0 ? one : other));
+    return GroupState.of(kept.values());
   }
 
   long position(Address user, Hash chat) {

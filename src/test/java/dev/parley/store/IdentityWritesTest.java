@@ -4,7 +4,7 @@ import static dev.parley.store.Records.NOW;
 import static dev.parley.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bus.Answer;
+import dev.parley.bus.OptionalAnswer;
 import dev.parley.bus.Outcome;
 import dev.parley.bus.Outcome.Status;
 import dev.parley.bus.Query;
@@ -44,7 +44,8 @@ class IdentityWritesTest {
 
   @Test
   void who_published_nothing_has_no_identity() {
-    assertThat(store.reads.answer(new Query.IdentityOf(alice))).isEqualTo(new Answer.Profile(null));
+    assertThat(store.reads.answer(new Query.IdentityOf(alice)))
+        .isEqualTo(new OptionalAnswer.Profile(null));
   }
 
   @Test
@@ -68,7 +69,8 @@ class IdentityWritesTest {
   void a_write_that_was_kept_from_its_stamp_for_long_is_refused() {
     store.nowMs += Limits.MAX_STAMP_DISTANCE_MS + 1;
     assertThat(store.local(identity(1, NOW)).refusal()).isEqualTo(Refusal.STALE);
-    assertThat(store.reads.answer(new Query.IdentityOf(alice))).isEqualTo(new Answer.Profile(null));
+    assertThat(store.reads.answer(new Query.IdentityOf(alice)))
+        .isEqualTo(new OptionalAnswer.Profile(null));
   }
 
   @Test

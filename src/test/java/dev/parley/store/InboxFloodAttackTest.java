@@ -31,6 +31,7 @@ import java.util.function.IntFunction;
 import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.PerfContext;
@@ -38,6 +39,7 @@ import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDB;
 
 /** Strangers who try to hide a user's conversations, or to make the inbox expensive. */
+@Tag("slow")
 class InboxFloodAttackTest {
 
   private static final int CHUNK = 5_000;
@@ -207,18 +209,8 @@ class InboxFloodAttackTest {
     List<SignedRecord> ops = new ArrayList<>();
     for (int i = from; i < to; i++) {
       Bytes nonce = Bytes.of(ByteBuffer.allocate(16).putInt(i).array());
-      Hash chat = Ids.groupChat(mallory, nonce);
-      ops.add(
-          MemberOp.of(
-              chat,
-              mallory,
-              OpType.CREATE,
-              Role.ADMIN,
-              ChatKind.GROUP,
-              nonce,
-              "buy",
-              MemberOp.NOT_OBSERVED,
-              Records.signed(mallory, NOW)));
+      Hash chat = Ids.groupChat(mallory, ChatKind.GROUP, nonce);
+      ops.add(MemberOp.create(ChatKind.GROUP, nonce, "buy", Records.signed(mallory, NOW)));
       ops.add(add(mallory, chat, alice));
     }
     store.apply(ops, Source.LOCAL);

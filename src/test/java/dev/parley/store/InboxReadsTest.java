@@ -45,7 +45,8 @@ class InboxReadsTest {
       boolean accepted,
       Hash last,
       int unread,
-      long position) {}
+      long position,
+      long peerPosition) {}
 
   private static final Comparator<Line> ORDER =
       Comparator.comparingLong(Line::place).reversed().thenComparing(Line::chat);
@@ -189,7 +190,7 @@ class InboxReadsTest {
     long activity = last == null ? 0 : last.hlc();
     long since = 0;
     if (row.kind() != ChatKind.DM) {
-      since = new GroupRows(store.database).membership(row.chat(), user).since();
+      since = new GroupRows(store.database).member(row.chat(), user).since();
     }
     return new Line(
         place(row.accepted(), activity, since),
@@ -200,7 +201,8 @@ class InboxReadsTest {
         row.accepted(),
         last == null ? null : last.id(),
         row.unread(),
-        row.readPosition());
+        row.readPosition(),
+        row.peerRead() == null ? 0 : row.peerRead().position());
   }
 
   /** Requests move at most every ten minutes, and those of groups not at all. */
@@ -224,8 +226,8 @@ class InboxReadsTest {
       for (int group = 0; group < History.GROUPS; group++) {
         Hash chat = History.group(group);
         GroupState state = history.state(chat);
-        Membership member = state.member(user);
-        if (member != null) {
+        Membership member = state.membership(user);
+        if (member.isMember()) {
           ChatKind kind = state.group().kind();
           List<Message> messages = history.visible(chat, kind);
           String title = state.group().title();
@@ -257,6 +259,8 @@ class InboxReadsTest {
     boolean accepted = history.accepted(user, chat);
     long place = place(accepted, last == null ? 0 : last.hlc(), since);
     Hash lastKey = last == null ? null : last.key();
-    return new Line(place, chat, kind, peer, title, accepted, lastKey, (int) unread, position);
+    long peerPosition = peer == null ? 0 : history.position(peer, chat);
+    return new Line(
+        place, chat, kind, peer, title, accepted, lastKey, (int) unread, position, peerPosition);
   }
 }

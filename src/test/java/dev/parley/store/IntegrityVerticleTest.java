@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +40,7 @@ class IntegrityVerticleTest {
   }
 
   private IntegrityVerticle look(Vertx vertx, Database database) {
-    IntegrityVerticle verticle = new IntegrityVerticle(database, addresses, 1);
+    IntegrityVerticle verticle = new IntegrityVerticle(database, addresses, NOW, 1);
     RunningStore.await(vertx.deployVerticle(verticle));
     return verticle;
   }
@@ -70,19 +71,22 @@ class IntegrityVerticleTest {
   }
 
   @Test
+  @Tag("slow")
   void records_are_missing_until_a_peer_holds_the_same(Vertx vertx) {
     BusCodec.registerAll(vertx.eventBus());
     try (TestStore store = new TestStore(directory)) {
-      store.database.damage().missing(7);
+      store.database.damage().setMissing(7);
       Peer behind = peer(Stream.of(new DomainState("message", 0, 7, 0)));
-      Peer equal =
-          peer(Stream.of(Domain.values()).map(domain -> new DomainState(domain.kind(), NOW, 0, 0)));
-      assertThat(IntegrityVerticle.holdsTheSame(behind)).isFalse();
+      // This comparison left out the last records before the start.
+      Peer early = equalAt(NOW + 1_000);
+      Peer equal = equalAt(NOW + IntegrityVerticle.UNCOMPARED_MS);
+      assertThat(IntegrityVerticle.holdsTheSame(behind, NOW)).isFalse();
+      assertThat(IntegrityVerticle.holdsTheSame(early, NOW)).isFalse();
       NetworkState state =
           new NetworkState(
               List.of(),
               false,
-              List.of(behind, equal),
+              List.of(behind, early, equal),
               NetworkState.Gossip.NONE,
               NetworkState.Sync.NONE,
               NetworkState.Discovery.NONE);
@@ -93,7 +97,12 @@ class IntegrityVerticleTest {
     }
   }
 
+  private static Peer equalAt(long time) {
+    return peer(
+        Stream.of(Domain.values()).map(domain -> new DomainState(domain.kind(), time, 0, 0)));
+  }
+
   private static Peer peer(Stream<DomainState> domains) {
-    return new Peer("id", "", true, "", 1, 0, List.of(), domains.toList(), "");
+    return new Peer("id", "", 0, true, "", 1, null, 0, List.of(), 0, domains.toList(), "");
   }
 }

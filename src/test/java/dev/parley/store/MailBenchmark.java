@@ -4,12 +4,12 @@ import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
 import dev.parley.bus.Letter;
 import dev.parley.bus.MailClient;
-import dev.parley.bus.Posted;
+import dev.parley.bus.PostResult;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.PeerId;
-import dev.parley.store.Checkpoint.Signer;
+import dev.parley.protocol.NodeId;
+import dev.parley.store.SignedCheckpoint.Signer;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -33,7 +33,7 @@ public final class MailBenchmark {
 
   private final PrivateKey key = PrivateKey.generate(KeyType.SECP256K1, new Random(1));
   private final Signer signer = new Signer(Bytes.of(key.publicKey().encoded()), key::sign);
-  private final Addresses addresses = Addresses.of(PeerId.of(key.peerId().bytes()));
+  private final Addresses addresses = Addresses.of(NodeId.of(key.peerId().bytes()));
   private final int letters;
   private int posted;
   private int answered;
@@ -108,7 +108,7 @@ public final class MailBenchmark {
         .post(letter, number % 4 == 0, Integer.MAX_VALUE)
         .onComplete(
             answer -> {
-              if (answer.failed() || answer.result().kind() != Posted.Kind.KEPT) {
+              if (answer.failed() || answer.result().kind() != PostResult.Kind.KEPT) {
                 throw new AssertionError(answer);
               }
               if (++answered == count) {
@@ -122,8 +122,8 @@ public final class MailBenchmark {
     long start = System.nanoTime();
     Mail.open(options, InstantSource.system()).close();
     long opened = System.nanoTime();
-    try (MailLog log = MailLog.open(options.store().directory())) {
-      MailLog.Summary summary =
+    try (AuditLog log = AuditLog.open(options.store().directory())) {
+      AuditLog.Summary summary =
           log.verify(
               (by, message, signature) ->
                   key.publicKey().verify(message, signature) ? null : "is not right",

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Letter;
 import dev.parley.bus.MailStats;
-import dev.parley.bus.Posted;
-import dev.parley.bus.Waiting;
+import dev.parley.bus.PostResult;
+import dev.parley.bus.WaitingLetter;
 import dev.parley.bus.Warning;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -57,12 +57,12 @@ class MailRepairTest {
 
     assertThat(Repair.mail(options.store(), false, line -> {})).isTrue();
     try (TestMail mail = new TestMail(vertx, options)) {
-      List<Waiting> waiting = mail.get(client -> client.waiting(REALM, "bob", 0, 500));
+      List<WaitingLetter> waiting = mail.get(client -> client.waiting(REALM, "bob", 0, 500));
       assertThat(waiting).hasSize(LETTERS);
-      List<Long> sequences = waiting.stream().map(Waiting::sequence).toList();
-      mail.get(client -> client.taken(REALM, "bob", sequences));
+      List<Long> sequences = waiting.stream().map(WaitingLetter::sequence).toList();
+      mail.get(client -> client.delivered(REALM, "bob", sequences));
       assertThat(mail.waiting("bob")).isEmpty();
-      assertThat(mail.post(letters("h").get(7), true).kind()).isEqualTo(Posted.Kind.REPEATED);
+      assertThat(mail.post(letters("h").get(7), true).kind()).isEqualTo(PostResult.Kind.REPEATED);
       assertThat(mail.get(client -> client.stats()).logged()).isEqualTo(2 * LETTERS);
     }
   }
@@ -72,9 +72,9 @@ class MailRepairTest {
     try (TestMail mail = new TestMail(vertx, options)) {
       mail.postAll(letters(""), true, 1_000);
       mail.restart();
-      List<Waiting> waiting = mail.get(client -> client.waiting(REALM, "bob", 0, 100));
-      List<Long> sequences = waiting.stream().map(Waiting::sequence).toList();
-      mail.get(client -> client.taken(REALM, "bob", sequences));
+      List<WaitingLetter> waiting = mail.get(client -> client.waiting(REALM, "bob", 0, 100));
+      List<Long> sequences = waiting.stream().map(WaitingLetter::sequence).toList();
+      mail.get(client -> client.delivered(REALM, "bob", sequences));
     }
 
     assertThat(Repair.mail(options.store(), true, line -> {})).isTrue();

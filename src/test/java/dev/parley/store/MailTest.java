@@ -6,17 +6,17 @@ import static dev.parley.store.TestMail.letter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.base.Malformed;
 import dev.parley.bus.Letter;
 import dev.parley.bus.LetterPage;
 import dev.parley.bus.LetterPage.Kept;
 import dev.parley.bus.LetterPage.Status;
 import dev.parley.bus.MailStats;
-import dev.parley.bus.Posted;
-import dev.parley.bus.Posted.Kind;
+import dev.parley.bus.PostResult;
+import dev.parley.bus.PostResult.Kind;
 import dev.parley.bus.Refusal;
-import dev.parley.bus.Waiting;
+import dev.parley.bus.WaitingLetter;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Malformed;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -65,16 +65,16 @@ class MailTest {
 
     assertThat(mail.waiting("bob"))
         .containsExactly("letter 0", "letter 1", "letter 2", "letter 3", "letter 4");
-    List<Waiting> waiting = mail.get(client -> client.waiting(REALM, "bob", 0, 2));
-    mail.get(client -> client.taken(REALM, "bob", sequences(waiting)));
+    List<WaitingLetter> waiting = mail.get(client -> client.waiting(REALM, "bob", 0, 2));
+    mail.get(client -> client.delivered(REALM, "bob", sequences(waiting)));
     assertThat(mail.waiting("bob")).containsExactly("letter 2", "letter 3", "letter 4");
   }
 
   @Test
   void a_queue_is_read_on_from_where_it_was_read_to() {
-    List<Posted> posted = mail.postAll(letters("bob", 5), true, 200);
+    List<PostResult> posted = mail.postAll(letters("bob", 5), true, 200);
 
-    List<Waiting> rest =
+    List<WaitingLetter> rest =
         mail.get(client -> client.waiting(REALM, "bob", posted.get(2).sequence(), 500));
     assertThat(sequences(rest)).containsExactly(posted.get(3).sequence(), posted.get(4).sequence());
   }
@@ -89,7 +89,7 @@ class MailTest {
 
   @Test
   void a_letter_to_somebody_who_is_there_does_not_wait() {
-    Posted posted = mail.post(letter("ann", "bob", "h", "hi"), false);
+    PostResult posted = mail.post(letter("ann", "bob", "h", "hi"), false);
 
     assertThat(posted.waits()).isFalse();
     assertThat(mail.waiting("bob")).isEmpty();
@@ -100,9 +100,9 @@ class MailTest {
     Letter kept = letter("ann", "bob", "h", "with history");
     Letter fleeting = letter("ann", "bob", "", "without");
     for (Letter letter : List.of(kept, fleeting)) {
-      Posted posted = mail.post(letter, false);
-      mail.get(client -> client.missed(letter, posted));
-      mail.get(client -> client.missed(letter, posted));
+      PostResult posted = mail.post(letter, false);
+      mail.get(client -> client.enqueue(letter, posted));
+      mail.get(client -> client.enqueue(letter, posted));
     }
 
     assertThat(mail.waiting("bob")).containsExactly("with history", "without");
@@ -120,9 +120,9 @@ class MailTest {
 
   @Test
   void a_sender_has_so_many_letters_waiting_and_no_more_even_after_a_restart() {
-    List<Posted> posted = mail.postAll(letters("bob", 12), true, 10);
+    List<PostResult> posted = mail.postAll(letters("bob", 12), true, 10);
     mail.restart();
-    Posted after = mail.get(client -> client.post(letter("ann", "carl", "x", "x"), true, 10));
+    PostResult after = mail.get(client -> client.post(letter("ann", "carl", "x", "x"), true, 10));
 
     assertThat(kinds(posted.subList(0, 10))).containsOnly(Kind.KEPT);
     assertThat(kinds(posted.subList(10, 12))).containsOnly(Kind.OVER_QUOTA);
@@ -132,12 +132,12 @@ class MailTest {
 
   @Test
   void what_is_taken_gives_the_sender_its_quota_back_once() {
-    List<Posted> posted = mail.postAll(letters("bob", 2), true, 2);
+    List<PostResult> posted = mail.postAll(letters("bob", 2), true, 2);
     List<Long> first = List.of(posted.get(0).sequence());
-    mail.get(client -> client.taken(REALM, "bob", first));
-    mail.get(client -> client.taken(REALM, "bob", first));
+    mail.get(client -> client.delivered(REALM, "bob", first));
+    mail.get(client -> client.delivered(REALM, "bob", first));
 
-    List<Posted> more =
+    List<PostResult> more =
         mail.postAll(
             List.of(letter("ann", "bob", "y", "y"), letter("ann", "bob", "z", "z")), true, 2);
     assertThat(kinds(more)).containsExactly(Kind.KEPT, Kind.OVER_QUOTA);
@@ -156,12 +156,13 @@ class MailTest {
 
   @Test
   void a_repeat_is_the_letter_that_is_kept() {
-    Posted first = mail.post(letter("ann", "bob", "h", "hi"), true);
+    PostResult first = mail.post(letter("ann", "bob", "h", "hi"), true);
     mail.restart();
-    Posted again = mail.post(letter("ann", "bob", "h", "hi"), true);
+    PostResult again = mail.post(letter("ann", "bob", "h", "hi"), true);
 
     assertThat(again)
-        .isEqualTo(new Posted(Kind.REPEATED, first.id(), first.sequence(), first.timeMs(), true));
+        .isEqualTo(
+            new PostResult(Kind.REPEATED, first.id(), first.sequence(), first.timeMs(), true));
     assertThat(mail.waiting("bob")).hasSize(1);
   }
 
@@ -175,11 +176,12 @@ class MailTest {
 
   @Test
   void the_same_hash_with_other_content_is_a_repeat_too() {
-    Posted first = mail.post(letter("ann", "bob", "h", "hi"), false);
-    Posted again = mail.post(letter("ann", "bob", "h", "encrypted anew"), true);
+    PostResult first = mail.post(letter("ann", "bob", "h", "hi"), false);
+    PostResult again = mail.post(letter("ann", "bob", "h", "encrypted anew"), true);
 
     assertThat(again)
-        .isEqualTo(new Posted(Kind.REPEATED, first.id(), first.sequence(), first.timeMs(), false));
+        .isEqualTo(
+            new PostResult(Kind.REPEATED, first.id(), first.sequence(), first.timeMs(), false));
   }
 
   @Test
@@ -193,9 +195,11 @@ class MailTest {
   @Test
   void a_letter_without_a_hash_is_never_a_repeat_and_gone_when_it_is_taken() {
     Letter letter = letter("ann", "bob", "", "hi");
-    List<Posted> posted = mail.postAll(List.of(letter, letter), true, 200);
+    List<PostResult> posted = mail.postAll(List.of(letter, letter), true, 200);
     assertThat(mail.waiting("bob")).hasSize(2);
-    mail.get(client -> client.taken(REALM, "bob", posted.stream().map(Posted::sequence).toList()));
+    mail.get(
+        client ->
+            client.delivered(REALM, "bob", posted.stream().map(PostResult::sequence).toList()));
 
     assertThat(history(500).letters()).isEmpty();
     assertThat(count(MailColumn.LETTERS)).isZero();
@@ -215,8 +219,8 @@ class MailTest {
 
   @Test
   void a_letter_that_was_taken_was_sent() {
-    Posted posted = mail.post(letter("ann", "bob", "1", "hi"), true);
-    mail.get(client -> client.taken(REALM, "bob", List.of(posted.sequence())));
+    PostResult posted = mail.post(letter("ann", "bob", "1", "hi"), true);
+    mail.get(client -> client.delivered(REALM, "bob", List.of(posted.sequence())));
 
     assertThat(statuses(history(500))).containsExactly(Status.SENT);
   }
@@ -275,10 +279,10 @@ class MailTest {
     mail.postAll(letters("bob", 5), true, 200);
     mail.close();
     mail.now.addAndGet(Duration.ofDays(400).toMillis());
-    try (Database database = Database.open(mail.options.store(), Layout.MAIL)) {
+    try (Database database = Database.open(mail.options.store(), DatabaseLayout.MAIL)) {
       InstantSource clock = () -> Instant.ofEpochMilli(mail.now.get());
       ExpiryClock expiryClock =
-          new ExpiryClock(database, clock, () -> 0, 0, new Health().warnings());
+          new ExpiryClock(database, clock, () -> 0, 0, new StoreHealth().warnings());
       MailWrites writes =
           new MailWrites(database, mail.options, clock, expiryClock, UUID::randomUUID);
       assertThat(writes.expire(100)).isZero();
@@ -298,11 +302,11 @@ class MailTest {
     mail.post(letter("ann", "bob", "early", "early"), true);
     mail.now.addAndGet(-years);
     mail.jumped.addAndGet(-years);
-    Posted next = mail.post(letter("ann", "bob", "next", "next"), true);
+    PostResult next = mail.post(letter("ann", "bob", "next", "next"), true);
     assertThat(next.timeMs()).isEqualTo(mail.now.get());
     mail.close();
     mail.now.addAndGet(Duration.ofDays(370).toMillis());
-    try (Database database = Database.open(mail.options.store(), Layout.MAIL)) {
+    try (Database database = Database.open(mail.options.store(), DatabaseLayout.MAIL)) {
       MailWrites writes =
           new MailWrites(
               database,
@@ -325,7 +329,7 @@ class MailTest {
     mail.close();
     mail.now.addAndGet(Duration.ofDays(31).toMillis());
 
-    try (Database database = Database.open(mail.options.store(), Layout.MAIL)) {
+    try (Database database = Database.open(mail.options.store(), DatabaseLayout.MAIL)) {
       MailWrites writes =
           new MailWrites(
               database,
@@ -353,12 +357,12 @@ class MailTest {
 
   @Test
   void what_was_said_last_is_known_after_a_restart() {
-    mail.get(client -> client.know(REALM, "bob", bytes("old")));
-    mail.get(client -> client.know(REALM, "bob", bytes("new")));
+    mail.get(client -> client.setValue(REALM, "bob", bytes("old")));
+    mail.get(client -> client.setValue(REALM, "bob", bytes("new")));
     mail.restart();
 
-    Optional<Bytes> known = mail.get(client -> client.known(REALM, "bob"));
-    Optional<Bytes> elsewhere = mail.get(client -> client.known("signaling", "bob"));
+    Optional<Bytes> known = mail.get(client -> client.value(REALM, "bob"));
+    Optional<Bytes> elsewhere = mail.get(client -> client.value("signaling", "bob"));
     assertThat(known).contains(bytes("new"));
     assertThat(elsewhere).isEmpty();
   }
@@ -366,7 +370,7 @@ class MailTest {
   @Test
   void the_name_that_was_set_longest_ago_is_forgotten() {
     for (String name : List.of("a", "b", "c", "a", "d", "e")) {
-      mail.get(client -> client.know(REALM, name, bytes(name)));
+      mail.get(client -> client.setValue(REALM, name, bytes(name)));
     }
 
     assertThat(knownOf("a", "b", "c", "d", "e")).containsExactly("a", "d", "e");
@@ -374,11 +378,11 @@ class MailTest {
 
   @Test
   void a_name_that_letters_wait_for_is_not_forgotten_for_names_without() {
-    mail.get(client -> client.know(REALM, "bob", bytes("pin")));
+    mail.get(client -> client.setValue(REALM, "bob", bytes("pin")));
     mail.post(letter("ann", "bob", "h", "hi"), true);
     for (int i = 0; i < 20; i++) {
       String name = "squatter " + i;
-      mail.get(client -> client.know(REALM, name, bytes(name)));
+      mail.get(client -> client.setValue(REALM, name, bytes(name)));
     }
 
     assertThat(knownOf("bob")).containsExactly("bob");
@@ -403,7 +407,7 @@ class MailTest {
     mail.post(letter("ann", "bob", "h", "hi"), true);
     mail.close();
     mail = new TestMail(vertx, full(Long.MAX_VALUE));
-    Future<Posted> refused =
+    Future<PostResult> refused =
         mail.ask(client -> client.post(letter("ann", "bob", "i", "hi"), true, 200));
 
     assertThat(Refusal.of(RunningStore.failure(refused))).isEqualTo(Refusal.UNAVAILABLE);
@@ -418,7 +422,7 @@ class MailTest {
   void more_than_may_wait_is_refused_and_the_rest_is_kept() {
     byte[] large = new byte[1 << 20];
     Letter letter = new Letter(REALM, "ann", "bob", "", Bytes.of(large));
-    List<Future<Posted>> posted = new ArrayList<>();
+    List<Future<PostResult>> posted = new ArrayList<>();
     mail.get(
         client -> {
           for (int i = 0; i < 40; i++) {
@@ -473,13 +477,13 @@ class MailTest {
 
   private List<String> knownOf(String... names) {
     return List.of(names).stream()
-        .filter(name -> mail.get(client -> client.known(REALM, name)).isPresent())
+        .filter(name -> mail.get(client -> client.value(REALM, name)).isPresent())
         .toList();
   }
 
   private long count(MailColumn column) {
     mail.close();
-    try (Database database = Database.openReadOnly(mail.options.store(), Layout.MAIL)) {
+    try (Database database = Database.openReadOnly(mail.options.store(), DatabaseLayout.MAIL)) {
       return rows(database, column);
     } finally {
       mail = new TestMail(vertx, mail.options);
@@ -508,12 +512,12 @@ class MailTest {
     return page.letters().stream().map(Kept::status).toList();
   }
 
-  private static List<Kind> kinds(List<Posted> posted) {
-    return posted.stream().map(Posted::kind).toList();
+  private static List<Kind> kinds(List<PostResult> posted) {
+    return posted.stream().map(PostResult::kind).toList();
   }
 
-  private static List<Long> sequences(List<Waiting> waiting) {
-    return waiting.stream().map(Waiting::sequence).toList();
+  private static List<Long> sequences(List<WaitingLetter> waiting) {
+    return waiting.stream().map(WaitingLetter::sequence).toList();
   }
 
   private static List<Letter> letters(String to, int count) {

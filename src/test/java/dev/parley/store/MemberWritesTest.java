@@ -4,7 +4,7 @@ import static dev.parley.store.Records.NOW;
 import static dev.parley.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bus.Answer;
+import dev.parley.bus.OptionalAnswer;
 import dev.parley.bus.Outcome;
 import dev.parley.bus.Outcome.Status;
 import dev.parley.bus.Query;
@@ -23,6 +23,7 @@ import dev.parley.protocol.Role;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,10 +62,11 @@ class MemberWritesTest {
 
   @Test
   void the_kind_of_a_group_is_known_once_it_exists() {
-    assertThat(store.reads.answer(new Query.KindOf(group))).isEqualTo(new Answer.Kind(null));
+    assertThat(store.reads.answer(new Query.KindOf(group)))
+        .isEqualTo(new OptionalAnswer.Kind(null));
     store.local(create("title"));
     assertThat(store.reads.answer(new Query.KindOf(group)))
-        .isEqualTo(new Answer.Kind(ChatKind.GROUP));
+        .isEqualTo(new OptionalAnswer.Kind(ChatKind.GROUP));
   }
 
   @Test
@@ -89,33 +91,10 @@ class MemberWritesTest {
   }
 
   @Test
-  void nobody_can_make_a_group_with_the_id_of_another_creator() {
-    MemberOp stolen =
-        MemberOp.of(
-            group,
-            bob,
-            OpType.CREATE,
-            Role.ADMIN,
-            ChatKind.GROUP,
-            Records.nonce(1),
-            "",
-            MemberOp.NOT_OBSERVED,
-            Records.signed(bob, NOW));
-    assertThat(store.local(stolen).refusal()).isEqualTo(Refusal.INVALID);
-  }
-
-  @Test
   void ops_on_a_group_that_does_not_exist_are_refused_like_those_of_a_stranger() {
     assertThat(store.local(add(alice, bob)).refusal()).isEqualTo(Refusal.NOT_MEMBER);
     assertThat(store.local(remove(bob, bob)).refusal()).isEqualTo(Refusal.NOT_MEMBER);
     assertThat(store.dump()).isEmpty();
-  }
-
-  @Test
-  void ops_of_another_kind_than_the_group_are_refused() {
-    store.local(create("title"));
-    MemberOp op = Records.op(alice, group, OpType.ADD, bob, Role.MEMBER, ChatKind.CHANNEL, NOW + 1);
-    assertThat(store.local(op).refusal()).isEqualTo(Refusal.OTHER_KIND);
   }
 
   @Test
@@ -148,15 +127,6 @@ class MemberWritesTest {
   }
 
   @Test
-  void a_local_remove_is_stamped_with_the_add_that_it_saw() {
-    store.local(create("title"));
-    Outcome added = store.local(add(alice, bob));
-    store.local(remove(alice, bob));
-    List<MemberOp> ops = new GroupRows(store.database).ops(group);
-    assertThat(ops.get(2).observed()).isEqualTo(added.hlc());
-  }
-
-  @Test
   void an_add_of_a_member_changes_the_role_and_not_the_place_in_the_inbox() {
     store.apply(List.of(create("title"), add(alice, bob)), Source.LOCAL);
     store.nowMs += 10_000;
@@ -168,93 +138,120 @@ class MemberWritesTest {
   }
 
   @Test
-  void the_title_follows_the_newest_op() {
-    store.apply(List.of(create("one"), title(alice, "two")), Source.LOCAL);
-    store.replica(title(alice, "late").stamped(Hlc.of(NOW - 1_000, 0)));
+  void of_two_titles_that_did_not_know_each_other_the_deeper_one_counts() {
+    MemberOp create = stored(create("one"));
+    MemberOp deeper = title(alice, "two", stored(add(alice, bob, create)));
+    store.replica(deeper.stamped(Hlc.of(NOW, 0)));
+    store.replica(title(alice, "late", create).stamped(Hlc.of(NOW + 1_000, 0)));
     assertThat(store.inbox(alice)).singleElement().returns("two", row -> row.title());
   }
 
   @Test
   void an_op_without_authority_is_stored_by_replicas_and_has_no_effect() {
-    store.local(create("title"));
-    Outcome outcome = store.replica(add(bob, bob).stamped(Hlc.of(NOW + 1, 0)));
-    assertThat(outcome.status()).isEqualTo(Status.STORED);
+    MemberOp create = stored(create("title"));
+    assertThat(store.replica(add(bob, bob, create).stamped(Hlc.of(NOW + 1, 0))).status())
+        .isEqualTo(Status.STORED);
     assertThat(store.trees.of(Domain.MEMBERS).count()).isEqualTo(2);
     assertThat(store.members(alice, group)).containsOnlyKeys(alice);
     assertThat(store.inbox(bob)).isEmpty();
   }
 
   @Test
-  void an_op_that_gains_authority_by_a_late_op_takes_effect() {
-    store.local(create("title"));
-    store.replica(add(bob, carol).stamped(Hlc.of(NOW + 9, 0)));
+  void an_op_takes_effect_when_all_in_its_past_has_arrived() {
+    MemberOp create = create("title");
+    MemberOp makeAdmin = admin(alice, bob, create);
+    MemberOp add = add(bob, carol, makeAdmin);
+    stored(add);
+    stored(create);
     assertThat(store.members(alice, group)).containsOnlyKeys(alice);
-    store.replica(
-        Records.op(alice, group, OpType.ADD, bob, Role.ADMIN, ChatKind.GROUP, NOW)
-            .stamped(Hlc.of(NOW + 5, 0)));
+    stored(makeAdmin);
     assertThat(store.members(alice, group)).containsOnlyKeys(alice, bob, carol);
   }
 
   @Test
   void a_remove_that_did_not_see_the_add_loses() {
-    store.local(create("title"));
-    long added = store.local(add(alice, bob)).hlc();
-    store.replica(remove(alice, bob).stamped(added + 5, added - 1));
+    MemberOp create = stored(create("title"));
+    MemberOp first = stored(add(alice, bob, create));
+    MemberOp again = stored(admin(alice, bob, first));
+    store.replica(remove(alice, bob, first).stamped(Hlc.of(NOW + 9, 0)));
     assertThat(store.members(alice, group)).containsKey(bob);
+    store.replica(remove(alice, bob, again).stamped(Hlc.of(NOW + 9, 0)));
+    assertThat(store.members(alice, group)).doesNotContainKey(bob);
   }
 
   @Test
-  void a_create_that_arrives_last_brings_the_group_about() {
-    store.replica(add(alice, bob).stamped(Hlc.of(NOW + 5, 0)));
-    store.replica(create("title").stamped(Hlc.of(NOW, 0)));
-    assertThat(store.members(bob, group)).containsOnlyKeys(alice, bob);
+  void what_the_remover_of_an_admin_had_not_seen_is_void() {
+    MemberOp admin = stored(admin(alice, bob, stored(create("title"))));
+    stored(add(bob, carol, admin));
+    assertThat(store.members(alice, group)).containsOnlyKeys(alice, bob, carol);
+    stored(remove(alice, bob, admin));
+    assertThat(store.members(alice, group)).containsOnlyKeys(alice);
+    assertThat(store.inbox(carol)).isEmpty();
   }
 
   @Test
-  void late_ops_of_several_groups_in_one_batch_are_all_replayed() {
+  void late_ops_of_several_groups_in_one_batch_all_take_effect() {
     MemberOp other = Records.create(bob, 2, ChatKind.CHANNEL, "other", NOW);
+    MemberOp create = create("title");
+    MemberOp add = add(alice, bob, create);
     store.apply(
         List.of(
-            add(alice, bob).stamped(Hlc.of(NOW + 5, 0)),
+            add.stamped(Hlc.of(NOW + 5, 0)),
             other.stamped(Hlc.of(NOW + 1, 0)),
-            create("title").stamped(Hlc.of(NOW, 0)),
-            title(alice, "newer").stamped(Hlc.of(NOW + 6, 0))),
+            create.stamped(Hlc.of(NOW, 0)),
+            title(alice, "newer", add).stamped(Hlc.of(NOW + 6, 0))),
         Source.REPLICA);
     assertThat(store.members(bob, group)).containsOnlyKeys(alice, bob);
     assertThat(store.inbox(bob)).extracting(row -> row.title()).containsOnly("newer", "other");
   }
 
   @Test
-  void local_and_replica_ops_of_one_group_may_share_a_batch() throws Exception {
-    store.writes.apply(create("title").stamped(Hlc.of(NOW, 0)), Source.REPLICA);
-    store.writes.apply(add(alice, bob), Source.LOCAL);
-    store.writes.apply(title(alice, "late").stamped(Hlc.of(NOW, 1)), Source.REPLICA);
-    store.writes.apply(add(alice, carol), Source.LOCAL);
-    store.writes.write();
+  void a_client_that_names_an_op_which_the_node_lacks_is_told_so() {
+    MemberOp create = stored(create("title"));
+    assertThat(store.local(add(alice, carol, add(alice, bob, create))).refusal())
+        .isEqualTo(Refusal.STALE_PREV);
+  }
+
+  @Test
+  void a_client_gives_and_takes_the_power_of_admins_only_if_it_names_all_heads() {
+    MemberOp create = stored(create("title"));
+    MemberOp member = stored(add(alice, carol, create));
+    assertThat(store.local(admin(alice, bob, create)).refusal()).isEqualTo(Refusal.STALE_PREV);
+    MemberOp admin = stored(admin(alice, bob, member));
+    stored(title(alice, "other", admin));
+    assertThat(store.local(remove(alice, bob, admin)).refusal()).isEqualTo(Refusal.STALE_PREV);
+    assertThat(store.apply(List.of(remove(alice, bob, admin)), Source.UNDO).get(0).status())
+        .isEqualTo(Status.STORED);
+    assertThat(store.members(alice, group)).containsOnlyKeys(alice, carol);
+  }
+
+  @Test
+  void a_client_may_add_members_by_heads_that_are_not_the_newest() {
+    MemberOp create = stored(create("title"));
+    stored(add(alice, bob, create));
+    assertThat(store.local(add(alice, carol, create)).status()).isEqualTo(Status.STORED);
     assertThat(store.members(alice, group)).containsOnlyKeys(alice, bob, carol);
+    assertThat(new GroupRows(store.database).row(group).heads()).hasSize(2);
+  }
+
+  @Test
+  void a_junior_admin_cannot_remove_a_senior_one() {
+    store.local(create("title"));
+    store.local(admin(alice, bob));
+    store.local(admin(alice, carol));
+    assertThat(store.local(remove(carol, bob)).refusal()).isEqualTo(Refusal.NOT_ADMIN);
+    assertThat(store.local(remove(bob, carol)).status()).isEqualTo(Status.STORED);
   }
 
   @Test
   void a_lower_copy_replaces_the_stored_one_in_every_index() {
     MemberOp create = create("title").stamped(Hlc.of(NOW - 1_000, 0));
     store.replica(create);
-    store.replica(add(alice, bob).stamped(Hlc.of(NOW + 5, 0)));
-    MemberOp lower = add(alice, bob).stamped(Hlc.of(NOW + 2, 0));
+    MemberOp add = add(alice, bob, create);
+    store.replica(add.stamped(Hlc.of(NOW + 5, 0)));
+    MemberOp lower = add.stamped(Hlc.of(NOW + 2, 0));
     assertThat(store.replica(lower).status()).isEqualTo(Status.STORED);
     assertHoldsWhatAFreshStoreWouldHold(create, lower);
-  }
-
-  @Test
-  void of_two_copies_of_a_remove_the_one_that_observed_less_stays() {
-    MemberOp create = create("title").stamped(Hlc.of(NOW - 1_000, 0));
-    MemberOp add = add(alice, bob).stamped(Hlc.of(NOW, 0));
-    MemberOp saw = remove(alice, bob).stamped(Hlc.of(NOW + 5, 0), add.hlc());
-    MemberOp didNotSee = remove(alice, bob).stamped(Hlc.of(NOW + 5, 0), add.hlc() - 1);
-    store.apply(List.of(create, add, saw), Source.REPLICA);
-    assertThat(store.members(alice, group)).containsOnlyKeys(alice);
-    store.replica(didNotSee);
-    assertThat(store.members(alice, group)).containsOnlyKeys(alice, bob);
-    assertHoldsWhatAFreshStoreWouldHold(create, add, didNotSee);
   }
 
   @Test
@@ -300,15 +297,37 @@ class MemberWritesTest {
     return Records.create(alice, 1, ChatKind.GROUP, title, NOW);
   }
 
-  private MemberOp add(Address author, Address target) {
-    return Records.op(author, group, OpType.ADD, target, Role.MEMBER, ChatKind.GROUP, NOW + 1);
+  /** An op that is in the store, as a replica has it. */
+  private MemberOp stored(MemberOp op) {
+    MemberOp stamped = op.stamped(Hlc.of(op.signed().originTs(), 0));
+    assertThat(store.replica(stamped).status()).isEqualTo(Status.STORED);
+    return stamped;
   }
 
-  private MemberOp remove(Address author, Address target) {
-    return Records.op(author, group, OpType.REMOVE, target, Role.MEMBER, ChatKind.GROUP, NOW + 2);
+  private MemberOp add(Address author, Address target, MemberOp... prev) {
+    return op(author, OpType.ADD, target, Role.MEMBER, 1, prev);
   }
 
-  private MemberOp title(Address author, String title) {
+  private MemberOp admin(Address author, Address target, MemberOp... prev) {
+    return op(author, OpType.ADD, target, Role.ADMIN, 1, prev);
+  }
+
+  private MemberOp remove(Address author, Address target, MemberOp... prev) {
+    return op(author, OpType.REMOVE, target, Role.MEMBER, 2, prev);
+  }
+
+  /** An op that names the heads of the group if it names nothing else. */
+  private MemberOp op(
+      Address author, OpType type, Address target, Role role, int after, MemberOp... prev) {
+    Hash[] named =
+        prev.length == 0
+            ? new Hash[] {Records.HEADS}
+            : Stream.of(prev).map(MemberOp::key).toArray(Hash[]::new);
+    return Records.op(author, group, type, target, role, ChatKind.GROUP, NOW + after, named);
+  }
+
+  private MemberOp title(Address author, String title, MemberOp... prev) {
+    MemberOp op = op(author, OpType.SET_TITLE, author, Role.MEMBER, 3, prev);
     return MemberOp.of(
         group,
         author,
@@ -317,7 +336,7 @@ class MemberWritesTest {
         ChatKind.GROUP,
         Bytes.EMPTY,
         title,
-        MemberOp.NOT_OBSERVED,
-        Records.signed(author, NOW + 3));
+        op.prev(),
+        op.signed());
   }
 }

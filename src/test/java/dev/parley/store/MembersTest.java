@@ -14,10 +14,14 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
+import dev.parley.protocol.ReadMark;
+import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.Role;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,7 +51,7 @@ class MembersTest {
       members.add(user(100 + i));
     }
     for (int i = 1; i <= ADDED; i += 3) {
-      ops.add(op(OpType.REMOVE, user(100 + i)).stamped(Hlc.of(NOW, 100 + i), Hlc.of(NOW, i)));
+      ops.add(op(OpType.REMOVE, user(100 + i)).stamped(Hlc.of(NOW, 100 + i)));
       members.remove(user(100 + i));
     }
     store.apply(ops, Source.REPLICA);
@@ -76,8 +80,25 @@ class MembersTest {
   void a_member_comes_with_role_and_since() {
     assertThat(page(500, null).members())
         .contains(
-            new MembersPage.Member(alice, Role.ADMIN, Hlc.of(NOW, 0)),
-            new MembersPage.Member(user(102), Role.MEMBER, Hlc.of(NOW, 2)));
+            new MembersPage.Member(alice, Role.ADMIN, Hlc.of(NOW, 0), alice, 1, null),
+            new MembersPage.Member(user(102), Role.MEMBER, Hlc.of(NOW, 2), alice, 0, null));
+  }
+
+  @Test
+  void each_member_comes_with_what_he_has_read_here() {
+    store.local(ReadMark.of(group, 5, Records.signed(alice, NOW + 7)));
+    store.local(ReadMark.of(group, 6, Records.signed(user(102), NOW + 8)));
+    store.local(ReadMark.of(Records.group(alice, 2), 9, Records.signed(user(103), NOW)));
+
+    Map<Address, ReadPosition> reads = new HashMap<>();
+    for (MembersPage.Member member : page(500, null).members()) {
+      if (member.read() != null) {
+        reads.put(member.address(), member.read());
+      }
+    }
+    assertThat(reads)
+        .isEqualTo(
+            Map.of(alice, new ReadPosition(5, NOW + 7), user(102), new ReadPosition(6, NOW + 8)));
   }
 
   @Test
@@ -95,7 +116,7 @@ class MembersTest {
   @Test
   void a_former_member_may_not_ask() {
     Query query = new Query.Members(user(101), group, 10, null);
-    assertThatThrownBy(() -> store.reads.answer(query)).isInstanceOf(Refused.class);
+    assertThatThrownBy(() -> store.reads.answer(query)).isInstanceOf(RefusedQuery.class);
   }
 
   @Test
@@ -104,7 +125,7 @@ class MembersTest {
     for (int i = 1; i <= StoreReads.MAX_FORMER_MEMBERS + 500; i++) {
       Address passing = user(10_000 + i);
       ops.add(op(OpType.ADD, passing).stamped(Hlc.of(NOW + 1, i)));
-      ops.add(op(OpType.REMOVE, passing).stamped(Hlc.of(NOW + 2, i), Hlc.of(NOW + 1, i)));
+      ops.add(op(OpType.REMOVE, passing).stamped(Hlc.of(NOW + 2, i)));
     }
     store.apply(ops, Source.REPLICA);
     MembersPage first = page(500, null);

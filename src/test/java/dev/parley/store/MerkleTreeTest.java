@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MerkleTreeTest {
@@ -27,6 +28,7 @@ class MerkleTreeTest {
   }
 
   @Test
+  @Tag("slow")
   void leaves_inner_nodes_and_root_are_what_a_computation_from_scratch_gives() {
     for (int round = 0; round < 3; round++) {
       insert(500);

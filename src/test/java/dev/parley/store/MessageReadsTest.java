@@ -10,6 +10,7 @@ import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Ids;
@@ -51,7 +52,7 @@ class MessageReadsTest {
     History history = new History(seed, 300);
     store.apply(history.records, Source.REPLICA);
     Hash chat = Ids.dmChat(user(0), user(1));
-    assertAgrees(seed, user(0), chat, false, history.visible(chat, ChatKind.DM));
+    assertAgrees(seed, user(0), chat, user(1), history.visible(chat, ChatKind.DM));
   }
 
   @ParameterizedTest
@@ -62,20 +63,27 @@ class MessageReadsTest {
     int compared = 0;
     for (int number = 0; number < History.GROUPS; number++) {
       Hash chat = History.group(number);
-      for (Address member : history.state(chat).members().keySet()) {
-        assertAgrees(seed, member, chat, true, history.visible(chat, History.kind(number)));
+      for (Address member : members(history.state(chat))) {
+        assertAgrees(seed, member, chat, null, history.visible(chat, History.kind(number)));
         compared++;
       }
     }
     assertThat(compared).isPositive();
   }
 
+  private static List<Address> members(GroupState state) {
+    return state.users().keySet().stream()
+        .filter(user -> state.membership(user).isMember())
+        .toList();
+  }
+
   @Test
   void a_range_that_is_upside_down_is_empty() {
     store.local(Records.dialog(user(0), user(1), "hi", Records.NOW));
     Hash chat = Ids.dmChat(user(0), user(1));
-    MessageRange upsideDown = new MessageRange(null, null, 10, 9, false, 10);
-    assertThat(page(user(0), chat, false, upsideDown)).isEqualTo(new MessagesPage(List.of(), null));
+    MessageRange upsideDown = new MessageRange(null, null, 10, 9, false, 10, false);
+    assertThat(page(user(0), chat, user(1), upsideDown))
+        .isEqualTo(new MessagesPage(List.of(), null, null));
   }
 
   @Test
@@ -93,20 +101,21 @@ class MessageReadsTest {
     store.nowMs += 5;
     store.local(Records.toGroup(user(0), group, ChatKind.GROUP, "last", Records.NOW));
     List<String> read = new ArrayList<>();
-    MessagesPage page = page(user(0), group, true, MessageRange.latest(10));
+    MessagesPage page = page(user(0), group, null, MessageRange.latest(10));
     assertThat(page.next()).isNotNull();
     while (true) {
       page.messages().forEach(message -> read.add(message.text()));
       if (page.next() == null) {
         break;
       }
-      page = page(user(0), group, true, new MessageRange(null, page.next(), 0, EVER, false, 10));
+      page =
+          page(
+              user(0), group, null, new MessageRange(null, page.next(), 0, EVER, false, 10, false));
     }
     assertThat(read).containsExactly("last", "first");
   }
 
-  private void assertAgrees(
-      long seed, Address reader, Hash chat, boolean group, List<Message> all) {
+  private void assertAgrees(long seed, Address reader, Hash chat, Address peer, List<Message> all) {
     Random random = new Random(seed);
     for (int i = 0; i < 60; i++) {
       boolean ascending = random.nextBoolean();
@@ -115,7 +124,7 @@ class MessageReadsTest {
       Bytes after = random.nextInt(3) == 0 ? cursor(random, all) : null;
       Bytes before = random.nextInt(3) == 0 ? cursor(random, all) : null;
       int limit = 1 + random.nextInt(6);
-      MessageRange range = new MessageRange(after, before, from, to, ascending, limit);
+      MessageRange range = new MessageRange(after, before, from, to, ascending, limit, false);
       List<Hash> expected = new ArrayList<>();
       for (Message message : all) {
         long ms = Hlc.physicalMs(message.hlc());
@@ -130,15 +139,15 @@ class MessageReadsTest {
       if (!ascending) {
         Collections.reverse(expected);
       }
-      assertThat(readAll(reader, chat, group, range)).as("%s", range).isEqualTo(expected);
+      assertThat(readAll(reader, chat, peer, range)).as("%s", range).isEqualTo(expected);
     }
   }
 
-  private List<Hash> readAll(Address reader, Hash chat, boolean group, MessageRange first) {
+  private List<Hash> readAll(Address reader, Hash chat, Address peer, MessageRange first) {
     List<Hash> read = new ArrayList<>();
     MessageRange range = first;
     while (true) {
-      MessagesPage page = page(reader, chat, group, range);
+      MessagesPage page = page(reader, chat, peer, range);
       assertThat(page.messages()).hasSizeLessThanOrEqualTo(range.limit());
       page.messages().forEach(message -> read.add(message.key()));
       if (page.next() == null) {
@@ -151,12 +160,13 @@ class MessageReadsTest {
               range.fromMs(),
               range.toMs(),
               range.ascending(),
-              range.limit());
+              range.limit(),
+              false);
     }
   }
 
-  private MessagesPage page(Address reader, Hash chat, boolean group, MessageRange range) {
-    return (MessagesPage) store.reads.answer(new Query.Messages(reader, chat, group, range));
+  private MessagesPage page(Address reader, Hash chat, Address peer, MessageRange range) {
+    return (MessagesPage) store.reads.answer(new Query.Messages(reader, chat, peer, range));
   }
 
   private static long time(Random random, List<Message> all) {

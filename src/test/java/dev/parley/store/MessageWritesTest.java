@@ -39,7 +39,7 @@ class MessageWritesTest {
   private final Address alice = user(1);
   private final Address bob = user(2);
   private final Address carol = user(3);
-  private final Hash group = Records.group(alice, 1);
+  private Hash group = Records.group(alice, 1);
   private TestStore store;
 
   @BeforeEach
@@ -118,7 +118,7 @@ class MessageWritesTest {
     Message other = signed(2);
     store.replica(one);
     store.replica(other);
-    Message lower = Copies.ORDER.compare(one, other) < 0 ? one : other;
+    Message lower = ConflictOrder.ORDER.compare(one, other) < 0 ? one : other;
     assertHoldsWhatAFreshStoreWouldHold(lower);
   }
 
@@ -126,7 +126,7 @@ class MessageWritesTest {
   void of_two_copies_with_one_stamp_the_one_that_came_first_gives_way_if_it_is_higher() {
     Message one = signed(1);
     Message other = signed(2);
-    boolean oneIsLower = Copies.ORDER.compare(one, other) < 0;
+    boolean oneIsLower = ConflictOrder.ORDER.compare(one, other) < 0;
     store.replica(oneIsLower ? other : one);
     store.replica(oneIsLower ? one : other);
     assertHoldsWhatAFreshStoreWouldHold(oneIsLower ? one : other);
@@ -216,12 +216,14 @@ class MessageWritesTest {
   }
 
   @Test
-  void an_add_that_arrives_late_makes_the_messages_after_it_visible() {
+  void an_add_that_arrives_late_makes_all_that_the_member_wrote_visible() {
     create(ChatKind.GROUP);
     store.replica(toGroup(bob, "early").stamped(Hlc.of(NOW + 1, 0)));
     store.replica(toGroup(bob, "later").stamped(Hlc.of(NOW + 9, 0)));
     store.replica(add(bob, Role.MEMBER, ChatKind.GROUP).stamped(Hlc.of(NOW + 5, 0)));
-    assertThat(store.group(alice, group)).extracting(Message::text).containsExactly("later");
+    assertThat(store.group(alice, group))
+        .extracting(Message::text)
+        .containsExactly("later", "early");
   }
 
   @Test
@@ -354,6 +356,7 @@ class MessageWritesTest {
   }
 
   private void create(ChatKind kind) {
+    group = Records.group(alice, 1, kind);
     assertThat(store.local(Records.create(alice, 1, kind, "title", NOW)).status())
         .isEqualTo(Status.STORED);
   }

@@ -158,7 +158,9 @@ class ReadWritesTest {
     long fingerprint = Fingerprint.ofEncoded(encoded);
     store.damage(Column.READS, place, encoded);
     store.damage(
-        Column.SEEN_READ, mark.key().toArray(), new Seen(place, mark.hlc(), fingerprint).encode());
+        Column.SEEN_READ,
+        mark.key().toArray(),
+        new IndexEntry(place, mark.hlc(), fingerprint).encode());
     store.damage(
         Column.TIMELINE,
         Keys.timeline(Domain.READS, mark.hlc(), mark.key()),

@@ -66,7 +66,7 @@ class ReaderVerticleTest {
 
   @Test
   void every_query_is_answered() {
-    MessagesPage messages = await(client.messages(messages(alice, Ids.dmChat(alice, bob), false)));
+    MessagesPage messages = await(client.messages(messages(alice, Ids.dmChat(alice, bob), bob)));
     assertThat(messages.messages()).hasSize(1);
     ConversationsPage inbox =
         await(client.conversations(new Query.Conversations(alice, InboxFilter.ALL, 10, null)));
@@ -82,8 +82,8 @@ class ReaderVerticleTest {
 
   @Test
   void a_stranger_is_told_the_same_of_a_group_that_exists_and_of_one_that_does_not() {
-    Throwable strange = failure(client.messages(messages(bob, group, true)));
-    Throwable missing = failure(client.messages(messages(bob, Records.group(bob, 9), true)));
+    Throwable strange = failure(client.messages(messages(bob, group, null)));
+    Throwable missing = failure(client.messages(messages(bob, Records.group(bob, 9), null)));
     assertThat(Refusal.of(strange)).isEqualTo(Refusal.NOT_MEMBER);
     assertThat(missing).hasMessage(strange.getMessage());
     assertThat(Refusal.of(failure(client.members(new Query.Members(bob, group, 10, null)))))
@@ -122,7 +122,7 @@ class ReaderVerticleTest {
     }
   }
 
-  private static Query.Messages messages(Address reader, Hash chat, boolean group) {
-    return new Query.Messages(reader, chat, group, MessageRange.latest(10));
+  private static Query.Messages messages(Address reader, Hash chat, Address peer) {
+    return new Query.Messages(reader, chat, peer, MessageRange.latest(10));
   }
 }

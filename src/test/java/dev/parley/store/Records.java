@@ -9,8 +9,8 @@ import dev.parley.protocol.Identity;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
+import dev.parley.protocol.NodeId;
 import dev.parley.protocol.OpType;
-import dev.parley.protocol.PeerId;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Signature;
@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 
 /** Makes records. The store takes signatures for verified, so any bytes of the right form do. */
 final class Records {
@@ -36,11 +37,11 @@ final class Records {
     return Address.of(bytes);
   }
 
-  static PeerId node(int number) {
+  static NodeId node(int number) {
     byte[] key = new byte[33];
     new Random(1000 + number).nextBytes(key);
     key[0] = 2;
-    return PeerId.ofPublicKey(key);
+    return NodeId.ofPublicKey(key);
   }
 
   static Signature signature(long seed) {
@@ -67,6 +68,9 @@ final class Records {
     return Message.group(chat, kind, 0, text, Bytes.EMPTY, signed(from, ts));
   }
 
+  /** Stands for the heads of the group: {@link TestStore} puts them in. */
+  static final Hash HEADS = Hash.of(new byte[Hash.LENGTH]);
+
   static Bytes nonce(int number) {
     byte[] nonce = new byte[16];
     nonce[0] = (byte) number;
@@ -74,26 +78,35 @@ final class Records {
   }
 
   static Hash group(Address creator, int number) {
-    return Ids.groupChat(creator, nonce(number));
+    return group(creator, number, ChatKind.GROUP);
+  }
+
+  static Hash group(Address creator, int number, ChatKind kind) {
+    return Ids.groupChat(creator, kind, nonce(number));
   }
 
   static MemberOp create(Address creator, int number, ChatKind kind, String title, long ts) {
-    return MemberOp.of(
-        group(creator, number),
-        creator,
-        OpType.CREATE,
-        Role.ADMIN,
-        kind,
-        nonce(number),
-        title,
-        MemberOp.NOT_OBSERVED,
-        signed(creator, ts));
+    return MemberOp.create(kind, nonce(number), title, signed(creator, ts));
+  }
+
+  /** An op that names {@link #HEADS}. */
+  static MemberOp op(
+      Address author, Hash chat, OpType type, Address target, Role role, ChatKind kind, long ts) {
+    return op(author, chat, type, target, role, kind, ts, HEADS);
   }
 
   static MemberOp op(
-      Address author, Hash chat, OpType type, Address target, Role role, ChatKind kind, long ts) {
-    return MemberOp.of(
-        chat, target, type, role, kind, Bytes.EMPTY, "", MemberOp.NOT_OBSERVED, signed(author, ts));
+      Address author,
+      Hash chat,
+      OpType type,
+      Address target,
+      Role role,
+      ChatKind kind,
+      long ts,
+      Hash... prev) {
+    List<Hash> named = Stream.of(prev).sorted().distinct().toList();
+    Signed signed = signed(author, ts);
+    return MemberOp.of(chat, target, type, role, kind, Bytes.EMPTY, "", named, signed);
   }
 
   /**
@@ -111,7 +124,7 @@ final class Records {
       if (random.nextInt(10) == 0) {
         records.add(restamped(records.get(random.nextInt(records.size())), random));
       } else {
-        records.add(one(random));
+        records.add(one(random, records));
       }
     }
     return records;
@@ -133,13 +146,13 @@ final class Records {
     }
   }
 
-  private static SignedRecord one(Random random) {
+  private static SignedRecord one(Random random, List<SignedRecord> before) {
     Address author = user(random.nextInt(4));
     Address other = user(random.nextInt(4));
     long ts = NOW + random.nextInt(2_000);
     int number = random.nextInt(2);
-    Hash chat = group(user(number), number);
     ChatKind kind = number == 0 ? ChatKind.GROUP : ChatKind.CHANNEL;
+    Hash chat = group(user(number), number, kind);
     return switch (random.nextInt(6)) {
       case 0 -> dialog(author, other, "m" + random.nextInt(50), ts).stamped(stamp(random));
       case 1 -> toGroup(author, chat, kind, "g" + random.nextInt(50), ts).stamped(stamp(random));
@@ -154,27 +167,32 @@ final class Records {
               .stamped(stamp(random));
       default -> {
         OpType type = random.nextInt(3) == 0 ? OpType.REMOVE : OpType.ADD;
-        MemberOp op = op(author, chat, type, other, Role.of(random.nextInt(2)), kind, ts);
-        long hlc = stamp(random);
-        yield type == OpType.REMOVE
-            ? op.stamped(hlc, Math.min(hlc, stamp(random, NOW - 10)))
-            : op.stamped(hlc);
+        Role role = Role.of(random.nextInt(2));
+        Hash[] prev = named(random, before, chat);
+        yield op(author, chat, type, other, role, kind, ts, prev).stamped(stamp(random));
       }
     };
   }
 
+  /** One or two ops of a group, mostly new ones. */
+  static Hash[] named(Random random, List<SignedRecord> before, Hash chat) {
+    List<Hash> ops =
+        before.stream()
+            .filter(record -> record instanceof MemberOp op && op.chat().equals(chat))
+            .map(SignedRecord::key)
+            .distinct()
+            .toList();
+    return random
+        .ints(1 + random.nextInt(2), 0, random.nextBoolean() ? 3 : ops.size())
+        .mapToObj(back -> ops.get(Math.max(0, ops.size() - 1 - back)))
+        .toArray(Hash[]::new);
+  }
+
   private static SignedRecord restamped(SignedRecord record, Random random) {
-    long hlc = stamp(random);
-    return record instanceof MemberOp op && op.type() == OpType.REMOVE
-        ? op.stamped(hlc, Math.min(op.observed(), hlc))
-        : record.stamped(hlc);
+    return record.stamped(stamp(random));
   }
 
   private static long stamp(Random random) {
-    return stamp(random, NOW);
-  }
-
-  private static long stamp(Random random, long from) {
-    return Hlc.of(from + random.nextInt(20), random.nextInt(3));
+    return Hlc.of(NOW + random.nextInt(20), random.nextInt(3));
   }
 }

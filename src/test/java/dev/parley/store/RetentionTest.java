@@ -52,7 +52,7 @@ class RetentionTest {
   @AfterEach
   void close() {
     assertThat(store.verify()).isEmpty();
-    assertThat(store.roots(store.trees)).isEqualTo(store.roots(Trees.load(store.database)));
+    assertThat(store.roots(store.trees)).isEqualTo(store.roots(MerkleTrees.load(store.database)));
     store.close();
   }
 

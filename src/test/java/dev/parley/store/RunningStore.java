@@ -37,7 +37,7 @@ final class RunningStore {
         .eventBus()
         .<Committed>consumer(addresses.committed())
         .handler(message -> committed.addAll(message.body().records()));
-    Health health = new Health();
+    StoreHealth health = new StoreHealth();
     writer =
         await(
             vertx.deployVerticle(
@@ -47,6 +47,8 @@ final class RunningStore {
     StoreReads reads = new StoreReads(store.database, store.trees, store.tails, queued, health);
     ReaderVerticle reader = new ReaderVerticle(addresses, reads, store.sync);
     await(vertx.deployVerticle(reader, worker(addresses.reader())));
+    EventVerticle events = new EventVerticle(addresses, store.database);
+    await(vertx.deployVerticle(events, worker(addresses.events())));
   }
 
   private static DeploymentOptions worker(String pool) {

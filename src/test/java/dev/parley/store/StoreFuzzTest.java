@@ -3,6 +3,7 @@ package dev.parley.store;
 import static dev.parley.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.base.Malformed;
 import dev.parley.bus.MessageRange;
 import dev.parley.bus.Query;
 import dev.parley.bus.Submission.Source;
@@ -10,7 +11,6 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.InboxFilter;
-import dev.parley.protocol.Malformed;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -45,7 +45,7 @@ class StoreFuzzTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Column.class)
+  @EnumSource(value = Column.class, mode = EnumSource.Mode.EXCLUDE, names = "REPLAYS")
   void a_damaged_value_is_read_or_refused_in_words(Column column) {
     Random random = new Random(column.ordinal());
     List<Row> rows = rows(column);
@@ -56,7 +56,7 @@ class StoreFuzzTest {
       for (Query query : queries()) {
         try {
           store.reads.answer(query);
-        } catch (Malformed | StoreException | Refused expected) {
+        } catch (Malformed | StoreException | RefusedQuery expected) {
           assertThat(expected.getMessage()).isNotBlank();
         } catch (RuntimeException e) {
           throw new AssertionError(
@@ -73,13 +73,13 @@ class StoreFuzzTest {
       queries.add(new Query.Conversations(user(number), InboxFilter.ALL, 50, null));
       queries.add(new Query.IdentityOf(user(number)));
       Hash dialog = Ids.dmChat(user(0), user(number));
-      queries.add(new Query.Messages(user(0), dialog, false, MessageRange.latest(50)));
+      queries.add(new Query.Messages(user(0), dialog, user(number), MessageRange.latest(50)));
     }
     for (int number = 0; number < 2; number++) {
       Hash group = Records.group(user(number), number);
       queries.add(new Query.KindOf(group));
       queries.add(new Query.Members(user(number), group, 50, null));
-      queries.add(new Query.Messages(user(number), group, true, MessageRange.latest(50)));
+      queries.add(new Query.Messages(user(number), group, null, MessageRange.latest(50)));
     }
     queries.add(new Query.Stats());
     return queries;

@@ -1,7 +1,8 @@
 package dev.parley.store;
 
+import dev.parley.base.SipHash;
 import dev.parley.bus.Submission.Source;
-import dev.parley.bus.SyncFound;
+import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
 import dev.parley.bus.SyncQuery.Span;
 import dev.parley.protocol.Bytes;
@@ -9,7 +10,6 @@ import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.SignedRecord;
-import dev.parley.protocol.SipHash;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
@@ -101,8 +101,8 @@ final class SyncReadsBenchmark {
 
   private long[] keys() {
     Bytes salt = Bytes.of(new byte[SipHash.KEY_LENGTH]);
-    SyncFound.ShortKeys found =
-        (SyncFound.ShortKeys)
+    SyncAnswer.ShortKeys found =
+        (SyncAnswer.ShortKeys)
             store.sync.answer(new SyncQuery.ShortKeys(Domain.MESSAGES, List.of(DAY), ALWAYS, salt));
     return found.shortKeys();
   }
@@ -110,10 +110,10 @@ final class SyncReadsBenchmark {
   private int day() {
     int done = 0;
     Bytes after = Bytes.EMPTY;
-    SyncFound.Records page;
+    SyncAnswer.Records page;
     do {
       page =
-          (SyncFound.Records)
+          (SyncAnswer.Records)
               store.sync.answer(new SyncQuery.Day(Domain.MESSAGES, DAY, ALWAYS, after, LOT));
       done += page.records().size();
       after = place(page.records().get(page.records().size() - 1));
@@ -131,8 +131,8 @@ final class SyncReadsBenchmark {
     long[] keys = keys();
     long[] wanted = LongStream.range(0, count / 100).map(i -> keys[(int) i * 100]).toArray();
     Bytes salt = Bytes.of(new byte[SipHash.KEY_LENGTH]);
-    SyncFound.Records found =
-        (SyncFound.Records)
+    SyncAnswer.Records found =
+        (SyncAnswer.Records)
             store.sync.answer(
                 new SyncQuery.ByShortKey(
                     Domain.MESSAGES,

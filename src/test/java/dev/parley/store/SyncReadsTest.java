@@ -2,9 +2,10 @@ package dev.parley.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.base.SipHash;
 import dev.parley.bus.DayDigest;
 import dev.parley.bus.Submission.Source;
-import dev.parley.bus.SyncFound;
+import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
 import dev.parley.bus.SyncQuery.Span;
 import dev.parley.protocol.Bytes;
@@ -14,7 +15,6 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
-import dev.parley.protocol.SipHash;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,7 +71,7 @@ class SyncReadsTest {
   @EnumSource(Domain.class)
   void buckets_hold_the_items_of_all_records(Domain domain) {
     List<Integer> all = IntStream.range(0, 65_536).boxed().toList();
-    SyncFound.Items found = ask(new SyncQuery.Items(domain, all, 0));
+    SyncAnswer.Items found = ask(new SyncQuery.Items(domain, all, 0));
     assertThat(found.more()).isFalse();
     assertThat(found.items())
         .map(Bytes::of)
@@ -83,8 +83,8 @@ class SyncReadsTest {
   void messages_from_before_the_cutoff_are_in_no_bucket() {
     List<Integer> all = IntStream.range(0, 65_536).boxed().toList();
     long later = Records.NOW + 60_000;
-    SyncFound.Items messages = ask(new SyncQuery.Items(Domain.MESSAGES, all, later));
-    SyncFound.Items reads = ask(new SyncQuery.Items(Domain.READS, all, later));
+    SyncAnswer.Items messages = ask(new SyncQuery.Items(Domain.MESSAGES, all, later));
+    SyncAnswer.Items reads = ask(new SyncQuery.Items(Domain.READS, all, later));
     assertThat(messages.items()).isEmpty();
     assertThat(reads.items()).isNotEmpty();
   }
@@ -94,7 +94,7 @@ class SyncReadsTest {
   void records_are_found_by_key(Domain domain) {
     List<Hash> keys = new ArrayList<>(of(domain).stream().map(SignedRecord::key).toList());
     keys.add(Hash.of(new byte[Hash.LENGTH]));
-    SyncFound.Records found = ask(new SyncQuery.ByKey(domain, keys, ENOUGH));
+    SyncAnswer.Records found = ask(new SyncQuery.ByKey(domain, keys, ENOUGH));
     assertThat(found.more()).isFalse();
     assertThat(found.records()).containsExactlyElementsOf(encoded(of(domain)));
   }
@@ -103,7 +103,7 @@ class SyncReadsTest {
   @EnumSource(Domain.class)
   void keys_of_which_none_is_there_find_nothing(Domain domain) {
     List<Hash> keys = List.of(Hash.of(new byte[Hash.LENGTH]));
-    SyncFound.Records found = ask(new SyncQuery.ByKey(domain, keys, ENOUGH));
+    SyncAnswer.Records found = ask(new SyncQuery.ByKey(domain, keys, ENOUGH));
     assertThat(found.more()).isFalse();
     assertThat(found.records()).isEmpty();
   }
@@ -112,12 +112,12 @@ class SyncReadsTest {
   @EnumSource(Domain.class)
   void records_are_found_by_short_key(Domain domain) {
     SipHash hash = new SipHash(SALT.view());
-    SyncFound.ShortKeys keys = ask(new SyncQuery.ShortKeys(domain, List.of(DAY), ALWAYS, SALT));
+    SyncAnswer.ShortKeys keys = ask(new SyncQuery.ShortKeys(domain, List.of(DAY), ALWAYS, SALT));
     assertThat(keys.shortKeys())
         .containsExactlyInAnyOrder(
             of(domain).stream().mapToLong(record -> hash.hash(item(record))).toArray());
     long[] some = LongStream.of(keys.shortKeys()).limit(3).toArray();
-    SyncFound.Records found =
+    SyncAnswer.Records found =
         ask(
             new SyncQuery.ByShortKey(
                 domain, List.of(DAY), ALWAYS, SALT, some, Long.SIZE, Bytes.EMPTY, ENOUGH));
@@ -135,15 +135,15 @@ class SyncReadsTest {
   void the_newest_record_of_a_span_is_found(Domain domain) {
     List<Bytes> places = of(domain).stream().map(SyncReadsTest::place).sorted().toList();
     Bytes newest = places.get(places.size() - 1);
-    SyncFound.Newest found = ask(new SyncQuery.Newest(domain, ALWAYS));
-    assertThat(found.place()).isEqualTo(newest);
-    SyncFound.Newest none = ask(new SyncQuery.Newest(domain, new SyncQuery.Span(0, 1)));
-    assertThat(none.place()).isEqualTo(Bytes.EMPTY);
+    SyncAnswer.Newest found = ask(new SyncQuery.Newest(domain, ALWAYS));
+    assertThat(found.position()).isEqualTo(newest);
+    SyncAnswer.Newest none = ask(new SyncQuery.Newest(domain, new SyncQuery.Span(0, 1)));
+    assertThat(none.position()).isEqualTo(Bytes.EMPTY);
   }
 
   @Test
   void records_are_found_by_the_heads_of_short_keys() {
-    SyncFound.ShortKeys keys =
+    SyncAnswer.ShortKeys keys =
         ask(new SyncQuery.ShortKeys(Domain.MESSAGES, List.of(DAY), ALWAYS, SALT));
     long[] heads =
         LongStream.of(keys.shortKeys()).limit(3).map(key -> key & 0xffff_ffff_ffff_0000L).toArray();
@@ -152,7 +152,7 @@ class SyncReadsTest {
   }
 
   private List<byte[]> byHeads(long[] heads, int bits) {
-    SyncFound.Records found =
+    SyncAnswer.Records found =
         ask(
             new SyncQuery.ByShortKey(
                 Domain.MESSAGES, List.of(DAY), ALWAYS, SALT, heads, bits, Bytes.EMPTY, ENOUGH));
@@ -163,7 +163,7 @@ class SyncReadsTest {
   void an_answer_is_cut_at_its_size_and_goes_on_behind_the_last_record() {
     List<byte[]> read = new ArrayList<>();
     Bytes after = Bytes.EMPTY;
-    SyncFound.Records page;
+    SyncAnswer.Records page;
     int pages = 0;
     do {
       page = day(Domain.MESSAGES, after, 2_000);
@@ -189,11 +189,11 @@ class SyncReadsTest {
 
   @Test
   void records_wanted_by_short_key_are_looked_for_behind_a_place_first_and_then_before_it() {
-    SyncFound.ShortKeys keys =
+    SyncAnswer.ShortKeys keys =
         ask(new SyncQuery.ShortKeys(Domain.MESSAGES, List.of(DAY), ALWAYS, SALT));
     List<byte[]> all = encoded(of(Domain.MESSAGES));
     Bytes after = place(RecordCodec.decode(Domain.MESSAGES, all.get(4)));
-    SyncFound.Records found =
+    SyncAnswer.Records found =
         ask(
             new SyncQuery.ByShortKey(
                 Domain.MESSAGES,
@@ -217,7 +217,7 @@ class SyncReadsTest {
 
   @Test
   void digests_count_what_the_days_hold() {
-    SyncFound.Days found = ask(new SyncQuery.Days(Domain.MEMBERS, ALWAYS));
+    SyncAnswer.Days found = ask(new SyncQuery.Days(Domain.MEMBERS, ALWAYS));
     assertThat(found.days())
         .singleElement()
         .returns(DAY, DayDigest::day)
@@ -226,23 +226,23 @@ class SyncReadsTest {
 
   @Test
   void leaves_and_inner_nodes_are_those_of_the_trees() {
-    SyncFound.Hashes level1 = ask(new SyncQuery.Level1(Domain.READS));
+    SyncAnswer.Hashes level1 = ask(new SyncQuery.Level1(Domain.READS));
     assertThat(level1.hashes()).isEqualTo(store.trees.of(Domain.READS).level1());
-    SyncFound.Hashes leaves =
+    SyncAnswer.Hashes leaves =
         ask(new SyncQuery.Leaves(Domain.READS, Bytes.of(new byte[] {3, (byte) 200})));
     assertThat(leaves.hashes())
         .hasSize(2 * 8_192)
         .endsWith(store.trees.of(Domain.READS).leaves(200));
-    SyncFound.Roots roots = ask(new SyncQuery.Roots());
+    SyncAnswer.Roots roots = ask(new SyncQuery.Roots());
     assertThat(roots.roots().get(3)).isEqualTo(Bytes.of(store.trees.of(Domain.READS).root()));
   }
 
-  private SyncFound.Records day(Domain domain, Bytes after, int maxBytes) {
+  private SyncAnswer.Records day(Domain domain, Bytes after, int maxBytes) {
     return ask(new SyncQuery.Day(domain, DAY, ALWAYS, after, maxBytes));
   }
 
   @SuppressWarnings("unchecked")
-  private <T> T ask(SyncQuery query) {
+  private <T> T ask(SyncQuery<?> query) {
     return (T) store.sync.answer(query);
   }
 

@@ -5,9 +5,9 @@ import dev.parley.bus.BusCodec;
 import dev.parley.bus.Letter;
 import dev.parley.bus.MailClient;
 import dev.parley.bus.PeerClocks;
-import dev.parley.bus.Posted;
+import dev.parley.bus.PostResult;
 import dev.parley.protocol.Bytes;
-import dev.parley.store.Checkpoint.Signer;
+import dev.parley.store.SignedCheckpoint.Signer;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -67,7 +67,11 @@ final class TestMail implements AutoCloseable {
   ExpiryClock confirmedClock(Database database) {
     ExpiryClock clock =
         new ExpiryClock(
-            database, () -> Instant.ofEpochMilli(now.get()), () -> 0, 0, new Health().warnings());
+            database,
+            () -> Instant.ofEpochMilli(now.get()),
+            () -> 0,
+            0,
+            new StoreHealth().warnings());
     clock.compare(new PeerClocks(1, List.of(0L)));
     return clock;
   }
@@ -87,17 +91,17 @@ final class TestMail implements AutoCloseable {
     return RunningStore.await(ask(question));
   }
 
-  Posted post(Letter letter, boolean away) {
+  PostResult post(Letter letter, boolean away) {
     return get(mail -> mail.post(letter, away, 200));
   }
 
   /** Posts all in one turn. */
-  List<Posted> postAll(List<Letter> letters, boolean away, int quota) {
-    List<Future<Posted>> posted = new ArrayList<>();
+  List<PostResult> postAll(List<Letter> letters, boolean away, int quota) {
+    List<Future<PostResult>> posted = new ArrayList<>();
     return get(
         mail -> {
           letters.forEach(letter -> posted.add(mail.post(letter, away, quota)));
-          return Future.all(posted).map(all -> all.<Posted>list());
+          return Future.all(posted).map(all -> all.<PostResult>list());
         });
   }
 
@@ -116,7 +120,7 @@ final class TestMail implements AutoCloseable {
   }
 
   static byte[] seal(byte[] message) {
-    return LogEntry.sha256().digest(message);
+    return AuditEntry.sha256().digest(message);
   }
 
   /** What is wrong with a signature that {@link #SIGNER} did not make. */

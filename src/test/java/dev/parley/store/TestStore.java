@@ -16,6 +16,7 @@ import dev.parley.protocol.Hlc;
 import dev.parley.protocol.HybridClock;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.SignedRecord;
@@ -23,6 +24,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,16 +37,22 @@ final class TestStore implements AutoCloseable {
 
   final StoreOptions options;
   final Database database;
-  final Trees trees;
+  final MerkleTrees trees;
   final DayDigests days;
   final HybridClock clock;
-  final ChatTails tails = new ChatTails();
+  final RecentMessagesCache tails = new RecentMessagesCache();
   final RecordWrites writes;
   final StoreReads reads;
   final SyncReads sync;
   final ExpiryClock expiryClock;
   final Retention retention;
-  final Health health = new Health();
+  final StoreHealth health = new StoreHealth();
+
+  /** How often a group had to be replayed. */
+  int replays;
+
+  /** The newest op of each group in the batch. */
+  private final Map<Hash, Hash> lastOps = new HashMap<>();
 
   /** What the wall clock says. */
   long nowMs;
@@ -60,7 +69,8 @@ final class TestStore implements AutoCloseable {
     options = StoreOptions.at(directory);
     InstantSource time = () -> Instant.ofEpochMilli(nowMs);
     database = Database.open(options);
-    trees = Trees.load(database);
+    Arrivals.begin(database);
+    trees = MerkleTrees.load(database);
     days = new DayDigests(database, time::millis);
     clock = new HybridClock(time);
     expiryClock =
@@ -96,29 +106,55 @@ final class TestStore implements AutoCloseable {
   List<Outcome> apply(List<? extends SignedRecord> records, Source source) {
     try {
       List<Outcome> outcomes = new ArrayList<>();
+      lastOps.clear();
       for (SignedRecord record : records) {
-        outcomes.add(writes.apply(record, source));
+        SignedRecord next = record instanceof MemberOp op ? withHeads(op) : record;
+        Outcome outcome = writes.apply(next, source);
+        if (next instanceof MemberOp op && outcome.status() == Outcome.Status.STORED) {
+          lastOps.put(op.chat(), op.key());
+        }
+        outcomes.add(outcome);
       }
       writes.write();
+      replays += writes.groups().replayAll();
       return outcomes;
     } catch (RocksDBException e) {
       throw new AssertionError(e);
     }
   }
 
+  /** Puts in what {@link Records#HEADS} stands for. */
+  MemberOp withHeads(MemberOp op) {
+    if (!op.prev().equals(List.of(Records.HEADS))) {
+      return op;
+    }
+    GroupRow group = new GroupRows(database).row(op.chat());
+    List<Hash> heads = group == null ? op.prev() : group.heads();
+    return MemberOp.of(
+        op.chat(),
+        op.target(),
+        op.type(),
+        op.role(),
+        op.kind(),
+        op.nonce(),
+        op.title(),
+        lastOps.containsKey(op.chat()) ? List.of(lastOps.get(op.chat())) : heads,
+        op.signed());
+  }
+
   /** The newest messages of a dialog, newest first. */
   List<Message> dialog(Address one, Address other) {
-    return messages(one, Ids.dmChat(one, other), false);
+    return messages(one, Ids.dmChat(one, other), other);
   }
 
   /** The newest messages of a group that {@code reader} sees, newest first. */
   List<Message> group(Address reader, Hash chat) {
-    return messages(reader, chat, true);
+    return messages(reader, chat, null);
   }
 
-  private List<Message> messages(Address reader, Hash chat, boolean group) {
+  private List<Message> messages(Address reader, Hash chat, Address peer) {
     MessageRange all = MessageRange.latest(500);
-    return ((MessagesPage) reads.answer(new Query.Messages(reader, chat, group, all))).messages();
+    return ((MessagesPage) reads.answer(new Query.Messages(reader, chat, peer, all))).messages();
   }
 
   /** The first page of an inbox. */
@@ -149,10 +185,10 @@ final class TestStore implements AutoCloseable {
     }
   }
 
-  /** Every row of every column, in order. */
+  /** Every row that says something of the records, in order: not when they came. */
   Map<String, String> dump() {
     Map<String, String> rows = new LinkedHashMap<>();
-    for (Column column : Column.values()) {
+    for (Column column : EnumSet.complementOf(EnumSet.of(Column.ARRIVALS))) {
       try (RocksIterator iterator = database.scan(column)) {
         for (iterator.seekToFirst(); iterator.isValid(); iterator.next()) {
           rows.put(column + " " + Bytes.of(iterator.key()), Bytes.of(iterator.value()).toHex());
@@ -163,7 +199,7 @@ final class TestStore implements AutoCloseable {
   }
 
   /** The roots of the trees as they were kept, and as the rows say. */
-  List<Bytes> roots(Trees of) {
+  List<Bytes> roots(MerkleTrees of) {
     List<Bytes> roots = new ArrayList<>();
     for (Domain domain : Domain.values()) {
       roots.add(Bytes.of(of.of(domain).root()));

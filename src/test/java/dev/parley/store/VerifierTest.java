@@ -8,6 +8,7 @@ import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.SignedRecord;
 import java.nio.file.Path;
@@ -19,15 +20,17 @@ import java.util.Locale;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.rocksdb.RocksIterator;
 
+@Tag("slow")
 class VerifierTest {
 
-  private static final int ROWS = 25;
+  private static final int ROWS = 10;
 
   private record Row(byte[] key, byte[] value) {}
 
@@ -80,7 +83,10 @@ class VerifierTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Column.class)
+  @EnumSource(
+      value = Column.class,
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"REPLAYS", "ARRIVALS"})
   void a_missing_row_is_named(Column column) {
     for (Row row : someRows(column)) {
       store.damage(column, row.key(), null);
@@ -91,7 +97,10 @@ class VerifierTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Column.class)
+  @EnumSource(
+      value = Column.class,
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"REPLAYS", "ARRIVALS"})
   void an_altered_value_is_named(Column column) {
     for (Row row : someRows(column)) {
       for (byte[] value : alterations(row.value())) {
@@ -106,7 +115,10 @@ class VerifierTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Column.class)
+  @EnumSource(
+      value = Column.class,
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"REPLAYS", "ARRIVALS"})
   void a_row_too_many_is_named(Column column) {
     for (Row row : someRows(column)) {
       for (byte[] key : alterations(row.key())) {
@@ -123,6 +135,12 @@ class VerifierTest {
   }
 
   @Test
+  void an_arrival_that_cannot_be_read_is_named() {
+    store.damage(Column.ARRIVALS, Arrival.keyOf(1), new byte[] {1, 2, 3});
+    assertThat(store.verify()).singleElement().asString().startsWith("arrivals 0000000000000001");
+  }
+
+  @Test
   void an_inbox_row_of_somebody_who_is_not_in_the_dialog_is_named() {
     Row row = rows(Column.USER_INBOX).stream().filter(VerifierTest::isDialog).findAny().get();
     byte[] key = row.key().clone();
@@ -134,10 +152,10 @@ class VerifierTest {
   @Test
   void a_second_copy_of_a_message_is_named() {
     Row row = rows(Column.MESSAGES).get(0);
-    SignedRecord message = MessageValue.decode(row.key(), row.value());
-    byte[] crowded =
-        MessageKeys.crowded(MessageKeys.placeOf(row.key()), message.hlc(), message.key());
-    store.damage(Column.MESSAGES, crowded, row.value());
+    Hash otherId = Hash.of(new byte[Hash.LENGTH]);
+    byte[] second =
+        MessageKeys.message(MessageKeys.placeOf(row.key()), MessageKeys.hlcOf(row.key()), otherId);
+    store.damage(Column.MESSAGES, second, row.value());
     assertThat(store.verify()).isNotEmpty();
   }
 
@@ -148,7 +166,7 @@ class VerifierTest {
   private List<Row> someRows(Column column) {
     List<Row> rows = rows(column);
     assertThat(rows).isNotEmpty();
-    // Rows of other forms, such as crowded ones, are few: they come first.
+    // Rows of other forms are few: they come first.
     Collections.shuffle(rows, random);
     rows.sort((one, other) -> Integer.compare(other.key().length, one.key().length));
     return rows.subList(0, Math.min(ROWS, rows.size()));

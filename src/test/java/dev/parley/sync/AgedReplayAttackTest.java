@@ -2,17 +2,20 @@ package dev.parley.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.bus.SyncAnswer;
 import dev.parley.node.Author;
 import dev.parley.protocol.Message;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Peers that give back what retention has taken away, or what is to be born. */
+@Tag("slow")
 class AgedReplayAttackTest {
 
   private static final long DAY = 86_400_000;
@@ -50,7 +53,7 @@ class AgedReplayAttackTest {
             Impostor.Lie.of(
                 (request, truth) ->
                     truth instanceof SyncAnswer.Hello hello
-                        ? new SyncAnswer.Hello(hello.nonce(), 0, hello.edge())
+                        ? new SyncAnswer.Hello(hello.nonce(), 0, hello.edgeMs())
                         : truth));
     attack.network.run(SyncAttack.MINUTE);
     assertThat(attack.held()).isZero();
@@ -66,7 +69,7 @@ class AgedReplayAttackTest {
             Impostor.Lie.of(
                 (request, truth) ->
                     truth instanceof SyncAnswer.Hello hello
-                        ? new SyncAnswer.Hello(hello.nonce(), 0, hello.edge() + 10 * DAY)
+                        ? new SyncAnswer.Hello(hello.nonce(), 0, hello.edgeMs() + 10 * DAY)
                         : truth));
     attack.network.run(SyncAttack.MINUTE);
     assertThat(attack.held()).isZero();

@@ -1,6 +1,7 @@
 package dev.parley.sync;
 
 import dev.parley.bus.Submission.Source;
+import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -9,6 +10,7 @@ import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.RandomRecords;
 import dev.parley.protocol.Signed;
+import dev.parley.replica.Replica;
 import dev.parley.store.InlineStore;
 import dev.parley.store.Store;
 import dev.parley.store.StoreOptions;
@@ -43,9 +45,9 @@ public final class BootstrapBenchmark {
     }
 
     @Override
-    public <T> Future<T> ask(SyncQuery query) {
+    public <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query) {
       long before = cpuNanos();
-      Future<T> answer = replica.ask(query);
+      Future<A> answer = replica.ask(query);
       nanos += cpuNanos() - before;
       return answer;
     }
@@ -91,10 +93,10 @@ public final class BootstrapBenchmark {
 
   private static void measure(Timed here, Timed there) {
     Random random = new Random(1);
-    CountedChannel channel = new CountedChannel(new SyncServer(there, random));
+    CountedChannel channel = new CountedChannel(TestSessions.server(there, random));
     long cpu = cpuNanos();
     long start = System.nanoTime();
-    SyncReport report = new DaySync(here, channel, Domain.MESSAGES, random).run().result();
+    SyncReport report = TestSessions.asker(here, channel, random).run().result();
     double all = cpuNanos() - cpu;
     double stored = report.fetched().stored();
     System.out.printf(

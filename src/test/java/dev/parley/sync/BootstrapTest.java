@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Message;
-import dev.parley.replica.Cores;
+import dev.parley.replica.Replica;
+import dev.parley.replica.WorkerPool;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;
@@ -90,13 +91,8 @@ class BootstrapTest {
   @Test
   void a_broken_session_tells_what_it_moved() {
     DaySync session =
-        new DaySync(
-            ann,
-            new DayChannel(server(bob)).breakingAt(3),
-            Domain.MESSAGES,
-            random,
-            progress,
-            Cores.HERE);
+        TestSessions.asker(
+            ann, new DayChannel(server(bob)).breakingAt(3), random, progress, WorkerPool.INLINE);
     assertThat(session.run().failed()).isTrue();
     assertThat(session.report().streamed()).isEqualTo(ann.size(Domain.MESSAGES)).isPositive();
   }
@@ -121,7 +117,7 @@ class BootstrapTest {
       assertThat(slow.storeOne()).as("something waits for the store").isTrue();
       stored++;
     }
-    assertThat(most).isEqualTo(Session.LOTS_IN_HAND);
+    assertThat(most).isEqualTo(SyncContext.MAX_IN_FLIGHT);
     assertThat(ann.export(Domain.MESSAGES)).isEqualTo(bob.export(Domain.MESSAGES));
   }
 
@@ -161,8 +157,8 @@ class BootstrapTest {
   @Test
   void records_are_checked_where_they_hold_up_no_loop() {
     Deque<Runnable> waiting = new ArrayDeque<>();
-    Cores later =
-        new Cores() {
+    WorkerPool later =
+        new WorkerPool() {
           @Override
           public <T> Future<T> run(Callable<T> work) {
             Promise<T> promise = Promise.promise();
@@ -178,10 +174,9 @@ class BootstrapTest {
           }
         };
     DayChannel channel = new DayChannel(server(bob));
-    Future<SyncReport> session =
-        new DaySync(ann, channel, Domain.MESSAGES, random, progress, later).run();
+    Future<SyncReport> session = TestSessions.asker(ann, channel, random, progress, later).run();
     assertThat(ann.size(Domain.MESSAGES)).isZero();
-    assertThat(channel.lots).isEqualTo(Session.LOTS_IN_HAND);
+    assertThat(channel.lots).isEqualTo(SyncContext.MAX_IN_FLIGHT);
     while (!waiting.isEmpty()) {
       waiting.poll().run();
     }
@@ -215,11 +210,11 @@ class BootstrapTest {
   }
 
   private SyncServer server(MemoryReplica replica) {
-    return new SyncServer(replica, random, Cores.HERE, LOT_BYTES);
+    return TestSessions.server(replica, random, LOT_BYTES);
   }
 
   private Future<SyncReport> sync(Replica replica, SyncChannel channel, Progress progress) {
-    return new DaySync(replica, channel, Domain.MESSAGES, random, progress, Cores.HERE).run();
+    return TestSessions.asker(replica, channel, random, progress, WorkerPool.INLINE).run();
   }
 
   private static SyncReport succeeded(Future<SyncReport> session) {

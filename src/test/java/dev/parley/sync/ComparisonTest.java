@@ -2,6 +2,7 @@ package dev.parley.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.bus.SyncAnswer;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.StreamLimits;
@@ -13,7 +14,6 @@ import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.SignedRecord;
-import dev.parley.replica.Cores;
 import dev.parley.sync.Comparison.Difference;
 import dev.parley.sync.Comparison.Result;
 import dev.parley.sync.Comparison.Side;
@@ -159,12 +159,12 @@ class ComparisonTest {
                 "bob",
                 new SyncChannel() {
                   @Override
-                  public <T extends SyncAnswer> Future<T> ask(SyncRequest asked, Class<T> kind) {
+                  public <A extends SyncAnswer> Future<A> ask(SyncRequest<A> asked) {
                     if (asked instanceof SyncRequest.Days days
                         && days.domain() == Domain.IDENTITY) {
                       bob.put(after);
                     }
-                    return channel.ask(asked, kind);
+                    return channel.ask(asked);
                   }
                 }),
             random,
@@ -185,9 +185,31 @@ class ComparisonTest {
   }
 
   @Test
+  void a_comparison_that_has_enough_ends_with_the_newest_days_and_counts_the_others() {
+    for (int i = 0; i < 3_000; i++) {
+      ann.add(message(NOW - MINUTE - i * (3 * DAY / 3_000)));
+    }
+    Result result =
+        new Comparison(
+                new ComparedNode("ann", channel(ann)),
+                new ComparedNode("bob", channel(bob)),
+                random,
+                this::note,
+                100)
+            .run()
+            .result();
+    assertThat(result.complete()).isFalse();
+    assertThat(result.equal()).isFalse();
+    assertThat(differences.size()).isBetween(100, 1_024);
+    assertThat(differences).allMatch(found -> found.left().hlc() >= Hlc.of(NOW - DAY, 0));
+    assertThat(result.totals().get(0).left()).isEqualTo(3_000);
+    assertThat(result.totals().get(0).days()).hasSizeBetween(3, 4);
+  }
+
+  @Test
   void a_node_whose_records_are_out_of_order_is_named() {
     ann.add(message(NOW - HOUR));
-    Future<Result> result = with(new RepeatingChannel(channel(bob(message(NOW - 2 * HOUR)))));
+    Future<Result> result = with(repeating(channel(bob(message(NOW - 2 * HOUR)))));
     assertThat(result.cause()).isInstanceOf(Libp2pException.class);
     assertThat(result.cause()).hasMessage("bob: its records are out of order");
   }
@@ -197,8 +219,8 @@ class ComparisonTest {
     Cluster cluster = new Cluster(1);
     cluster.start(3);
     Host here = cluster.node(0).host();
-    new SyncProtocol(cluster.node(1).host(), peer -> ann);
-    new SyncProtocol(cluster.node(2).host(), peer -> bob);
+    new SyncProtocol(cluster.node(1).host(), ann);
+    new SyncProtocol(cluster.node(2).host(), bob);
     Message onlyAnn = message(NOW - 3 * HOUR);
     ann.add(onlyAnn);
     both(message(NOW - HOUR));
@@ -216,7 +238,7 @@ class ComparisonTest {
     Cluster cluster = new Cluster(1);
     cluster.start(3);
     Host here = cluster.node(0).host();
-    new SyncProtocol(cluster.node(1).host(), peer -> ann);
+    new SyncProtocol(cluster.node(1).host(), ann);
     Host silent = cluster.node(2).host();
     silent.handle(SyncProtocol.DAYS, StreamLimits.DEFAULT, stream -> stream.handler(bytes -> {}));
     cluster.await(here.connect(cluster.node(1).address()));
@@ -234,24 +256,19 @@ class ComparisonTest {
         this::note);
   }
 
-  /** Says everything twice. */
-  private record RepeatingChannel(SyncChannel channel) implements SyncChannel {
-    @Override
-    public <T extends SyncAnswer> Future<T> ask(SyncRequest request, Class<T> kind) {
-      return channel
-          .ask(request, kind)
-          .map(
-              answer ->
-                  answer instanceof SyncAnswer.Day day
-                      ? kind.cast(new SyncAnswer.Day(twice(day.records()), day.more()))
-                      : answer);
-    }
-
-    private static List<byte[]> twice(List<byte[]> records) {
-      List<byte[]> all = new ArrayList<>(records);
-      all.addAll(records);
-      return all;
-    }
+  /** Sends the records of a day twice. */
+  private static SyncChannel repeating(SyncChannel channel) {
+    return TestSessions.altered(
+        channel,
+        (request, answer) -> {
+          if (!(request instanceof SyncRequest.Day)) {
+            return answer;
+          }
+          SyncAnswer.Records day = (SyncAnswer.Records) answer;
+          List<byte[]> twice = new ArrayList<>(day.records());
+          twice.addAll(day.records());
+          return new SyncAnswer.Records(twice, day.more());
+        });
   }
 
   private Future<Void> note(List<Difference> found) {
@@ -276,7 +293,7 @@ class ComparisonTest {
   }
 
   private CountedChannel channel(MemoryReplica replica) {
-    return new CountedChannel(new SyncServer(replica, random, Cores.HERE, PAGE_BYTES));
+    return new CountedChannel(TestSessions.server(replica, random, PAGE_BYTES));
   }
 
   private MemoryReplica bob(SignedRecord record) {

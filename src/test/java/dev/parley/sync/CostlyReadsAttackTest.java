@@ -2,11 +2,12 @@ package dev.parley.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.peers.TestPeers;
 import dev.parley.protocol.Domain;
-import dev.parley.replica.Cores;
+import dev.parley.replica.Replica;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;
@@ -22,15 +23,15 @@ class CostlyReadsAttackTest {
   private static final int STREAMS = 8;
 
   private final Random random = new Random(1);
-  private final Serving serving = Serving.on(Cores.HERE);
+  private final SyncServer.Shared shared = TestSessions.shared(SyncServer.MAX_RECORD_BYTES);
   private final Deque<Promise<?>> reading = new ArrayDeque<>();
 
   /** The store, when it is as slow as it can be made. */
   private final Replica busy =
       new Replica() {
         @Override
-        public <T> Future<T> ask(SyncQuery query) {
-          Promise<T> promise = Promise.promise();
+        public <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query) {
+          Promise<A> promise = Promise.promise();
           reading.add(promise);
           return promise.future();
         }
@@ -89,7 +90,7 @@ class CostlyReadsAttackTest {
   }
 
   private SyncServer greeted(PeerId peer) {
-    SyncServer server = new SyncServer(busy, peer, random, serving);
+    SyncServer server = new SyncServer(busy, peer, random, shared);
     server.answer(SyncCodec.encode(new SyncRequest.Hello(DaySyncTest.NONCE, 0)));
     return server;
   }

@@ -1,7 +1,7 @@
 package dev.parley.sync;
 
+import dev.parley.bus.SyncAnswer;
 import io.vertx.core.Future;
-import java.util.List;
 
 /** A channel straight to a server, through the codec, that counts what a stream would carry. */
 final class CountedChannel implements SyncChannel {
@@ -23,7 +23,8 @@ final class CountedChannel implements SyncChannel {
   }
 
   @Override
-  public <T extends SyncAnswer> Future<T> ask(SyncRequest request, Class<T> kind) {
+  @SuppressWarnings("unchecked")
+  public <A extends SyncAnswer> Future<A> ask(SyncRequest<A> request) {
     byte[] asked = SyncCodec.encode(request);
     requests++;
     overhead += FRAME_HEAD + asked.length;
@@ -39,13 +40,13 @@ final class CountedChannel implements SyncChannel {
         .map(
             answered -> {
               overhead += FRAME_HEAD + answered.length;
-              SyncAnswer answer = SyncCodec.decodeAnswer(answered);
+              SyncAnswer answer = SyncCodec.decodeAnswer(request, answered);
               overhead -= recordBytes(answer);
-              return kind.cast(answer);
+              return (A) answer;
             });
   }
 
-  private static boolean movesRecords(SyncRequest request) {
+  private static boolean movesRecords(SyncRequest<?> request) {
     return request instanceof SyncRequest.Push
         || request instanceof SyncRequest.Fetch
         || request instanceof SyncRequest.Records
@@ -53,12 +54,8 @@ final class CountedChannel implements SyncChannel {
   }
 
   private static long recordBytes(SyncAnswer answer) {
-    List<byte[]> records =
-        answer instanceof SyncAnswer.Fetch fetch
-            ? fetch.records()
-            : answer instanceof SyncAnswer.Records found
-                ? found.records()
-                : answer instanceof SyncAnswer.Day day ? day.records() : List.of();
-    return records.stream().mapToLong(record -> record.length).sum();
+    return answer instanceof SyncAnswer.Records found
+        ? found.records().stream().mapToLong(record -> record.length).sum()
+        : 0;
   }
 }

@@ -1,5 +1,6 @@
 package dev.parley.sync;
 
+import dev.parley.bus.SyncAnswer;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import io.vertx.core.Future;
@@ -33,24 +34,24 @@ final class DayChannel implements SyncChannel {
   }
 
   @Override
-  public <T extends SyncAnswer> Future<T> ask(SyncRequest request, Class<T> kind) {
+  @SuppressWarnings("unchecked")
+  public <A extends SyncAnswer> Future<A> ask(SyncRequest<A> request) {
     if (lots >= breakAt) {
       return Future.failedFuture(new Libp2pException(Reason.CLOSED, "the line broke"));
     }
     if (lots == 0 && request instanceof SyncRequest.Day) {
       beforeFirstLot.run();
     }
-    return channel.ask(request, kind).map(answer -> kind.cast(count(answer)));
+    return request instanceof SyncRequest.Day
+        ? channel.ask(request).map(answer -> (A) count((SyncAnswer.Records) answer))
+        : channel.ask(request);
   }
 
-  private SyncAnswer count(SyncAnswer answer) {
-    if (!(answer instanceof SyncAnswer.Day day)) {
-      return answer;
-    }
+  private SyncAnswer count(SyncAnswer.Records day) {
     List<byte[]> records = day.records();
     List<byte[]> come = onlyLast ? records.subList(records.size() - 1, records.size()) : records;
     lots++;
     streamed += come.size();
-    return new SyncAnswer.Day(come, day.more());
+    return new SyncAnswer.Records(come, day.more());
   }
 }

@@ -148,8 +148,8 @@ class DaySyncTest {
   }
 
   private SyncReport sync() {
-    channel = new CountedChannel(new SyncServer(bob, random));
-    Future<SyncReport> done = new DaySync(ann, channel, Domain.MESSAGES, random).run();
+    channel = new CountedChannel(TestSessions.server(bob, random));
+    Future<SyncReport> done = TestSessions.asker(ann, channel, random).run();
     assertThat(done.succeeded()).as("%s", done.cause()).isTrue();
     return done.result();
   }

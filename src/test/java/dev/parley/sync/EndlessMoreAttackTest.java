@@ -2,9 +2,11 @@ package dev.parley.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.bus.SyncAnswer;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Fingerprint;
 import dev.parley.protocol.RecordCodec;
+import dev.parley.sync.sketch.Symbols;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,10 +14,12 @@ import java.util.List;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Peers that always say that there is more. */
+@Tag("slow")
 class EndlessMoreAttackTest {
 
   private static final int MESSAGES = 100;
@@ -112,12 +116,9 @@ class EndlessMoreAttackTest {
   }
 
   private static SyncAnswer more(SyncAnswer truth, List<byte[]> records) {
-    if (truth instanceof SyncAnswer.Day day && !day.records().isEmpty()) {
-      return new SyncAnswer.Day(records, true);
-    } else if (truth instanceof SyncAnswer.Fetch fetch && !fetch.records().isEmpty()) {
-      return new SyncAnswer.Fetch(records, true);
-    }
-    return truth;
+    return truth instanceof SyncAnswer.Records found && !found.records().isEmpty()
+        ? new SyncAnswer.Records(records, true)
+        : truth;
   }
 
   private static SyncAnswer unsolvable(SyncRequest.Sketch asked) {
@@ -128,7 +129,7 @@ class EndlessMoreAttackTest {
     return new SyncAnswer.Sketch(symbols.encode());
   }
 
-  private void meet(String version, BiFunction<SyncRequest, SyncAnswer, SyncAnswer> lie) {
+  private void meet(String version, BiFunction<SyncRequest<?>, SyncAnswer, SyncAnswer> lie) {
     liar = attack.impostor(version, Impostor.Lie.of(lie));
   }
 

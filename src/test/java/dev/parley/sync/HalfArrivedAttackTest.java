@@ -27,7 +27,7 @@ class HalfArrivedAttackTest {
       for (int peer = 0; peer < PEERS; peer++) {
         Host stranger = attack.network.stranger();
         attack.network.connect(stranger, attack.victim.host());
-        for (int i = 0; i < SyncProtocol.LIMITS.inbound(); i++) {
+        for (int i = 0; i < SyncProtocol.SERVED; i++) {
           Stream stream =
               attack
                   .network
@@ -46,7 +46,8 @@ class HalfArrivedAttackTest {
       }
 
       assertThat(closed).isNotEmpty();
-      assertThat((long) open.size() * BEGUN).isLessThanOrEqualTo(SyncProtocol.MAX_HALF_ARRIVED);
+      assertThat((long) open.size() * BEGUN)
+          .isLessThanOrEqualTo(SyncProtocol.PARTIAL_MESSAGE_BYTES);
       attack.meetHonest();
       attack.until("an honest peer has room", SyncAttack.MINUTE, attack.messages.size());
     }

@@ -1,8 +1,9 @@
 package dev.parley.sync;
 
+import dev.parley.bus.SyncAnswer;
 import dev.parley.libp2p.FramedStream.Prefix;
-import dev.parley.libp2p.HalfArrived;
 import dev.parley.libp2p.Host;
+import dev.parley.libp2p.PartialMessageBudget;
 import dev.parley.libp2p.RequestOptions;
 import dev.parley.libp2p.Requests;
 import dev.parley.libp2p.Stream;
@@ -20,11 +21,11 @@ final class Impostor {
       new RequestOptions(Prefix.INT32, SyncCodec.MAX_FRAME, 600_000, 64);
 
   /** What is answered instead of the truth, at once or late. */
-  interface Lie extends BiFunction<SyncRequest, SyncAnswer, Future<SyncAnswer>> {
+  interface Lie extends BiFunction<SyncRequest<?>, SyncAnswer, Future<SyncAnswer>> {
 
     Lie NONE = (request, truth) -> Future.succeededFuture(truth);
 
-    static Lie of(BiFunction<SyncRequest, SyncAnswer, SyncAnswer> lie) {
+    static Lie of(BiFunction<SyncRequest<?>, SyncAnswer, SyncAnswer> lie) {
       return (request, truth) -> Future.succeededFuture(lie.apply(request, truth));
     }
   }
@@ -46,20 +47,20 @@ final class Impostor {
 
   private void serve(Stream stream) {
     sessions.add(host.loop().now());
-    SyncServer server = new SyncServer(replica, host.loop().random());
+    SyncServer server = TestSessions.server(replica, host.loop().random());
     Requests.answer(
         stream,
         host.loop(),
         ANSWERING,
-        new HalfArrived(Long.MAX_VALUE),
+        new PartialMessageBudget(Long.MAX_VALUE),
         frame -> {
           requests++;
           replica.nowMs = host.loop().wallClock();
-          SyncRequest request = SyncCodec.decodeRequest(frame.getBytes());
+          SyncRequest<?> request = SyncCodec.decodeRequest(frame.getBytes());
           return server
               .answer(frame.getBytes())
-              .compose(truth -> lie.apply(request, SyncCodec.decodeAnswer(truth)))
-              .map(answer -> Buffer.buffer(SyncCodec.encode(answer)));
+              .compose(truth -> lie.apply(request, SyncCodec.decodeAnswer(request, truth)))
+              .map(answer -> Buffer.buffer(SyncCodec.encode(request, answer)));
         });
   }
 

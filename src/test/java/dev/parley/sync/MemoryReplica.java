@@ -1,7 +1,9 @@
 package dev.parley.sync;
 
+import dev.parley.base.Malformed;
+import dev.parley.base.SipHash;
 import dev.parley.bus.DayDigest;
-import dev.parley.bus.SyncFound;
+import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
 import dev.parley.bus.SyncQuery.Span;
 import dev.parley.protocol.Admission;
@@ -11,10 +13,9 @@ import dev.parley.protocol.Domain;
 import dev.parley.protocol.Fingerprint;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Malformed;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
-import dev.parley.protocol.SipHash;
+import dev.parley.replica.Replica;
 import io.vertx.core.Future;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ final class MemoryReplica implements Replica {
     }
 
     Bytes place() {
-      return new Place(hlc, key).bytes();
+      return new RecordPosition(hlc, key).bytes();
     }
 
     int day() {
@@ -148,16 +149,16 @@ final class MemoryReplica implements Replica {
 
   @Override
   @SuppressWarnings("unchecked")
-  public <T> Future<T> ask(SyncQuery query) {
-    return Future.succeededFuture((T) answer(query));
+  public <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query) {
+    return Future.succeededFuture((A) answer(query));
   }
 
-  private Object answer(SyncQuery query) {
+  private Object answer(SyncQuery<?> query) {
     if (query instanceof SyncQuery.Days asked) {
-      return new SyncFound.Days(days(within(asked.domain(), asked.span())));
+      return new SyncAnswer.Days(days(within(asked.domain(), asked.span())));
     } else if (query instanceof SyncQuery.ShortKeys asked) {
       SipHash hash = new SipHash(asked.salt().view());
-      return new SyncFound.ShortKeys(
+      return new SyncAnswer.ShortKeys(
           within(asked.domain(), asked.span()).stream()
               .filter(entry -> asked.days().contains(entry.day()))
               .mapToLong(entry -> hash.hash(entry.item()))
@@ -177,7 +178,7 @@ final class MemoryReplica implements Replica {
           asked.maxBytes());
     }
     if (query instanceof SyncQuery.Newest asked) {
-      return new SyncFound.Newest(
+      return new SyncAnswer.Newest(
           within(asked.domain(), asked.span()).stream()
               .map(Entry::place)
               .max(Comparator.naturalOrder())
@@ -194,18 +195,18 @@ final class MemoryReplica implements Replica {
     return query instanceof SyncQuery.Roots ? roots() : answerFromTree(query);
   }
 
-  private Object answerFromTree(SyncQuery query) {
+  private Object answerFromTree(SyncQuery<?> query) {
     if (query instanceof SyncQuery.Level1 asked) {
-      return new SyncFound.Hashes(level1(leaves(asked.domain())));
+      return new SyncAnswer.Hashes(level1(leaves(asked.domain())));
     } else if (query instanceof SyncQuery.Leaves asked) {
       byte[] all = leaves(asked.domain());
       ByteArrayOutputStream some = new ByteArrayOutputStream();
       for (byte parent : asked.parents().view()) {
         some.write(all, (parent & 0xff) * FAMILY, FAMILY);
       }
-      return new SyncFound.Hashes(some.toByteArray());
+      return new SyncAnswer.Hashes(some.toByteArray());
     } else if (query instanceof SyncQuery.Items asked) {
-      return new SyncFound.Items(
+      return new SyncAnswer.Items(
           entries.get(asked.domain()).stream()
               .filter(entry -> asked.buckets().contains(entry.bucket()))
               .filter(entry -> Hlc.physicalMs(entry.hlc()) >= asked.cutoffMs())
@@ -220,14 +221,14 @@ final class MemoryReplica implements Replica {
     throw new UnsupportedOperationException(query.toString());
   }
 
-  private SyncFound.Roots roots() {
+  private SyncAnswer.Roots roots() {
     List<Bytes> roots = new ArrayList<>();
     List<Long> counts = new ArrayList<>();
     for (Domain domain : Domain.values()) {
       roots.add(Bytes.of(Blake3.hash(level1(leaves(domain)))));
       counts.add((long) entries.get(domain).size());
     }
-    return new SyncFound.Roots(roots, counts, cutoffMs);
+    return new SyncAnswer.Roots(roots, counts, cutoffMs);
   }
 
   private byte[] leaves(Domain domain) {
@@ -270,16 +271,16 @@ final class MemoryReplica implements Replica {
     return digests;
   }
 
-  private static SyncFound.Records cut(List<Entry> found, int maxBytes) {
+  private static SyncAnswer.Records cut(List<Entry> found, int maxBytes) {
     List<byte[]> records = new ArrayList<>();
     int bytes = 0;
     for (Entry entry : found) {
       bytes += entry.encoded().length;
       if (!records.isEmpty() && bytes > maxBytes) {
-        return new SyncFound.Records(records, true);
+        return new SyncAnswer.Records(records, true);
       }
       records.add(entry.encoded());
     }
-    return new SyncFound.Records(records, false);
+    return new SyncAnswer.Records(records, false);
   }
 }

@@ -3,12 +3,14 @@ package dev.parley.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.DayDigest;
+import dev.parley.bus.SyncAnswer;
 import dev.parley.node.Author;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
+import dev.parley.sync.sketch.Symbols;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,12 +19,14 @@ import java.util.Random;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Peers whose answers are not what they should be. */
+@Tag("slow")
 class PoisonedAnswerAttackTest {
 
   private static final int MESSAGES = 100;
@@ -178,14 +182,9 @@ class PoisonedAnswerAttackTest {
   }
 
   private static SyncAnswer poisoned(SyncAnswer truth, UnaryOperator<List<byte[]>> poison) {
-    if (truth instanceof SyncAnswer.Day day && !day.records().isEmpty()) {
-      return new SyncAnswer.Day(poison.apply(day.records()), day.more());
-    } else if (truth instanceof SyncAnswer.Fetch fetch && !fetch.records().isEmpty()) {
-      return new SyncAnswer.Fetch(poison.apply(fetch.records()), fetch.more());
-    } else if (truth instanceof SyncAnswer.Records found && !found.records().isEmpty()) {
-      return new SyncAnswer.Records(poison.apply(found.records()), found.more());
-    }
-    return truth;
+    return truth instanceof SyncAnswer.Records found && !found.records().isEmpty()
+        ? new SyncAnswer.Records(poison.apply(found.records()), found.more())
+        : truth;
   }
 
   private static List<byte[]> with(List<byte[]> records, byte[] more) {
@@ -210,7 +209,7 @@ class PoisonedAnswerAttackTest {
   }
 
   private Bytes digest() {
-    byte[] digest = new byte[32];
+    byte[] digest = new byte[CompactEncoding.DIGEST_LENGTH];
     random.nextBytes(digest);
     return Bytes.of(digest);
   }

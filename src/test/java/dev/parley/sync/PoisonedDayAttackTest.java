@@ -2,17 +2,18 @@ package dev.parley.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.base.Malformed;
+import dev.parley.bus.SyncAnswer;
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Malformed;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.RecordCodec;
-import dev.parley.replica.Cores;
+import dev.parley.replica.WorkerPool;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,25 +45,25 @@ class PoisonedDayAttackTest {
         day -> {
           List<byte[]> records = new ArrayList<>(day.records());
           Collections.swap(records, 3, 4);
-          return new SyncAnswer.Day(records, day.more());
+          return new SyncAnswer.Records(records, day.more());
         });
     assertThat(ann.size(Domain.MESSAGES)).isZero();
   }
 
   @Test
   void the_same_answer_again_and_again_ends_the_session() {
-    List<SyncAnswer.Day> first = new ArrayList<>();
+    List<SyncAnswer.Records> first = new ArrayList<>();
     caught(
         day -> {
           first.add(day);
           return first.get(0);
         });
-    assertThat(asked).isLessThanOrEqualTo(Session.LOTS_IN_HAND);
+    assertThat(asked).isLessThanOrEqualTo(SyncContext.MAX_IN_FLIGHT);
   }
 
   @Test
   void an_answer_without_records_that_goes_on_ends_the_session() {
-    caught(day -> new SyncAnswer.Day(List.of(), true));
+    caught(day -> new SyncAnswer.Records(List.of(), true));
     assertThat(asked).isEqualTo(1);
   }
 
@@ -73,7 +74,7 @@ class PoisonedDayAttackTest {
         day -> {
           List<byte[]> records = new ArrayList<>(day.records());
           records.add(tomorrow);
-          return new SyncAnswer.Day(records, false);
+          return new SyncAnswer.Records(records, false);
         });
   }
 
@@ -85,7 +86,7 @@ class PoisonedDayAttackTest {
         day -> {
           List<byte[]> records = new ArrayList<>(day.records());
           records.add(0, aged);
-          return new SyncAnswer.Day(records, day.more());
+          return new SyncAnswer.Records(records, day.more());
         });
   }
 
@@ -93,7 +94,7 @@ class PoisonedDayAttackTest {
   void an_answer_larger_than_a_lot_ends_the_session() {
     byte[] record = RecordCodec.encode(message(YESTERDAY));
     List<byte[]> flood = Collections.nCopies((6 << 20) / record.length, record);
-    caught(day -> new SyncAnswer.Day(flood, true));
+    caught(day -> new SyncAnswer.Records(flood, true));
     assertThat(asked).isEqualTo(1);
   }
 
@@ -103,7 +104,7 @@ class PoisonedDayAttackTest {
         day -> {
           List<byte[]> records = new ArrayList<>(day.records());
           records.replaceAll(PoisonedDayAttackTest::spoiled);
-          return new SyncAnswer.Day(records, day.more());
+          return new SyncAnswer.Records(records, day.more());
         });
     int day = (int) (YESTERDAY / MemoryReplica.DAY_MS);
     assertThat(progress.load(Domain.MESSAGES, day)).isNull();
@@ -119,7 +120,7 @@ class PoisonedDayAttackTest {
               for (int i = 0; i < 5_000; i++) {
                 records.add(RecordCodec.encode(message(YESTERDAY + written)));
               }
-              return new SyncAnswer.Day(records, true);
+              return new SyncAnswer.Records(records, true);
             });
     assertThat(session.succeeded()).as("%s", session.cause()).isTrue();
     assertThat(asked).isLessThan(20);
@@ -133,31 +134,25 @@ class PoisonedDayAttackTest {
     return spoiled;
   }
 
-  private void caught(Function<SyncAnswer.Day, SyncAnswer.Day> lie) {
+  private void caught(UnaryOperator<SyncAnswer.Records> lie) {
     Future<SyncReport> session = session(lie);
     assertThat(session.failed()).isTrue();
     assertThat(session.cause()).isInstanceOf(Malformed.class);
   }
 
-  private Future<SyncReport> session(Function<SyncAnswer.Day, SyncAnswer.Day> lie) {
-    CountedChannel honest =
-        new CountedChannel(new SyncServer(mallory, random, Cores.HERE, LOT_BYTES));
+  private Future<SyncReport> session(UnaryOperator<SyncAnswer.Records> lie) {
+    SyncServer honest = TestSessions.server(mallory, random, LOT_BYTES);
     SyncChannel channel =
-        new SyncChannel() {
-          @Override
-          public <T extends SyncAnswer> Future<T> ask(SyncRequest request, Class<T> kind) {
-            Future<T> answer = honest.ask(request, kind);
-            return request instanceof SyncRequest.Day
-                ? answer.map(day -> kind.cast(lied((SyncAnswer.Day) day)))
-                : answer;
-          }
-
-          private SyncAnswer lied(SyncAnswer.Day day) {
-            asked++;
-            return lie.apply(day);
-          }
-        };
-    return new DaySync(ann, channel, Domain.MESSAGES, random, progress, Cores.HERE).run();
+        TestSessions.altered(
+            new CountedChannel(honest),
+            (request, answer) -> {
+              if (!(request instanceof SyncRequest.Day)) {
+                return answer;
+              }
+              asked++;
+              return lie.apply((SyncAnswer.Records) answer);
+            });
+    return TestSessions.asker(ann, channel, random, progress, WorkerPool.INLINE).run();
   }
 
   private Message message(long ts) {

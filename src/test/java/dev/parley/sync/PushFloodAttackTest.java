@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Outcome;
 import dev.parley.bus.PeerClocks;
-import dev.parley.bus.Query;
+import dev.parley.bus.SyncAnswer;
+import dev.parley.bus.SyncQuery;
 import dev.parley.libp2p.FramedStream;
 import dev.parley.libp2p.FramedStream.Prefix;
 import dev.parley.libp2p.Host;
@@ -55,7 +56,7 @@ class PushFloodAttackTest {
     }
 
     @Override
-    public <T> Future<T> ask(Query query) {
+    public <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query) {
       return store.ask(query);
     }
 
@@ -113,7 +114,7 @@ class PushFloodAttackTest {
     }
     streams.stream().filter(Future::succeeded).forEach(stream -> flood(stream.result()));
     network.run(60_000);
-    assertThat(busy.waiting).isBetween(1, SyncProtocol.LIMITS.inbound() * AT_A_TIME * RECORDS);
+    assertThat(busy.waiting).isBetween(1, SyncProtocol.SERVED * AT_A_TIME * RECORDS);
   }
 
   private Future<Stream> open() {

@@ -11,8 +11,8 @@ import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.ReadMark;
-import dev.parley.replica.Intake.Judged;
-import dev.parley.replica.Verdict;
+import dev.parley.replica.RecordVerifier.Verdict;
+import dev.parley.replica.RecordVerifier.Verified;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -56,7 +56,7 @@ class ReadPositionAttackTest {
   void the_record_alone_decides_so_all_nodes_and_entrances_decide_alike() {
     long now = attack.network.nowMs();
     long latest = Hlc.of(now + Limits.MAX_DRIFT_MS, Hlc.MAX_LOGICAL);
-    assertThat(verdict(mark(latest, now))).isEqualTo(Verdict.GOOD);
+    assertThat(verdict(mark(latest, now))).isEqualTo(Verdict.VALID);
     assertThat(verdict(mark(latest + 1, now))).isEqualTo(Verdict.FORGED);
     assertThat(verdict(mark(Long.MAX_VALUE, now))).isEqualTo(Verdict.FORGED);
   }
@@ -69,8 +69,8 @@ class ReadPositionAttackTest {
   }
 
   private Verdict verdict(ReadMark mark) {
-    List<Judged> judged = attack.victim.intake().judge(List.of(Author.stamped(mark))).result();
-    return judged.get(0).verdict();
+    List<Verified> verified = attack.victim.verifier().verify(List.of(Author.stamped(mark)));
+    return verified.get(0).verdict();
   }
 
   private ReadMark mark(long position, long ts) {

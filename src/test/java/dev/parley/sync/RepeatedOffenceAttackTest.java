@@ -77,7 +77,7 @@ class RepeatedOffenceAttackTest {
 
   private void offend(int times) {
     byte[] forged = RecordCodec.encode(Author.forged(attack.messages.get(0)));
-    SyncRequest push = new SyncRequest.Push(Domain.MESSAGES, List.of(forged));
+    SyncRequest<?> push = new SyncRequest.Push(Domain.MESSAGES, List.of(forged));
     for (int i = 0; i < times; i++) {
       Future<Stream> opening = offender.open(victim.peerId(), SyncProtocol.DAYS);
       attack.network.run(SyncAttack.SECOND);

@@ -2,6 +2,7 @@ package dev.parley.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.bus.SyncAnswer;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.nio.file.Path;
@@ -80,10 +81,8 @@ class SlowAnswerAttackTest {
   /** One record after the other, each after a while. */
   private Impostor.Lie trickle(long millis) {
     return (request, truth) -> {
-      if (truth instanceof SyncAnswer.Day day && !day.records().isEmpty()) {
-        return later(millis, new SyncAnswer.Day(first(day.records()), true));
-      } else if (truth instanceof SyncAnswer.Fetch fetch && !fetch.records().isEmpty()) {
-        return later(millis, new SyncAnswer.Fetch(first(fetch.records()), true));
+      if (truth instanceof SyncAnswer.Records found && !found.records().isEmpty()) {
+        return later(millis, new SyncAnswer.Records(first(found.records()), true));
       }
       return Future.succeededFuture(truth);
     };

@@ -1,7 +1,9 @@
 package dev.parley.sync;
 
+import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
 import dev.parley.protocol.Domain;
+import dev.parley.replica.Replica;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;
@@ -38,7 +40,7 @@ final class SlowReplica implements Replica {
   }
 
   @Override
-  public <T> Future<T> ask(SyncQuery query) {
+  public <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query) {
     return replica.ask(query);
   }
 

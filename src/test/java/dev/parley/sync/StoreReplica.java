@@ -1,11 +1,13 @@
 package dev.parley.sync;
 
 import dev.parley.bus.Submission.Source;
+import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
 import dev.parley.protocol.Admission;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
+import dev.parley.replica.Replica;
 import dev.parley.store.InlineStore;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -27,8 +29,8 @@ final class StoreReplica implements Replica {
 
   @Override
   @SuppressWarnings("unchecked")
-  public <T> Future<T> ask(SyncQuery query) {
-    return Future.succeededFuture((T) store.answer(query));
+  public <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query) {
+    return Future.succeededFuture((A) store.answer(query));
   }
 
   @Override

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.FramedStream;
 import dev.parley.libp2p.FramedStream.Prefix;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Stream;
 import dev.parley.protocol.CborWriter;
-import dev.parley.protocol.Malformed;
 import io.vertx.core.buffer.Buffer;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -147,7 +147,7 @@ class SyncBombAttackTest {
   }
 
   private static void refusedAsAnswer(byte[] bomb) {
-    assertThatThrownBy(() -> SyncCodec.decodeAnswer(bomb)).isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> SyncCodecTest.decodeAnswer(bomb)).isInstanceOf(Malformed.class);
   }
 
   private static long allocatedBy(Runnable work) {

@@ -3,20 +3,24 @@ package dev.parley.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.base.Malformed;
 import dev.parley.bus.DayDigest;
+import dev.parley.bus.SyncAnswer;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.CborWriter;
 import dev.parley.protocol.DecoderFuzzTest;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Malformed;
+import dev.parley.sync.sketch.Symbols;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class SyncCodecTest {
@@ -26,7 +30,7 @@ class SyncCodecTest {
   private static final Bytes DIGEST = Bytes.of(new byte[32]);
   private static final byte[] RECORD = {1, 2, 3};
 
-  static List<SyncRequest> requests() {
+  static List<SyncRequest<?>> requests() {
     Hash key = Hash.of(new byte[32]);
     return List.of(
         new SyncRequest.Roots(),
@@ -43,26 +47,43 @@ class SyncCodecTest {
         new SyncRequest.Day(Domain.MESSAGES, 20_000, Bytes.EMPTY));
   }
 
-  static List<SyncAnswer> answers() {
-    return List.of(
-        new SyncAnswer.Roots(Collections.nCopies(4, DIGEST), List.of(1L, 2L, 3L, 1L << 40), 99),
-        new SyncAnswer.Level1(new byte[8_192]),
-        new SyncAnswer.Leaves(new byte[3 * 8_192]),
-        new SyncAnswer.Items(List.of(new byte[40], new byte[40]), true),
-        new SyncAnswer.Records(List.of(RECORD), false),
-        new SyncAnswer.Push(3, 2, 1),
-        new SyncAnswer.Hello(NONCE, 5, 6),
-        new SyncAnswer.Days(List.of(new DayDigest(20_000, 7, DIGEST))),
-        new SyncAnswer.BriefDays(List.of(new DayDigest(20_000, 7, Bytes.of(new byte[8])))),
-        new SyncAnswer.Sketch(new byte[26]),
-        new SyncAnswer.Fetch(List.of(RECORD), true),
-        new SyncAnswer.Day(List.of(), false),
-        new SyncAnswer.Error("malformed", "what was that?"));
+  /** An answer to each of the requests, and an error. */
+  static List<Arguments> answers() {
+    List<SyncAnswer> answers =
+        List.of(
+            new SyncAnswer.Roots(Collections.nCopies(4, DIGEST), List.of(1L, 2L, 3L, 1L << 40), 99),
+            new SyncAnswer.Hashes(new byte[8_192]),
+            new SyncAnswer.Hashes(new byte[3 * 8_192]),
+            new SyncAnswer.Items(List.of(new byte[40], new byte[40]), true),
+            new SyncAnswer.Records(List.of(RECORD), false),
+            new SyncAnswer.Push(3, 2, 1),
+            new SyncAnswer.Hello(NONCE, 5, 6),
+            new SyncAnswer.Days(List.of(new DayDigest(20_000, 7, DIGEST))),
+            new SyncAnswer.Days(List.of(new DayDigest(20_000, 7, Bytes.of(new byte[8])))),
+            new SyncAnswer.Sketch(new byte[26]),
+            new SyncAnswer.Records(List.of(RECORD), true),
+            new SyncAnswer.Records(List.of(), false),
+            new SyncAnswer.Error("malformed", "what was that?"));
+    List<SyncRequest<?>> requests = requests();
+    return IntStream.range(0, answers.size())
+        .mapToObj(i -> Arguments.of(requests.get(i % requests.size()), answers.get(i)))
+        .toList();
+  }
+
+  /** Decodes an answer as that to the request that it names. */
+  static SyncAnswer decodeAnswer(byte[] encoded) {
+    String name = new SyncFields(encoded).name();
+    SyncRequest<?> named =
+        requests().stream()
+            .filter(request -> request.getClass().getSimpleName().equals(name))
+            .findFirst()
+            .orElseGet(SyncRequest.Roots::new);
+    return SyncCodec.decodeAnswer(named, encoded);
   }
 
   @ParameterizedTest
   @MethodSource("requests")
-  void a_request_arrives_as_it_was_sent(SyncRequest request) {
+  void a_request_arrives_as_it_was_sent(SyncRequest<?> request) {
     assertThat(SyncCodec.decodeRequest(SyncCodec.encode(request)))
         .usingRecursiveComparison()
         .isEqualTo(request);
@@ -70,8 +91,8 @@ class SyncCodecTest {
 
   @ParameterizedTest
   @MethodSource("answers")
-  void an_answer_arrives_as_it_was_sent(SyncAnswer answer) {
-    assertThat(SyncCodec.decodeAnswer(SyncCodec.encode(answer)))
+  void an_answer_arrives_as_it_was_sent(SyncRequest<?> request, SyncAnswer answer) {
+    assertThat(SyncCodec.decodeAnswer(request, SyncCodec.encode(request, answer)))
         .usingRecursiveComparison()
         .isEqualTo(answer);
   }
@@ -101,8 +122,7 @@ class SyncCodecTest {
 
   @Test
   void more_symbols_than_an_answer_holds_cannot_be_asked_for() {
-    SyncRequest greedy =
-        new SyncRequest.Sketch(Domain.MESSAGES, List.of(1), 0, SyncCodec.MAX_SYMBOLS + 1);
+    SyncRequest<?> greedy = new SyncRequest.Sketch(Domain.MESSAGES, List.of(1), 0, Symbols.MAX + 1);
     byte[] encoded = SyncCodec.encode(greedy);
     assertThatThrownBy(() -> SyncCodec.decodeRequest(encoded)).isInstanceOf(Malformed.class);
   }
@@ -114,7 +134,12 @@ class SyncCodecTest {
 
   @Test
   void mutated_answers_are_read_or_refused() {
-    search(answers().stream().map(SyncCodec::encode).toList(), SyncCodec::decodeAnswer);
+    List<byte[]> encoded =
+        answers().stream()
+            .map(Arguments::get)
+            .map(pair -> SyncCodec.encode((SyncRequest<?>) pair[0], (SyncAnswer) pair[1]))
+            .toList();
+    search(encoded, SyncCodecTest::decodeAnswer);
   }
 
   private static void search(List<byte[]> originals, Function<byte[], ?> decode) {

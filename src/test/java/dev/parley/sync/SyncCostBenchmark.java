@@ -112,14 +112,14 @@ public final class SyncCostBenchmark {
     differ(difference, scattered);
     Duration retention = StoreOptions.at(directory).retention();
     StoreReplica here = new StoreReplica(ann, retention, now);
-    SyncServer server = new SyncServer(new StoreReplica(bob, retention, now), random);
+    SyncServer server = TestSessions.server(new StoreReplica(bob, retention, now), random);
     CountedChannel channel = new CountedChannel(server);
     long cpu = cpuNanos();
     long start = System.nanoTime();
     Future<SyncReport> done =
         version == 2
-            ? new DaySync(here, channel, Domain.MESSAGES, random).run()
-            : new TreeSync(here, channel, Domain.MESSAGES).run();
+            ? TestSessions.asker(here, channel, random).run()
+            : new TreeSync(here, channel, Domain.MESSAGES, SessionStats.Listener.NONE).run();
     SyncReport report = done.result();
     if (report.missing() + report.surplus() != difference) {
       throw new AssertionError(report + " instead of " + difference);

@@ -2,11 +2,14 @@ package dev.parley.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.bus.SyncAnswer;
 import dev.parley.libp2p.FramedStream;
 import dev.parley.libp2p.FramedStream.Prefix;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
+import dev.parley.libp2p.RequestOptions;
+import dev.parley.libp2p.Requests;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
 import dev.parley.libp2p.sim.Cluster;
@@ -36,13 +39,13 @@ class SyncProtocolTest {
     cluster.start(2);
     annHost = cluster.node(0).host();
     bobHost = cluster.node(1).host();
-    annSync = new SyncProtocol(annHost, peer -> ann);
+    annSync = new SyncProtocol(annHost, ann);
     cluster.await(annHost.connect(cluster.node(1).address()));
   }
 
   @Test
   void two_hosts_end_with_the_same() {
-    new SyncProtocol(bobHost, peer -> bob);
+    new SyncProtocol(bobHost, bob);
     for (int i = 0; i < 3_000; i++) {
       (i % 3 == 0 ? ann : bob).add(DaySyncTest.message(i, NOW - MINUTE - i * 1_000L));
     }
@@ -55,7 +58,7 @@ class SyncProtocolTest {
 
   @Test
   void an_empty_host_streams_the_days_of_another() {
-    new SyncProtocol(bobHost, peer -> bob);
+    new SyncProtocol(bobHost, bob);
     for (int i = 0; i < 20_000; i++) {
       bob.add(DaySyncTest.message(i, NOW - MINUTE - i * 6_000L));
     }
@@ -67,7 +70,7 @@ class SyncProtocolTest {
 
   @Test
   void a_peer_that_speaks_of_trees_only_is_compared_by_trees() {
-    new SyncProtocol(bobHost, peer -> bob);
+    new SyncProtocol(bobHost, bob);
     bobHost.unhandle(SyncProtocol.DAYS);
     for (int i = 0; i < 30; i++) {
       (i % 3 == 0 ? ann : bob).add(DaySyncTest.message(i, NOW - MINUTE - i * 1_000L));
@@ -77,8 +80,26 @@ class SyncProtocolTest {
   }
 
   @Test
+  void thirty_streams_at_once_are_all_answered() {
+    new SyncProtocol(bobHost, bob);
+    // Without its own limit for outbound streams.
+    annSync.close();
+    Buffer roots = Buffer.buffer(SyncCodec.encode(new SyncRequest.Roots()));
+    List<Future<Buffer>> answers = new ArrayList<>();
+    for (int i = 0; i < 30; i++) {
+      answers.add(
+          Requests.request(
+              annHost, bobHost.peerId(), SyncProtocol.TREES, roots, RequestOptions.DEFAULT));
+    }
+
+    cluster.run(MINUTE);
+
+    assertThat(answers).allMatch(Future::succeeded);
+  }
+
+  @Test
   void sessions_leave_no_streams_behind() {
-    new SyncProtocol(bobHost, peer -> bob);
+    new SyncProtocol(bobHost, bob);
     for (int i = 0; i < 20; i++) {
       cluster.await(compare());
     }
@@ -89,29 +110,35 @@ class SyncProtocolTest {
 
   @Test
   void requests_on_one_stream_are_answered_in_their_order() {
-    new SyncProtocol(bobHost, peer -> bob);
+    new SyncProtocol(bobHost, bob);
     Stream stream = cluster.await(annHost.open(bobHost.peerId(), SyncProtocol.DAYS));
-    List<String> answers = new ArrayList<>();
+    List<SyncRequest<?>> requests =
+        List.of(
+            new SyncRequest.Roots(),
+            new SyncRequest.Hello(DaySyncTest.NONCE, 0),
+            new SyncRequest.Days(Domain.READS));
+    List<SyncAnswer> answers = new ArrayList<>();
     FramedStream frames = new FramedStream(stream, Prefix.INT32, SyncCodec.MAX_FRAME);
     frames.handler(
-        frame -> answers.add(SyncCodec.decodeAnswer(frame.getBytes()).getClass().getSimpleName()));
+        frame ->
+            answers.add(SyncCodec.decodeAnswer(requests.get(answers.size()), frame.getBytes())));
     frames.write(Buffer.buffer("not cbor"));
-    frames.write(Buffer.buffer(SyncCodec.encode(new SyncRequest.Hello(DaySyncTest.NONCE, 0))));
-    frames.write(Buffer.buffer(SyncCodec.encode(new SyncRequest.Days(Domain.READS))));
+    frames.write(Buffer.buffer(SyncCodec.encode(requests.get(1))));
+    frames.write(Buffer.buffer(SyncCodec.encode(requests.get(2))));
     stream.end();
     cluster.run(5_000);
-    assertThat(answers).containsExactly("Error", "Hello", "Days");
+    assertThat(answers)
+        .extracting(Object::getClass)
+        .isEqualTo(List.of(SyncAnswer.Error.class, SyncAnswer.Hello.class, SyncAnswer.Days.class));
   }
 
   @Test
   void days_before_a_greeting_are_an_error_and_the_stream_stays_usable() {
-    new SyncProtocol(bobHost, peer -> bob);
+    new SyncProtocol(bobHost, bob);
     Stream stream = cluster.await(annHost.open(bobHost.peerId(), SyncProtocol.DAYS));
     StreamChannel channel = new StreamChannel(stream, annHost.loop());
-    Future<SyncAnswer.Days> early =
-        channel.ask(new SyncRequest.Days(Domain.READS), SyncAnswer.Days.class);
-    Future<SyncAnswer.Hello> hello =
-        channel.ask(new SyncRequest.Hello(DaySyncTest.NONCE, 0), SyncAnswer.Hello.class);
+    Future<SyncAnswer.Days> early = channel.ask(new SyncRequest.Days(Domain.READS));
+    Future<SyncAnswer.Hello> hello = channel.ask(new SyncRequest.Hello(DaySyncTest.NONCE, 0));
     cluster.run(5_000);
     assertThat(early.failed()).isTrue();
     assertThat(hello.succeeded()).isTrue();
@@ -135,7 +162,8 @@ class SyncProtocolTest {
 
   @Test
   void an_answer_that_nobody_asked_for_ends_the_session() {
-    byte[] answer = SyncCodec.encode(new SyncAnswer.Push(0, 0, 0));
+    SyncRequest.Push push = new SyncRequest.Push(Domain.READS, List.of());
+    byte[] answer = SyncCodec.encode(push, new SyncAnswer.Push(0, 0, 0));
     bobHost.handle(
         SyncProtocol.DAYS,
         StreamLimits.DEFAULT,
@@ -148,8 +176,12 @@ class SyncProtocolTest {
 
   private Future<SyncReport> compare() {
     return annSync
-        .open(bobHost.peerId(), ann)
-        .compose(session -> session.compare(Domain.MESSAGES).onComplete(done -> session.end()));
+        .open(bobHost.peerId())
+        .compose(
+            channel ->
+                annSync
+                    .compare(channel, Domain.MESSAGES, SessionStats.Listener.NONE)
+                    .onComplete(done -> channel.end()));
   }
 
   private Reason failure(Future<?> future) {

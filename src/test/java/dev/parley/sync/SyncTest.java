@@ -2,7 +2,7 @@ package dev.parley.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.gossip.Gossip;
+import dev.parley.gossip.RecordGossip;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Topic;
 import dev.parley.node.Author;
@@ -81,14 +81,14 @@ class SyncTest {
     first.hold(List.of(message));
     network.run(MINUTE);
     Host stranger = network.stranger();
-    Topic topic = PeerNetwork.tattle(stranger, Gossip.COMMANDS).get(0);
+    Topic topic = PeerNetwork.tattle(stranger, RecordGossip.COMMANDS).get(0);
     network.connect(stranger, second.host());
     network.run(5_000);
     network.connect(second.host(), first.host());
     topic.publish(put(message));
     network.run(MINUTE);
     assertThat(second.export(Domain.MESSAGES)).hasSize(1);
-    assertThat(second.intake().signatureChecks()).isEqualTo(1);
+    assertThat(second.verifier().signatureChecks()).isEqualTo(1);
   }
 
   @Test

@@ -66,13 +66,14 @@ class TreeSyncTest {
     bob.add(next());
     ann.cutoffMs = NOW;
     SyncReport report = sync();
-    assertThat(report.fetched().refused()).isZero();
+    assertThat(report.fetched().forged()).isZero();
     assertThat(ann.size(Domain.MESSAGES)).isZero();
   }
 
   private SyncReport sync() {
-    channel = new CountedChannel(new SyncServer(bob, new Random(1)));
-    Future<SyncReport> done = new TreeSync(ann, channel, Domain.MESSAGES).run();
+    channel = new CountedChannel(TestSessions.server(bob, new Random(1)));
+    Future<SyncReport> done =
+        new TreeSync(ann, channel, Domain.MESSAGES, SessionStats.Listener.NONE).run();
     assertThat(done.succeeded()).as("%s", done.cause()).isTrue();
     return done.result();
   }

@@ -2,6 +2,7 @@ package dev.parley.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.bus.SyncAnswer;
 import dev.parley.libp2p.Host;
 import dev.parley.node.Author;
 import dev.parley.node.PeerNetwork;
@@ -128,16 +129,13 @@ class TwoStampsAttackTest {
     Hash chat = Ids.dmChat(alice.address(), bob.address());
     List<List<SignedRecord>> copies = new ArrayList<>();
     copies.add(stamps(alice.message(bob.address(), "hello", ts)));
-    copies.add(stamps(alice.create("a group", ts)));
-    copies.add(stamps(alice.add(alice.group(), bob.address(), Role.MEMBER, ts)));
+    MemberOp create = alice.create("a group", ts);
+    MemberOp add = alice.add(alice.group(), bob.address(), Role.MEMBER, ts, create);
+    copies.add(stamps(create));
+    copies.add(stamps(add));
+    copies.add(stamps(alice.remove(alice.group(), bob.address(), ts, add)));
     copies.add(stamps(alice.identity("key", ts)));
     copies.add(stamps(alice.read(chat, 7, ts)));
-    MemberOp remove = alice.remove(alice.group(), bob.address(), ts);
-    copies.add(
-        List.of(
-            remove.stamped(Hlc.of(ts, 3), Hlc.of(ts, 2)),
-            remove.stamped(Hlc.of(ts, 3), Hlc.of(ts, 1)),
-            remove.stamped(Hlc.of(ts, 4), Hlc.of(ts, 0))));
     return copies;
   }
 

@@ -3,17 +3,21 @@ package dev.parley.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.DayDigest;
+import dev.parley.bus.SyncAnswer;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Peers that claim records and never deliver them, or hide what they have. */
+@Tag("slow")
 class WithholdingAttackTest {
 
   private static final int MESSAGES = 300;
@@ -130,18 +134,12 @@ class WithholdingAttackTest {
   }
 
   private static SyncAnswer withheld(SyncAnswer truth) {
-    if (truth instanceof SyncAnswer.Day) {
-      return new SyncAnswer.Day(List.of(), false);
-    } else if (truth instanceof SyncAnswer.Fetch) {
-      return new SyncAnswer.Fetch(List.of(), false);
-    } else if (truth instanceof SyncAnswer.Records) {
-      return new SyncAnswer.Records(List.of(), false);
-    }
-    return truth;
+    return truth instanceof SyncAnswer.Records ? new SyncAnswer.Records(List.of(), false) : truth;
   }
 
   private static SyncAnswer days(int count) {
-    byte[] digest = Blake3.hash(ByteBuffer.allocate(4).putInt(count).array());
+    byte[] hash = Blake3.hash(ByteBuffer.allocate(4).putInt(count).array());
+    byte[] digest = Arrays.copyOf(hash, CompactEncoding.DIGEST_LENGTH);
     return new SyncAnswer.Days(List.of(new DayDigest(DAY, count, Bytes.of(digest))));
   }
 }

@@ -19,6 +19,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Messages whose elements cancel out in a leaf of the trees of version 1: whoever lacks all of them
  * has the same root as who has them.
  */
+@Tag("slow")
 class XorForgeryAttackTest {
 
   private static final int DIMENSIONS = 256;

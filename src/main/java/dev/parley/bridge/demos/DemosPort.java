@@ -8,7 +8,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.function.IntFunction;
 
-/** The first port from a given one that nobody has, neither outside of this process nor in it. */
+/** Finds the first free port from a given one, also among the servers of this process. */
 final class DemosPort {
 
   private static final String RESERVED = "parley.demos.ports";
@@ -27,9 +27,9 @@ final class DemosPort {
   }
 
   /**
-   * Listens at it.
+   * Binds the first free port.
    *
-   * @param listen answers the number of the port, which differs only for 0
+   * @param listen binds a port and returns its number, which differs only for 0
    */
   static Future<DemosPort> firstFree(
       Vertx vertx, String host, int from, IntFunction<Future<Integer>> listen) {

@@ -6,13 +6,10 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * A JSON value where it lies in a message: read as far as somebody asks, and passed on byte for
- * byte.
- */
+/** A JSON value inside of a message. It is parsed lazily, and forwarded byte for byte. */
 public final class Json {
 
-  /** Stands for a member that is not there. */
+  /** An absent member. */
   public static final Json ABSENT = new Json(new byte[0], 0, 0);
 
   private static final int MAX_SHOWN = 256;
@@ -28,16 +25,16 @@ public final class Json {
   }
 
   /**
-   * A whole message.
+   * Parses a message.
    *
-   * @param bytes which are not copied, and must not be changed
+   * @param bytes the message; not copied, so it must not change
    */
-  public static Json parse(byte[] bytes) throws NotJson {
+  public static Json parse(byte[] bytes) throws InvalidJson {
     JsonScanner scanner = new JsonScanner(bytes, bytes.length);
     int from = scanner.skipSpace(0);
     int to = scanner.endOfValue(from, 0);
     if (scanner.skipSpace(to) != bytes.length) {
-      throw new NotJson("Unexpected character behind the value at byte " + to);
+      throw new InvalidJson("Unexpected character behind the value at byte " + to);
     }
     return new Json(bytes, from, to);
   }
@@ -62,7 +59,7 @@ public final class Json {
     return first() == 'n';
   }
 
-  /** Whether JavaScript would take it for true: all but nothing, null, "", 0 and false. */
+  /** Whether the value is truthy in JavaScript: not absent, null, "", 0 or false. */
   public boolean isTruthy() {
     return switch (first()) {
       case 0, 'n', 'f' -> false;
@@ -77,30 +74,30 @@ public final class Json {
     return to - from;
   }
 
-  /** It as it came; shares nothing with the message. */
+  /** A copy of its bytes. */
   public Bytes raw() {
     return Bytes.of(Arrays.copyOfRange(bytes, from, to));
   }
 
-  /** It as it came, as text. */
+  /** Its source text. */
   public String source() {
     return new String(bytes, from, to - from, StandardCharsets.UTF_8);
   }
 
-  /** What to call it in an answer, however long it is. */
+  /** Its shortened text, for error messages. */
   public String shown() {
     String whole = isText() ? text() : source();
     return whole.length() <= MAX_SHOWN ? whole : whole.substring(0, MAX_SHOWN);
   }
 
-  /** What a string says; "" for everything else. */
+  /** The value of a string; "" for other types. */
   public String text() {
     return isText() ? unescaped(from + 1, to - 1) : "";
   }
 
   /**
-   * The members of an object that have these names, {@link #ABSENT} where there is none; the last
-   * of each name, as ever.
+   * The members of an object with these names, {@link #ABSENT} if missing. Of duplicate names the
+   * last one counts, as in JavaScript.
    */
   public Map<String, Json> members(String... names) {
     Map<String, Json> found = new HashMap<>();
@@ -123,7 +120,7 @@ public final class Json {
         }
         next = scanner.nextItem(end, '}');
       }
-    } catch (NotJson e) {
+    } catch (InvalidJson e) {
       throw new IllegalStateException("it was JSON a moment ago", e);
     }
     return found;
@@ -133,7 +130,7 @@ public final class Json {
     return from == to ? 0 : bytes[from];
   }
 
-  /** JavaScript rounds what is too small for a double to zero. */
+  /** JavaScript rounds numbers that are too small for a double to zero. */
   private boolean isMoreThanZero() {
     for (int i = from; i < to && bytes[i] != 'e' && bytes[i] != 'E'; i++) {
       if (bytes[i] >= '1' && bytes[i] <= '9') {

@@ -1,10 +1,9 @@
 package dev.parley.bridge.demos;
 
 /**
- * Finds where a JSON value (RFC 8259) ends, and that it is one. It allocates nothing, whatever it
- * is given: a parser that builds names or trees would need many times the size of a hostile
- * message. Strings must be whole UTF-8, since what is passed on must not make others' connections
- * fail.
+ * Validates a JSON value (RFC 8259) and finds its end, without allocating memory: a parser that
+ * builds a tree would need many times the size of a hostile message. Strings must be valid UTF-8,
+ * since they are forwarded to other clients.
  */
 final class JsonScanner {
 
@@ -27,8 +26,8 @@ final class JsonScanner {
     return next;
   }
 
-  /** Where the value ends that begins at {@code at}. */
-  int endOfValue(int at, int depth) throws NotJson {
+  /** The end of the value that begins at {@code at}. */
+  int endOfValue(int at, int depth) throws InvalidJson {
     return switch (byteAt(at)) {
       case '{' -> endOfObject(at, depth + 1);
       case '[' -> endOfArray(at, depth + 1);
@@ -40,8 +39,8 @@ final class JsonScanner {
     };
   }
 
-  /** Where the string ends, behind its closing quote, whose opening quote is at {@code at}. */
-  int endOfString(int at) throws NotJson {
+  /** The end of the string whose opening quote is at {@code at}. */
+  int endOfString(int at) throws InvalidJson {
     if (byteAt(at) != '"') {
       throw wrong(at);
     }
@@ -62,13 +61,13 @@ final class JsonScanner {
     }
   }
 
-  /** Where the value begins that belongs to the name which ends at {@code at}. */
-  int valueAfterName(int at) throws NotJson {
+  /** The beginning of the value after the name that ends at {@code at}. */
+  int valueAfterName(int at) throws InvalidJson {
     return skipSpace(expect(skipSpace(at), ':'));
   }
 
-  /** Behind a comma, or at the closing bracket. */
-  int nextItem(int at, char closing) throws NotJson {
+  /** The position after a comma, or of the closing bracket. */
+  int nextItem(int at, char closing) throws InvalidJson {
     int next = skipSpace(at);
     if (byteAt(next) == closing) {
       return next;
@@ -80,14 +79,14 @@ final class JsonScanner {
     return item;
   }
 
-  byte byteAt(int at) throws NotJson {
+  byte byteAt(int at) throws InvalidJson {
     if (at >= end) {
-      throw new NotJson("Unexpected end");
+      throw new InvalidJson("Unexpected end");
     }
     return bytes[at];
   }
 
-  private int endOfObject(int at, int depth) throws NotJson {
+  private int endOfObject(int at, int depth) throws InvalidJson {
     requireShallow(depth);
     int next = skipSpace(at + 1);
     while (byteAt(next) != '}') {
@@ -97,7 +96,7 @@ final class JsonScanner {
     return next + 1;
   }
 
-  private int endOfArray(int at, int depth) throws NotJson {
+  private int endOfArray(int at, int depth) throws InvalidJson {
     requireShallow(depth);
     int next = skipSpace(at + 1);
     while (byteAt(next) != ']') {
@@ -106,7 +105,7 @@ final class JsonScanner {
     return next + 1;
   }
 
-  private int endOfEscape(int at) throws NotJson {
+  private int endOfEscape(int at) throws InvalidJson {
     switch (byteAt(at)) {
       case '"', '\\', '/', 'b', 'f', 'n', 'r', 't':
         return at + 1;
@@ -122,8 +121,8 @@ final class JsonScanner {
     }
   }
 
-  /** A character beyond ASCII: neither overlong, nor a surrogate, nor beyond Unicode. */
-  private int endOfCharacter(int at) throws NotJson {
+  /** Checks a multi-byte character: not overlong, no surrogate, within Unicode. */
+  private int endOfCharacter(int at) throws InvalidJson {
     int lead = bytes[at] & 0xff;
     int length = lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : 4;
     int second = byteAt(at + 1) & 0xff;
@@ -139,19 +138,19 @@ final class JsonScanner {
       possible &= (byteAt(at + i) & 0xc0) == 0x80;
     }
     if (!possible) {
-      throw new NotJson("Invalid UTF-8 at byte " + at);
+      throw new InvalidJson("Invalid UTF-8 at byte " + at);
     }
     return at + length;
   }
 
-  private int endOfWord(int at, String word) throws NotJson {
+  private int endOfWord(int at, String word) throws InvalidJson {
     for (int i = 0; i < word.length(); i++) {
       expect(at + i, word.charAt(i));
     }
     return at + word.length();
   }
 
-  private int endOfNumber(int at) throws NotJson {
+  private int endOfNumber(int at) throws InvalidJson {
     int next = byteAt(at) == '-' ? at + 1 : at;
     next = byteAt(next) == '0' ? next + 1 : endOfDigits(next);
     if (next < end && bytes[next] == '.') {
@@ -165,7 +164,7 @@ final class JsonScanner {
     return next;
   }
 
-  private int endOfDigits(int at) throws NotJson {
+  private int endOfDigits(int at) throws InvalidJson {
     int next = at;
     while (next < end && bytes[next] >= '0' && bytes[next] <= '9') {
       next++;
@@ -177,21 +176,21 @@ final class JsonScanner {
     return next;
   }
 
-  private int expect(int at, char wanted) throws NotJson {
+  private int expect(int at, char wanted) throws InvalidJson {
     if (byteAt(at) != wanted) {
       throw wrong(at);
     }
     return at + 1;
   }
 
-  private static void requireShallow(int depth) throws NotJson {
+  private static void requireShallow(int depth) throws InvalidJson {
     if (depth > MAX_DEPTH) {
-      throw new NotJson("Nested deeper than " + MAX_DEPTH);
+      throw new InvalidJson("Nested deeper than " + MAX_DEPTH);
     }
   }
 
-  private static NotJson wrong(int at) {
-    return new NotJson("Unexpected character at byte " + at);
+  private static InvalidJson wrong(int at) {
+    return new InvalidJson("Unexpected character at byte " + at);
   }
 
   private static boolean isSpace(byte one) {

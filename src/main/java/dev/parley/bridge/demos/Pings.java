@@ -20,7 +20,7 @@ final class Pings {
   private long last;
   private long waitingSince;
 
-  /** The future of the ping that {@link #frame} makes next. */
+  /** Adds a ping; the future completes with its pong. */
   Future<Void> add(long now) {
     if (unanswered.isEmpty()) {
       waitingSince = now;
@@ -35,7 +35,7 @@ final class Pings {
     return new PingWebSocketFrame(Unpooled.copyLong(last));
   }
 
-  /** Completes the ping that a pong belongs to, and all before it. Other pongs prove nothing. */
+  /** Completes the ping of a pong, and all earlier ones. Unknown pongs are ignored. */
   void answered(ByteBuf pong, long now) {
     if (pong.readableBytes() != Long.BYTES) {
       return;
@@ -47,17 +47,17 @@ final class Pings {
     }
   }
 
-  /** For how many nanoseconds a pong has been missing; 0 if none is. */
+  /** The time since the oldest unanswered ping in nanoseconds; 0 if there is none. */
   long missingFor(long now) {
     return unanswered.isEmpty() ? 0 : now - waitingSince;
   }
 
-  /** The server has not read what the client sends: pongs may be among it. */
+  /** Restarts the timeout, since the server itself has paused reading and pongs may be waiting. */
   void notRead(long now) {
     waitingSince = now;
   }
 
-  /** No pong will come any more. */
+  /** Fails all pings: the client has disconnected. */
   void end() {
     for (Ping ping = unanswered.poll(); ping != null; ping = unanswered.poll()) {
       ping.answered().fail("the client is gone");

@@ -1,8 +1,9 @@
 package dev.parley.bridge.demos;
 
+import dev.parley.base.TokenBucket;
+import dev.parley.bridge.demos.ClientsByIp.Visitor;
 import dev.parley.bridge.demos.SocketCounters.Reason;
 import dev.parley.bridge.demos.SocketHandler.Handled;
-import dev.parley.bridge.demos.Visitors.Visitor;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -21,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client's WebSocket. Its messages are handled one after the other; what it does not take in
- * time is not kept for it. For the event loop of its server only.
+ * The WebSocket of a client. Its messages are handled one after the other; a client that reads too
+ * slowly is disconnected. For the event loop of its server only.
  */
 public final class Socket {
 
@@ -30,7 +31,7 @@ public final class Socket {
 
   private static final int NORMAL = 1000;
 
-  /** What a control frame is counted as: it may take up memory, but carries nothing. */
+  /** The memory that is counted for a control frame. */
   private static final int CONTROL_BYTES = 256;
 
   private static final int REGISTRATIONS = 5;
@@ -38,7 +39,7 @@ public final class Socket {
 
   private static final long NOTHING = Long.MIN_VALUE;
 
-  /** What waits for the disk beyond that makes its sender wait, long before it is cut off. */
+  /** Above this, reading from the sender pauses (backpressure). */
   private static final int MUCH_WAITING = 256 * 1024;
 
   private final SocketServer server;
@@ -50,7 +51,7 @@ public final class Socket {
   private final Pings pings = new Pings();
   private final AttemptWindow registrations = new AttemptWindow(Duration.ofSeconds(10));
 
-  /** Where to write and close: from here on, Vert.x adds nothing of its own. */
+  /** The channel context for writing and closing, below the handlers of Vert.x. */
   private ChannelHandlerContext place;
 
   private int halfArrived;
@@ -75,28 +76,30 @@ public final class Socket {
     this.channel = channel;
     this.visitor = visitor;
     this.heardAt = server.now();
-    this.bucket = new TokenBucket(server.limits().socketRate(), heardAt);
+    this.bucket = messageBucket(server.limits().socketRate(), heardAt);
   }
 
-  /** Whether something can be sent. */
+  /** Holds the messages of two seconds. */
+  static TokenBucket messageBucket(int perSecond, long nanoTime) {
+    return new TokenBucket(perSecond, 2 * perSecond, TimeUnit.NANOSECONDS.toMillis(nanoTime));
+  }
+
+  /** Whether the socket is open for sending. */
   public boolean isOpen() {
     return !closing && !gone && channel.isActive();
   }
 
-  /** Sends a text. A client that is too slow to take it is cut off. */
-  public void send(byte[] text) {
-    write(text);
-  }
-
-  /** The same; done when the system has taken it, failed if it never will. */
-  public Future<Void> write(byte[] text) {
+  /**
+   * Sends a text. A client that reads too slowly is disconnected.
+   *
+   * @return false if the client is gone
+   */
+  public boolean send(byte[] text) {
     server.counters().sent.increment();
     return write(new TextWebSocketFrame(Unpooled.wrappedBuffer(text)), text.length);
   }
 
-  /**
-   * Sends a ping; done when the client has answered it, and so has received everything before it.
-   */
+  /** Sends a ping; the pong proves that the client has received everything before it. */
   public Future<Void> confirm() {
     if (!isOpen()) {
       return Future.failedFuture("the client is gone");
@@ -107,8 +110,8 @@ public final class Socket {
   }
 
   /**
-   * Counts bytes that are kept for the client, as if they had been sent already. If they are too
-   * many, it is cut off.
+   * Reserves memory for queued frames; disconnects the client and returns false if that is too
+   * much.
    */
   boolean reserve(int bytes) {
     if (!isOpen() || !mayWait(bytes)) {
@@ -118,34 +121,35 @@ public final class Socket {
     return true;
   }
 
-  /** Whether the server may keep so many bytes in case the client has not received them. */
+  /** Whether there is memory to keep unconfirmed messages. */
   boolean mayOwe(long before, long after) {
     return server.owed().allows(after, before);
   }
 
-  /** It does, or does so no longer. */
+  /** Updates the memory of unconfirmed messages. */
   void owes(long before, long after) {
     server.owed().changed(before, after);
   }
 
-  /** They are kept no longer. */
+  /** Releases reserved memory. */
   void release(long bytes) {
     unsent(-bytes);
   }
 
-  /** Counts what a message costs as that many messages, for as often as its sender may send. */
+  /** Charges an expensive request as several messages in the rate limit. */
   public void charge(int messages) {
-    long now = server.now();
-    long pause = Math.max(bucket.take(messages, now), visitor.bucket.take(messages, now));
+    long now = TimeUnit.NANOSECONDS.toMillis(server.now());
+    long pause =
+        Math.max(bucket.takeInAdvance(messages, now), visitor.bucket.takeInAdvance(messages, now));
     if (pause > 0 && !slowed && !gone) {
       slowed = true;
       server.counters().slowed.increment();
-      channel.eventLoop().schedule(this::mayGoOn, pause, TimeUnit.NANOSECONDS);
+      channel.eventLoop().schedule(this::mayGoOn, pause, TimeUnit.MILLISECONDS);
     }
   }
 
   /**
-   * Counts a registration, of which one connection may try five in ten seconds.
+   * Counts a registration; a connection may try five in ten seconds.
    *
    * @param perMinute how many may come from one IP address in a minute, 0 for any number
    * @return 0, or in how many milliseconds the next one is allowed
@@ -159,11 +163,11 @@ public final class Socket {
     return TimeUnit.NANOSECONDS.toMillis(delay + NANOS_BELOW_A_MILLISECOND);
   }
 
-  /** Handles what has arrived, and closes then. */
+  /** Handles all received messages, then closes. */
   public void finish(int code) {
     if (!finishing) {
       finishing = true;
-      // Without a code (1005) the answer has none either, which Netty writes for -1.
+      // Netty writes -1 as a close frame without a code, the answer to one without a code (1005).
       closeCode = code;
       finishingSince = server.now();
       read();
@@ -183,7 +187,7 @@ public final class Socket {
     server.context().dispatch(work);
   }
 
-  /** Counts bytes that arrive; false if they are too many, and then the socket is cut off. */
+  /** Counts received bytes; disconnects and returns false if they are too many. */
   boolean mayHold(int bytes) {
     if (gone || closing) {
       return false;
@@ -196,9 +200,9 @@ public final class Socket {
     return false;
   }
 
-  /** A frame is complete that took so many of the bytes. */
+  /** A frame is complete; its bytes are no longer counted as partial. */
   void frameArrived(int bytes) {
-    // What came together with the upgrade was not counted.
+    // Bytes that arrived with the upgrade request weren't counted.
     halfArrived = Math.max(0, halfArrived - bytes);
     heardAt = server.now();
     arrivingSince = NOTHING;
@@ -210,7 +214,7 @@ public final class Socket {
     pings.answered(payload, server.now());
   }
 
-  /** How much there is of a message whose last fragment has not come. */
+  /** Sets the size of an incomplete fragmented message. */
   void gathered(int bytes) {
     gathered = bytes;
     hold();
@@ -253,7 +257,7 @@ public final class Socket {
     place.close();
   }
 
-  /** The connection has ended; what had arrived before is still handled. */
+  /** The connection has ended; messages received before are still handled. */
   void gone() {
     if (!gone) {
       gone = true;
@@ -267,7 +271,7 @@ public final class Socket {
     }
   }
 
-  /** Looks for those that are no longer there. */
+  /** Pings idle clients and disconnects dead ones. */
   void look(long now) {
     SocketLimits limits = server.limits();
     if (finishing) {
@@ -275,7 +279,7 @@ public final class Socket {
         cut(Reason.SILENT);
       }
     } else if (!channel.config().isAutoRead()) {
-      // Who is not read cannot be heard.
+      // While reading is paused, silence says nothing.
       heardAt = now;
       pings.notRead(now);
     } else if (arrivingSince != NOTHING && now - arrivingSince > limits.arrival().toNanos()) {
@@ -292,32 +296,18 @@ public final class Socket {
     return pinged && now - heardAt > patience || pings.missingFor(now) > patience;
   }
 
-  private Future<Void> write(WebSocketFrame frame, int bytes) {
+  private boolean write(WebSocketFrame frame, int bytes) {
     if (!isOpen() || !mayWait(bytes)) {
       frame.release();
-      return Future.failedFuture("the client is gone");
+      return false;
     }
     unsent(bytes);
-    Promise<Void> taken = Promise.promise();
-    place
-        .write(frame)
-        .addListener(
-            written -> {
-              unsent(-bytes);
-              inContext(
-                  () -> {
-                    if (written.isSuccess()) {
-                      taken.complete();
-                    } else {
-                      taken.fail(written.cause());
-                    }
-                  });
-            });
+    place.write(frame).addListener(written -> unsent(-bytes));
     flush();
-    return taken.future();
+    return true;
   }
 
-  /** Much of what is sent in one turn goes to the same client: one system call for all. */
+  /** Flushes once per loop turn, so several frames need one system call. */
   private void flush() {
     if (!flushing) {
       flushing = true;

@@ -8,10 +8,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What happened on the sockets of one server. Read by other threads. */
+/** Counters of one server's sockets. Other threads may read them. */
 public final class SocketCounters {
 
-  /** Why a socket was refused or cut off. */
+  /** Why a socket was refused or disconnected. */
   enum Reason {
     FULL,
     TOO_MANY_FROM_IP,
@@ -38,7 +38,7 @@ public final class SocketCounters {
     }
   }
 
-  /** How many sockets are open. */
+  /** The number of open sockets. */
   public long open() {
     return open.sum();
   }
@@ -57,7 +57,7 @@ public final class SocketCounters {
   }
 
   /**
-   * Shows them as metrics.
+   * Registers them as metrics.
    *
    * @param server the label that tells servers apart
    */

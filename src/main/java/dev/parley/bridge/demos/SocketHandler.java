@@ -2,21 +2,21 @@ package dev.parley.bridge.demos;
 
 import io.vertx.core.Future;
 
-/** What a server does with its sockets. Called on the event loop of its verticle only. */
+/** The protocol on top of the sockets. Called on the event loop of its verticle only. */
 public interface SocketHandler {
 
   /**
-   * When work on a message has gone far enough.
+   * The progress of a message's handling.
    *
    * @param next when the following message of the socket may be handled
    * @param released when the message no longer takes up memory
    */
   record Handled(Future<?> next, Future<?> released) {
 
-    /** Everything was done at once. */
+    /** The message was handled at once. */
     public static final Handled NOW = when(Future.succeededFuture());
 
-    /** The following message waits until this one is done with. */
+    /** The next message waits until this one is done. */
     public static Handled when(Future<?> done) {
       return new Handled(done, done);
     }
@@ -26,11 +26,10 @@ public interface SocketHandler {
   void opened(Socket socket);
 
   /**
-   * A whole message, text or binary alike. The next one of this socket comes when the answer says
-   * so.
+   * A complete message, text or binary. The result says when the socket's next one may be handled.
    */
   Handled received(Socket socket, byte[] message);
 
-  /** A socket is gone, whoever ended it. Called once for each that was opened. */
+  /** A socket has closed. Called once for each opened socket. */
   void closed(Socket socket);
 }

@@ -1,13 +1,15 @@
 package dev.parley.bridge.demos;
 
+import dev.parley.base.Records;
+
 /**
- * Where and how a server listens.
+ * Options of a WebSocket server.
  *
  * @param host the interface
  * @param port the first one to try; if it is taken, the next free one is used. 0 takes any
  * @param trustForwardedFor whether the last entry of X-Forwarded-For is the client's address; only
  *     behind a proxy that appends it
- * @param limits what clients may ask
+ * @param limits limits for clients
  */
 public record SocketOptions(String host, int port, boolean trustForwardedFor, SocketLimits limits) {
 
@@ -17,11 +19,11 @@ public record SocketOptions(String host, int port, boolean trustForwardedFor, So
     }
   }
 
-  public SocketOptions withLimits(SocketLimits newLimits) {
-    return new SocketOptions(host, port, trustForwardedFor, newLimits);
+  public SocketOptions withLimits(SocketLimits limits) {
+    return Records.with(this, "limits", limits);
   }
 
-  public SocketOptions listenOn(String newHost, int newPort) {
-    return new SocketOptions(newHost, newPort, trustForwardedFor, limits);
+  public SocketOptions listenOn(String host, int port) {
+    return Records.with(this, "host", host, "port", port);
   }
 }

@@ -1,8 +1,8 @@
 package dev.parley.bridge.demos;
 
+import dev.parley.bridge.demos.ClientsByIp.Visitor;
 import dev.parley.bridge.demos.SocketCounters.Reason;
 import dev.parley.bridge.demos.SocketHandler.Handled;
-import dev.parley.bridge.demos.Visitors.Visitor;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.util.NetUtil;
@@ -30,13 +30,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves WebSockets at any path of one port, on the event loop of the verticle that opens it.
- * Sockets are counted, in all and for each IP address, and so is every byte that they make the
- * server hold.
+ * A WebSocket server for any path of one port, on the event loop of its verticle. It limits the
+ * number of sockets and the memory of their buffers, in total and for each IP address.
  */
 public final class SocketServer {
 
-  /** What is answered to a request that does not ask for a WebSocket. */
+  /** The response to a request without a WebSocket upgrade. */
   public record PlainAnswer(int status, String text) {}
 
   private static final Logger LOG = LoggerFactory.getLogger(SocketServer.class);
@@ -58,10 +57,10 @@ public final class SocketServer {
   private final PlainAnswer plain;
   private final SocketHandler handler;
   private final SocketCounters counters;
-  private final Budget arriving;
-  private final Budget unsent;
-  private final Budget owed;
-  private final Visitors visitors;
+  private final SocketMemoryBudget arriving;
+  private final SocketMemoryBudget unsent;
+  private final SocketMemoryBudget owed;
+  private final ClientsByIp byIp;
   private final Map<Channel, Visitor> newcomers = new HashMap<>();
   private final Set<Socket> sockets = new LinkedHashSet<>();
   private int connections;
@@ -82,10 +81,10 @@ public final class SocketServer {
     this.plain = plain;
     this.handler = handler;
     this.counters = counters;
-    this.arriving = new Budget(options.limits().arrivingBytes(), ARRIVING_FREE);
-    this.unsent = new Budget(options.limits().unsentBytes(), UNSENT_FREE);
-    this.owed = new Budget(options.limits().unsentBytes(), OWED_FREE);
-    this.visitors = new Visitors(options.limits());
+    this.arriving = new SocketMemoryBudget(options.limits().arrivingBytes(), ARRIVING_FREE);
+    this.unsent = new SocketMemoryBudget(options.limits().unsentBytes(), UNSENT_FREE);
+    this.owed = new SocketMemoryBudget(options.limits().unsentBytes(), OWED_FREE);
+    this.byIp = new ClientsByIp(options.limits());
   }
 
   /** Listens at the first free port from the one that is asked for. To be called by a verticle. */
@@ -98,12 +97,12 @@ public final class SocketServer {
     return new SocketServer(vertx, options, plain, handler, counters).listen();
   }
 
-  /** Where it listens, which is a later port if the one that was asked for is taken. */
+  /** The port; a later one if the requested one was taken. */
   public int port() {
     return port.number();
   }
 
-  /** Lets clients finish what they have sent, says goodbye to them, and stops. */
+  /** Handles the messages that have been received, closes all sockets and stops. */
   public Future<Void> close() {
     stopping = true;
     vertx.cancelTimer(looking);
@@ -126,12 +125,12 @@ public final class SocketServer {
     return counters;
   }
 
-  Budget unsent() {
+  SocketMemoryBudget unsent() {
     return unsent;
   }
 
-  /** Letters that were sent and may not have arrived. */
-  Budget owed() {
+  /** The budget for unconfirmed messages. */
+  SocketMemoryBudget owed() {
     return owed;
   }
 
@@ -163,19 +162,19 @@ public final class SocketServer {
     }
   }
 
-  /** A socket's connection has ended. */
+  /** The connection of a socket has ended. */
   void left(Visitor visitor) {
-    visitors.leave(visitor);
+    byIp.leave(visitor);
     counters.open.decrement();
   }
 
-  /** Nothing of a socket is left to do. */
+  /** All messages of a closed socket were handled. */
   void ended(Socket socket) {
     sockets.remove(socket);
     handler.closed(socket);
   }
 
-  /** One address may take a quarter, but a message always. */
+  /** An IP address may use a quarter, but always enough for one message. */
   private long shareOfVisitor() {
     return Math.max(options.limits().arrivingBytes() / 4, options.limits().messageBytes());
   }
@@ -214,7 +213,7 @@ public final class SocketServer {
     http.setMaxWebSocketMessageSize(options.limits().messageBytes());
     http.setPerMessageWebSocketCompressionSupported(false);
     http.setPerFrameWebSocketCompressionSupported(false);
-    // Whatever is offered first is taken, as the reference does.
+    // Accepts the first offered subprotocol, as the original server does.
     http.setWebSocketSubProtocols(List.of("*"));
     return http;
   }
@@ -226,7 +225,7 @@ public final class SocketServer {
       return;
     }
     if (!options.trustForwardedFor()) {
-      Visitor visitor = visitors.enter(ip(connection.remoteAddress()), now());
+      Visitor visitor = byIp.enter(ip(connection.remoteAddress()), now());
       if (visitor == null) {
         refuse(connection, Reason.TOO_MANY_FROM_IP);
         return;
@@ -253,12 +252,12 @@ public final class SocketServer {
     connections--;
     Visitor visitor = newcomers.remove(channel);
     if (visitor != null) {
-      visitors.leave(visitor);
+      byIp.leave(visitor);
     }
   }
 
   private void requireUpgrade(Channel channel) {
-    if (channel.isActive() && channel.pipeline().get(Frames.class) == null) {
+    if (channel.isActive() && channel.pipeline().get(SocketFrames.class) == null) {
       counters.cut(Reason.NEVER_UPGRADED);
       channel.close();
     }
@@ -268,7 +267,7 @@ public final class SocketServer {
     Channel channel = ((WebSocketInternal) socket).channelHandlerContext().channel();
     Visitor visitor =
         options.trustForwardedFor()
-            ? visitors.enter(forwarded(socket), now())
+            ? byIp.enter(forwarded(socket), now())
             : newcomers.remove(channel);
     if (visitor == null) {
       counters.cut(Reason.TOO_MANY_FROM_IP);
@@ -276,7 +275,7 @@ public final class SocketServer {
       return;
     }
     Socket client = new Socket(this, channel, visitor);
-    Frames.install(channel.pipeline(), client, options.limits().messageBytes());
+    SocketFrames.install(channel.pipeline(), client, options.limits().messageBytes());
     sockets.add(client);
     counters.open.increment();
     handler.opened(client);
@@ -295,11 +294,11 @@ public final class SocketServer {
   private void look() {
     long now = now();
     List.copyOf(sockets).forEach(socket -> socket.look(now));
-    visitors.forget(now);
+    byIp.forget(now);
     counters.holding(arriving.used(), unsent.used());
   }
 
-  /** Often enough for the shortest of the times. */
+  /** The check interval, fitting the shortest timeout. */
   private long lookMillis() {
     SocketLimits limits = options.limits();
     long shortest =

@@ -1,5 +1,5 @@
 /**
- * The ground of the two Demos messaging servers: WebSockets that hostile clients cannot exhaust,
- * and JSON that is passed on as it came. What is said over them lives in sub-packages.
+ * What both Demos messaging servers share: a WebSocket server with limits against hostile clients,
+ * JSON that is forwarded unchanged, and reliable delivery. The protocols are in the subpackages.
  */
 package dev.parley.bridge.demos;

@@ -1,7 +1,7 @@
 package dev.parley.bridge.direct;
 
-import dev.parley.bridge.direct.Control.Proof;
-import dev.parley.crypto.Secp256k1;
+import dev.parley.base.secp256k1.Secp256k1;
+import dev.parley.bridge.direct.ControlMessage.Proof;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
@@ -10,8 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /**
- * That an address holds one end of this very session: signed are the end, the address and both
- * ephemeral keys, so it proves nothing anywhere else.
+ * Proves that the owner of an address is at one end of this session. The signature covers the end,
+ * the address and both ephemeral keys, so it is useless in other sessions.
  */
 record AddressProof(boolean listener, byte[] prover, byte[] verifier) {
 
@@ -20,7 +20,7 @@ record AddressProof(boolean listener, byte[] prover, byte[] verifier) {
     return new Proof(listener, address, key.sign(SigningString.PLAIN, text(address)));
   }
 
-  /** Loads a library the first time: not for an event loop. */
+  /** Verifies the signature. It may load a native library, so it is not for an event loop. */
   boolean holds(Proof proof) {
     return proof.listener() == listener
         && new Signatures(Secp256k1.load())

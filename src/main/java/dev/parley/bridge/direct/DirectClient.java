@@ -11,7 +11,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 
-/** Connects to whoever listens. */
+/** Connects to a listening program. */
 public final class DirectClient {
 
   private static final int MAX_ADDRESSES = 8;
@@ -34,7 +34,7 @@ public final class DirectClient {
                 .setTcpNoDelay(true));
   }
 
-  /** A session with who listens there; a name's addresses are tried one after the other. */
+  /** Opens a session; the addresses of a DNS name are tried one after the other. */
   public static Future<DirectSession> connect(
       Vertx vertx, String host, int port, DirectOptions options) {
     DirectClient client = new DirectClient(vertx, port, options);
@@ -72,7 +72,7 @@ public final class DirectClient {
     return new DirectException("cannot connect to " + address + ": " + reason(failure), failure);
   }
 
-  /** Without the address, which Netty adds. */
+  /** The message without the address that Netty adds. */
   private static String reason(Throwable failure) {
     String words = KeyExchange.words(failure);
     int address = words.indexOf(": ");

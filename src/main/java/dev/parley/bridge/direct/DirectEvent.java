@@ -4,25 +4,25 @@ import dev.parley.protocol.Address;
 import java.nio.file.Path;
 
 /**
- * What happens in a session. Texts and names are the other side's: whoever shows them on a terminal
- * must make them harmless first, except for names of files, which are.
+ * The events of a session. Texts and names come from the other side: remove control characters
+ * before showing them on a terminal. File names are already safe.
  */
 public sealed interface DirectEvent {
 
-  /** A line as the other side wants it shown; it says who speaks, and may lie about it. */
+  /** A line of text. It begins with a name that the other side chose, unproven. */
   record Line(String text) implements DirectEvent {}
 
   /**
-   * A frame that was dropped.
+   * An invalid frame was dropped.
    *
-   * @param unreported frames that were dropped since the last report without one of their own
+   * @param unreported the number of other frames dropped since the last event
    */
   record Damaged(String what, int unreported) implements DirectEvent {}
 
-  /** Frames that the other side sent and that did not arrive. */
+  /** Frames of the other side that didn't arrive. */
   record Missing(long frames) implements DirectEvent {}
 
-  /** The other side is a Parley: it knows files, proofs and the safety code. */
+  /** The other side is a Parley: it supports files, address proofs and the safety code. */
   record ParleyFound() implements DirectEvent {}
 
   /** The other side has proven that it holds an address. */
@@ -34,15 +34,15 @@ public sealed interface DirectEvent {
   /** The other side offers a file, which waits for {@code accept} or {@code refuse}. */
   record Offered(String name, long size) implements DirectEvent {}
 
-  /** Another per cent of a file. */
+  /** Progress of a file, after each per cent. */
   record Progress(boolean incoming, String name, long done, long size) implements DirectEvent {}
 
-  /** A file is complete, its hash checked, under a name that nothing had. */
+  /** A file was received and verified; no existing file was replaced. */
   record Received(Path file, long size) implements DirectEvent {}
 
   /** The other side has the whole file. */
   record Sent(String name, long size) implements DirectEvent {}
 
-  /** A file will not come, or not go. */
+  /** A file transfer has failed. */
   record FileFailed(boolean incoming, String name, String why) implements DirectEvent {}
 }

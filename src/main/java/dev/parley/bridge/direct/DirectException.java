@@ -1,6 +1,6 @@
 package dev.parley.bridge.direct;
 
-/** A session cannot begin, or cannot do what was asked; the message is for the user. */
+/** A session or one of its operations failed; the message is for the user. */
 public final class DirectException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

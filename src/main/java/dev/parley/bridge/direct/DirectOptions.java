@@ -1,15 +1,16 @@
 package dev.parley.bridge.direct;
 
+import dev.parley.base.Records;
 import dev.parley.crypto.SigningKey;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What a session allows.
+ * Options of a session.
  *
- * @param identity proves its address to every Parley on the other side
- * @param downloads without them no file is taken
+ * @param identity a key whose address is proven to the other side, if that is a Parley
+ * @param downloads if absent, files are refused
  */
 public record DirectOptions(
     Optional<SigningKey> identity,
@@ -30,11 +31,11 @@ public record DirectOptions(
   public record Downloads(Path directory, long maxFile) {}
 
   /**
-   * For how long the other side is waited for.
+   * Timeouts for the other side.
    *
-   * @param keyExchange for a connection to be made, and then for the key of the other side
+   * @param keyExchange for the connection, and then for the other side's key
    * @param frame for a frame, from its first byte to its last
-   * @param silence after which a Parley that says nothing is taken for gone; it is asked before
+   * @param silence after which a silent Parley counts as dead; it gets pings before
    */
   public record Deadlines(Duration keyExchange, Duration frame, Duration silence) {
     public static final Deadlines DEFAULT =
@@ -42,13 +43,13 @@ public record DirectOptions(
   }
 
   /**
-   * What the other side can use up.
+   * Limits for the other side.
    *
    * @param damaged frames, then the session ends
-   * @param unread bytes that wait for a side that does not read, then nothing more is sent
-   * @param unmarked frames of a program that does not number them, then the session ends
-   * @param sessions of a server at a time; whoever comes then is turned away
-   * @param keyExchanges of a server at a time; the oldest gives way
+   * @param unread queued bytes for a slow reader; then sending fails
+   * @param unmarked frames without numbers; then the session ends
+   * @param sessions the most sessions of a server; further ones are refused
+   * @param keyExchanges the most key exchanges at a time; the oldest is dropped
    */
   public record Limits(int damaged, int unread, int unmarked, int sessions, int keyExchanges) {
     public static final Limits DEFAULT = new Limits(100, 1024 * 1024, 1 << 16, 64, 16);
@@ -59,19 +60,19 @@ public record DirectOptions(
   }
 
   public DirectOptions withIdentity(SigningKey key) {
-    return new DirectOptions(Optional.of(key), downloads, deadlines, limits);
+    return Records.with(this, "identity", Optional.of(key));
   }
 
   public DirectOptions withDownloads(Path directory, long maxFile) {
     Downloads files = new Downloads(directory, maxFile);
-    return new DirectOptions(identity, Optional.of(files), deadlines, limits);
+    return Records.with(this, "downloads", Optional.of(files));
   }
 
-  public DirectOptions withDeadlines(Deadlines changed) {
-    return new DirectOptions(identity, downloads, changed, limits);
+  public DirectOptions withDeadlines(Deadlines deadlines) {
+    return Records.with(this, "deadlines", deadlines);
   }
 
-  public DirectOptions withLimits(Limits changed) {
-    return new DirectOptions(identity, downloads, deadlines, changed);
+  public DirectOptions withLimits(Limits limits) {
+    return Records.with(this, "limits", limits);
   }
 }

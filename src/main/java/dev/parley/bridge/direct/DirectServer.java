@@ -11,7 +11,7 @@ import java.util.Deque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Listens for sessions. Whoever comes when there are enough is turned away at once. */
+/** Accepts sessions, up to a limit. */
 public final class DirectServer {
 
   private static final Logger LOG = LoggerFactory.getLogger(DirectServer.class);
@@ -61,7 +61,8 @@ public final class DirectServer {
       return;
     }
     if (exchanging.size() >= options.limits().keyExchanges()) {
-      // Honest keys are here after one round trip, so the oldest is the least likely to be.
+      // Honest clients send their key within a round trip, so the oldest is the least likely one to
+      // be honest.
       exchanging.remove().close();
     }
     exchanging.add(socket);

@@ -1,14 +1,14 @@
 package dev.parley.bridge.direct;
 
-import dev.parley.bridge.direct.Control.Goodbye;
-import dev.parley.bridge.direct.Control.Hello;
-import dev.parley.bridge.direct.Control.Ping;
-import dev.parley.bridge.direct.Control.Pong;
-import dev.parley.bridge.direct.Control.Proof;
+import dev.parley.base.Malformed;
+import dev.parley.bridge.direct.ControlMessage.Goodbye;
+import dev.parley.bridge.direct.ControlMessage.Hello;
+import dev.parley.bridge.direct.ControlMessage.Ping;
+import dev.parley.bridge.direct.ControlMessage.Pong;
+import dev.parley.bridge.direct.ControlMessage.Proof;
 import dev.parley.bridge.direct.DirectOptions.Deadlines;
-import dev.parley.bridge.direct.Inspection.Finding;
-import dev.parley.bridge.direct.Inspection.Flaw;
-import dev.parley.protocol.Malformed;
+import dev.parley.bridge.direct.FrameClassifier.Finding;
+import dev.parley.bridge.direct.FrameClassifier.Flaw;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -23,13 +23,13 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
 /**
- * A conversation with one other program: a p2p-chat, or a Parley, which can more. Nothing is read
- * before there is a handler. Any thread may call; events come on the session's own context.
+ * An encrypted session with a p2p-chat or another Parley. Reading starts when a handler is set. Any
+ * thread may call; events come on the session's context.
  */
 public final class DirectSession {
 
   /** The longest text that fits into a frame, in bytes of UTF-8. */
-  public static final int MAX_TEXT = FrameReader.MAX_PAYLOAD - NaclBox.OVERHEAD;
+  public static final int MAX_TEXT = DirectFrameReader.MAX_PAYLOAD - NaclBox.OVERHEAD;
 
   private static final int TOLD_ONE_BY_ONE = 5;
   private static final int TOLD_THEN = 25;
@@ -38,15 +38,15 @@ public final class DirectSession {
   private final Vertx vertx;
   private final Context context;
   private final NetSocket socket;
-  private final FrameReader reader;
-  private final FrameWriter writer;
-  private final Inspection inspection;
+  private final DirectFrameReader reader;
+  private final DirectFrameWriter writer;
+  private final FrameClassifier classifier;
   private final DirectOptions options;
-  private final Introduction introduction;
+  private final DirectHello hello;
   private final String safetyCode;
   private final Promise<DirectEnd> closed = Promise.promise();
   private final FileExchange files;
-  private final Watch watch;
+  private final IdleWatchdog watchdog;
   private final long watching;
 
   private Handler<DirectEvent> handler;
@@ -61,7 +61,7 @@ public final class DirectSession {
   DirectSession(
       Vertx vertx,
       NetSocket socket,
-      FrameReader reader,
+      DirectFrameReader reader,
       NaclBox box,
       byte[] own,
       byte[] theirs,
@@ -72,19 +72,20 @@ public final class DirectSession {
     this.socket = socket;
     this.reader = reader;
     this.options = options;
-    NonceMarks marks = new NonceMarks(box, own, theirs);
-    writer = new FrameWriter(socket, box, marks, options.limits());
-    inspection =
-        new Inspection(box, marks, new NonceMarks(box, theirs, own), options.limits().unmarked());
-    introduction =
-        new Introduction(
+    NonceSequence marks = new NonceSequence(box, own, theirs);
+    writer = new DirectFrameWriter(socket, box, marks, options.limits());
+    classifier =
+        new FrameClassifier(
+            box, marks, new NonceSequence(box, theirs, own), options.limits().unmarked());
+    hello =
+        new DirectHello(
             this,
             options.identity(),
             new AddressProof(listener, own, theirs),
             new AddressProof(!listener, theirs, own));
     safetyCode = SafetyCode.of(box, own, theirs);
     files = new FileExchange(this, options, listener);
-    watch = new Watch(options.deadlines(), System.nanoTime());
+    watchdog = new IdleWatchdog(options.deadlines(), System.nanoTime());
     watching = vertx.setPeriodic(lookEvery(options.deadlines()), id -> look());
     socket.handler(this::arrived);
     socket.exceptionHandler(cause -> failure = cause);
@@ -92,7 +93,7 @@ public final class DirectSession {
     socket.closeHandler(end -> cut());
   }
 
-  /** Tells what happens from now on, beginning with what has arrived already. */
+  /** Sets the event handler and starts reading. */
   public DirectSession handler(Handler<DirectEvent> handler) {
     onContext(
         () -> {
@@ -102,33 +103,33 @@ public final class DirectSession {
     return this;
   }
 
-  /** Sends a line as the other side shall show it; done when it is on its way. */
+  /** Sends a line of text; completes when it was written. */
   public Future<Void> send(String line) {
     byte[] text = line.getBytes(StandardCharsets.UTF_8);
-    return onContext(() -> writer.write(NonceMarks.TEXT, text));
+    return onContext(() -> writer.write(NonceSequence.TEXT, text));
   }
 
-  /** Offers a file to a Parley. What becomes of it, events tell. */
+  /** Offers a file to a Parley; events report its progress. */
   public Future<Void> offer(Path file) {
     return onContext(() -> files.offer(file));
   }
 
-  /** Takes the file that is offered. */
+  /** Accepts the offered file. */
   public Future<Void> accept() {
     return onContext(files::accept);
   }
 
-  /** Declines the file that is offered, or stops the ones that are on their way. */
+  /** Refuses the offered file, or cancels running transfers. */
   public Future<Void> refuse() {
     return onContext(files::refuse);
   }
 
-  /** Done when no offered file of ours and none that was accepted is left. */
+  /** Completes when no transfer is left. */
   public Future<Void> withoutFiles() {
     return onContext(files::idle);
   }
 
-  /** Stops the events; the other side soon has to wait. */
+  /** Stops the events; backpressure then stops the other side. */
   public void pause() {
     onContext(() -> hold(() -> pausedByUser = true));
   }
@@ -141,7 +142,7 @@ public final class DirectSession {
         });
   }
 
-  /** 40 digits that both sides have in common if nobody sits between them. */
+  /** The safety code: 40 digits, equal on both sides if there is no man in the middle. */
   public String safetyCode() {
     return safetyCode;
   }
@@ -150,17 +151,17 @@ public final class DirectSession {
     return socket.remoteAddress();
   }
 
-  /** How the session ends, once it does. */
+  /** Completes when the session ends, with the reason. */
   public Future<DirectEnd> closed() {
     return closed.future();
   }
 
-  /** Ends the session; what was sent before still arrives. */
+  /** Closes the session after everything was sent. */
   public Future<Void> close() {
     return leave(null);
   }
 
-  /** Ends the session with a last line. */
+  /** Sends a last line and closes the session. */
   public Future<Void> leave(String line) {
     return onContext(() -> part(line));
   }
@@ -170,12 +171,12 @@ public final class DirectSession {
       return closed.future().mapEmpty();
     }
     if (line != null) {
-      writer.write(NonceMarks.TEXT, line.getBytes(StandardCharsets.UTF_8));
+      writer.write(NonceSequence.TEXT, line.getBytes(StandardCharsets.UTF_8));
     }
     files.abandon();
     control(new Goodbye());
     writer.end();
-    // Somebody who does not read must not keep us.
+    // A timeout, in case that the other side doesn't read.
     long impatience = vertx.setTimer(PARTING_MILLIS, id -> shut(DirectEnd.LEFT));
     closed.future().onComplete(end -> vertx.cancelTimer(impatience));
     socket.end().onComplete(end -> finish(DirectEnd.LEFT));
@@ -217,21 +218,21 @@ public final class DirectSession {
           break;
         }
         completed = true;
-        take(inspection.inspect(payload));
+        take(classifier.inspect(payload));
       }
     } finally {
       reading = false;
     }
-    watch.read(completed, reader.available() > 0 && isOpen(), System.nanoTime());
+    watchdog.read(completed, reader.available() > 0 && isOpen(), System.nanoTime());
   }
 
   private static long lookEvery(Deadlines deadlines) {
     long shorter = Math.min(deadlines.frame().toMillis(), deadlines.silence().toMillis());
-    return Math.max(1, shorter / Watch.LOOKS);
+    return Math.max(1, shorter / IdleWatchdog.LOOKS);
   }
 
   private void look() {
-    switch (watch.look(isOpen(), System.nanoTime())) {
+    switch (watchdog.look(isOpen(), System.nanoTime())) {
       case STALLED -> shut(DirectEnd.STALLED);
       case SILENT -> shut(DirectEnd.SILENT);
       case ASK -> control(new Ping(0));
@@ -246,14 +247,14 @@ public final class DirectSession {
   private Future<Void> hold(Runnable pausing) {
     pausing.run();
     socket.pause();
-    watch.read(false, false, System.nanoTime());
+    watchdog.read(false, false, System.nanoTime());
     return Future.succeededFuture();
   }
 
   private Future<Void> readOn() {
     readFrames();
     if (isOpen()) {
-      watch.heard(System.nanoTime());
+      watchdog.heard(System.nanoTime());
       socket.resume();
     }
     return Future.succeededFuture();
@@ -264,23 +265,23 @@ public final class DirectSession {
       damaged(finding.flaw());
       return;
     }
-    if (inspection.isSpent()) {
+    if (classifier.isSpent()) {
       shut(DirectEnd.SPENT);
       return;
     }
-    watch.heard(System.nanoTime());
-    if (inspection.isMarked() && watch.begin()) {
+    watchdog.heard(System.nanoTime());
+    if (classifier.isMarked() && watchdog.begin()) {
       emit(new DirectEvent.ParleyFound());
-      introduction.begin(new Hello(files.areTaken(), files.limit()));
+      hello.begin(new Hello(files.areTaken(), files.limit()));
     }
     if (finding.missing() > 0) {
       emit(new DirectEvent.Missing(finding.missing()));
     }
-    if (finding.kind() == NonceMarks.TEXT) {
+    if (finding.kind() == NonceSequence.TEXT) {
       String line = new String(finding.text(), StandardCharsets.UTF_8);
       farewell = line.startsWith("!") && line.endsWith(" left the chat");
       emit(new DirectEvent.Line(line));
-    } else if (finding.kind() == NonceMarks.CONTROL) {
+    } else if (finding.kind() == NonceSequence.CONTROL) {
       obey(finding.text());
     }
   }
@@ -297,20 +298,20 @@ public final class DirectSession {
   }
 
   private void obey(byte[] text) {
-    Control control;
+    ControlMessage control;
     try {
-      control = Control.decode(text);
+      control = ControlMessage.decode(text);
     } catch (Malformed e) {
       damaged(Flaw.MEANINGLESS);
       return;
     }
     if (control instanceof Ping ping) {
-      // Who asks faster than it reads gets no answers.
+      // Pings of a slow reader aren't answered.
       if (!isFull()) {
         control(new Pong(ping.number()));
       }
     } else if (control instanceof Proof proof) {
-      introduction.check(proof);
+      hello.check(proof);
     } else if (control instanceof Goodbye) {
       farewell = true;
     } else {
@@ -318,15 +319,15 @@ public final class DirectSession {
     }
   }
 
-  /** Says something that only a Parley understands; to anybody else nothing. */
-  Future<Void> control(Control control) {
-    return inspection.isMarked()
-        ? writer.write(NonceMarks.CONTROL, control.encode())
+  /** Sends a control message; fails if the other side is no Parley. */
+  Future<Void> control(ControlMessage control) {
+    return classifier.isMarked()
+        ? writer.write(NonceSequence.CONTROL, control.encode())
         : Future.failedFuture(new DirectException("the other side is no Parley"));
   }
 
   boolean isWithParley() {
-    return inspection.isMarked();
+    return classifier.isMarked();
   }
 
   boolean isFull() {
@@ -356,7 +357,7 @@ public final class DirectSession {
     return vertx;
   }
 
-  /** Ends the session at once. */
+  /** Closes the session at once. */
   void shut(DirectEnd end) {
     if (!closed.future().isComplete()) {
       finish(end);
@@ -372,11 +373,11 @@ public final class DirectSession {
     } else if (reader.isInsideFrame()) {
       finish(DirectEnd.CUT_OFF);
     } else {
-      finish(inspection.isMarked() && !farewell ? DirectEnd.NO_GOODBYE : DirectEnd.PEER_LEFT);
+      finish(classifier.isMarked() && !farewell ? DirectEnd.NO_GOODBYE : DirectEnd.PEER_LEFT);
     }
   }
 
-  /** Waits for what arrived before the end, unless nobody wants it. */
+  /** Handles the received frames before the end is reported. */
   private void cut() {
     if (writer.isEnded() || isOpen()) {
       ended();

@@ -1,21 +1,21 @@
 package dev.parley.bridge.direct;
 
-import dev.parley.bridge.direct.Control.Accept;
-import dev.parley.bridge.direct.Control.Cancel;
-import dev.parley.bridge.direct.Control.Data;
-import dev.parley.bridge.direct.Control.End;
-import dev.parley.bridge.direct.Control.Hello;
-import dev.parley.bridge.direct.Control.Offer;
-import dev.parley.bridge.direct.Control.Reason;
-import dev.parley.bridge.direct.Control.Received;
-import dev.parley.bridge.direct.Control.Refuse;
+import dev.parley.bridge.direct.ControlMessage.Accept;
+import dev.parley.bridge.direct.ControlMessage.Cancel;
+import dev.parley.bridge.direct.ControlMessage.Data;
+import dev.parley.bridge.direct.ControlMessage.End;
+import dev.parley.bridge.direct.ControlMessage.Hello;
+import dev.parley.bridge.direct.ControlMessage.Offer;
+import dev.parley.bridge.direct.ControlMessage.Reason;
+import dev.parley.bridge.direct.ControlMessage.Received;
+import dev.parley.bridge.direct.ControlMessage.Refuse;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The files of a session: at most one on its way out and one on its way in. */
+/** The file transfers of a session: at most one in each direction. */
 final class FileExchange {
 
   private final DirectSession session;
@@ -68,7 +68,7 @@ final class FileExchange {
             });
   }
 
-  /** Even for a listener, odd for a connecter: a number means one file, whoever offers it. */
+  /** Ids of the listener are even, those of the other side odd, so they never collide. */
   private int nextId() {
     return 2 * offers++ + (listener ? 0 : 1);
   }
@@ -121,7 +121,7 @@ final class FileExchange {
     }
   }
 
-  void obey(Control control) {
+  void obey(ControlMessage control) {
     if (control instanceof Hello hello) {
       partner = partner == null ? hello : partner;
     } else if (control instanceof Offer offer) {

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Set;
 
-/** A name for a file that somebody else chose, made one that can do no harm in a directory. */
+/** Makes file names from the other side safe: no paths, no control characters, no special names. */
 final class FileName {
 
   private static final int MAX_BYTES = 160;
@@ -24,12 +24,12 @@ final class FileName {
     if (name.isEmpty()) {
       return "file";
     }
-    // Hidden files configure programs, and a dash in front makes an option of a name.
+    // No leading dot (hidden files) and no leading dash (command-line options).
     boolean disguised = name.startsWith(".") || name.startsWith("-") || isDevice(name);
     return disguised ? "_" + name : name;
   }
 
-  /** The name that is tried when {@code earlier} others are taken. */
+  /** The next name to try if {@code earlier} names are taken. */
   static String numbered(String name, int earlier) {
     if (earlier == 0) {
       return name;
@@ -57,7 +57,7 @@ final class FileName {
     return DEVICES.contains(stem) || stem.matches("(com|lpt)[0-9¹²³]");
   }
 
-  /** Cuts out of the middle, so that what a file is can still be seen. */
+  /** Shortens a name in the middle and keeps its extension. */
   private static String shortened(String name) {
     int dot = extension(name);
     String stem = name.substring(0, dot);

@@ -8,7 +8,10 @@ import io.vertx.core.net.NetSocket;
 import java.security.SecureRandom;
 import java.util.Arrays;
 
-/** The beginning of a session (section 3.3): each side sends a fresh key, then reads the other. */
+/**
+ * The key exchange of a session (section 3.3): each side sends an ephemeral key and reads the other
+ * one.
+ */
 final class KeyExchange {
 
   private final Vertx vertx;
@@ -17,7 +20,7 @@ final class KeyExchange {
   private final DirectOptions options;
   private final byte[] secret = new byte[NaclBox.KEY_LENGTH];
   private final byte[] own;
-  private final FrameReader reader = new FrameReader();
+  private final DirectFrameReader reader = new DirectFrameReader();
   private final Promise<DirectSession> promise = Promise.promise();
   private final long deadline;
 
@@ -32,7 +35,7 @@ final class KeyExchange {
     deadline = vertx.setTimer(patience, id -> fail("the other side sent no key in time"));
   }
 
-  /** Takes over a socket, on its event loop; whatever goes wrong closes it. */
+  /** Does the key exchange on a socket; a failure closes it. */
   static Future<DirectSession> on(
       Vertx vertx, NetSocket socket, boolean listener, DirectOptions options) {
     KeyExchange exchange = new KeyExchange(vertx, socket, listener, options);

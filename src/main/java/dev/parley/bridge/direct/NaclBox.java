@@ -21,7 +21,7 @@ final class NaclBox {
   static final int NONCE_LENGTH = 24;
   static final int TAG_LENGTH = 16;
 
-  /** What sealing adds to a text. */
+  /** The bytes that encryption adds. */
   static final int OVERHEAD = NONCE_LENGTH + TAG_LENGTH;
 
   /** "expand 32-byte k" as four little-endian words. */
@@ -42,9 +42,10 @@ final class NaclBox {
   }
 
   /**
-   * The box between two keys.
+   * Computes the shared key of two keys.
    *
-   * @throws DirectException if the other key is of low order: every secret agrees on zero with it
+   * @throws DirectException if the other key is a low-order point, with which the shared secret is
+   *     always zero
    */
   static NaclBox between(byte[] secret, byte[] theirs) {
     byte[] raw = new byte[KEY_LENGTH];
@@ -76,10 +77,10 @@ final class NaclBox {
   /** A whole frame: the length, the nonce, the tag and the sealed text. */
   byte[] frame(byte[] nonce, byte[] text) {
     int length = OVERHEAD + text.length;
-    byte[] frame = new byte[FrameReader.HEADER_LENGTH + length];
+    byte[] frame = new byte[DirectFrameReader.HEADER_LENGTH + length];
     Pack.shortToBigEndian((short) length, frame, 0);
-    System.arraycopy(nonce, 0, frame, FrameReader.HEADER_LENGTH, NONCE_LENGTH);
-    int tagAt = FrameReader.HEADER_LENGTH + NONCE_LENGTH;
+    System.arraycopy(nonce, 0, frame, DirectFrameReader.HEADER_LENGTH, NONCE_LENGTH);
+    int tagAt = DirectFrameReader.HEADER_LENGTH + NONCE_LENGTH;
     int textAt = tagAt + TAG_LENGTH;
     XSalsa20Engine cipher = cipher(nonce);
     Poly1305 authenticator = authenticator(cipher);
@@ -89,7 +90,7 @@ final class NaclBox {
     return frame;
   }
 
-  /** The text in a payload, null if nobody who knows the key made it. */
+  /** Decrypts a payload; null if its tag is wrong. */
   byte[] open(byte[] payload) {
     if (payload.length < OVERHEAD) {
       return null;
@@ -108,7 +109,7 @@ final class NaclBox {
     return text;
   }
 
-  /** Keys and codes beside the box: HMAC-SHA-256 under the shared key over a label and more. */
+  /** Derives other keys: HMAC-SHA-256 with the shared key over a label and data. */
   byte[] derive(String label, byte[] first, byte[] second) {
     try {
       Mac mac = Mac.getInstance("HmacSHA256");
@@ -122,7 +123,7 @@ final class NaclBox {
     }
   }
 
-  /** For comparing with vectors. */
+  /** For test vectors. */
   byte[] sharedKey() {
     return key.clone();
   }
@@ -133,7 +134,7 @@ final class NaclBox {
     return cipher;
   }
 
-  /** Takes the first 32 bytes of the key stream; the text's part begins behind them. */
+  /** The authenticator's key is the first 32 bytes of the key stream; the text uses the rest. */
   private static Poly1305 authenticator(XSalsa20Engine cipher) {
     byte[] once = new byte[KEY_LENGTH];
     cipher.processBytes(once, 0, once.length, once, 0);

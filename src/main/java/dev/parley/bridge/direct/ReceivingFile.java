@@ -1,9 +1,9 @@
 package dev.parley.bridge.direct;
 
-import dev.parley.bridge.direct.Control.Accept;
-import dev.parley.bridge.direct.Control.Cancel;
-import dev.parley.bridge.direct.Control.Offer;
-import dev.parley.bridge.direct.Control.Reason;
+import dev.parley.bridge.direct.ControlMessage.Accept;
+import dev.parley.bridge.direct.ControlMessage.Cancel;
+import dev.parley.bridge.direct.ControlMessage.Offer;
+import dev.parley.bridge.direct.ControlMessage.Reason;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.file.AsyncFile;
@@ -19,8 +19,8 @@ import java.util.OptionalLong;
 import java.util.UUID;
 
 /**
- * A file that the other side offers. It grows under a hidden name, and gets its own when it is
- * complete and its hash is right; no file that is there is ever replaced.
+ * An incoming file. It is written under a hidden name, and renamed when it is complete and its hash
+ * is correct. No existing file is ever replaced.
  */
 final class ReceivingFile {
 
@@ -153,7 +153,7 @@ final class ReceivingFile {
   private void published(Path target) {
     if (!over) {
       over = true;
-      session.control(new Control.Received(id()));
+      session.control(new ControlMessage.Received(id()));
       session.emit(new DirectEvent.Received(target, offer.size()));
       files.done(this);
     }
@@ -188,7 +188,7 @@ final class ReceivingFile {
     }
   }
 
-  /** What is done, if that is another per cent than before. */
+  /** The progress, if it has reached another per cent. */
   static OptionalLong progress(long before, long after, long size) {
     return 100 * before / Math.max(1, size) == 100 * after / Math.max(1, size)
         ? OptionalLong.empty()

@@ -5,9 +5,9 @@ import java.util.Arrays;
 import java.util.StringJoiner;
 
 /**
- * What two people compare to know that nobody sits between them: 40 digits, the same on both sides.
- * Somebody in between can choose a key for either side until the codes agree, and needs only the
- * square root of all tries; 132 bits leave 66 for that.
+ * The safety code: 40 digits that two people compare to rule out a man in the middle. An attacker
+ * could try keys for both sides until the codes agree (birthday attack); with 132 bits that takes
+ * about 2^66 tries.
  */
 final class SafetyCode {
 

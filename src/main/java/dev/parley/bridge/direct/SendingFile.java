@@ -1,9 +1,9 @@
 package dev.parley.bridge.direct;
 
-import dev.parley.bridge.direct.Control.Cancel;
-import dev.parley.bridge.direct.Control.Data;
-import dev.parley.bridge.direct.Control.Offer;
-import dev.parley.bridge.direct.Control.Reason;
+import dev.parley.bridge.direct.ControlMessage.Cancel;
+import dev.parley.bridge.direct.ControlMessage.Data;
+import dev.parley.bridge.direct.ControlMessage.Offer;
+import dev.parley.bridge.direct.ControlMessage.Reason;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.file.AsyncFile;
@@ -14,8 +14,8 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 
 /**
- * A file on its way to the other side. One piece is in memory at a time, and the next is read when
- * the socket has room, so that a line of text never waits behind many of them.
+ * An outgoing file. One chunk is in memory at a time, and the next one is read when the socket has
+ * room, so text never waits long.
  */
 final class SendingFile {
 
@@ -38,7 +38,9 @@ final class SendingFile {
     this.offer = offer;
   }
 
-  /** What to offer; fails if there is no such file, or a larger one than the other side takes. */
+  /**
+   * Checks a file and creates its offer; fails if it is unreadable or too large for the other side.
+   */
   static Future<Offer> inspect(DirectSession session, int id, Path path, long max) {
     return session.vertx().executeBlocking(() -> inspect(id, path, max));
   }
@@ -63,7 +65,7 @@ final class SendingFile {
     return offer.name();
   }
 
-  /** The other side wants it. */
+  /** The other side has accepted the file. */
   void accepted() {
     if (started || over) {
       return;
@@ -95,7 +97,7 @@ final class SendingFile {
     }
     int length = (int) Math.min(PIECE, offer.size() - position);
     if (length == 0) {
-      session.control(new Control.End(id(), digest.digest()));
+      session.control(new ControlMessage.End(id(), digest.digest()));
       close();
       return;
     }
@@ -129,7 +131,7 @@ final class SendingFile {
     fail("it cannot be read: " + KeyExchange.words(failure));
   }
 
-  /** The other side has all of it. */
+  /** The other side has received the whole file. */
   void received() {
     if (!over && started && position == offer.size()) {
       over = true;

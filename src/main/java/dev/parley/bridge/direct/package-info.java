@@ -1,2 +1,5 @@
-/** Direct sessions between two people, as p2p-chat holds them, and what two Parleys add to them. */
+/**
+ * Direct encrypted sessions between two people, compatible with p2p-chat, with extensions between
+ * two Parleys.
+ */
 package dev.parley.bridge.direct;

@@ -1,11 +1,11 @@
 package dev.parley.client.demos;
 
-/** What a client tells its listener about its connection. */
+/** The state of a client's connection. */
 public enum ConnectionState {
-  /** Registered: calls are sent. */
+  /** Registered; requests are sent. */
   REGISTERED,
-  /** Lost; the client tries to come back, and calls wait for that. */
+  /** Lost; the client reconnects, and requests wait. */
   LOST,
-  /** Closed by its user, for good. */
+  /** Closed by the user. */
   CLOSED
 }

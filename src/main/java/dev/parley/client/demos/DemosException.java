@@ -23,16 +23,19 @@ public final class DemosException extends RuntimeException {
     this.signaling = signaling;
   }
 
-  /** Of an error frame: signaling and L2PS call the same two things differently. */
+  /** Reads an error frame; signaling and L2PS use different names for the fields. */
   static DemosException of(JsonObject frame) {
-    JsonObject payload = Frames.payload(frame);
-    String type = Frames.text(payload, "errorType");
-    String code = type.isEmpty() ? Frames.text(payload, "code") : type;
-    String details = Frames.text(payload, "details");
-    String text = details.isEmpty() ? Frames.text(payload, "message") : details;
+    JsonObject payload = DemosFrameReader.payload(frame);
+    String type = DemosFrameReader.text(payload, "errorType");
+    String code = type.isEmpty() ? DemosFrameReader.text(payload, "code") : type;
+    String details = DemosFrameReader.text(payload, "details");
+    String text = details.isEmpty() ? DemosFrameReader.text(payload, "message") : details;
     long wait =
-        Frames.number(payload, "retryAfterMs")
-            .or(() -> Frames.number(Frames.object(payload, "details"), "retryAfterMs"))
+        DemosFrameReader.number(payload, "retryAfterMs")
+            .or(
+                () ->
+                    DemosFrameReader.number(
+                        DemosFrameReader.object(payload, "details"), "retryAfterMs"))
             .orElse(0L);
     Duration retryAfter = Duration.ofMillis(Math.max(0, Math.min(wait, LONGEST_WAIT.toMillis())));
     return new DemosException(shortened(code), shortened(text), retryAfter, !type.isEmpty());
@@ -42,7 +45,7 @@ public final class DemosException extends RuntimeException {
     return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT) + "…";
   }
 
-  /** What servers say is mostly good enough. */
+  /** Replaces texts that users would not understand. */
   private static String explained(String code, String details, Duration retryAfter) {
     return switch (code) {
       case "RATE_LIMITED" ->
@@ -68,12 +71,12 @@ public final class DemosException extends RuntimeException {
     return details.isEmpty() ? code : details;
   }
 
-  /** How long the server wants to be left alone, if it is one that said so. */
+  /** The delay before a retry, if the server named one. */
   static Duration retryAfter(Throwable failure) {
     return failure instanceof DemosException error ? error.retryAfter : Duration.ZERO;
   }
 
-  /** Whether a signaling server has sent it, and not one of L2PS. */
+  /** Whether it came from a signaling server. */
   boolean isOfSignaling() {
     return signaling;
   }
@@ -83,7 +86,7 @@ public final class DemosException extends RuntimeException {
     return code;
   }
 
-  /** The server's words. */
+  /** The server's text. */
   public String details() {
     return details;
   }

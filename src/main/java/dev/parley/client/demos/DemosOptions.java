@@ -1,19 +1,20 @@
 package dev.parley.client.demos;
 
+import dev.parley.base.Records;
 import java.net.URI;
 import java.time.Duration;
 
 /**
- * How a client reaches its server.
+ * Connection options of a client.
  *
  * @param url {@code ws://host:port} or {@code wss://host:port}, with any path
- * @param connectTimeout for a new connection, until it can be written to
- * @param callTimeout from asking to the end of the answer
- * @param keepAlive how often a silent server is asked for a sign of life; after twice as long
- *     without any the connection counts as lost
- * @param firstRetry after a lost connection; doubles with each failure
- * @param lastRetry how long it may become; then it is tried that often for as long as it takes
- * @param maxMessageBytes the longest message of the server; a longer one loses the connection
+ * @param connectTimeout the timeout for a new connection
+ * @param callTimeout the timeout of a request
+ * @param keepAlive the ping interval for a silent server; after twice this time the connection
+ *     counts as lost
+ * @param firstRetry the first delay before reconnecting; it doubles with each failure
+ * @param lastRetry the longest delay
+ * @param maxMessageBytes the longest frame; a longer one ends the connection
  */
 public record DemosOptions(
     URI url,
@@ -24,7 +25,7 @@ public record DemosOptions(
     Duration lastRetry,
     int maxMessageBytes) {
 
-  /** What the servers themselves accept: nothing that one forwards may lose the connection. */
+  /** The same limit as in the servers, so no forwarded message ends the connection. */
   private static final int MAX_MESSAGE_BYTES = 16 * 1024 * 1024;
 
   public DemosOptions {
@@ -38,7 +39,7 @@ public record DemosOptions(
     }
   }
 
-  /** 10 s to connect and to answer, a sign of life each 30 s, retries after 1 s to 30 s. */
+  /** Defaults: timeouts of 10 s, pings each 30 s, reconnecting after 1 s to 30 s. */
   public static DemosOptions of(URI url) {
     return new DemosOptions(
         url,
@@ -50,18 +51,16 @@ public record DemosOptions(
         MAX_MESSAGE_BYTES);
   }
 
-  public DemosOptions withTimeouts(Duration connect, Duration call) {
-    return new DemosOptions(url, connect, call, keepAlive, firstRetry, lastRetry, maxMessageBytes);
+  public DemosOptions withTimeouts(Duration connectTimeout, Duration callTimeout) {
+    return Records.with(this, "connectTimeout", connectTimeout, "callTimeout", callTimeout);
   }
 
-  public DemosOptions withKeepAlive(Duration interval) {
-    return new DemosOptions(
-        url, connectTimeout, callTimeout, interval, firstRetry, lastRetry, maxMessageBytes);
+  public DemosOptions withKeepAlive(Duration keepAlive) {
+    return Records.with(this, "keepAlive", keepAlive);
   }
 
-  public DemosOptions withRetries(Duration first, Duration last) {
-    return new DemosOptions(
-        url, connectTimeout, callTimeout, keepAlive, first, last, maxMessageBytes);
+  public DemosOptions withRetries(Duration firstRetry, Duration lastRetry) {
+    return Records.with(this, "firstRetry", firstRetry, "lastRetry", lastRetry);
   }
 
   boolean tls() {

@@ -3,7 +3,7 @@ package dev.parley.client.demos;
 import io.vertx.core.json.JsonObject;
 
 /**
- * An encrypted message as L2PS servers carry it, without looking inside.
+ * An encrypted message of an L2PS network.
  *
  * @param ciphertext base64
  * @param nonce base64
@@ -13,9 +13,9 @@ public record Encrypted(String ciphertext, String nonce, String ephemeralKey) {
 
   static Encrypted of(JsonObject json) {
     return new Encrypted(
-        Frames.text(json, "ciphertext"),
-        Frames.text(json, "nonce"),
-        Frames.text(json, "ephemeralKey"));
+        DemosFrameReader.text(json, "ciphertext"),
+        DemosFrameReader.text(json, "nonce"),
+        DemosFrameReader.text(json, "ephemeralKey"));
   }
 
   JsonObject json() {

@@ -4,12 +4,11 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /**
- * A frame that a signaling server answers only if something is special about it, followed by a
- * question that it always answers: whether it knows a key that nobody has. A server that works in
- * order has dealt with the frame by then; of one that does not, stragglers are awaited for a while
- * where they are likely.
+ * A frame without a guaranteed response, followed by a request that always gets one: for the key of
+ * an id that doesn't exist. When that response arrives, the server has handled the frame, since it
+ * works in order. For servers that don't, late responses are awaited for a short time.
  */
-final class FencedCall implements Call<Sending> {
+final class FencedCall implements DemosCall<SendResult> {
 
   private final List<String> frames;
   private final String recipient;
@@ -22,9 +21,9 @@ final class FencedCall implements Call<Sending> {
   private DemosException refused;
 
   /**
-   * @param recipient whom it concerns, empty for nobody
-   * @param fence an id that nobody has, and that of the message
-   * @param straggling whether there is likely to be an answer
+   * @param recipient the recipient; may be empty
+   * @param fence a random id: that of the message, and of the second request
+   * @param straggling whether a late response is likely
    */
   FencedCall(String frame, String recipient, String fence, boolean straggling) {
     this.frames = List.of(frame, SignalingFrames.requestKey(fence));
@@ -46,7 +45,7 @@ final class FencedCall implements Call<Sending> {
       queued = true;
     } else if (isAcknowledgement(frame)) {
       acknowledged = true;
-    } else if (Frames.isError(frame)) {
+    } else if (DemosFrameReader.isError(frame)) {
       refused = DemosException.of(frame);
     } else {
       return Part.OTHERS;
@@ -63,30 +62,30 @@ final class FencedCall implements Call<Sending> {
   }
 
   private boolean isFence(JsonObject frame) {
-    JsonObject payload = Frames.payload(frame);
-    return Frames.isError(frame)
-        ? Frames.text(payload, "details").contains(fence)
-        : Frames.type(frame).equals("public_key_response")
-            && Frames.text(payload, "peerId").equals(fence);
+    JsonObject payload = DemosFrameReader.payload(frame);
+    return DemosFrameReader.isError(frame)
+        ? DemosFrameReader.text(payload, "details").contains(fence)
+        : DemosFrameReader.type(frame).equals("public_key_response")
+            && DemosFrameReader.text(payload, "peerId").equals(fence);
   }
 
   private boolean isNotice(JsonObject frame) {
     return !recipient.isEmpty()
-        && Frames.type(frame).equals("message_queued")
-        && Frames.text(Frames.payload(frame), "targetId").equals(recipient);
+        && DemosFrameReader.type(frame).equals("message_queued")
+        && DemosFrameReader.text(DemosFrameReader.payload(frame), "targetId").equals(recipient);
   }
 
-  /** What servers send that acknowledge messages with an id, which is that of the fence. */
+  /** The acknowledgement that some servers send for messages with an id. */
   private boolean isAcknowledgement(JsonObject frame) {
-    return Frames.type(frame).equals("message_sent")
-        && Frames.text(Frames.payload(frame), "messageId").equals(fence);
+    return DemosFrameReader.type(frame).equals("message_sent")
+        && DemosFrameReader.text(DemosFrameReader.payload(frame), "messageId").equals(fence);
   }
 
   @Override
-  public Sending result() {
+  public SendResult result() {
     if (refused != null) {
       throw refused;
     }
-    return queued ? Sending.QUEUED : Sending.FORWARDED;
+    return queued ? SendResult.QUEUED : SendResult.FORWARDED;
   }
 }

@@ -5,16 +5,16 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Earlier messages between two addresses, the newest first.
+ * A page of the history between two addresses, the newest first.
  *
- * @param more whether there are older ones: ask for those before the last one's time
+ * @param more whether there are older ones; request them with the last entry's time
  */
 public record HistoryPage(List<Entry> messages, boolean more) {
 
   /**
-   * One of them, still encrypted.
+   * A message, still encrypted.
    *
-   * @param status the server's word for what became of it, such as {@code delivered}
+   * @param status the status from the server, such as {@code delivered}
    */
   public record Entry(
       String id,
@@ -27,19 +27,19 @@ public record HistoryPage(List<Entry> messages, boolean more) {
 
     private static Entry of(JsonObject json) {
       return new Entry(
-          Frames.text(json, "id"),
-          Frames.text(json, "from"),
-          Frames.text(json, "to"),
-          Frames.text(json, "messageHash"),
-          Encrypted.of(Frames.object(json, "encrypted")),
-          Instant.ofEpochMilli(Frames.number(json, "timestamp").orElse(0L)),
-          Frames.text(json, "status"));
+          DemosFrameReader.text(json, "id"),
+          DemosFrameReader.text(json, "from"),
+          DemosFrameReader.text(json, "to"),
+          DemosFrameReader.text(json, "messageHash"),
+          Encrypted.of(DemosFrameReader.object(json, "encrypted")),
+          Instant.ofEpochMilli(DemosFrameReader.number(json, "timestamp").orElse(0L)),
+          DemosFrameReader.text(json, "status"));
     }
   }
 
   static HistoryPage of(JsonObject payload) {
     return new HistoryPage(
-        Frames.objects(payload, "messages").stream().map(Entry::of).toList(),
+        DemosFrameReader.objects(payload, "messages").stream().map(Entry::of).toList(),
         Boolean.TRUE.equals(payload.getValue("hasMore")));
   }
 }

@@ -1,8 +1,8 @@
 package dev.parley.client.demos;
 
 /**
- * The server names another key for a peer than before. Nothing was sent: either the peer has made
- * new keys, or somebody wants to read along.
+ * The server reports another key for a peer than before, so nothing was sent. Either the peer has
+ * new keys, or somebody tries to intercept the messages.
  */
 public final class KeyChangedException extends RuntimeException {
 

@@ -1,14 +1,14 @@
 package dev.parley.client.demos;
 
+import dev.parley.base.BoundedMap;
 import dev.parley.crypto.proof.KemPublicKey;
 import io.vertx.core.Future;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * The encryption keys of peers that a client has seen: so that it can write to those who are away,
- * and notices when one changes. Asked on event loops, so it must not block.
+ * Stores the encryption keys of known peers, for writing to offline peers and for detecting changed
+ * keys. Called on event loops, so it must not block.
  */
 public interface KnownKeys {
 
@@ -16,25 +16,17 @@ public interface KnownKeys {
 
   Future<Void> remember(String peer, KemPublicKey key);
 
-  /** Keys for as long as the client lives, 4096 of them. */
+  /** Keeps up to 4096 keys in memory. */
   static KnownKeys inMemory() {
     return new InMemory();
   }
 
-  /** Forgets the one that was used longest ago. */
+  /** An LRU cache. */
   final class InMemory implements KnownKeys {
 
     private static final int MAX_KEYS = 4_096;
 
-    private final Map<String, KemPublicKey> keys =
-        new LinkedHashMap<>(16, 0.75f, true) {
-          private static final long serialVersionUID = 1;
-
-          @Override
-          protected boolean removeEldestEntry(Map.Entry<String, KemPublicKey> eldest) {
-            return size() > MAX_KEYS;
-          }
-        };
+    private final Map<String, KemPublicKey> keys = new BoundedMap<>(MAX_KEYS);
 
     private InMemory() {}
 

@@ -17,9 +17,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * A member of a network on an L2PS server. Any thread may use it. Failures are {@link
- * DemosException} if the server refuses and {@link dev.parley.client.UnreachableException} if it
- * does not answer.
+ * A client of an L2PS server, as a member of one network. Any thread may use it. Failures are
+ * {@link DemosException} if the server refuses and {@link dev.parley.client.UnreachableException}
+ * if it does not answer.
  */
 public final class L2psClient {
 
@@ -33,47 +33,47 @@ public final class L2psClient {
 
   private final L2psOptions options;
   private final L2psListener listener;
-  private final Session session;
+  private final ReconnectingSession session;
   private final String address;
   private final SecureRandom random = new SecureRandom();
   private final AtomicLong lastTime = new AtomicLong();
   private final Set<String> online = ConcurrentHashMap.newKeySet();
 
-  /** Whether the server says which call an answer is for; the oldest ones do not. */
+  /** Whether the server repeats the request id in responses; old ones don't. */
   private boolean echoing;
 
-  /** Whether the server has taken only the older form of a proof. */
+  /** Whether the server accepted only the older form of proofs. */
   private boolean older;
 
   private L2psClient(Vertx vertx, L2psOptions options, L2psListener listener) {
     this.options = options;
     this.listener = listener;
     this.address = L2psLetter.address(options.key());
-    this.session = new Session(vertx, options.connection(), new Protocol());
+    this.session = new ReconnectingSession(vertx, options.connection(), new Protocol());
   }
 
-  /** Makes a client; it does nothing before it is told to connect. */
+  /** Creates a client; call {@link #connect} to use it. */
   public static L2psClient create(Vertx vertx, L2psOptions options, L2psListener listener) {
     return new L2psClient(vertx, options, listener);
   }
 
-  /** What others know this client by: its public key in hex. */
+  /** The address of this client: its public key in hex. */
   public String address() {
     return address;
   }
 
-  /** Connects and registers. If the connection is lost later, the client tries to come back. */
+  /** Connects and registers. A connection that is lost later is restored automatically. */
   public Future<Void> connect() {
     return session.connect();
   }
 
-  /** Who is there now, as far as the server has told. */
+  /** The online members, as reported by the server. */
   public Set<String> online() {
     return Set.copyOf(online);
   }
 
-  /** Seals a text with the network's key, signs it inside, and sends it. */
-  public Future<Sending> send(String to, String text, NetworkKey key) {
+  /** Signs a text, encrypts it with the network's key and sends it. */
+  public Future<SendResult> send(String to, String text, NetworkKey key) {
     if (text.getBytes(StandardCharsets.UTF_8).length > L2psLetter.MAX_TEXT_BYTES) {
       return Future.failedFuture(new IllegalArgumentException("a message has at most 32 KiB"));
     }
@@ -84,11 +84,11 @@ public final class L2psClient {
   }
 
   /**
-   * Sends what was encrypted elsewhere.
+   * Sends a message that is already encrypted.
    *
-   * @param hash unique in the network: what a server has seen already it does not deliver again
+   * @param hash unique in the network; the server drops messages with a known hash
    */
-  public Future<Sending> send(String to, Encrypted encrypted, String hash) {
+  public Future<SendResult> send(String to, Encrypted encrypted, String hash) {
     JsonObject payload =
         new JsonObject().put("to", to).put("encrypted", encrypted.json()).put("messageHash", hash);
     return call(
@@ -96,17 +96,20 @@ public final class L2psClient {
         payload,
         nextTime(),
         answer ->
-            Set.of("message_sent", "message_queued").contains(Frames.type(answer))
-                && Frames.text(Frames.payload(answer), "messageHash").equals(hash),
+            Set.of("message_sent", "message_queued").contains(DemosFrameReader.type(answer))
+                && DemosFrameReader.text(DemosFrameReader.payload(answer), "messageHash")
+                    .equals(hash),
         answer ->
-            Frames.type(answer).equals("message_queued") ? Sending.QUEUED : Sending.FORWARDED);
+            DemosFrameReader.type(answer).equals("message_queued")
+                ? SendResult.QUEUED
+                : SendResult.FORWARDED);
   }
 
   /**
-   * A page of what was exchanged with a peer, the newest first.
+   * A page of the history with a peer, the newest first.
    *
-   * @param before only what is older than this, or all if it is the epoch
-   * @param limit at most so many, 1 to 50
+   * @param before the upper time limit; the epoch for none
+   * @param limit the page size, 1 to 50
    */
   public Future<HistoryPage> history(String peer, Instant before, int limit) {
     if (limit < 1 || limit > MAX_PAGE) {
@@ -125,34 +128,34 @@ public final class L2psClient {
                   "history",
                   payload.put("proof", proof),
                   time,
-                  answer -> Frames.type(answer).equals("history_response"),
-                  answer -> HistoryPage.of(Frames.payload(answer)));
+                  answer -> DemosFrameReader.type(answer).equals("history_response"),
+                  answer -> HistoryPage.of(DemosFrameReader.payload(answer)));
             });
   }
 
-  /** The addresses of everybody on the network who is there, this client's among them. */
+  /** The addresses of all online members, including this client. */
   public Future<List<String>> discover() {
     return call(
         "discover",
         new JsonObject(),
         nextTime(),
-        answer -> Frames.type(answer).equals("discover_response"),
-        answer -> Frames.texts(Frames.payload(answer), "peers"));
+        answer -> DemosFrameReader.type(answer).equals("discover_response"),
+        answer -> DemosFrameReader.texts(DemosFrameReader.payload(answer), "peers"));
   }
 
-  /** Whether a peer is there. */
+  /** Whether a peer is online. */
   public Future<Boolean> isOnline(String peer) {
     return call(
         "request_public_key",
         new JsonObject().put("targetId", peer),
         nextTime(),
         answer ->
-            Frames.type(answer).equals("public_key_response")
-                && Frames.text(Frames.payload(answer), "targetId").equals(peer),
-        answer -> !Frames.text(Frames.payload(answer), "publicKey").isEmpty());
+            DemosFrameReader.type(answer).equals("public_key_response")
+                && DemosFrameReader.text(DemosFrameReader.payload(answer), "targetId").equals(peer),
+        answer -> !DemosFrameReader.text(DemosFrameReader.payload(answer), "publicKey").isEmpty());
   }
 
-  /** Leaves the server for good. */
+  /** Closes the client. */
   public Future<Void> close() {
     return session.close();
   }
@@ -166,8 +169,8 @@ public final class L2psClient {
     return session.call(() -> Future.succeededFuture(prepare(type, payload, time, mine, read)));
   }
 
-  /** Answers belong to the call whose id they carry; without one, to the first that they fit. */
-  private <T> Call<T> prepare(
+  /** Responses are matched by their request id; without one, to the first request that fits. */
+  private <T> DemosCall<T> prepare(
       String type,
       JsonObject payload,
       long time,
@@ -181,14 +184,14 @@ public final class L2psClient {
             .put("timestamp", time)
             .put("requestId", requestId)
             .encode();
-    return new Call.Single<>(
+    return new DemosCall.Single<>(
         frame,
         answer -> {
-          String id = Frames.text(answer, "requestId");
+          String id = DemosFrameReader.text(answer, "requestId");
           if (!id.isEmpty()) {
             return id.equals(requestId);
           }
-          return Frames.isError(answer) ? !echoing : mine.test(answer);
+          return DemosFrameReader.isError(answer) ? !echoing : mine.test(answer);
         },
         read);
   }
@@ -208,11 +211,11 @@ public final class L2psClient {
     return lastTime.updateAndGet(last -> Math.max(last + 1, options.clock().millis()));
   }
 
-  private final class Protocol implements Session.Protocol {
+  private final class Protocol implements ReconnectingSession.Protocol {
 
-    /** Older servers know only proofs that do not name the network. */
+    /** Older servers accept only proofs without the network's name. */
     @Override
-    public Future<Integer> register(Session.Registration registration) {
+    public Future<Integer> register(ReconnectingSession.Registration registration) {
       echoing = false;
       if (older) {
         return register(registration, "");
@@ -225,7 +228,8 @@ public final class L2psClient {
                       : WrongServerException.recognize(failure, false));
     }
 
-    private Future<Integer> register(Session.Registration registration, String network) {
+    private Future<Integer> register(
+        ReconnectingSession.Registration registration, String network) {
       long time = nextTime();
       return sign("register:" + network + address + ":" + time)
           .compose(
@@ -239,22 +243,23 @@ public final class L2psClient {
                               .put("proof", proof)
                               .put("acks", true),
                           time,
-                          answer -> Frames.type(answer).equals("registered"),
+                          answer -> DemosFrameReader.type(answer).equals("registered"),
                           this::registered)));
     }
 
     private int registered(JsonObject answer) {
-      echoing = !Frames.text(answer, "requestId").isEmpty();
+      echoing = !DemosFrameReader.text(answer, "requestId").isEmpty();
       online.clear();
-      Frames.texts(Frames.payload(answer), "onlinePeers").forEach(this::appeared);
+      DemosFrameReader.texts(DemosFrameReader.payload(answer), "onlinePeers")
+          .forEach(this::appeared);
       return echoing ? CONCURRENT : 1;
     }
 
     @Override
     public Future<Void> pushed(JsonObject frame) {
-      JsonObject payload = Frames.payload(frame);
-      String peer = Frames.text(payload, "publicKey");
-      switch (Frames.type(frame)) {
+      JsonObject payload = DemosFrameReader.payload(frame);
+      String peer = DemosFrameReader.text(payload, "publicKey");
+      switch (DemosFrameReader.type(frame)) {
         case "message" -> {
           return listener.message(arrival(frame, payload));
         }
@@ -280,12 +285,12 @@ public final class L2psClient {
 
     private Arrival arrival(JsonObject frame, JsonObject payload) {
       return new Arrival(
-          Frames.text(payload, "from"),
-          Encrypted.of(Frames.object(payload, "encrypted")),
-          Frames.text(payload, "messageHash"),
-          Instant.ofEpochMilli(Frames.number(frame, "timestamp").orElse(0L)),
+          DemosFrameReader.text(payload, "from"),
+          Encrypted.of(DemosFrameReader.object(payload, "encrypted")),
+          DemosFrameReader.text(payload, "messageHash"),
+          Instant.ofEpochMilli(DemosFrameReader.number(frame, "timestamp").orElse(0L)),
           Boolean.TRUE.equals(payload.getValue("offline")),
-          !Frames.text(payload, "ackId").isEmpty());
+          !DemosFrameReader.text(payload, "ackId").isEmpty());
     }
 
     @Override

@@ -18,12 +18,12 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A text as the members of an L2PS network write it to each other: the declared inner envelope
- * under the network's key (specification B.10 and C.4). Its signature, over the hash of sender,
- * recipient, text and time, tells members apart who all have that key.
+ * A text message of an L2PS network: the inner envelope, encrypted with the network's key
+ * (specification B.10 and C.4). All members have that key, so a signature over the hash of sender,
+ * recipient, text and time proves the author.
  *
- * @param text what was written
- * @param signed whether its sender provably wrote it, to this recipient
+ * @param text the text
+ * @param signed whether the signature proves that the sender wrote it to this recipient
  */
 public record L2psLetter(String text, boolean signed) {
 
@@ -31,14 +31,14 @@ public record L2psLetter(String text, boolean signed) {
   public static final int MAX_TEXT_BYTES = 32 * 1024;
 
   /**
-   * A sealed letter.
+   * An encrypted message.
    *
-   * @param hash of what everybody can see, with the ciphertext in the text's place: a hash of a
-   *     short text would tell the text
+   * @param hash of the public fields and the ciphertext; a hash of a short text would reveal the
+   *     text
    */
   public record Outgoing(Encrypted encrypted, String hash) {}
 
-  /** Writes a letter; takes a while. */
+  /** Signs and encrypts a message; slow. */
   static Outgoing seal(
       ProofKey from, String to, String text, long timestamp, NetworkKey key, SecureRandom random) {
     String address = address(from);
@@ -57,15 +57,17 @@ public record L2psLetter(String text, boolean signed) {
     return new Outgoing(encrypted, L2psHash.of(address, to, encrypted.ciphertext(), timestamp));
   }
 
-  /** Opens what {@code from} sent to {@code to}; takes a while. */
+  /** Decrypts and verifies a message; slow. */
   public static L2psLetter open(Encrypted encrypted, String from, String to, NetworkKey key)
       throws Undecryptable {
     byte[] plain = key.open(sealed(encrypted));
     String text = new String(plain, StandardCharsets.UTF_8);
     Optional<JsonObject> envelope =
-        Frames.parse(text).filter(json -> json.getValue("content") instanceof String);
+        DemosFrameReader.parse(text).filter(json -> json.getValue("content") instanceof String);
     return envelope
-        .map(json -> new L2psLetter(Frames.text(json, "content"), isSigned(json, from, to)))
+        .map(
+            json ->
+                new L2psLetter(DemosFrameReader.text(json, "content"), isSigned(json, from, to)))
         .orElseGet(() -> new L2psLetter(text, false));
   }
 
@@ -81,25 +83,25 @@ public record L2psLetter(String text, boolean signed) {
   }
 
   private static boolean isSigned(JsonObject envelope, String from, String to) {
-    String text = Frames.text(envelope, "content");
-    long timestamp = Frames.number(envelope, "timestamp").orElse(-1L);
+    String text = DemosFrameReader.text(envelope, "content");
+    long timestamp = DemosFrameReader.number(envelope, "timestamp").orElse(-1L);
     byte[] message = utf8(L2psHash.of(from, to, text, timestamp));
     try {
-      return Frames.text(envelope, "from").equals(from)
-          && Frames.text(envelope, "to").equals(to)
+      return DemosFrameReader.text(envelope, "from").equals(from)
+          && DemosFrameReader.text(envelope, "to").equals(to)
           && ProofAlgorithm.ED25519.verify(
               HexFormat.of().parseHex(from),
               message,
-              HexFormat.of().parseHex(Frames.text(envelope, "signature")));
+              HexFormat.of().parseHex(DemosFrameReader.text(envelope, "signature")));
     } catch (InvalidProof | IllegalArgumentException e) {
       return false;
     }
   }
 
   /**
-   * An address as servers compare it, of what a person typed.
+   * Normalizes an address that a person typed.
    *
-   * @throws IllegalArgumentException if it is none
+   * @throws IllegalArgumentException if it is invalid
    */
   public static String parseAddress(String typed) {
     String digits = typed.toLowerCase(Locale.ROOT).replaceFirst("^0x", "");

@@ -4,7 +4,7 @@ import io.vertx.core.Future;
 import java.time.Instant;
 
 /**
- * What comes without being asked for. Called on the client's event loop, so it must not block.
+ * Handles events of the server. Called on the client's event loop, so it must not block.
  *
  * <p>The next frame is read when the future of a message is complete. If it succeeds, the message
  * counts as delivered. If it fails, a server that {@linkplain Arrival#retained retains} the message
@@ -15,8 +15,8 @@ public interface L2psListener {
   /**
    * A message, still encrypted.
    *
-   * @param time when the server handed it over
-   * @param offline whether the server kept it while the reader was away
+   * @param time when the server delivered it
+   * @param offline whether it was queued while the reader was offline
    * @param retained whether the server keeps it until it counts as delivered; the original server
    *     has forgotten it already
    */
@@ -36,6 +36,6 @@ public interface L2psListener {
 
   default void connection(ConnectionState state) {}
 
-  /** An error that answers no call. */
+  /** An error that belongs to no request. */
   default void complaint(DemosException error) {}
 }

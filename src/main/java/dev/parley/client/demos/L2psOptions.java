@@ -5,12 +5,12 @@ import dev.parley.crypto.proof.ProofKey;
 import java.time.InstantSource;
 
 /**
- * As whom a client is on an L2PS server.
+ * Identity options of an L2PS client.
  *
- * @param connection how it reaches the server
+ * @param connection the connection options
  * @param key its Ed25519 key: the public half, in hex, is its address
  * @param network the network that it joins
- * @param clock where the signed times come from
+ * @param clock the clock for signed times
  */
 public record L2psOptions(
     DemosOptions connection, ProofKey key, String network, InstantSource clock) {

@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** The keys of those whom a signaling client writes to. Runs on its event loop. */
+/** Finds the encryption keys of recipients. Runs on the client's event loop. */
 final class PeerKeys {
 
   private static final int MAX_CONFIRMED = 4_096;
@@ -16,56 +16,57 @@ final class PeerKeys {
   /**
    * A key to encrypt to.
    *
-   * @param away whether the server has said that the peer is not there
+   * @param away whether the server reported the peer as offline
    */
   record PeerKey(KemPublicKey key, boolean away) {}
 
-  private final Session session;
+  private final ReconnectingSession session;
   private final KnownKeys knownKeys;
 
-  /** Peers whose key is the one that is known, as far as this connection has been told. */
+  /** Peers whose stored key was confirmed on this connection. */
   private final Set<String> confirmed = new HashSet<>();
 
-  PeerKeys(Session session, KnownKeys knownKeys) {
+  PeerKeys(ReconnectingSession session, KnownKeys knownKeys) {
     this.session = session;
     this.knownKeys = knownKeys;
   }
 
-  /** A new connection may be one to another server. */
+  /** Clears the confirmations: the new connection may lead to another server. */
   void reconnected() {
     confirmed.clear();
   }
 
-  /** Who comes back may have made new keys. */
+  /** Clears the confirmation of a peer, which may return with new keys. */
   void left(String peer) {
     confirmed.remove(peer);
   }
 
-  /** The key that the server names. */
+  /** Requests the key from the server. */
   Future<PeerKey> ask(String peer) {
     return session.call(() -> Future.succeededFuture(question(peer)));
   }
 
-  private static Call<PeerKey> question(String peer) {
-    return new Call.Single<>(
+  private static DemosCall<PeerKey> question(String peer) {
+    return new DemosCall.Single<>(
         SignalingFrames.requestKey(peer),
         frame ->
-            Frames.isError(frame)
-                || Frames.type(frame).equals("public_key_response")
-                    && Frames.text(Frames.payload(frame), "peerId").equals(peer),
-        frame -> key(peer, Frames.payload(frame)));
+            DemosFrameReader.isError(frame)
+                || DemosFrameReader.type(frame).equals("public_key_response")
+                    && DemosFrameReader.text(DemosFrameReader.payload(frame), "peerId")
+                        .equals(peer),
+        frame -> key(peer, DemosFrameReader.payload(frame)));
   }
 
   private static PeerKey key(String peer, JsonObject payload) {
     KemPublicKey key =
-        Frames.bytes(payload, "publicKey", KemPublicKey.LENGTH)
+        DemosFrameReader.bytes(payload, "publicKey", KemPublicKey.LENGTH)
             .flatMap(KemPublicKey::parse)
             .orElseThrow(() -> new UntrustedAnswerException(peer + " has no key to encrypt to"));
-    // Some servers keep the keys of those who are away, and say so.
+    // Some servers store the keys of offline peers, and mark them.
     return new PeerKey(key, Boolean.FALSE.equals(payload.getValue("online")));
   }
 
-  /** The key to encrypt to: the known one, if the server does not name another. */
+  /** Returns the key for encryption; fails if the server reports another one than before. */
   Future<PeerKey> find(String peer) {
     return knownKeys
         .find(peer)

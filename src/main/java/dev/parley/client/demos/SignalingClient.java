@@ -18,17 +18,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A person on a signaling server. Any thread may use it. Failures are {@link DemosException} if the
+ * A client of a signaling server. Any thread may use it. Failures are {@link DemosException} if the
  * server refuses, {@link dev.parley.client.UnreachableException} if it does not answer, {@link
- * KeyChangedException} if it names another key for a peer than before, {@link UnknownPeerException}
- * if there is no key to write to a peer.
+ * KeyChangedException} if it reports another key for a peer than before, {@link
+ * UnknownPeerException} if there is no key for a peer.
  *
- * <p>The server cannot read what is sent, but its word is all there is on who sent it, and on whose
- * key is whose when a peer is written to for the first time.
+ * <p>The server cannot read the messages. But it could forge their senders, and the key of a peer
+ * to whom this client writes for the first time.
  */
 public final class SignalingClient {
 
-  /** The original client decodes messages up to about this size. */
+  /** About the longest text that the original client can read. */
   public static final int MAX_TEXT_BYTES = 96 * 1024;
 
   private static final int FENCE_BYTES = 16;
@@ -36,42 +36,42 @@ public final class SignalingClient {
 
   private final SignalingOptions options;
   private final SignalingListener listener;
-  private final Session session;
+  private final ReconnectingSession session;
   private final PeerKeys keys;
   private final SecureRandom random = new SecureRandom();
 
   private SignalingClient(Vertx vertx, SignalingOptions options, SignalingListener listener) {
     this.options = options;
     this.listener = listener;
-    this.session = new Session(vertx, options.connection(), new Signaling());
+    this.session = new ReconnectingSession(vertx, options.connection(), new Signaling());
     this.keys = new PeerKeys(session, options.known());
   }
 
-  /** Makes a client; it does nothing before it is told to connect. */
+  /** Creates a client; call {@link #connect} to use it. */
   public static SignalingClient create(
       Vertx vertx, SignalingOptions options, SignalingListener listener) {
     return new SignalingClient(vertx, options, listener);
   }
 
-  /** What others know this client by. */
+  /** The id of this client. */
   public String id() {
     return options.id();
   }
 
-  /** Connects and registers. If the connection is lost later, the client tries to come back. */
+  /** Connects and registers. A connection that is lost later is restored automatically. */
   public Future<Void> connect() {
     return session.connect();
   }
 
-  /** The ids of everybody who is there, this client's among them. */
+  /** The ids of all online clients, including this one. */
   public Future<List<String>> discover() {
     return call(discovery());
   }
 
-  /** The same, asked by nobody in particular: who does not register is sent no messages. */
+  /** The same without a registration, so no queued messages are delivered. */
   public static Future<List<String>> discover(Vertx vertx, DemosOptions server) {
-    Visit<List<String>> visit = new Visit<>(discovery());
-    Session session = new Session(vertx, server, visit);
+    UnregisteredConnection<List<String>> visit = new UnregisteredConnection<>(discovery());
+    ReconnectingSession session = new ReconnectingSession(vertx, server, visit);
     return session
         .connect()
         .map(done -> visit.answer())
@@ -79,14 +79,14 @@ public final class SignalingClient {
         .eventually(session::close);
   }
 
-  private static Call<List<String>> discovery() {
-    return new Call.Single<>(
+  private static DemosCall<List<String>> discovery() {
+    return new DemosCall.Single<>(
         SignalingFrames.discover(),
-        frame -> Frames.type(frame).equals("discover") || Frames.isError(frame),
-        frame -> Frames.texts(Frames.payload(frame), "peers"));
+        frame -> DemosFrameReader.type(frame).equals("discover") || DemosFrameReader.isError(frame),
+        frame -> DemosFrameReader.texts(DemosFrameReader.payload(frame), "peers"));
   }
 
-  /** The key that the server now names for a peer, whatever was known of it before. */
+  /** The current key of a peer from the server, regardless of stored keys. */
   public Future<KemPublicKey> publicKey(String peer) {
     return keys.ask(peer).map(PeerKey::key);
   }
@@ -94,9 +94,9 @@ public final class SignalingClient {
   /**
    * Encrypts a text and sends it.
    *
-   * @return what became of it, once the server has dealt with it
+   * @return the result, when the server has handled it
    */
-  public Future<Sending> send(String peer, String text) {
+  public Future<SendResult> send(String peer, String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     if (bytes.length > MAX_TEXT_BYTES) {
       return Future.failedFuture(new IllegalArgumentException("a message has at most 96 KiB"));
@@ -104,30 +104,30 @@ public final class SignalingClient {
     return session.onLoop(() -> keys.find(peer)).compose(key -> send(peer, bytes, key));
   }
 
-  private Future<Sending> send(String peer, byte[] text, PeerKey key) {
+  private Future<SendResult> send(String peer, byte[] text, PeerKey key) {
     String id = fence();
     return session
         .compute(() -> SignalingFrames.message(peer, key.key().seal(text, random), id))
         .compose(frame -> call(new FencedCall(frame, peer, id, key.away())));
   }
 
-  /** Makes the server ask a question, which the listener gets. */
+  /** Makes the server send a test question to the listener. */
   public Future<Void> askForQuestion() {
     return call(new FencedCall(SignalingFrames.debugQuestion(), "", fence(), false)).mapEmpty();
   }
 
-  /** Answers a server's question; most servers refuse to listen. */
+  /** Answers a server's question; most servers refuse it. */
   public Future<Void> answer(String question, Object response) {
     String frame = SignalingFrames.response(question, response);
     return call(new FencedCall(frame, "", fence(), false)).mapEmpty();
   }
 
-  /** Leaves the server for good. */
+  /** Closes the client. */
   public Future<Void> close() {
     return session.close();
   }
 
-  private <T> Future<T> call(Call<T> call) {
+  private <T> Future<T> call(DemosCall<T> call) {
     return session.call(() -> Future.succeededFuture(call));
   }
 
@@ -137,26 +137,29 @@ public final class SignalingClient {
     return "nobody-" + HexFormat.of().formatHex(bytes);
   }
 
-  private final class Signaling implements Session.Protocol {
+  private final class Signaling implements ReconnectingSession.Protocol {
 
     @Override
-    public Future<Integer> register(Session.Registration registration) {
+    public Future<Integer> register(ReconnectingSession.Registration registration) {
       keys.reconnected();
       return toSign(registration)
           .compose(message -> session.compute(() -> frame(message)))
           .compose(
               frame ->
                   registration.ask(
-                      new Call.Single<>(
+                      new DemosCall.Single<>(
                           frame,
                           answer ->
-                              Frames.type(answer).equals("register") || Frames.isError(answer),
+                              DemosFrameReader.type(answer).equals("register")
+                                  || DemosFrameReader.isError(answer),
                           this::registered)))
           .recover(failure -> WrongServerException.recognize(failure, true));
     }
 
-    /** Names prove the encryption key, as the original client does it; keys can do better. */
-    private Future<byte[]> toSign(Session.Registration registration) {
+    /**
+     * A chosen name signs the encryption key, like the original client; a key id signs a challenge.
+     */
+    private Future<byte[]> toSign(ReconnectingSession.Registration registration) {
       KemPublicKey key = options.kem().publicKey();
       if (!options.isKeyId()) {
         return Future.succeededFuture(key.encoded().toArray());
@@ -166,17 +169,19 @@ public final class SignalingClient {
           .map(challenge -> SignalingFrames.challenged(challenge, key, options.id()))
           .recover(
               failure ->
-                  // Older servers have none to offer.
+                  // Older servers have no challenges.
                   failure instanceof DemosException
                       ? Future.succeededFuture(key.encoded().toArray())
                       : Future.failedFuture(failure));
     }
 
-    private Call<String> challenge() {
-      return new Call.Single<>(
+    private DemosCall<String> challenge() {
+      return new DemosCall.Single<>(
           SignalingFrames.challenge(),
-          answer -> Frames.type(answer).equals("register_challenge") || Frames.isError(answer),
-          answer -> Frames.text(Frames.payload(answer), "challenge"));
+          answer ->
+              DemosFrameReader.type(answer).equals("register_challenge")
+                  || DemosFrameReader.isError(answer),
+          answer -> DemosFrameReader.text(DemosFrameReader.payload(answer), "challenge"));
     }
 
     private String frame(byte[] message) {
@@ -184,9 +189,9 @@ public final class SignalingClient {
       return SignalingFrames.register(options.id(), key, options.proof(), message);
     }
 
-    /** Answers carry nothing that says what they belong to, so there is one call at a time. */
+    /** Responses have no request id, so there is one request at a time. */
     private int registered(JsonObject answer) {
-      if (!Boolean.TRUE.equals(Frames.payload(answer).getValue("success"))) {
+      if (!Boolean.TRUE.equals(DemosFrameReader.payload(answer).getValue("success"))) {
         throw new UntrustedAnswerException("it is no registration");
       }
       return 1;
@@ -194,18 +199,19 @@ public final class SignalingClient {
 
     @Override
     public Future<Void> pushed(JsonObject frame) {
-      JsonObject payload = Frames.payload(frame);
-      switch (Frames.type(frame)) {
+      JsonObject payload = DemosFrameReader.payload(frame);
+      switch (DemosFrameReader.type(frame)) {
         case "message" -> {
           return message(payload);
         }
-        case "message_queued" -> listener.queued(Frames.text(payload, "targetId"));
+        case "message_queued" -> listener.queued(DemosFrameReader.text(payload, "targetId"));
         case "server_question" ->
             listener.question(
-                new Question(Frames.text(payload, "questionId"), payload.getValue("question")));
+                new Question(
+                    DemosFrameReader.text(payload, "questionId"), payload.getValue("question")));
         case "peer_disconnected" -> {
-          keys.left(Frames.text(payload, "peerId"));
-          listener.disconnected(Frames.text(payload, "peerId"));
+          keys.left(DemosFrameReader.text(payload, "peerId"));
+          listener.disconnected(DemosFrameReader.text(payload, "peerId"));
         }
         case "error" -> listener.complaint(DemosException.of(frame));
         default -> {}
@@ -214,14 +220,15 @@ public final class SignalingClient {
     }
 
     private Future<Void> message(JsonObject payload) {
-      String from = Frames.text(payload, "fromId");
-      boolean retained = !Frames.text(payload, "ackId").isEmpty();
+      String from = DemosFrameReader.text(payload, "fromId");
+      boolean retained = !DemosFrameReader.text(payload, "ackId").isEmpty();
       Optional<SealedMessage> sealed = SignalingFrames.sealed(payload);
       if (from.length() > MAX_SENDER_LENGTH || sealed.isEmpty()) {
         return listener.unreadable(
             new Unreadable(from, "not encrypted as this client knows it", retained));
       }
-      Optional<Instant> stored = Frames.number(payload, "timestamp").map(Instant::ofEpochMilli);
+      Optional<Instant> stored =
+          DemosFrameReader.number(payload, "timestamp").map(Instant::ofEpochMilli);
       return session
           .compute(() -> options.kem().open(sealed.get()))
           .transform(

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 
-/** The frames of signaling (specification A.4 to A.11 and G). */
+/** Encodes and decodes signaling frames (specification A.4 to A.11 and G). */
 final class SignalingFrames {
 
   private SignalingFrames() {}
@@ -19,12 +19,12 @@ final class SignalingFrames {
     return new JsonObject().put("type", type).put("payload", payload).encode();
   }
 
-  /** Asks for something to sign that is good once: who sees the proof cannot use it again. */
+  /** Requests a challenge, so that the signed proof cannot be replayed. */
   static String challenge() {
     return frame("register_challenge", new JsonObject());
   }
 
-  /** What is signed in answer to a challenge. */
+  /** The signed answer to a challenge. */
   static byte[] challenged(String challenge, KemPublicKey key, String id) {
     return new JsonArray()
         .add("im-register-v1")
@@ -36,9 +36,9 @@ final class SignalingFrames {
   }
 
   /**
-   * Registers, and promises to acknowledge messages where the server waits for that.
+   * Registers, and promises acknowledgements to servers that support them.
    *
-   * @param message what the proof signs: the key itself, as the original client does it, or a
+   * @param message the signed bytes: the key, like the original client, or the answer to a
    *     challenge
    */
   static String register(String id, KemPublicKey key, ProofKey proof, byte[] message) {
@@ -76,7 +76,7 @@ final class SignalingFrames {
   /**
    * Sends a message.
    *
-   * @param id for servers that acknowledge what has one
+   * @param id the message id, for servers that acknowledge messages
    */
   static String message(String peer, SealedMessage sealed, String id) {
     JsonObject message =
@@ -98,11 +98,11 @@ final class SignalingFrames {
         "peer_response", new JsonObject().put("questionId", question).put("response", response));
   }
 
-  /** The encrypted object of a message, if it is one. */
+  /** Reads an encrypted message; empty if it is something else. */
   static Optional<SealedMessage> sealed(JsonObject payload) {
-    JsonObject message = Frames.object(payload, "message");
+    JsonObject message = DemosFrameReader.object(payload, "message");
     try {
-      return Frames.text(message, "algorithm").equals(SealedMessage.ALGORITHM)
+      return DemosFrameReader.text(message, "algorithm").equals(SealedMessage.ALGORITHM)
           ? Optional.of(
               new SealedMessage(
                   decoded(message, "serializedCipherText"),
@@ -114,7 +114,7 @@ final class SignalingFrames {
   }
 
   private static Bytes decoded(JsonObject message, String name) {
-    return Bytes.of(Base64.getDecoder().decode(Frames.text(message, name)));
+    return Bytes.of(Base64.getDecoder().decode(DemosFrameReader.text(message, name)));
   }
 
   private static String base64(byte[] bytes) {

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What comes without being asked for. Called on the client's event loop, so it must not block.
+ * Handles events of the server. Called on the client's event loop, so it must not block.
  *
  * <p>The next frame is read when the future of a message is complete. If it succeeds, the message
  * counts as delivered. If it fails, a server that {@linkplain Incoming#retained retains} the
@@ -14,25 +14,25 @@ import java.util.Optional;
 public interface SignalingListener {
 
   /**
-   * A message, decrypted. Nothing proves who wrote it: that is the server's word.
+   * A decrypted message. Its sender is unproven: only the server names it.
    *
-   * @param stored when the server stored it; some servers say that only of what has waited
+   * @param stored when the server stored it; some servers tell it only for queued messages
    * @param retained whether the server keeps it until it counts as delivered; the original server
    *     has forgotten it already
    */
   record Incoming(String from, String text, Optional<Instant> stored, boolean retained) {}
 
   /**
-   * A message that this client's key does not open.
+   * A message that cannot be decrypted.
    *
-   * @param retained as of a message that can be read
+   * @param retained as for a readable message
    */
   record Unreadable(String from, String reason, boolean retained) {}
 
   /**
-   * Something the server wants to know.
+   * A question of the server.
    *
-   * @param content what it asks, as JSON
+   * @param content the question, as JSON
    */
   record Question(String id, Object content) {}
 
@@ -42,7 +42,7 @@ public interface SignalingListener {
     return Future.succeededFuture();
   }
 
-  /** A peer is away, and what was sent to it waits: known after its sending was taken for done. */
+  /** A message was queued because the peer is offline; reported after the send had completed. */
   default void queued(String peer) {}
 
   default void question(Question question) {}
@@ -51,6 +51,6 @@ public interface SignalingListener {
 
   default void connection(ConnectionState state) {}
 
-  /** An error that answers no call. */
+  /** An error that belongs to no request. */
   default void complaint(DemosException error) {}
 }

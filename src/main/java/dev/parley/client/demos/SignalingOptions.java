@@ -6,19 +6,18 @@ import dev.parley.crypto.proof.ProofKey;
 import java.util.HexFormat;
 
 /**
- * As whom a client is on a signaling server.
+ * Identity options of a signaling client.
  *
- * @param connection how it reaches the server
- * @param id what others know it by: a free name, or {@link #idOf} its key; strict servers take only
- *     that
- * @param proof signs the registration; servers may hold on to the first key of an id
- * @param kem others encrypt to its public key
- * @param known the keys of others
+ * @param connection the connection options
+ * @param id its id: a chosen name, or {@link #idOf} its key; strict servers accept only the latter
+ * @param proof the signing key for the registration; servers may reserve an id for its first key
+ * @param kem the key for decryption
+ * @param known the stored keys of others
  */
 public record SignalingOptions(
     DemosOptions connection, String id, ProofKey proof, KemKey kem, KnownKeys known) {
 
-  /** Servers take longer names from nobody. */
+  /** The limit of the servers. */
   static final int MAX_ID_LENGTH = 256;
 
   public SignalingOptions {
@@ -27,12 +26,12 @@ public record SignalingOptions(
     }
   }
 
-  /** The id that belongs to an ed25519 key. Nobody else can have it, where servers check that. */
+  /** The id of an Ed25519 key; servers that check it give it to nobody else. */
   public static String idOf(ProofKey key) {
     return "0x" + HexFormat.of().formatHex(key.publicKey());
   }
 
-  /** Whether the id is that of the key, and not a free name. */
+  /** Whether the id is that of the key. */
   boolean isKeyId() {
     return proof.algorithm() == ProofAlgorithm.ED25519 && id.equals(idOf(proof));
   }

@@ -1,6 +1,6 @@
 package dev.parley.client.demos;
 
-/** Nothing was sent: the peer is not there, and no key of it is known to encrypt with. */
+/** The peer is offline and its key is unknown, so nothing was sent. */
 public final class UnknownPeerException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

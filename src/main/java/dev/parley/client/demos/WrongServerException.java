@@ -2,7 +2,7 @@ package dev.parley.client.demos;
 
 import io.vertx.core.Future;
 
-/** A server of the other of the two protocols answers at the address. */
+/** The address belongs to a server of the other protocol. */
 public final class WrongServerException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
@@ -11,7 +11,7 @@ public final class WrongServerException extends RuntimeException {
     super(message);
   }
 
-  /** Names the reason where it is this one, instead of an error that would only puzzle. */
+  /** Replaces a confusing error if this is its cause. */
   static <T> Future<T> recognize(Throwable failure, boolean signalingWanted) {
     boolean other =
         failure instanceof DemosException error && error.isOfSignaling() != signalingWanted;

@@ -1,6 +1,5 @@
 /**
- * Clients of the two Demos messaging servers: signaling, where people have names, and L2PS, where
- * they are their keys. They come back when a connection is lost, and what a server sends can only
- * fill bounded memory.
+ * Clients of the two Demos messaging servers: signaling, with chosen names, and L2PS, with keys as
+ * addresses. They reconnect automatically, and limit the memory that a server can fill.
  */
 package dev.parley.client.demos;

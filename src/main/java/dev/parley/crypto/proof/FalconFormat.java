@@ -8,8 +8,8 @@ import org.bouncycastle.pqc.crypto.falcon.FalconPublicKeyParameters;
 import org.bouncycastle.pqc.crypto.falcon.FalconSigner;
 
 /**
- * Falcon-512 in the layout of the Demos clients: a length, the salt, then what the length counts,
- * which begins with a header. The library here has its own header, the salt, and no length.
+ * Converts Falcon-512 signatures between the layout of the Demos clients (length, salt, header,
+ * signature) and that of BouncyCastle (header, salt, signature).
  */
 final class FalconFormat {
 
@@ -21,7 +21,7 @@ final class FalconFormat {
   private static final int SALT_BYTES = 40;
   private static final int BODY_START = Short.BYTES + SALT_BYTES;
 
-  /** Well above the longest that the compressed form of Falcon-512 comes to. */
+  /** More than any compressed Falcon-512 signature. */
   private static final int MAX_SIGNATURE_BYTES = 1024;
 
   private FalconFormat() {}

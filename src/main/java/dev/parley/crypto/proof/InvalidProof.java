@@ -1,6 +1,6 @@
 package dev.parley.crypto.proof;
 
-/** A proof that cannot even be checked: not a wrong signature, but no signature or no key. */
+/** A malformed signature or key, which cannot be verified. */
 public final class InvalidProof extends RuntimeException {
 
   private static final long serialVersionUID = 1;

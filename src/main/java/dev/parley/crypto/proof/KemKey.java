@@ -10,7 +10,7 @@ import org.bouncycastle.crypto.kems.MLKEMExtractor;
 import org.bouncycastle.crypto.params.MLKEMParameters;
 import org.bouncycastle.crypto.params.MLKEMPrivateKeyParameters;
 
-/** The ML-KEM-768 key that opens what others send (specification C.1). */
+/** The private ML-KEM-768 key, which decrypts messages (specification C.1). */
 public final class KemKey {
 
   private final MLKEMPrivateKeyParameters secret;
@@ -25,7 +25,7 @@ public final class KemKey {
     return publicKey;
   }
 
-  /** The text of a message, or why there is none. Nothing in it says who wrote it. */
+  /** Decrypts a message. It contains no proof of its author. */
   public byte[] open(SealedMessage message) throws Undecryptable {
     byte[] sealed = message.encryptedData().view();
     if (message.cipherText().length() != SealedMessage.CIPHER_TEXT_BYTES) {
@@ -48,7 +48,7 @@ public final class KemKey {
     }
   }
 
-  /** AES-256-GCM whose nonce is at the beginning of {@code nonce}. */
+  /** An AES-256-GCM cipher; the nonce is the beginning of {@code nonce}. */
   static Cipher cipher(int mode, byte[] key, byte[] nonce) throws GeneralSecurityException {
     Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
     GCMParameterSpec parameters =
@@ -57,7 +57,7 @@ public final class KemKey {
     return cipher;
   }
 
-  /** Nothing secret: a log must never see the key. */
+  /** Hides the key, so that a log never contains it. */
   @Override
   public String toString() {
     return "KemKey";

@@ -11,7 +11,9 @@ import org.bouncycastle.crypto.kems.MLKEMGenerator;
 import org.bouncycastle.crypto.params.MLKEMParameters;
 import org.bouncycastle.crypto.params.MLKEMPublicKeyParameters;
 
-/** A peer's ML-KEM-768 key, checked: what is encrypted to it, the peer's {@link KemKey} opens. */
+/**
+ * A validated ML-KEM-768 public key, which encrypts messages for the owner of its {@link KemKey}.
+ */
 public final class KemPublicKey {
 
   public static final int LENGTH = 1184;
@@ -35,7 +37,7 @@ public final class KemPublicKey {
         .orElseThrow(() -> new IllegalArgumentException("not an ML-KEM-768 public key"));
   }
 
-  /** The key, if these bytes are one (FIPS 203, 7.2). */
+  /** Parses and validates a key (FIPS 203, 7.2); empty if it is invalid. */
   public static Optional<KemPublicKey> parse(byte[] encoded) {
     return encoded.length == LENGTH && isReduced(encoded)
         ? Optional.of(new KemPublicKey(Bytes.of(encoded.clone())))

@@ -1,10 +1,11 @@
 package dev.parley.crypto.proof;
 
+import dev.parley.protocol.JsonWriter;
 import java.util.HexFormat;
 
 /**
- * The message hash of the L2PS clients (specification B.10): SHA-256 of a JSON text, as a library
- * computes it that takes characters for bytes.
+ * The message hash of the L2PS clients (specification B.10): SHA-256 of a JSON text, with the bug
+ * of the clients' library, which treats characters as bytes.
  */
 public final class L2psHash {
 
@@ -14,19 +15,22 @@ public final class L2psHash {
 
   /** The hash in lower-case hex. */
   public static String of(String from, String to, String content, long timestamp) {
-    StringBuilder json = new StringBuilder(content.length() + 256);
-    quote(json.append("{\"from\":"), from);
-    quote(json.append(",\"to\":"), to);
-    quote(json.append(",\"content\":"), content);
-    json.append(",\"timestamp\":").append(timestamp).append('}');
-    return HexFormat.of().formatHex(ProofKeys.sha256(bytes(json)));
+    JsonWriter json =
+        JsonWriter.likeJavaScript(content.length() + 256)
+            .object()
+            .field("from", from)
+            .field("to", to)
+            .field("content", content)
+            .field("timestamp", timestamp)
+            .end();
+    return HexFormat.of().formatHex(ProofKeys.sha256(bytes(json.toString())));
   }
 
   /**
-   * Four characters at a time make a word, by shifting and exclusive or: what a character has above
-   * its low eight bits lands in the byte before, or falls off the word.
+   * Packs four characters into a word by shift and XOR, like the library: the high bits of a
+   * character change the byte before it, or are lost.
    */
-  private static byte[] bytes(CharSequence text) {
+  private static byte[] bytes(String text) {
     byte[] bytes = new byte[text.length()];
     for (int i = 0; i < bytes.length; i++) {
       bytes[i] ^= (byte) text.charAt(i);
@@ -35,40 +39,5 @@ public final class L2psHash {
       }
     }
     return bytes;
-  }
-
-  /** As JSON.stringify does it. */
-  private static void quote(StringBuilder json, String text) {
-    json.append('"');
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (Character.isHighSurrogate(c)
-          && i + 1 < text.length()
-          && Character.isLowSurrogate(text.charAt(i + 1))) {
-        json.append(c).append(text.charAt(++i));
-      } else {
-        escape(json, c);
-      }
-    }
-    json.append('"');
-  }
-
-  private static void escape(StringBuilder json, char c) {
-    switch (c) {
-      case '"' -> json.append("\\\"");
-      case '\\' -> json.append("\\\\");
-      case '\b' -> json.append("\\b");
-      case '\f' -> json.append("\\f");
-      case '\n' -> json.append("\\n");
-      case '\r' -> json.append("\\r");
-      case '\t' -> json.append("\\t");
-      default -> {
-        if (c < ' ' || Character.isSurrogate(c)) {
-          json.append("\\u").append(HexFormat.of().toHexDigits(c));
-        } else {
-          json.append(c);
-        }
-      }
-    }
   }
 }

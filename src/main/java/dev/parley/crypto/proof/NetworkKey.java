@@ -11,7 +11,7 @@ public final class NetworkKey {
 
   public static final int LENGTH = 32;
 
-  /** What it makes of a text: nonce, and ciphertext with tag. */
+  /** An encrypted text. */
   public record Sealed(Bytes nonce, Bytes ciphertext) {}
 
   private final byte[] key;
@@ -56,7 +56,7 @@ public final class NetworkKey {
     }
   }
 
-  /** Nothing secret: a log must never see the key. */
+  /** Hides the key, so that a log never contains it. */
   @Override
   public String toString() {
     return "NetworkKey";

@@ -7,9 +7,9 @@ import org.bouncycastle.crypto.params.MLDSAPublicKeyParameters;
 import org.bouncycastle.crypto.signers.MLDSASigner;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
-/** How a client proves that it holds a signing key (specification A.4). */
+/** The signature algorithms for registrations (specification A.4). */
 public enum ProofAlgorithm {
-  /** ML-DSA-65 in pure mode with an empty context, over the message as it is. */
+  /** ML-DSA-65 in pure mode with an empty context, over the unchanged message. */
   ML_DSA("ml-dsa", 1952) {
     @Override
     boolean holds(byte[] publicKey, byte[] message, byte[] signature) {
@@ -23,7 +23,7 @@ public enum ProofAlgorithm {
     }
   },
 
-  /** Falcon-512, over what a JavaScript program makes of the message when it reads it as text. */
+  /** Falcon-512, over the message after JavaScript has decoded and encoded it as text. */
   FALCON("falcon", FalconFormat.PUBLIC_KEY_BYTES) {
     @Override
     boolean holds(byte[] publicKey, byte[] message, byte[] signature) {
@@ -53,7 +53,7 @@ public enum ProofAlgorithm {
     this.publicKeyBytes = publicKeyBytes;
   }
 
-  /** The algorithm that the protocol calls so. */
+  /** Finds an algorithm by its name in the protocol. */
   public static Optional<ProofAlgorithm> named(String wireName) {
     return Arrays.stream(values()).filter(it -> it.wireName.equals(wireName)).findFirst();
   }
@@ -62,15 +62,16 @@ public enum ProofAlgorithm {
     return wireName;
   }
 
-  /** How long a public key is: no two algorithms agree, so none takes another's keys. */
+  /** The length of a public key; it is different for each algorithm. */
   public int publicKeyBytes() {
     return publicKeyBytes;
   }
 
   /**
-   * Whether the signature is one of this key over this message.
+   * Verifies a signature.
    *
-   * @throws InvalidProof if it cannot be checked, where the original server answers INTERNAL_ERROR
+   * @throws InvalidProof if the key or signature is malformed; the original server answers
+   *     INTERNAL_ERROR then
    */
   public boolean verify(byte[] publicKey, byte[] message, byte[] signature) {
     if (publicKey.length != publicKeyBytes) {

@@ -13,7 +13,7 @@ import org.bouncycastle.pqc.crypto.falcon.FalconKeyPairGenerator;
 import org.bouncycastle.pqc.crypto.falcon.FalconParameters;
 import org.bouncycastle.pqc.crypto.falcon.FalconPublicKeyParameters;
 
-/** A signing key of one algorithm; what it signs, that algorithm verifies. */
+/** A private signing key of one algorithm. */
 public final class ProofKey {
 
   private interface Signing {
@@ -70,7 +70,7 @@ public final class ProofKey {
         ProofAlgorithm.ML_DSA,
         secret.getPublicKey(),
         message -> {
-          // Without randomness of its own the signer is the deterministic variant.
+          // Without a random source the signer is deterministic.
           MLDSASigner signer = new MLDSASigner();
           signer.init(true, secret);
           signer.update(message, 0, message.length);
@@ -95,7 +95,7 @@ public final class ProofKey {
     return signing.sign(message);
   }
 
-  /** The algorithm alone: a log must never see the key. */
+  /** Only the algorithm, so that a log never contains the key. */
   @Override
   public String toString() {
     return "ProofKey[" + algorithm + "]";

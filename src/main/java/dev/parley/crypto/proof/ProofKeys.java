@@ -8,10 +8,10 @@ import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.generators.HKDFBytesGenerator;
 import org.bouncycastle.crypto.params.HKDFParameters;
 
-/** All keys of one user, from one master seed (specification C.1). Deriving one takes a while. */
+/** Derives all keys of a user from one master seed (specification C.1); slow. */
 public final class ProofKeys {
 
-  /** What a fresh master seed should have. */
+  /** The recommended length of a new master seed. */
   public static final int MASTER_BYTES = 128;
 
   private static final int MIN_MASTER_BYTES = 32;
@@ -46,7 +46,7 @@ public final class ProofKeys {
     };
   }
 
-  /** Derives the key that others encrypt to. */
+  /** Derives the encryption key. */
   public KemKey kem() {
     return new KemKey(derive(SealedMessage.ALGORITHM, KEM_SEED_BYTES));
   }
@@ -60,7 +60,7 @@ public final class ProofKeys {
     return derived;
   }
 
-  /** The clients hand their library an array where it wants bytes, and it hashes this text. */
+  /** The clients pass an array instead of bytes to their library, which hashes its text form. */
   private static byte[] digestOfDecimals(byte[] derived) {
     StringJoiner text = new StringJoiner(",");
     for (byte b : derived) {
@@ -77,7 +77,7 @@ public final class ProofKeys {
     }
   }
 
-  /** Nothing of the seed: a log must never see it. */
+  /** Hides the seed, so that a log never contains it. */
   @Override
   public String toString() {
     return "ProofKeys";

@@ -6,11 +6,11 @@ import dev.parley.protocol.Bytes;
  * An encrypted message on the wire.
  *
  * @param cipherText the ML-KEM-768 encapsulation
- * @param encryptedData the nonce, what AES-256-GCM made of the text, and its tag
+ * @param encryptedData the nonce, the AES-256-GCM ciphertext and its tag
  */
 public record SealedMessage(Bytes cipherText, Bytes encryptedData) {
 
-  /** What the protocol calls this encryption. */
+  /** The name of this encryption in the protocol. */
   public static final String ALGORITHM = "ml-kem-aes";
 
   public static final int CIPHER_TEXT_BYTES = 1088;

@@ -1,6 +1,6 @@
 package dev.parley.crypto.proof;
 
-/** A message that this key does not open: meant for another, damaged, or not encrypted at all. */
+/** A message that cannot be decrypted: it is for another key, damaged or not encrypted. */
 public final class Undecryptable extends Exception {
 
   private static final long serialVersionUID = 1;

@@ -4,8 +4,9 @@ import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 
 /**
- * Bytes read as UTF-8 by the WHATWG's rules and written again: what falcon and ed25519 proofs sign.
- * Java's own decoder has one replacement where these rules have three (an encoded surrogate).
+ * Decodes and encodes UTF-8 by the WHATWG rules, like browsers: Falcon and Ed25519 proofs sign the
+ * result. Java's decoder differs for encoded surrogates (one replacement character instead of
+ * three).
  */
 final class WhatwgText {
 
@@ -48,7 +49,7 @@ final class WhatwgText {
     return true;
   }
 
-  /** How many bytes a sequence with this first byte has; none has -1. */
+  /** The length of a sequence with this first byte; -1 if it is invalid. */
   private static int sequenceLength(byte first) {
     int value = first & 0xff;
     if (value < 0x80) {
@@ -61,7 +62,7 @@ final class WhatwgText {
     return value >= 0xf0 && value <= 0xf4 ? 4 : -1;
   }
 
-  /** How many bytes from {@code start} a sequence of that length could begin with. */
+  /** The number of valid bytes at the beginning of a sequence. */
   private static int validPrefix(byte[] bytes, int start, int length) {
     if (length < 0) {
       return 0;

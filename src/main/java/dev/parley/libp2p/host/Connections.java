@@ -13,25 +13,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The connections of a host, by peer, and which of them stay when there are too many. */
+/** The open connections of a host by peer. When there are too many, the least used are closed. */
 final class Connections {
 
-  /** A new connection has so long to show what it is for. */
+  /** A new connection isn't closed for being unused before this time. */
   static final long GRACE_MILLIS = 20_000;
 
-  /** Both sides have seen both connections by then, and open streams on the same one. */
+  /** By then both sides know both connections and use the same one. */
   static final long REDUNDANT_MILLIS = 10_000;
 
-  /** As long as a dial may take. */
+  /** Connections opened within the time of a dial were dialled at the same time. */
   private static final long SIMULTANEOUS_MILLIS = 10_000;
 
   /**
    * Two sides that dial at once make two connections, and a restart leaves a dead one behind; more
-   * are somebody's fault.
+   * are a fault or an attack.
    */
   private static final int MAX_PER_PEER = 4;
 
-  /** Hears of connections, after they were counted. */
+  /** Is told of opened and closed connections. */
   interface Watcher {
 
     void opened(PeerConnection connection, boolean first);
@@ -42,34 +42,34 @@ final class Connections {
   private record Peer(StreamCounts counts, List<PeerConnection> connections) {}
 
   private final PeerId self;
-  private final Surroundings surroundings;
+  private final HostContext context;
   private final Watcher watcher;
   private final Map<PeerId, Peer> peers = new LinkedHashMap<>();
   private final Map<PeerId, Set<String>> protectedBy = new LinkedHashMap<>();
   private int count;
 
-  Connections(PeerId self, Surroundings surroundings, Watcher watcher) {
+  Connections(PeerId self, HostContext context, Watcher watcher) {
     this.self = self;
-    this.surroundings = surroundings;
+    this.context = context;
     this.watcher = watcher;
   }
 
-  /** Takes up a link that was upgraded just now; null if there are too many, and it is closed. */
+  /** Adds an upgraded link; returns null, and closes it, if there are too many connections. */
   PeerConnection add(Upgraded upgraded) {
     PeerId remote = upgraded.remoteKey().peerId();
-    if (count >= surroundings.limits().hardLimit() && trim() == 0) {
+    if (count >= context.limits().hardLimit() && trim() == 0) {
       upgraded.session().close(new Libp2pException(Reason.LIMIT, "too many connections"));
       return null;
     }
     Peer peer =
         peers.computeIfAbsent(remote, unknown -> new Peer(new StreamCounts(), new ArrayList<>()));
-    PeerConnection connection = new PeerConnection(upgraded, peer.counts, surroundings);
+    PeerConnection connection = new PeerConnection(upgraded, peer.counts, context);
     peer.connections.add(connection);
     count++;
     connection.start(this::removed);
     watcher.opened(connection, peer.connections.size() == 1);
     dropOldest(remote);
-    if (count > surroundings.limits().highWater()) {
+    if (count > context.limits().highWater()) {
       trim();
     }
     return connection;
@@ -134,9 +134,9 @@ final class Connections {
   }
 
   /**
-   * The connection that new streams use; null if there is none. Of those made at about the same
-   * time both sides choose one dialled by the smaller peer id; otherwise the newest, since whoever
-   * dials anew has lost the old one.
+   * Returns the connection for new streams; null if there is none. After a simultaneous dial both
+   * sides choose the one dialled by the smaller peer id; otherwise it is the newest, since a peer
+   * that dials again has lost the old one.
    */
   PeerConnection primary(PeerId remote) {
     List<PeerConnection> open = of(remote);
@@ -171,9 +171,9 @@ final class Connections {
         });
   }
 
-  /** Trims, and closes what was dialled here and is of no use beside the primary. */
+  /** Closes surplus connections, and redundant ones that this host dialled. */
   void sweep() {
-    if (all().size() > surroundings.limits().highWater()) {
+    if (all().size() > context.limits().highWater()) {
       trim();
     }
     for (PeerConnection connection : all()) {
@@ -183,21 +183,21 @@ final class Connections {
     }
   }
 
-  /** The dialler alone decides, so that the two sides never close one each. */
+  /** Only the dialling side closes a redundant connection, or each side could close another one. */
   private boolean isRedundant(PeerConnection connection) {
     PeerConnection primary = primary(connection.remotePeer());
-    long settled = surroundings.loop().now() - REDUNDANT_MILLIS;
+    long settled = context.loop().now() - REDUNDANT_MILLIS;
     return connection != primary
         && primary.openedAt() <= settled
         && connection.lastUsedAt() <= settled
         && connection.streamsInUse() == 0;
   }
 
-  /** Closes what is used least, down to the low water; says how many. */
+  /** Closes the least used connections down to the low-water mark; returns how many. */
   private int trim() {
     List<PeerConnection> open = all();
-    int surplus = open.size() - surroundings.limits().lowWater();
-    long newest = surroundings.loop().now() - GRACE_MILLIS;
+    int surplus = open.size() - context.limits().lowWater();
+    long newest = context.loop().now() - GRACE_MILLIS;
     List<PeerConnection> chosen =
         open.stream()
             .filter(each -> each.openedAt() <= newest)
@@ -207,7 +207,7 @@ final class Connections {
                     .thenComparingLong(PeerConnection::lastUsedAt))
             .limit(Math.max(0, surplus))
             .toList();
-    surroundings.counters().trimmed += chosen.size();
+    context.counters().trimmed += chosen.size();
     chosen.forEach(each -> each.close("there are too many connections"));
     return chosen.size();
   }

@@ -1,19 +1,19 @@
 package dev.parley.libp2p.host;
 
 import dev.parley.libp2p.Duplex;
-import dev.parley.libp2p.DuplexAround;
+import dev.parley.libp2p.ForwardingDuplex;
 import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Multiaddr;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
 
-/** A link whose bytes are counted. */
-final class CountedLink implements Link, DuplexAround {
+/** Counts the bytes of a link. */
+final class CountedLink implements Link, ForwardingDuplex {
 
   private final Link link;
-  private final Counters counters;
+  private final HostCounters counters;
 
-  CountedLink(Link link, Counters counters) {
+  CountedLink(Link link, HostCounters counters) {
     this.link = link;
     this.counters = counters;
   }

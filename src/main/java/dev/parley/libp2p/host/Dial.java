@@ -16,15 +16,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tries the addresses of one peer, each a little after the one before, until one has led to the
- * peer itself.
+ * Dials one peer: tries its addresses with short delays between them ("happy eyeballs") until one
+ * leads to the peer.
  */
 final class Dial {
 
-  /** Two families of addresses, and one to spare. */
+  /** One for IPv4, one for IPv6, one more. */
   private static final int MAX_AT_ONCE = 3;
 
-  /** What an attempt needs, and where it tells how it went. */
+  /** Opens and upgrades links, and is told the results. */
   interface Attempts {
 
     Future<Link> link(Multiaddr address, long timeoutMillis);
@@ -61,17 +61,18 @@ final class Dial {
     this.lastFailure = new Libp2pException(Reason.UNREACHABLE, "no address to dial");
   }
 
-  /** The first link that is upgraded; all others are closed by then. */
+  /** Starts; the future has the first upgraded link. All others are closed then. */
   Future<Upgraded> start(long timeoutMillis) {
     deadline = loop.now() + timeoutMillis;
     timeout =
         loop.schedule(
-            timeoutMillis, () -> fail(new Libp2pException(Reason.TIMEOUT, "the dial hangs")));
+            timeoutMillis,
+            () -> fail(new Libp2pException(Reason.TIMEOUT, "the dial took too long")));
     next();
     return promise.future();
   }
 
-  /** Tries another address before the rest. */
+  /** Tries this address next. */
   void tryFirst(Multiaddr address) {
     if (tried.contains(address)) {
       return;
@@ -115,7 +116,7 @@ final class Dial {
       link.close(null);
       return Future.failedFuture(new Libp2pException(Reason.CLOSED, "another address was faster"));
     }
-    // Somebody answers: that deserves more patience than a machine that may not be there.
+    // The address answers, so it gets more time before the next one is tried.
     nextAfter(8 * staggerMillis);
     upgrading.add(link);
     return attempts
@@ -137,7 +138,7 @@ final class Dial {
   private void failed(Multiaddr address, Throwable failure) {
     running--;
     if (!promise.future().isComplete()) {
-      // That somebody else answers explains more than that nobody does elsewhere.
+      // "Another peer answered" is a better explanation than "nobody answered".
       boolean explained = lastFailure instanceof Libp2pException known && known.answered() != null;
       lastFailure = explained ? lastFailure : failure;
       attempts.failed(expected, address, failure);

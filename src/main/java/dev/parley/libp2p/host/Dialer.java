@@ -18,24 +18,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Dials peers, each once at a time, only so many at once, and not too soon again. */
+/** Dials peers: one dial for each peer at a time, a limited number in parallel, with backoff. */
 final class Dialer implements Dial.Attempts {
 
-  /** A dial and those who wait for it; {@code peer} is null if anybody will do. */
+  /** A dial and the promise of its callers; {@code peer} is null if any peer is accepted. */
   private record Wanted(PeerId peer, Dial dial, Promise<Connection> connected) {}
 
   private final Transport transport;
-  private final Gatekeeper gatekeeper;
+  private final ConnectionGater gater;
   private final Upgrader upgrader;
   private final Connections connections;
-  private final Surroundings surroundings;
+  private final HostContext context;
   private final AddressBook book;
   private final DialOptions options;
   private final Loop loop;
-  private final DialMemory memory;
+  private final FailedDials failures;
   private final Map<Object, Wanted> running = new LinkedHashMap<>();
 
-  /** What the user named comes before what others told of. */
+  /** Dials to addresses that the user named go first. */
   private final Map<Object, Wanted> named = new LinkedHashMap<>();
 
   private final Map<Object, Wanted> waiting = new LinkedHashMap<>();
@@ -43,37 +43,37 @@ final class Dialer implements Dial.Attempts {
 
   Dialer(
       Transport transport,
-      Gatekeeper gatekeeper,
+      ConnectionGater gater,
       Upgrader upgrader,
       Connections connections,
-      Surroundings surroundings,
+      HostContext context,
       AddressBook book,
       DialOptions options) {
     this.transport = transport;
-    this.gatekeeper = gatekeeper;
+    this.gater = gater;
     this.upgrader = upgrader;
     this.connections = connections;
-    this.surroundings = surroundings;
+    this.context = context;
     this.book = book;
     this.options = options;
-    this.loop = surroundings.loop();
-    this.memory = new DialMemory(loop, options);
+    this.loop = context.loop();
+    this.failures = new FailedDials(loop, options);
   }
 
-  /** Dials a peer where the address book says that it lives. */
+  /** Dials a peer at its addresses in the address book. */
   Future<Connection> dial(PeerId peer, List<Multiaddr> own) {
     Wanted known = known(peer);
     if (known != null) {
       return known.connected.future();
     }
-    long wait = memory.wait(peer);
+    long wait = failures.wait(peer);
     if (wait > 0) {
       return refused(Reason.UNREACHABLE, "dials failed; the next is in " + wait + " ms");
     }
     List<Multiaddr> usable =
         book.addresses(peer).stream()
-            .filter(address -> transport.reaches(address) && gatekeeper.allows(address))
-            .filter(address -> !own.contains(address) && memory.mayTry(address))
+            .filter(address -> transport.reaches(address) && gater.allows(address))
+            .filter(address -> !own.contains(address) && failures.mayTry(address))
             .limit(options.addresses())
             .toList();
     if (usable.isEmpty()) {
@@ -82,15 +82,15 @@ final class Dialer implements Dial.Attempts {
     return enqueue(waiting, peer, peer, usable);
   }
 
-  /** Dials an address that the user named, whatever happened before. */
+  /** Dials an address that the user named, without backoff. */
   Future<Connection> dial(Multiaddr address) {
     PeerId peer = address.peer();
     Multiaddr bare = address.withoutPeer();
     if (!transport.reaches(bare)) {
       return refused(Reason.UNSUPPORTED, "an address that cannot be dialled: " + address);
     }
-    if (!gatekeeper.allows(bare)) {
-      return refused(Reason.DENIED, "the rules keep the address out: " + address);
+    if (!gater.allows(bare)) {
+      return refused(Reason.DENIED, "the rules deny the address: " + address);
     }
     Object key = peer == null ? bare : peer;
     Wanted known = known(key);
@@ -120,7 +120,7 @@ final class Dialer implements Dial.Attempts {
       return refused(Reason.CLOSED, "the host is closed");
     }
     if (queue.size() >= options.queued()) {
-      return refused(Reason.LIMIT, "as many dials wait as may");
+      return refused(Reason.LIMIT, "too many dials are waiting");
     }
     Dial dial = new Dial(peer, usable, this, loop, options.staggerMillis());
     Wanted wanted = new Wanted(peer, dial, Promise.promise());
@@ -152,11 +152,11 @@ final class Dialer implements Dial.Attempts {
 
   private void succeeded(Object key, Wanted wanted, Upgraded upgraded) {
     running.remove(key);
-    surroundings.counters().dialled++;
+    context.counters().dialled++;
     PeerId peer = upgraded.remoteKey().peerId();
     PeerConnection connection = connections.add(upgraded);
     if (connection == null) {
-      gatekeeper.leave(upgraded.link().remoteAddress());
+      gater.leave(upgraded.link().remoteAddress());
       wanted.connected.tryFail(new Libp2pException(Reason.LIMIT, "too many connections"));
     } else {
       PeerConnection primary = connections.primary(peer);
@@ -167,23 +167,23 @@ final class Dialer implements Dial.Attempts {
 
   private void failed(Object key, Wanted wanted, Throwable failure) {
     running.remove(key);
-    surroundings.counters().dialsFailed++;
+    context.counters().dialsFailed++;
     PeerConnection otherWay = wanted.peer == null ? null : connections.primary(wanted.peer);
     if (otherWay != null) {
       wanted.connected.tryComplete(otherWay);
     } else {
       if (wanted.peer != null && !closed) {
-        memory.failed(wanted.peer);
+        failures.failed(wanted.peer);
       }
       wanted.connected.tryFail(failure);
     }
     startNext();
   }
 
-  /** There is a connection to a peer; who waits to be dialled has come by itself. */
+  /** Ends the dials to a peer that has connected by itself. */
   void connected(PeerConnection connection) {
     PeerId peer = connection.remotePeer();
-    memory.succeeded(peer);
+    failures.succeeded(peer);
     Wanted wanted = waiting.remove(peer);
     wanted = wanted == null ? named.remove(peer) : wanted;
     if (wanted != null) {
@@ -203,39 +203,39 @@ final class Dialer implements Dial.Attempts {
   @Override
   public Future<Upgraded> upgrade(Link link, PeerId expected, long timeoutMillis) {
     Multiaddr remote = link.remoteAddress();
-    if (!gatekeeper.allows(remote)) {
+    if (!gater.allows(remote)) {
       link.close(null);
-      return refused(Reason.DENIED, "the rules keep the address out: " + remote);
+      return refused(Reason.DENIED, "the rules deny the address: " + remote);
     }
-    gatekeeper.hold(remote);
-    Link counted = new CountedLink(link, surroundings.counters());
+    gater.hold(remote);
+    Link counted = new CountedLink(link, context.counters());
     return upgrader
         .upgrade(counted, true, expected, timeoutMillis)
-        .onFailure(failure -> gatekeeper.leave(remote));
+        .onFailure(failure -> gater.leave(remote));
   }
 
   @Override
   public void reached(Multiaddr address, Upgraded upgraded) {
-    memory.succeeded(address);
+    failures.succeeded(address);
     book.reached(upgraded.remoteKey().peerId(), address);
   }
 
   @Override
   public void abandoned(Upgraded upgraded) {
-    gatekeeper.leave(upgraded.link().remoteAddress());
+    gater.leave(upgraded.link().remoteAddress());
     upgraded.session().close(null);
   }
 
   @Override
   public void failed(PeerId peer, Multiaddr address, Throwable failure) {
-    memory.failed(address);
+    failures.failed(address);
     if (peer != null) {
       book.failed(peer, address);
     }
   }
 
   void sweep() {
-    memory.sweep();
+    failures.sweep();
   }
 
   void close() {

@@ -1,5 +1,6 @@
 package dev.parley.libp2p.host;
 
+import dev.parley.base.TokenBucket;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.DuplexStream;
@@ -25,24 +26,24 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A connection over a link that has been upgraded. */
+/** A connection to a peer over an upgraded link. */
 final class PeerConnection implements Connection {
 
   private static final Logger log = LoggerFactory.getLogger(PeerConnection.class);
 
-  /** As long as js-libp2p waits for an answer to its proposals. */
+  /** The same as in js-libp2p. */
   private static final long NEGOTIATION_MILLIS = 10_000;
 
-  /** A peer that tries what it may not is told so; one that goes on and on is left. */
+  /** A refused stream costs the peer nothing; too many of them end the connection. */
   private static final int REFUSED_AT_ONCE = 500;
 
   private static final int REFUSED_PER_SECOND = 50;
 
-  /** What a connection is asked by its host alone does not keep it in use. */
+  /** Streams of these protocols don't count as use: the hosts open them by themselves. */
   private static final Set<String> UPKEEP =
       Set.of("/ipfs/id/1.0.0", "/ipfs/id/push/1.0.0", "/ipfs/ping/1.0.0");
 
-  private final Surroundings surroundings;
+  private final HostContext context;
   private final Upgraded upgraded;
   private final YamuxSession session;
   private final PeerId remotePeer;
@@ -50,25 +51,25 @@ final class PeerConnection implements Connection {
   private final long openedAt;
   private final Set<Stream> streams = new LinkedHashSet<>();
   private final Promise<Void> closed = Promise.promise();
-  private final Patience patience;
+  private final TokenBucket refusals;
   private int inboundOpen;
   private int streamsInUse;
   private long lastUsedAt;
   private PeerInfo info;
   private boolean closing;
 
-  PeerConnection(Upgraded upgraded, StreamCounts counts, Surroundings surroundings) {
+  PeerConnection(Upgraded upgraded, StreamCounts counts, HostContext context) {
     this.upgraded = upgraded;
     this.session = upgraded.session();
     this.remotePeer = upgraded.remoteKey().peerId();
     this.counts = counts;
-    this.surroundings = surroundings;
-    this.openedAt = surroundings.loop().now();
+    this.context = context;
+    this.openedAt = context.loop().now();
     this.lastUsedAt = openedAt;
-    this.patience = new Patience(surroundings.loop(), REFUSED_AT_ONCE, REFUSED_PER_SECOND);
+    this.refusals = new TokenBucket(REFUSED_PER_SECOND, REFUSED_AT_ONCE, openedAt);
   }
 
-  /** Begins to take streams; the handler hears once that the connection is over, and why. */
+  /** Begins to accept streams; the handler is called once when the connection has ended. */
   void start(BiConsumer<PeerConnection, Throwable> closeHandler) {
     session.closeHandler(
         cause -> {
@@ -128,7 +129,7 @@ final class PeerConnection implements Connection {
     this.info = info;
   }
 
-  /** How many streams are open that are not only the host's own upkeep. */
+  /** The number of open streams that count as use. */
   int streamsInUse() {
     return streamsInUse;
   }
@@ -161,7 +162,7 @@ final class PeerConnection implements Connection {
       String only = protocols.get(0);
       return started(duplex, only, slot, () -> Multistream.proposeLazily(duplex, only));
     }
-    return Multistream.propose(duplex, protocols, surroundings.loop(), NEGOTIATION_MILLIS)
+    return Multistream.propose(duplex, protocols, context.loop(), NEGOTIATION_MILLIS)
         .onFailure(duplex::close)
         .compose(agreed -> started(duplex, agreed, slot, () -> duplex));
   }
@@ -169,7 +170,7 @@ final class PeerConnection implements Connection {
   private Future<Stream> started(
       Duplex duplex, String protocol, Slot slot, Supplier<Duplex> negotiated) {
     if (!slot.take(protocol)) {
-      Libp2pException full = tooMany("as many streams are open in " + protocol + " as may be");
+      Libp2pException full = tooMany("too many streams are open in " + protocol + "");
       duplex.close(full);
       return Future.failedFuture(full);
     }
@@ -181,37 +182,37 @@ final class PeerConnection implements Connection {
   }
 
   private void accept(Duplex duplex) {
-    if (inboundOpen >= surroundings.limits().streamsPerConnection()) {
-      refuse(duplex, Refusal.STREAMS, tooMany("the peer holds as many streams as it may"));
+    if (inboundOpen >= context.limits().streamsPerConnection()) {
+      refuse(duplex, Refusal.STREAMS, tooMany("the peer has too many open streams"));
       return;
     }
     inboundOpen++;
     Slot slot = new Slot(false);
     Duplex watched = new WatchedDuplex(duplex, slot::gone);
-    Protocols protocols = surroundings.protocols();
+    ProtocolHandlers protocols = context.protocols();
     Multistream.answer(
-            watched, protocols::speaks, protocols::names, surroundings.loop(), NEGOTIATION_MILLIS)
+            watched, protocols::speaks, protocols::names, context.loop(), NEGOTIATION_MILLIS)
         .onSuccess(agreed -> serve(watched, agreed, slot))
         .onFailure(failure -> refuse(watched, Refusal.PROTOCOL, failure));
   }
 
-  /** Ends a stream that nobody wants, and the connection if there are too many of them. */
+  /** Resets a refused stream; ends the connection after too many of them. */
   private void refuse(Duplex duplex, Refusal why, Throwable cause) {
     if (closing || session.isClosed()) {
       return;
     }
-    surroundings.counters().refused(why);
+    context.counters().refused(why);
     duplex.close(cause);
-    if (!patience.take()) {
+    if (!refusals.tryTake(context.loop().now())) {
       closing = true;
-      session.close(new Libp2pException(Reason.VIOLATION, "too many streams that are not wanted"));
+      session.close(new Libp2pException(Reason.VIOLATION, "too many refused streams"));
     }
   }
 
   private void serve(Duplex duplex, String protocol, Slot slot) {
-    Handler<Stream> handler = surroundings.protocols().handler(protocol);
+    Handler<Stream> handler = context.protocols().handler(protocol);
     if (handler == null || !slot.take(protocol)) {
-      String message = "the peer holds as many streams in " + protocol + " as it may";
+      String message = "the peer has too many open streams in " + protocol + "";
       refuse(duplex, Refusal.STREAMS, tooMany(message));
       return;
     }
@@ -244,7 +245,7 @@ final class PeerConnection implements Connection {
     return (isInitiator() ? "to " : "from ") + remotePeer + " at " + remoteAddress();
   }
 
-  /** The place that one stream takes in the counts, from its first byte until it is gone. */
+  /** Counts one stream from its first byte until it has ended. */
   private final class Slot {
 
     private final boolean initiator;
@@ -257,7 +258,7 @@ final class PeerConnection implements Connection {
     }
 
     private boolean take(String wanted) {
-      var limits = surroundings.protocols().limits(wanted);
+      var limits = context.protocols().limits(wanted);
       int limit = initiator ? limits.outbound() : limits.inbound();
       if (gone || !counts.take(wanted, initiator, limit)) {
         return false;
@@ -285,7 +286,7 @@ final class PeerConnection implements Connection {
     private void used(int more) {
       if (!UPKEEP.contains(protocol)) {
         streamsInUse += more;
-        lastUsedAt = surroundings.loop().now();
+        lastUsedAt = context.loop().now();
       }
     }
   }

@@ -2,6 +2,7 @@ package dev.parley.libp2p.host;
 
 import dev.parley.libp2p.AddressBook;
 import dev.parley.libp2p.Connection;
+import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.HostOptions;
 import dev.parley.libp2p.HostStats;
@@ -34,25 +35,25 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A host over any network. */
+/** A libp2p host over any {@link Transport}. */
 public final class PeerHost implements Host, Connections.Watcher {
 
   private static final Logger log = LoggerFactory.getLogger(PeerHost.class);
 
-  /** How often the host looks for what can be closed or forgotten. */
+  /** How often idle connections and expired entries are removed. */
   private static final long SWEEP_MILLIS = 5_000;
 
-  /** How long peers that do not read may keep the host from ending. */
+  /** How long a close waits for peers that don't read. */
   private static final long GOODBYE_MILLIS = 5_000;
 
   private final Loop loop;
   private final HostOptions options;
-  private final Protocols protocols = new Protocols();
-  private final Counters counters = new Counters();
+  private final ProtocolHandlers protocols = new ProtocolHandlers();
+  private final HostCounters counters = new HostCounters();
   private final AddressBook book;
-  private final Gatekeeper gatekeeper;
+  private final ConnectionGater gater;
   private final Connections connections;
-  private final Inbound inbound;
+  private final InboundConnections inbound;
   private final Dialer dialer;
   private final List<PeerListener> listeners = new ArrayList<>();
   private final Identify identify;
@@ -65,15 +66,14 @@ public final class PeerHost implements Host, Connections.Watcher {
   private PeerHost(Loop loop, Transport transport, Security security, HostOptions options) {
     this.loop = loop;
     this.options = options;
-    Surroundings surroundings = new Surroundings(loop, options.limits(), protocols, counters);
+    HostContext surroundings = new HostContext(loop, options.limits(), protocols, counters);
     book = new BoundedAddressBook(loop);
-    gatekeeper = new Gatekeeper(loop, options.rules(), options.limits(), counters);
+    gater = new ConnectionGater(loop, options.rules(), options.limits(), counters);
     connections = new Connections(peerId(), surroundings, this);
     Upgrader upgrader = new Upgrader(loop, security, yamux(), this::refusal);
-    inbound = new Inbound(transport, gatekeeper, upgrader, connections, surroundings);
+    inbound = new InboundConnections(transport, gater, upgrader, connections, surroundings);
     dialer =
-        new Dialer(
-            transport, gatekeeper, upgrader, connections, surroundings, book, options.dialling());
+        new Dialer(transport, gater, upgrader, connections, surroundings, book, options.dialling());
     identify =
         new Identify(
             this,
@@ -83,7 +83,7 @@ public final class PeerHost implements Host, Connections.Watcher {
     sweep = loop.every(SWEEP_MILLIS, this::sweep);
   }
 
-  /** Both sides may hold as many streams as the limit says. */
+  /** The limit holds for each direction. */
   private YamuxOptions yamux() {
     return YamuxOptions.DEFAULT
         .withMaxStreams(2 * options.limits().streamsPerConnection())
@@ -121,7 +121,7 @@ public final class PeerHost implements Host, Connections.Watcher {
     }
   }
 
-  /** Behind a router the address that others see is on no interface of this machine. */
+  /** Adds the address that others see: behind a router it is on no interface of this machine. */
   private List<Multiaddr> ownAddresses() {
     Set<Multiaddr> own = new LinkedHashSet<>(inbound.addresses());
     if (!own.isEmpty()) {
@@ -133,12 +133,12 @@ public final class PeerHost implements Host, Connections.Watcher {
   private Libp2pException refusal(PeerId peer) {
     return peer.equals(peerId())
         ? new Libp2pException(Reason.IDENTITY, "the host reached itself")
-        : gatekeeper.refusal(peer);
+        : gater.refusal(peer);
   }
 
   private void sweep() {
     connections.sweep();
-    gatekeeper.sweep();
+    gater.sweep();
     dialer.sweep();
     findAddresses();
   }
@@ -181,7 +181,10 @@ public final class PeerHost implements Host, Connections.Watcher {
     return known == null ? dialer.dial(address) : known;
   }
 
-  /** A connection that is there, or why there can be none; null if the peer is to be dialled. */
+  /**
+   * Returns the existing connection, or a failure if dialling is useless; null if the peer must be
+   * dialled.
+   */
   private Future<Connection> withoutDialling(PeerId peer) {
     if (closing) {
       return Future.failedFuture(new Libp2pException(Reason.CLOSED, "the host is closed"));
@@ -227,7 +230,7 @@ public final class PeerHost implements Host, Connections.Watcher {
     protocolsChanged();
   }
 
-  /** Identify and ping register while the host is being built. */
+  /** Identify and ping register before this host is complete. */
   private void protocolsChanged() {
     if (identify != null && !closing) {
       identify.changed();
@@ -266,8 +269,16 @@ public final class PeerHost implements Host, Connections.Watcher {
 
   @Override
   public void ban(PeerId peer, long durationMillis, String reason) {
-    gatekeeper.ban(peer, durationMillis);
+    gater.ban(peer, durationMillis);
     disconnect(peer, reason);
+  }
+
+  @Override
+  public void rules(ConnectionRules rules) {
+    gater.rules(rules);
+    connections().stream()
+        .filter(connection -> !gater.allows(connection))
+        .forEach(connection -> connection.close("the rules deny the peer"));
   }
 
   @Override
@@ -308,7 +319,7 @@ public final class PeerHost implements Host, Connections.Watcher {
   @Override
   public void closed(PeerConnection connection, boolean last, Throwable cause) {
     log.debug("the connection {} is closed: {}", connection, cause == null ? "orderly" : cause);
-    gatekeeper.leave(connection.remoteAddress());
+    gater.leave(connection.remoteAddress());
     identify.closed(connection);
     if (last) {
       tell(listener -> listener.disconnected(connection.remotePeer()));

@@ -9,7 +9,7 @@ final class StreamCounts {
   private final Map<String, Integer> inbound = new HashMap<>();
   private final Map<String, Integer> outbound = new HashMap<>();
 
-  /** Counts one more, unless there are as many as there may be. */
+  /** Counts one stream more; false if the limit is reached. */
   boolean take(String protocol, boolean initiator, int limit) {
     Map<String, Integer> counts = initiator ? outbound : inbound;
     int open = counts.getOrDefault(protocol, 0);

@@ -16,18 +16,21 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
 
-/** Makes a connection of a link: both agree on the security, shake hands, agree on the muxer. */
+/**
+ * Upgrades a link to a connection: negotiates the security, does the handshake, negotiates the
+ * muxer.
+ */
 final class Upgrader {
 
-  /** Says no to a peer that has proven who it is. */
+  /** Refuses peers by their proven identity. */
   @FunctionalInterface
   interface Admission {
 
-    /** Why the peer may not stay; null if it may. */
+    /** Returns why a peer is refused; null if it is accepted. */
     Libp2pException refusal(PeerId peer);
   }
 
-  /** A link that has become many streams. */
+  /** A link with a proven peer and a muxer. */
   record Upgraded(Link link, boolean initiator, PublicKey remoteKey, YamuxSession session) {}
 
   private final Loop loop;
@@ -42,13 +45,17 @@ final class Upgrader {
     this.admission = admission;
   }
 
-  /** Upgrades a link; a failure, or too much time, closes it. */
+  /** Upgrades a link; closes it on failure or timeout. */
   Future<Upgraded> upgrade(Link link, boolean initiator, PeerId expected, long timeoutMillis) {
     Promise<Upgraded> promise = Promise.promise();
     Loop.Timer timeout =
         loop.schedule(
             timeoutMillis,
-            () -> fail(link, promise, new Libp2pException(Reason.TIMEOUT, "the handshake hangs")));
+            () ->
+                fail(
+                    link,
+                    promise,
+                    new Libp2pException(Reason.TIMEOUT, "the handshake took too long")));
     Future.succeededFuture()
         .compose(start -> agree(link, security.protocol(), initiator, timeoutMillis))
         .compose(agreed -> security.secure(link, initiator, expected))
@@ -91,7 +98,7 @@ final class Upgrader {
     return refusal == null ? Future.succeededFuture(secured) : Future.failedFuture(refusal);
   }
 
-  /** If the other side named its muxers in the handshake, that settles it (spec: early muxer). */
+  /** Early muxer negotiation: the other side may have named its muxers in the handshake. */
   private Future<Secured> muxed(Secured secured, boolean initiator, long timeoutMillis) {
     List<String> named = secured.remoteMuxers();
     if (named.contains(YamuxSession.PROTOCOL)) {
@@ -99,7 +106,8 @@ final class Upgrader {
     }
     if (!named.isEmpty()) {
       return Future.failedFuture(
-          new Libp2pException(Reason.UNSUPPORTED, "the peer speaks no muxer that is spoken here"));
+          new Libp2pException(
+              Reason.UNSUPPORTED, "the peer has no muxer in common with this host"));
     }
     return agree(secured.channel(), YamuxSession.PROTOCOL, initiator, timeoutMillis).map(secured);
   }

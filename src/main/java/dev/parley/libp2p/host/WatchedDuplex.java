@@ -1,11 +1,11 @@
 package dev.parley.libp2p.host;
 
 import dev.parley.libp2p.Duplex;
-import dev.parley.libp2p.DuplexAround;
+import dev.parley.libp2p.ForwardingDuplex;
 import java.util.function.Consumer;
 
-/** A duplex that tells its connection when it is gone, whatever its user does with it. */
-final class WatchedDuplex implements DuplexAround {
+/** Tells the connection when a duplex has closed, whatever handlers its user sets. */
+final class WatchedDuplex implements ForwardingDuplex {
 
   private final Duplex duplex;
   private Consumer<Throwable> closeHandler = cause -> {};

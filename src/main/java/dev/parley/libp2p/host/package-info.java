@@ -1,5 +1,5 @@
 /**
- * The host itself: it dials and is dialled, upgrades links to connections, decides who may stay,
- * and hands each stream to whoever answers its protocol.
+ * The host itself: it dials and accepts connections, limits them, and gives each stream to the
+ * handler of its protocol.
  */
 package dev.parley.libp2p.host;

@@ -1,6 +1,7 @@
 package dev.parley.libp2p.identify;
 
-import dev.parley.libp2p.Malformed;
+import dev.parley.base.Malformed;
+import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.libp2p.PublicKey;
 import dev.parley.libp2p.wire.ProtoReader;
@@ -12,17 +13,16 @@ import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Bytes that somebody signed for one purpose (libp2p RFC 0002). The record is as the wire has it;
- * nothing is believed before {@link #isSignedFor}.
+ * A signed envelope (libp2p RFC 0002): a payload, its type and a signature for one purpose.
+ * Decoding doesn't verify; {@link #isSignedFor} does.
  */
 public record Envelope(PublicKey key, byte[] payloadType, byte[] payload, byte[] signature) {
 
-  /** Room for everything that a message of identify may carry. */
+  /** The same as for a whole identify message. */
   static final int MAX_LENGTH = 8_192;
 
-  private static final int MAX_KEY = 128;
   private static final int MAX_TYPE = 32;
-  private static final int MAX_SIGNATURE = 128;
+  private static final int MAX_SIGNATURE = 1_024;
 
   private static final int KEY = 1;
   private static final int TYPE = 2;
@@ -46,7 +46,7 @@ public record Envelope(PublicKey key, byte[] payloadType, byte[] payload, byte[]
     ProtoReader reader = new ProtoReader(encoded);
     while (reader.next()) {
       switch (reader.field()) {
-        case KEY -> key = PublicKey.decode(reader.bytes(MAX_KEY));
+        case KEY -> key = PublicKey.decode(reader.bytes(KeyType.MAX_PUBLIC_LENGTH));
         case TYPE -> payloadType = reader.bytes(MAX_TYPE);
         case PAYLOAD -> payload = reader.bytes(MAX_LENGTH);
         case SIGNATURE -> signature = reader.bytes(MAX_SIGNATURE);

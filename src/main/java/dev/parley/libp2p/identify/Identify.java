@@ -1,12 +1,12 @@
 package dev.parley.libp2p.identify;
 
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.FramedStream;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.Malformed;
 import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
@@ -22,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Introductions: asks the peer of each new connection who it is, answers when asked, and tells
- * peers what changed. Whoever opens connections calls {@link #opened} and {@link #closed}.
+ * The identify protocol: asks the peer of each new connection for its addresses and protocols,
+ * answers the same question, and pushes changes. The host calls {@link #opened} and {@link
+ * #closed}.
  */
 public final class Identify {
 
@@ -32,12 +33,12 @@ public final class Identify {
 
   private static final Logger LOG = LoggerFactory.getLogger(Identify.class);
 
-  /** One a connection, and two connections for the moment in which both sides dialled. */
+  /** One for each connection; after a simultaneous dial there are two. */
   private static final StreamLimits LIMITS = new StreamLimits(2, 2);
 
   private static final StreamLimits PUSH_LIMITS = new StreamLimits(1, 2);
 
-  /** A peer may be busy with a handshake of its own when it is asked first. */
+  /** The first request may fail while the peer is still in its handshake. */
   private static final int MAX_ATTEMPTS = 3;
 
   /** Addresses of connected peers are renewed several times before they expire. */
@@ -47,10 +48,10 @@ public final class Identify {
   private final Loop loop;
   private final IdentifyOptions options;
   private final BiConsumer<Connection, PeerInfo> identified;
-  private final OwnIntroduction own;
-  private final Introduction introduction;
+  private final LocalPeerInfo own;
+  private final IdentifyVerifier verifier;
   private final ObservedAddresses observed;
-  private final Map<Connection, Acquaintance> acquaintances = new LinkedHashMap<>();
+  private final Map<Connection, IdentifyExchange> exchanges = new LinkedHashMap<>();
   private final Loop.Timer renewal;
   private Loop.Timer push;
   private boolean closed;
@@ -58,38 +59,39 @@ public final class Identify {
   /**
    * Begins to answer; the host must be ready to register protocols.
    *
-   * @param identified hears what a peer said, first and anew, after the address book has
+   * @param identified called after the address book was updated, for the first answer and each
+   *     change
    */
   public Identify(Host host, IdentifyOptions options, BiConsumer<Connection, PeerInfo> identified) {
     this.host = host;
     this.loop = host.loop();
     this.options = options;
     this.identified = identified;
-    this.own = new OwnIntroduction(host, options);
-    this.introduction = new Introduction(loop::wallClock);
+    this.own = new LocalPeerInfo(host, options);
+    this.verifier = new IdentifyVerifier(loop::wallClock);
     this.observed = new ObservedAddresses(loop, peer -> host.connection(peer) != null);
     this.renewal = loop.every(options.addressLifetimeMillis() / RENEWALS, this::renew);
     host.handle(PROTOCOL, LIMITS, this::answer);
     host.handle(PUSH_PROTOCOL, PUSH_LIMITS, this::pushed);
   }
 
-  /** Asks the peer of a new connection, whichever side dialled, who it is. */
+  /** Asks the peer of a new connection. */
   public void opened(Connection connection) {
     ask(acquaintance(connection));
   }
 
   public void closed(Connection connection) {
-    acquaintances.remove(connection);
+    exchanges.remove(connection);
   }
 
-  /** The host's protocols or addresses changed; peers are told a little later, once. */
+  /** Schedules a push, since the host's protocols or addresses have changed. */
   public void changed() {
     if (push == null && !closed) {
       push = loop.schedule(options.pushDelayMillis(), this::pushToAll);
     }
   }
 
-  /** What peers saw of this host's addresses. */
+  /** The addresses at which peers see this host. */
   public ObservedAddresses observed() {
     return observed;
   }
@@ -103,37 +105,37 @@ public final class Identify {
     }
     host.unhandle(PROTOCOL);
     host.unhandle(PUSH_PROTOCOL);
-    acquaintances.clear();
+    exchanges.clear();
   }
 
-  private Acquaintance acquaintance(Connection connection) {
-    return acquaintances.computeIfAbsent(
-        connection, opened -> new Acquaintance(opened, loop.now()));
+  private IdentifyExchange acquaintance(Connection connection) {
+    return exchanges.computeIfAbsent(
+        connection, opened -> new IdentifyExchange(opened, loop.now()));
   }
 
-  private boolean isOver(Acquaintance peer) {
+  private boolean isOver(IdentifyExchange peer) {
     return closed || peer.connection.isClosed();
   }
 
-  private void ask(Acquaintance peer) {
+  private void ask(IdentifyExchange peer) {
     if (isOver(peer) || peer.answered) {
       return;
     }
     peer.asked++;
     peer.connection
         .open(List.of(PROTOCOL))
-        .compose(stream -> MessageReader.read(stream, loop, options.timeoutMillis()))
-        .map(message -> introduction.answer(peer.connection, message))
+        .compose(stream -> IdentifyReader.read(stream, loop, options.timeoutMillis()))
+        .map(message -> verifier.answer(peer.connection, message))
         .onComplete(info -> answered(peer, info), failure -> notIdentified(peer, failure));
   }
 
-  private void answered(Acquaintance peer, PeerInfo info) {
+  private void answered(IdentifyExchange peer, PeerInfo info) {
     peer.answered = true;
     heard(peer, info);
   }
 
-  private void notIdentified(Acquaintance peer, Throwable failure) {
-    LOG.debug("{} did not introduce itself: {}", peer.connection.remotePeer(), failure.toString());
+  private void notIdentified(IdentifyExchange peer, Throwable failure) {
+    LOG.debug("{} did not answer identify: {}", peer.connection.remotePeer(), failure.toString());
     boolean hopeless = failure instanceof Malformed || isUnsupported(failure);
     if (!hopeless && peer.asked < MAX_ATTEMPTS && !isOver(peer)) {
       loop.schedule(peer.asked * options.timeoutMillis(), () -> ask(peer));
@@ -141,7 +143,7 @@ public final class Identify {
   }
 
   private void answer(Stream stream) {
-    Acquaintance peer = acquaintance(stream.connection());
+    IdentifyExchange peer = acquaintance(stream.connection());
     if (!peer.mayTalk(loop.now())) {
       stream.reset();
       return;
@@ -150,7 +152,7 @@ public final class Identify {
     send(stream, own.to(stream.connection().remoteAddress()));
   }
 
-  /** Sends the message, and throws the stream away if it is not over in time. */
+  /** Sends the message; resets the stream after a timeout. */
   private Future<Void> send(Stream stream, byte[] message) {
     Promise<Void> over = Promise.promise();
     Loop.Timer timeout = loop.schedule(options.timeoutMillis(), stream::reset);
@@ -172,13 +174,13 @@ public final class Identify {
   }
 
   private void pushed(Stream stream) {
-    Acquaintance peer = acquaintance(stream.connection());
+    IdentifyExchange peer = acquaintance(stream.connection());
     if (!peer.mayTalk(loop.now())) {
       stream.reset();
       return;
     }
-    MessageReader.read(stream, loop, options.timeoutMillis())
-        .map(message -> introduction.push(peer.connection, message, peer.info))
+    IdentifyReader.read(stream, loop, options.timeoutMillis())
+        .map(message -> verifier.push(peer.connection, message, peer.info))
         .onComplete(
             info -> heard(peer, info),
             failure ->
@@ -188,7 +190,7 @@ public final class Identify {
                     failure.toString()));
   }
 
-  private void heard(Acquaintance peer, PeerInfo info) {
+  private void heard(IdentifyExchange peer, PeerInfo info) {
     if (isOver(peer)) {
       return;
     }
@@ -201,7 +203,7 @@ public final class Identify {
     }
   }
 
-  private void believe(Acquaintance peer) {
+  private void believe(IdentifyExchange peer) {
     PeerInfo info = peer.info;
     host.addressBook()
         .addFromPeer(
@@ -213,8 +215,8 @@ public final class Identify {
   }
 
   private void renew() {
-    acquaintances.values().removeIf(peer -> peer.connection.isClosed());
-    for (Acquaintance peer : acquaintances.values()) {
+    exchanges.values().removeIf(peer -> peer.connection.isClosed());
+    for (IdentifyExchange peer : exchanges.values()) {
       if (peer.info != null) {
         believe(peer);
       }
@@ -223,11 +225,11 @@ public final class Identify {
 
   private void pushToAll() {
     push = null;
-    List.copyOf(acquaintances.values()).forEach(this::pushIfStale);
+    List.copyOf(exchanges.values()).forEach(this::pushIfStale);
   }
 
-  /** Tells a peer what changed since it was told last, if it wants to hear of it. */
-  private void pushIfStale(Acquaintance peer) {
+  /** Pushes the changes since the last message to a peer, if it supports that. */
+  private void pushIfStale(IdentifyExchange peer) {
     boolean listens = peer.info != null && peer.info.speaks(PUSH_PROTOCOL);
     int version = own.version();
     if (isOver(peer) || !listens || peer.pushing || push != null || peer.told == version) {
@@ -241,18 +243,18 @@ public final class Identify {
         .onComplete(over -> pushEnded(peer), failure -> pushFailed(peer, failure));
   }
 
-  private void pushEnded(Acquaintance peer) {
+  private void pushEnded(IdentifyExchange peer) {
     peer.pushing = false;
     peer.pushFailures = 0;
     pushIfStale(peer);
   }
 
-  /** Tries again with the next pushes, because some take only one at a time. */
-  private void pushFailed(Acquaintance peer, Throwable failure) {
+  /** Retries with the next push: some peers accept only one at a time. */
+  private void pushFailed(IdentifyExchange peer, Throwable failure) {
     LOG.debug("{} took no push: {}", peer.connection.remotePeer(), failure.toString());
     peer.pushing = false;
     if (!isUnsupported(failure) && ++peer.pushFailures < MAX_ATTEMPTS && !isOver(peer)) {
-      peer.told = Acquaintance.STALE;
+      peer.told = IdentifyExchange.STALE;
       changed();
     }
   }

@@ -1,6 +1,7 @@
 package dev.parley.libp2p.identify;
 
-import dev.parley.libp2p.Malformed;
+import dev.parley.base.Malformed;
+import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.wire.ProtoReader;
 import dev.parley.libp2p.wire.ProtoWriter;
@@ -11,27 +12,26 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An identify message as it is read, frame by frame: a peer may split it, and a later frame adds to
- * lists and replaces the rest. What is absent is null or empty.
+ * An identify message. A peer may split it into frames: a later frame extends the lists and
+ * replaces other fields. Absent fields are null or empty.
  */
 final class IdentifyMessage {
 
   static final int MAX_FRAME = 8_192;
 
-  /** As many as other implementations send at most. */
+  /** The most that other implementations send. */
   static final int MAX_FRAMES = 10;
 
   static final int MAX_ADDRESSES = PeerRecord.MAX_ADDRESSES;
 
-  /** The busiest public nodes name some fifty; what goes beyond is passed over. */
+  /** Large public nodes have about fifty; more are ignored. */
   static final int MAX_PROTOCOLS = 128;
 
-  /** Longer names could be negotiated, but nobody has any. */
+  /** The negotiation allows longer names, but nobody uses any. */
   static final int MAX_PROTOCOL = 128;
 
   private static final int MAX_VERSION = 128;
   private static final int MAX_BYTES_PER_LETTER = 4;
-  private static final int MAX_KEY = 128;
 
   private static final int PUBLIC_KEY = 1;
   private static final int LISTEN_ADDRESS = 2;
@@ -63,10 +63,10 @@ final class IdentifyMessage {
     ProtoReader reader = new ProtoReader(frame);
     while (reader.next()) {
       switch (reader.field()) {
-        case PUBLIC_KEY -> publicKey = reader.bytes(MAX_KEY);
-        case LISTEN_ADDRESS -> Addresses.add(listenAddresses, bytes(reader), MAX_ADDRESSES);
+        case PUBLIC_KEY -> publicKey = reader.bytes(KeyType.MAX_PUBLIC_LENGTH);
+        case LISTEN_ADDRESS -> AddressList.add(listenAddresses, bytes(reader), MAX_ADDRESSES);
         case PROTOCOL -> addProtocol(bytes(reader));
-        case OBSERVED_ADDRESS -> observedAddress = Addresses.read(bytes(reader));
+        case OBSERVED_ADDRESS -> observedAddress = AddressList.read(bytes(reader));
         case PROTOCOL_VERSION -> protocolVersion = version(bytes(reader));
         case AGENT_VERSION -> agentVersion = version(bytes(reader));
         case SIGNED_PEER_RECORD -> signedPeerRecord = bytes(reader);
@@ -89,11 +89,11 @@ final class IdentifyMessage {
         protocols.add(name);
       }
     } catch (CharacterCodingException e) {
-      // A protocol whose name is no text is none that anybody here could open.
+      // A name that isn't UTF-8 can't be opened here.
     }
   }
 
-  /** A text for logs and people, whatever it was: short, and on one line. */
+  /** Cleans a version text for logs: short, on one line. */
   private static String version(byte[] utf8) {
     int length = Math.min(utf8.length, MAX_VERSION * MAX_BYTES_PER_LETTER);
     String text = new String(utf8, 0, length, StandardCharsets.UTF_8);

@@ -1,15 +1,17 @@
 package dev.parley.libp2p.identify;
 
+import dev.parley.base.Records;
+
 /**
- * How a host introduces itself and what it believes of others.
+ * Options of the identify protocol.
  *
  * @param protocolVersion the family of protocols that the host belongs to
  * @param agentVersion the program and its version
- * @param timeoutMillis how long an introduction may take
- * @param pushDelayMillis how long changes are collected before peers are told
+ * @param timeoutMillis the timeout of a request
+ * @param pushDelayMillis how long changes are collected before a push
  * @param addressLifetimeMillis how long a peer's addresses outlive its connection
- * @param believePrivateAddresses whether private addresses are taken from a peer that is itself
- *     reached over a public one; they lead into this host's own network, so no by default
+ * @param believePrivateAddresses whether to accept private addresses from a peer with a public
+ *     address; off by default, since they would point into this host's own network
  */
 public record IdentifyOptions(
     String protocolVersion,
@@ -19,7 +21,7 @@ public record IdentifyOptions(
     long addressLifetimeMillis,
     boolean believePrivateAddresses) {
 
-  /** The protocol version is the one that the whole public family writes. */
+  /** The protocol version is the one of the public libp2p network. */
   public static final IdentifyOptions DEFAULT =
       new IdentifyOptions("ipfs/0.1.0", "parley", 5_000, 1_000, 3_600_000, false);
 
@@ -32,22 +34,6 @@ public record IdentifyOptions(
   }
 
   public IdentifyOptions withAgentVersion(String agentVersion) {
-    return new IdentifyOptions(
-        protocolVersion,
-        agentVersion,
-        timeoutMillis,
-        pushDelayMillis,
-        addressLifetimeMillis,
-        believePrivateAddresses);
-  }
-
-  public IdentifyOptions withBelievePrivateAddresses(boolean believePrivateAddresses) {
-    return new IdentifyOptions(
-        protocolVersion,
-        agentVersion,
-        timeoutMillis,
-        pushDelayMillis,
-        addressLifetimeMillis,
-        believePrivateAddresses);
+    return Records.with(this, "agentVersion", agentVersion);
   }
 }

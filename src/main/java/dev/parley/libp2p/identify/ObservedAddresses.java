@@ -1,5 +1,6 @@
 package dev.parley.libp2p.identify;
 
+import dev.parley.base.BoundedMap;
 import dev.parley.libp2p.AddressProtocol;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Loop;
@@ -16,25 +17,25 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * What other peers see of this host's addresses, and what so many agree on that it is believed. One
- * word a peer and one vote an {@link IpGroup}: whoever wants a host to announce a false address
- * needs peers in more networks than all honest ones together.
+ * Finds this host's public addresses from what other peers report. Each {@link IpGroup} has one
+ * vote, so an attacker needs peers in more networks than all honest peers together to make the host
+ * announce a false address.
  */
 public final class ObservedAddresses {
 
-  /** Fewer networks than these are one operator, or an accident. */
+  /** Fewer networks could belong to one operator. */
   static final int MIN_GROUPS = 4;
 
   static final int MAX_OBSERVERS = 256;
 
-  /** How long the word of a peer counts that has gone. */
+  /** How long the report of a disconnected peer counts. */
   private static final long LIFETIME_MILLIS = 3_600_000;
 
   private final Loop loop;
   private final Predicate<PeerId> isConnected;
-  private final Map<PeerId, Observation> observations = new LinkedHashMap<>();
+  private final Map<PeerId, Observation> observations = new BoundedMap<>(MAX_OBSERVERS);
 
-  /** One peer's word; the port is 0 where it means nothing, because this host dialled. */
+  /** A peer's report; the port is 0 if this host dialled, since it is then a random one. */
   private record Observation(AddressProtocol family, String ip, int port, IpGroup by, long at) {}
 
   ObservedAddresses(Loop loop, Predicate<PeerId> isConnected) {
@@ -42,7 +43,7 @@ public final class ObservedAddresses {
     this.isConnected = isConnected;
   }
 
-  /** Takes the word of a peer, and keeps the last one of each. */
+  /** Stores the last report of each peer. */
   void observed(Connection connection, Multiaddr seen) {
     if (seen == null || Reach.of(seen) != Reach.ANYWHERE) {
       return;
@@ -51,21 +52,17 @@ public final class ObservedAddresses {
     if (family != AddressProtocol.IP4 && family != AddressProtocol.IP6) {
       return;
     }
-    PeerId observer = connection.remotePeer();
-    observations.remove(observer);
-    if (observations.size() == MAX_OBSERVERS) {
-      observations.remove(observations.keySet().iterator().next());
-    }
     int port = connection.isInitiator() ? 0 : seen.port();
     IpGroup by = IpGroup.of(connection.remoteAddress());
-    observations.put(observer, new Observation(family, seen.host(), port, by, loop.now()));
+    observations.put(
+        connection.remotePeer(), new Observation(family, seen.host(), port, by, loop.now()));
   }
 
   /**
-   * The public addresses, at most one of each family, that peers of several networks agree on; none
-   * until they do.
+   * Returns the public addresses on which a majority of networks agrees: at most one for IPv4 and
+   * one for IPv6.
    *
-   * @param listening where the host listens: the port that peers cannot see when they were dialled
+   * @param listening the host's listen addresses, for the port
    */
   public List<Multiaddr> agreed(List<Multiaddr> listening) {
     long now = loop.now();
@@ -98,7 +95,7 @@ public final class ObservedAddresses {
     }
   }
 
-  /** The address that enough networks see, and more of them than see any others together. */
+  /** The address that the majority of networks reports, if there are enough. */
   private String mostSeenIp(AddressProtocol family) {
     Map<String, Set<IpGroup>> groups = new LinkedHashMap<>();
     for (Observation observation : observations.values()) {
@@ -116,7 +113,7 @@ public final class ObservedAddresses {
     return null;
   }
 
-  /** The port that peers dialled, as most of them say; 0 if none of several networks did. */
+  /** The port that most peers dialled; 0 if only one network reports it. */
   private int mostSeenPort(String ip) {
     Map<Integer, Set<IpGroup>> groups = new LinkedHashMap<>();
     for (Observation observation : observations.values()) {

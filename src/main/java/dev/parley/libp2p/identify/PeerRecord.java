@@ -1,6 +1,6 @@
 package dev.parley.libp2p.identify;
 
-import dev.parley.libp2p.Malformed;
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PrivateKey;
@@ -11,13 +11,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The addresses that a peer vouches for with its signature (libp2p RFC 0003).
+ * The addresses of a peer, signed by it (libp2p RFC 0003).
  *
- * @param seq unsigned; of two records of a peer the one with the higher number counts
+ * @param seq unsigned sequence number; the highest record of a peer wins
  */
 public record PeerRecord(PeerId peer, long seq, List<Multiaddr> addresses) {
 
-  /** More addresses than any machine has are passed over. */
+  /** More addresses are ignored. */
   static final int MAX_ADDRESSES = 32;
 
   private static final String DOMAIN = "libp2p-peer-record";
@@ -34,7 +34,7 @@ public record PeerRecord(PeerId peer, long seq, List<Multiaddr> addresses) {
     addresses = List.copyOf(addresses);
   }
 
-  /** Reads a signed record, and refuses one that its peer did not sign. */
+  /** Reads a record and verifies that its peer signed it. */
   public static PeerRecord open(Envelope envelope) {
     if (!Arrays.equals(envelope.payloadType(), PAYLOAD_TYPE)) {
       throw new Malformed("an envelope holds something else than a peer record");
@@ -53,7 +53,7 @@ public record PeerRecord(PeerId peer, long seq, List<Multiaddr> addresses) {
     return Envelope.seal(key, DOMAIN, PAYLOAD_TYPE, encoded());
   }
 
-  /** Reads a record out of an envelope, whoever signed that. */
+  /** Reads a record without verifying it. */
   static PeerRecord decode(byte[] encoded) {
     PeerId peer = null;
     long seq = 0;
@@ -76,7 +76,7 @@ public record PeerRecord(PeerId peer, long seq, List<Multiaddr> addresses) {
   private static void add(List<Multiaddr> addresses, ProtoReader info) {
     while (info.next()) {
       if (info.field() == ADDRESS_BYTES) {
-        Addresses.add(addresses, info.bytes(info.remaining()), MAX_ADDRESSES);
+        AddressList.add(addresses, info.bytes(info.remaining()), MAX_ADDRESSES);
       } else {
         info.skip();
       }

@@ -11,19 +11,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Asks peers whether they are alive, and answers those who ask. One stream a peer is kept for it; a
- * peer that throws it away, as some do after ten seconds, is asked on a new one.
+ * The ping protocol, both sides. One stream for each peer is kept open; if the peer closes it, as
+ * some do after ten seconds, the next ping opens a new one.
  */
 public final class Ping {
 
   public static final String PROTOCOL = "/ipfs/ping/1.0.0";
 
-  /** The length of the question, and of the answer, which is the same. */
+  /** The length of a ping and of its echo. */
   static final int LENGTH = 32;
 
   static final long TIMEOUT_MILLIS = 10_000;
 
-  /** As others accept; outbound one more, for when the first is about to go. */
+  /** The same as other implementations; one more outbound while the first one closes. */
   private static final StreamLimits LIMITS = new StreamLimits(2, 2);
 
   private final Host host;

@@ -7,13 +7,13 @@ import io.netty.buffer.Unpooled;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.buffer.BufferInternal;
 
-/** The answering side of one ping stream: every 32 bytes come back. */
+/** Echoes the pings of one stream, 32 bytes each. */
 final class PingAnswers {
 
-  /** A peer that wants to know more often learns nothing new; it waits for the next second. */
+  /** A peer that sends more waits until the next second. */
   static final int MAX_PER_SECOND = 1_000;
 
-  /** Some peers keep a stream and ask on it every quarter of a minute; twice a minute is rare. */
+  /** Some peers ping every 15 seconds on one stream. */
   static final long IDLE_MILLIS = 60_000;
 
   private static final long SECOND_MILLIS = 1_000;

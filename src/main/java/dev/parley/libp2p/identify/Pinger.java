@@ -14,13 +14,13 @@ import java.util.Arrays;
 import java.util.Queue;
 import java.util.function.Consumer;
 
-/** Asks one peer, one question after the other, on one stream for as long as that lasts. */
+/** Pings one peer, one ping after the other, on one stream. */
 final class Pinger {
 
-  /** More callers than these at a time are told so. */
+  /** More waiting callers get a failure. */
   static final int MAX_WAITING = 64;
 
-  /** An unused stream is given back to the peer. */
+  /** An unused stream is closed after this time. */
   private static final long IDLE_MILLIS = 30_000;
 
   private final Host host;
@@ -32,7 +32,7 @@ final class Pinger {
   private Stream stream;
   private Loop.Timer idle;
 
-  /** What was asked, and how much of the answer is here. */
+  /** A ping and the received part of its echo. */
   private static final class Question {
 
     final Promise<Long> answered;
@@ -147,7 +147,7 @@ final class Pinger {
     }
   }
 
-  /** A kept stream may go at any time, so the question is asked once more on a new one. */
+  /** The peer may close a kept stream at any time, so the ping is repeated once on a new one. */
   private void closed(Stream closed, Throwable cause) {
     if (closed != stream) {
       return;
@@ -175,7 +175,7 @@ final class Pinger {
     }
   }
 
-  /** Leaves the question behind, before anybody is told, and turns to the next. */
+  /** Completes the current ping and starts the next. */
   private void finish(Question question) {
     question.timeout.cancel();
     asked = null;

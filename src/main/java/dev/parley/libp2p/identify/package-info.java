@@ -1,5 +1,5 @@
 /**
- * How peers introduce themselves: keys, addresses and protocols, what each sees of the other's
- * address, and whether the other is alive.
+ * The identify and ping protocols: peers exchange keys, addresses and protocols, see each other's
+ * public address, and check whether the other is alive.
  */
 package dev.parley.libp2p.identify;

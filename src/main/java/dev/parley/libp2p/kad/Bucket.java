@@ -5,22 +5,22 @@ import dev.parley.libp2p.PeerId;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The peers of one distance from this node, and the spares that would take a place among them. */
+/** A k-bucket: the contacts at one distance from this node, and the replacement candidates. */
 final class Bucket {
 
-  /** As many as can be lost at once with hope of replacing them; not proven, so not worth more. */
+  /** Candidates are unproven, so more aren't worth the memory. */
   static final int MAX_SPARES = 8;
 
   private final int size;
   private final int perNeighbourhood;
 
-  /** The one that answered longest ago first. */
+  /** Sorted by the time of the last answer, the oldest first. */
   private final List<Contact> contacts = new ArrayList<>();
 
-  /** The one that came last, last. */
+  /** Sorted by arrival. */
   private final List<Contact> spares = new ArrayList<>();
 
-  /** When a key of this distance was looked up last. */
+  /** When a key in this bucket was last looked up. */
   private long lookedUpAt;
 
   Bucket(int size, int perNeighbourhood, long now) {
@@ -53,8 +53,8 @@ final class Bucket {
     return contacts.isEmpty();
   }
 
-  boolean isCrowded(IpNetwork neighbourhood) {
-    return count(contacts, neighbourhood) >= perNeighbourhood;
+  boolean isCrowded(IpNetwork subnet) {
+    return count(contacts, subnet) >= perNeighbourhood;
   }
 
   void add(Contact contact) {
@@ -66,13 +66,13 @@ final class Bucket {
     contacts.remove(contact);
   }
 
-  /** Puts a contact behind the others, where the one stands that answered last. */
+  /** Moves a contact to the end, since it answered last. */
   void answered(Contact contact) {
     contacts.remove(contact);
     contacts.add(contact);
   }
 
-  /** The contact that is the first to go: one that fails longest, if any does; else null. */
+  /** The contact that has been failing for the longest time; null if none fails. */
   Contact worstSuspect() {
     Contact worst = null;
     for (Contact contact : contacts) {
@@ -89,11 +89,11 @@ final class Bucket {
     return contacts.get(0);
   }
 
-  /** Remembers a spare; one from a neighbourhood with enough spares takes the place of its own. */
+  /** Adds a replacement candidate. If its subnet already has enough, it replaces one of these. */
   void addSpare(Contact spare) {
     spares.removeIf(known -> known.peer.equals(spare.peer));
-    if (count(spares, spare.neighbourhood) >= perNeighbourhood) {
-      removeFirstSpareOf(spare.neighbourhood);
+    if (count(spares, spare.subnet) >= perNeighbourhood) {
+      removeFirstSpareOf(spare.subnet);
     }
     if (spares.size() >= MAX_SPARES) {
       spares.remove(0);
@@ -105,19 +105,19 @@ final class Bucket {
     spares.removeIf(spare -> spare.peer.equals(peer));
   }
 
-  private void removeFirstSpareOf(IpNetwork neighbourhood) {
+  private void removeFirstSpareOf(IpNetwork subnet) {
     for (int i = 0; i < spares.size(); i++) {
-      if (neighbourhood.equals(spares.get(i).neighbourhood)) {
+      if (subnet.equals(spares.get(i).subnet)) {
         spares.remove(i);
         return;
       }
     }
   }
 
-  private static int count(List<Contact> contacts, IpNetwork neighbourhood) {
+  private static int count(List<Contact> contacts, IpNetwork subnet) {
     int count = 0;
     for (Contact contact : contacts) {
-      if (neighbourhood != null && neighbourhood.equals(contact.neighbourhood)) {
+      if (subnet != null && subnet.equals(contact.subnet)) {
         count++;
       }
     }

@@ -6,36 +6,38 @@ import dev.parley.libp2p.PeerId;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A peer that a lookup has heard of. */
+/** A peer in a lookup. */
 final class Candidate {
 
-  /** Who tells lies about a peer's addresses does not hide it from those told better. */
+  /**
+   * After a failure, addresses from other peers are tried too, so wrong ones cannot hide a peer.
+   */
   private static final int MAX_ATTEMPTS = 3;
 
-  /** More peers that tell the same add nothing. */
+  /** More sources aren't stored. */
   private static final int MAX_TELLERS = 4;
 
-  /** How many peers that a teller named may fail, if none answers, before it is doubted. */
+  /** A source is distrusted after so many of its peers have failed and none has answered. */
   private static final int PATIENCE = 4;
 
   final PeerId peer;
-  final Key key;
+  final KademliaKey key;
 
-  /** Which of the peers that the lookup began with led here. */
+  /** The disjoint path: the initial peer through which this one was found. */
   final int path;
 
-  /** Whether it stands in this node's own table, and so needs nobody's word. */
+  /** Whether it is in this node's own table, so no source is needed. */
   private final boolean known;
 
   State state = State.HEARD_OF;
-  IpNetwork neighbourhood;
-  private final List<Candidate> tellers = new ArrayList<>(1);
+  IpNetwork subnet;
+  private final List<Candidate> sources = new ArrayList<>(1);
   private List<Multiaddr> addresses;
   private int attempts;
   private int toldAndAnswered;
   private int toldAndFailed;
 
-  /** How far a lookup is with it. */
+  /** The progress of the query to this peer. */
   enum State {
     HEARD_OF,
     ASKED,
@@ -43,15 +45,15 @@ final class Candidate {
     FAILED
   }
 
-  Candidate(PeerAddresses told, Candidate teller, int path, IpNetwork neighbourhood) {
+  Candidate(PeerAddresses told, Candidate teller, int path, IpNetwork subnet) {
     this.peer = told.peer();
-    this.key = Key.of(peer);
+    this.key = KademliaKey.of(peer);
     this.addresses = told.addresses();
     this.path = path;
-    this.neighbourhood = neighbourhood;
+    this.subnet = subnet;
     this.known = teller == null;
     if (!known) {
-      tellers.add(teller);
+      sources.add(teller);
     }
   }
 
@@ -64,10 +66,10 @@ final class Candidate {
     attempts++;
   }
 
-  void answered(Asker.Answer answer, IpNetwork proven) {
+  void answered(PeerQuery.Answer answer, IpNetwork proven) {
     state = State.ANSWERED;
-    neighbourhood = proven;
-    tellers.forEach(teller -> teller.toldAndAnswered++);
+    subnet = proven;
+    sources.forEach(teller -> teller.toldAndAnswered++);
     if (answer.dialled()) {
       addresses = merged(List.of(answer.from().withoutPeer()), addresses);
     }
@@ -75,16 +77,16 @@ final class Candidate {
 
   void failed() {
     state = State.FAILED;
-    tellers.forEach(teller -> teller.toldAndFailed++);
+    sources.forEach(teller -> teller.toldAndFailed++);
   }
 
-  /** Somebody else told of it; a failure is tried again at the addresses that are new. */
+  /** Adds a source. If the peer had failed, it is tried again at the new addresses. */
   void toldAgain(PeerAddresses told, Candidate teller) {
-    if (tellers.contains(teller)) {
+    if (sources.contains(teller)) {
       return;
     }
-    if (!known && tellers.size() < MAX_TELLERS) {
-      tellers.add(teller);
+    if (!known && sources.size() < MAX_TELLERS) {
+      sources.add(teller);
     }
     boolean news = !addresses.containsAll(told.addresses());
     if (news && state == State.FAILED && attempts < MAX_ATTEMPTS) {
@@ -98,16 +100,16 @@ final class Candidate {
   private static List<Multiaddr> merged(List<Multiaddr> first, List<Multiaddr> then) {
     List<Multiaddr> all = new ArrayList<>(first);
     for (Multiaddr address : then) {
-      if (!all.contains(address) && all.size() < Message.MAX_ADDRESSES) {
+      if (!all.contains(address) && all.size() < KademliaMessage.MAX_ADDRESSES) {
         all.add(address);
       }
     }
     return List.copyOf(all);
   }
 
-  /** Whether only such peers told of it whose word has proven worthless. */
+  /** Whether all sources of this peer are distrusted. */
   boolean isDoubted() {
-    for (Candidate teller : tellers) {
+    for (Candidate teller : sources) {
       if (!teller.tellsLies()) {
         return false;
       }

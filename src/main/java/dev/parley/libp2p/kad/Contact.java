@@ -5,28 +5,28 @@ import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
 import java.util.List;
 
-/** A peer in the table, or one that waits for a place in it. */
+/** A peer in the routing table, or a candidate for it. */
 final class Contact {
 
   final PeerId peer;
-  final Key key;
+  final KademliaKey key;
 
-  /** Where its proven connection comes from; null where peers are not counted. */
-  final IpNetwork neighbourhood;
+  /** The subnet of its connection; null if that isn't limited. */
+  final IpNetwork subnet;
 
-  /** What it says of itself, not what others say. */
+  /** The addresses that the peer itself reported. */
   private List<Multiaddr> addresses;
 
-  /** Where this node has dialled it; null if it always came itself. */
+  /** The address at which this node reached it; null if it has only had inbound connections. */
   private Multiaddr reachedAt;
 
   private long seenAt;
   private long suspectSince = -1;
 
-  Contact(PeerId peer, IpNetwork neighbourhood, List<Multiaddr> addresses, long now) {
+  Contact(PeerId peer, IpNetwork subnet, List<Multiaddr> addresses, long now) {
     this.peer = peer;
-    this.key = Key.of(peer);
-    this.neighbourhood = neighbourhood;
+    this.key = KademliaKey.of(peer);
+    this.subnet = subnet;
     this.addresses = List.copyOf(addresses);
     this.seenAt = now;
   }
@@ -52,12 +52,12 @@ final class Contact {
     return seenAt;
   }
 
-  /** Whether it did not answer when it was asked last. */
+  /** Whether its last query failed. */
   boolean isSuspect() {
     return suspectSince >= 0;
   }
 
-  /** Since when it does not answer. */
+  /** When its queries began to fail. */
   long suspectSince() {
     return suspectSince;
   }

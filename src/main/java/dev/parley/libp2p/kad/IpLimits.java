@@ -1,20 +1,20 @@
 package dev.parley.libp2p.kad;
 
+import dev.parley.base.Records;
 import dev.parley.libp2p.IpNetwork;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * How many peers of one neighbourhood of the internet may stand in a routing table: ids cost
- * nothing, addresses do.
+ * Limits on the peers of one subnet in the routing table, against Sybil attacks: peer ids are free,
+ * IP addresses are not.
  *
- * @param ip4Prefix how many bits of an IPv4 address name its neighbourhood, usually 24 or 16
- * @param ip6Prefix how many bits of an IPv6 address do, usually 48 to 64
- * @param perBucket how many peers of a neighbourhood one bucket takes
- * @param perTable how many peers of a neighbourhood the whole table takes
- * @param perLookup how many peers of a neighbourhood a lookup asks and returns
- * @param exempt ranges such as {@code 10.0.0.0/8} that are not counted, because whoever can be
- *     there is trusted not to be many
+ * @param ip4Prefix the prefix length of an IPv4 subnet, usually 24 or 16
+ * @param ip6Prefix the prefix length of an IPv6 subnet, usually 48 to 64
+ * @param perBucket the most peers of a subnet in one bucket
+ * @param perTable the most peers of a subnet in the whole table
+ * @param perLookup the most peers of a subnet that a lookup asks and returns
+ * @param exempt ranges such as {@code 10.0.0.0/8} without limits
  */
 public record IpLimits(
     int ip4Prefix,
@@ -24,7 +24,7 @@ public record IpLimits(
     int perLookup,
     List<IpNetwork> exempt) {
 
-  /** Loopback, private networks and link-local ones: an attacker elsewhere has no such address. */
+  /** Loopback, private and link-local networks: a remote attacker has no address there. */
   private static final List<IpNetwork> LOCAL =
       networks(
           "127.0.0.0/8",
@@ -37,31 +37,32 @@ public record IpLimits(
           "fe80::/10");
 
   /**
-   * Two of a bucket's twenty and ten of a table's few hundred: whoever owns one network is heard,
-   * and outvoted.
+   * Two of the twenty peers in a bucket, ten of the few hundred in a table: the owner of one
+   * network stays a small minority.
    */
   public static final IpLimits DEFAULT = new IpLimits(24, 48, 2, 10, 5, LOCAL);
 
   public IpLimits {
     if (ip4Prefix < 1 || ip4Prefix > 32 || ip6Prefix < 1 || ip6Prefix > 64) {
-      throw new IllegalArgumentException("a neighbourhood has a prefix of 1 to 32 or 64 bits");
+      throw new IllegalArgumentException(
+          "a subnet's prefix has 1 to 32 bits (IPv4) or 1 to 64 bits (IPv6)");
     }
     if (perBucket < 1 || perTable < 1 || perLookup < 1) {
-      throw new IllegalArgumentException("a limit lets at least one peer in");
+      throw new IllegalArgumentException("a limit must be at least 1");
     }
     exempt = List.copyOf(exempt);
   }
 
   public IpLimits withPrefixes(int ip4Prefix, int ip6Prefix) {
-    return new IpLimits(ip4Prefix, ip6Prefix, perBucket, perTable, perLookup, exempt);
+    return Records.with(this, "ip4Prefix", ip4Prefix, "ip6Prefix", ip6Prefix);
   }
 
   public IpLimits withLimits(int perBucket, int perTable, int perLookup) {
-    return new IpLimits(ip4Prefix, ip6Prefix, perBucket, perTable, perLookup, exempt);
+    return Records.with(this, "perBucket", perBucket, "perTable", perTable, "perLookup", perLookup);
   }
 
   public IpLimits withExempt(List<IpNetwork> exempt) {
-    return new IpLimits(ip4Prefix, ip6Prefix, perBucket, perTable, perLookup, exempt);
+    return Records.with(this, "exempt", exempt);
   }
 
   private static List<IpNetwork> networks(String... networks) {

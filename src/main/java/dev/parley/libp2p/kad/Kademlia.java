@@ -12,24 +12,24 @@ import dev.parley.libp2p.StreamLimits;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** A node of a Kademlia network, on a host. Its methods are for the host's loop. */
+/** A Kademlia node (DHT) on a libp2p host. Its methods are for the host's loop. */
 public final class Kademlia {
 
-  /** A lookup of js-libp2p may have ten requests under way, each on its own stream. */
+  /** js-libp2p sends up to ten client in parallel, each on its own stream. */
   private static final StreamLimits STREAMS = new StreamLimits(32, 64);
 
   private final Host host;
   private final KademliaOptions options;
-  private final Key self;
-  private final Counters counters = new Counters();
+  private final KademliaKey self;
+  private final KademliaCounters counters = new KademliaCounters();
   private final RoutingTable table;
-  private final Neighbours neighbours;
-  private final Requests requests;
-  private final Service service;
-  private final Admissions admissions;
+  private final ClosestPeers closestPeers;
+  private final KademliaClient client;
+  private final KademliaServer server;
+  private final TableAdmission admission;
   private final Lookups lookups;
-  private final Entry entry;
-  private final Upkeep upkeep;
+  private final BootstrapDialer bootstrapDialer;
+  private final TableMaintenance maintenance;
   private final PeerListener listener = new Arrivals();
   private KademliaMode mode = KademliaMode.CLIENT;
   private boolean closed;
@@ -37,72 +37,72 @@ public final class Kademlia {
   private Kademlia(Host host, KademliaOptions options) {
     this.host = host;
     this.options = options;
-    self = Key.of(host.peerId());
+    self = KademliaKey.of(host.peerId());
     table = new RoutingTable(self, options.k(), options.ipLimits());
-    neighbours = new Neighbours(host, options.k());
-    Hearsay hearsay = new Hearsay(host.peerId(), options, counters);
-    Neighbourhoods neighbourhoods = new Neighbourhoods(options.ipLimits());
-    requests = new Requests(host, options, hearsay, counters);
+    closestPeers = new ClosestPeers(host, options.k());
+    ReportedAddresses hearsay = new ReportedAddresses(host.peerId(), options, counters);
+    SubnetCounts subnets = new SubnetCounts(options.ipLimits());
+    client = new KademliaClient(host, options, hearsay, counters);
     Responder responder = new Responder(host, options, table, hearsay);
-    service = new Service(host.loop(), options.requests(), responder, counters);
-    admissions =
-        new Admissions(
-            host, options, table, neighbourhoods, hearsay, this::ask, counters, this::tableChanged);
-    lookups = new Lookups(host, options, table, neighbourhoods, this::ask, counters);
-    entry = new Entry(host, table, this::connected);
-    upkeep = new Upkeep(host, options, table, lookups, entry, admissions);
+    server = new KademliaServer(host.loop(), options.requests(), responder, counters);
+    admission =
+        new TableAdmission(
+            host, options, table, subnets, hearsay, this::ask, counters, this::tableChanged);
+    lookups = new Lookups(host, options, table, subnets, this::ask, counters);
+    bootstrapDialer = new BootstrapDialer(host, table, this::connected);
+    maintenance = new TableMaintenance(host, options, table, lookups, bootstrapDialer, admission);
   }
 
-  /** Takes part from now on. */
+  /** Starts the node. */
   public static Kademlia start(Host host, KademliaOptions options) {
     Kademlia kademlia = new Kademlia(host, options);
     kademlia.mode(options.mode());
     host.addListener(kademlia.listener);
     List.copyOf(host.connections()).forEach(kademlia::connected);
-    kademlia.upkeep.start();
+    kademlia.maintenance.start();
     return kademlia;
   }
 
   /**
-   * Looks for the k peers closest to a key; only such as answered are found, nearest first. Other
-   * implementations expect the name of a peer, which is a multihash.
+   * Finds the k peers closest to a key, the closest first. Only peers that answered are returned.
+   * Other implementations expect a peer id (a multihash) as the key.
    */
   public Future<List<PeerAddresses>> closest(byte[] key) {
     return lookups.closest(key.clone());
   }
 
-  /** Looks for the k peers closest to a peer, which is one of them if it answers. */
+  /** Finds the k peers closest to a peer, including the peer itself if it answers. */
   public Future<List<PeerAddresses>> closest(PeerId peer) {
     return lookups.closest(peer.bytes());
   }
 
   /**
-   * Looks for a peer until it is connected, or nobody knows more: then the answer is what was said
-   * of it, or {@link Reason#UNREACHABLE} if that is nothing.
+   * Finds a peer and connects to it. If that fails, the result has the addresses that others
+   * reported; it fails with {@link Reason#UNREACHABLE} if there are none.
    */
   public Future<PeerAddresses> find(PeerId peer) {
     return lookups.find(peer);
   }
 
   /**
-   * Enters the network through peers at known addresses, trying again until one answers.
+   * Joins the network through bootstrap peers, and retries until one answers.
    *
-   * @return done when this node has found its neighbours
+   * @return completes when this node has found its closest peers
    */
   public Future<Void> bootstrap(List<Multiaddr> seeds) {
-    return upkeep.bootstrap(seeds);
+    return maintenance.bootstrap(seeds);
   }
 
-  /** Looks up this node itself and what has not been looked up for long. */
+  /** Refreshes the table: looks up this node's own id and old buckets. */
   public Future<Void> refresh() {
-    return upkeep.refresh();
+    return maintenance.refresh();
   }
 
   public int tableSize() {
     return table.size();
   }
 
-  /** The peers in the table that answered when they were asked last, the nearest first. */
+  /** The peers in the table whose last query succeeded, the closest first. */
   public List<PeerAddresses> peers() {
     return table.closest(self, Integer.MAX_VALUE, contact -> !contact.isSuspect()).stream()
         .map(contact -> new PeerAddresses(contact.peer, contact.addresses()))
@@ -113,14 +113,14 @@ public final class Kademlia {
     return mode;
   }
 
-  /** Begins or stops to answer others. */
+  /** Switches between server (answers others) and client. */
   public void mode(KademliaMode mode) {
     if (this.mode == mode || closed) {
       return;
     }
     this.mode = mode;
     if (mode == KademliaMode.SERVER) {
-      host.handle(options.protocol(), STREAMS, service::serve);
+      host.handle(options.protocol(), STREAMS, server::serve);
     } else {
       host.unhandle(options.protocol());
     }
@@ -130,45 +130,45 @@ public final class Kademlia {
     return counters.snapshot();
   }
 
-  /** Answers and asks no more; what is under way fails. */
+  /** Stops the node; running lookups fail. */
   public void close() {
     mode(KademliaMode.CLIENT);
     closed = true;
     host.removeListener(listener);
-    upkeep.close();
-    requests.close();
+    maintenance.close();
+    client.close();
     lookups.close();
-    neighbours.release();
+    closestPeers.release();
   }
 
-  /** Asks a peer, and keeps the table's books. */
-  private Future<Asker.Answer> ask(PeerAddresses peer, byte[] name) {
+  /** Sends a query to a peer, and updates the table by the result. */
+  private Future<PeerQuery.Answer> ask(PeerAddresses peer, byte[] name) {
     Contact contact = table.get(peer.peer());
     boolean answersUsually = contact != null && !contact.isSuspect();
-    return requests
+    return client
         .ask(peer, answersUsually ? contact.reachedAt() : null, name)
-        .onSuccess(answer -> admissions.answered(peer.peer()))
+        .onSuccess(answer -> admission.answered(peer.peer()))
         .onFailure(cause -> failed(peer.peer(), cause));
   }
 
   private void failed(PeerId peer, Throwable cause) {
     boolean ownLimit = cause instanceof Libp2pException e && e.reason() == Reason.LIMIT;
     if (!closed && !ownLimit) {
-      admissions.failed(peer);
+      admission.failed(peer);
     }
   }
 
   private void connected(Connection connection) {
     PeerInfo info = connection.info();
     if (info != null && !closed) {
-      admissions.identified(connection, info);
+      admission.identified(connection, info);
     }
   }
 
   private void tableChanged() {
     if (!closed) {
-      neighbours.update(table, self);
-      upkeep.tableChanged();
+      closestPeers.update(table, self);
+      maintenance.tableChanged();
     }
   }
 
@@ -176,12 +176,12 @@ public final class Kademlia {
 
     @Override
     public void identified(Connection connection, PeerInfo info) {
-      admissions.identified(connection, info);
+      admission.identified(connection, info);
     }
 
     @Override
     public void disconnected(PeerId peer) {
-      admissions.disconnected(peer);
+      admission.disconnected(peer);
     }
   }
 }

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.kad;
 
-/** Whether a node answers others, and is therefore told to them, or only asks. */
+/** Servers answer queries and are in others' routing tables; clients only ask. */
 public enum KademliaMode {
   CLIENT,
   SERVER

@@ -1,16 +1,18 @@
 package dev.parley.libp2p.kad;
 
+import dev.parley.base.Records;
+
 /**
- * How a node takes part in Kademlia. The defaults suit a network of up to a million nodes.
+ * Options of a Kademlia node. The defaults suit a network of up to a million nodes.
  *
- * @param protocol the protocol's id; networks with different ids do not see each other
+ * @param protocol the protocol's id; networks with different ids are separate
  * @param mode whether this node answers others
- * @param k how many peers a bucket holds, an answer tells and a lookup finds
- * @param lookups what a lookup may cost
- * @param requests how often peers may ask this node
- * @param ipLimits how many peers of one neighbourhood of the internet the table takes
- * @param refreshMillis how often what nobody looked up is looked up anyway
- * @param shareLocalAddresses whether private addresses are told to, and taken from, public peers
+ * @param k the size of a bucket, of a response and of a lookup's result
+ * @param lookups limits of a lookup
+ * @param requests the rate limit for requests of peers
+ * @param ipLimits limits for peers of one subnet
+ * @param refreshMillis how often unused buckets are refreshed
+ * @param shareLocalAddresses whether private addresses are exchanged with public peers
  */
 public record KademliaOptions(
     String protocol,
@@ -22,7 +24,7 @@ public record KademliaOptions(
     long refreshMillis,
     boolean shareLocalAddresses) {
 
-  /** k as the specification has it. */
+  /** k is the value of the specification. */
   public static final KademliaOptions DEFAULT =
       new KademliaOptions(
           "/p2p-mes/kad/1.0.0",
@@ -41,48 +43,35 @@ public record KademliaOptions(
       throw new IllegalArgumentException("k is 1 to 100");
     }
     if (refreshMillis < 1_000 || refreshMillis > LONGEST_REFRESH_MILLIS) {
-      throw new IllegalArgumentException(
-          "a refresh comes once a second at most, once a week at least");
+      throw new IllegalArgumentException("the refresh interval is 1 second to 1 week");
     }
   }
 
   public KademliaOptions withProtocol(String protocol) {
-    return new KademliaOptions(
-        protocol, mode, k, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
+    return Records.with(this, "protocol", protocol);
   }
 
   public KademliaOptions withMode(KademliaMode mode) {
-    return new KademliaOptions(
-        protocol, mode, k, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
-  }
-
-  public KademliaOptions withK(int k) {
-    return new KademliaOptions(
-        protocol, mode, k, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
+    return Records.with(this, "mode", mode);
   }
 
   public KademliaOptions withLookups(LookupLimits lookups) {
-    return new KademliaOptions(
-        protocol, mode, k, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
+    return Records.with(this, "lookups", lookups);
   }
 
   public KademliaOptions withRequests(RequestRate requests) {
-    return new KademliaOptions(
-        protocol, mode, k, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
+    return Records.with(this, "requests", requests);
   }
 
   public KademliaOptions withIpLimits(IpLimits ipLimits) {
-    return new KademliaOptions(
-        protocol, mode, k, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
+    return Records.with(this, "ipLimits", ipLimits);
   }
 
   public KademliaOptions withRefreshMillis(long refreshMillis) {
-    return new KademliaOptions(
-        protocol, mode, k, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
+    return Records.with(this, "refreshMillis", refreshMillis);
   }
 
   public KademliaOptions withShareLocalAddresses(boolean shareLocalAddresses) {
-    return new KademliaOptions(
-        protocol, mode, k, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
+    return Records.with(this, "shareLocalAddresses", shareLocalAddresses);
   }
 }

@@ -1,17 +1,18 @@
 package dev.parley.libp2p.kad;
 
 /**
- * What a node has done in Kademlia since it started.
+ * Counters of a Kademlia node since its start.
  *
- * @param lookups lookups that were begun
- * @param queries requests that were sent
- * @param failedQueries requests without a good answer
- * @param answers requests that were answered
- * @param refusedRequests requests and streams of peers that asked too much or broke the rules
+ * @param lookups started lookups
+ * @param queries sent requests
+ * @param failedQueries failed requests
+ * @param answers answered requests
+ * @param refusedRequests requests and streams refused by the rate limit or as malformed
  * @param sentBytes bytes of messages sent
  * @param receivedBytes bytes of messages received
- * @param ignoredPeers peers in answers that were left aside: too many, unusable, this node itself
- * @param refusedPeers peers kept out of the table by the limits of their neighbourhood
+ * @param ignoredPeers ignored peers in responses: too many, without usable addresses, or this node
+ *     itself
+ * @param refusedPeers peers kept out of the table by the subnet limits
  */
 public record KademliaStats(
     long lookups,

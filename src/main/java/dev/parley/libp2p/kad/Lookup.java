@@ -9,21 +9,22 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Looks for the peers closest to a key: kad-dht, section "Peer routing". It ends when the k closest
- * that may count have answered, and by deadline or the number of queries whatever happens.
+ * An iterative lookup of the peers closest to a key (kad-dht, section "Peer routing"). It ends when
+ * the k closest eligible peers have answered, at its deadline, or after a maximum number of
+ * queries.
  */
 final class Lookup {
 
-  /** A peer that takes longer is waited for, but not alone. */
+  /** After this time another peer is asked in parallel to a slow one. */
   private static final long SLOW_MILLIS = 1_500;
 
-  /** How many times α may be asked at a time when many are slow. */
+  /** The parallelism may grow to this multiple of α while peers are slow. */
   private static final int HURRY = 3;
 
   private final Loop loop;
   private final LookupLimits limits;
-  private final Neighbourhoods neighbourhoods;
-  private final Asker asker;
+  private final SubnetCounts subnets;
+  private final PeerQuery peers;
   private final byte[] name;
   private final BooleanSupplier isFound;
   private final Shortlist shortlist;
@@ -35,32 +36,33 @@ final class Lookup {
   private boolean done;
 
   /**
-   * @param name what to look for, which everybody is asked for
-   * @param isFound whether it may end early; asked after every answer and failure
+   * @param name the peer id or name to look up
+   * @param isFound tells whether the lookup may end early; checked after every query
    */
   Lookup(
       Loop loop,
       KademliaOptions options,
-      Neighbourhoods neighbourhoods,
-      Asker asker,
+      SubnetCounts subnets,
+      PeerQuery peers,
       byte[] name,
       BooleanSupplier isFound) {
     this.loop = loop;
     this.limits = options.lookups();
-    this.neighbourhoods = neighbourhoods;
-    this.asker = asker;
+    this.subnets = subnets;
+    this.peers = peers;
     this.name = name;
     this.isFound = isFound;
-    this.shortlist = new Shortlist(Key.of(name), options.k(), options.ipLimits().perLookup());
+    this.shortlist =
+        new Shortlist(KademliaKey.of(name), options.k(), options.ipLimits().perLookup());
     this.deadline = loop.schedule(limits.totalMillis(), this::finish);
   }
 
-  /** Asks, beginning with peers of this node's own table. */
+  /** Starts with peers of this node's own table. */
   Future<List<Candidate>> run(List<Contact> known) {
     int path = 0;
     for (Contact contact : known) {
       PeerAddresses whereabouts = new PeerAddresses(contact.peer, contact.addresses());
-      shortlist.add(new Candidate(whereabouts, null, path++, contact.neighbourhood));
+      shortlist.add(new Candidate(whereabouts, null, path++, contact.subnet));
     }
     proceed();
     return result.future();
@@ -70,17 +72,17 @@ final class Lookup {
     return queries;
   }
 
-  /** How many peers it remembers. */
+  /** The number of known candidates. */
   int size() {
     return shortlist.size();
   }
 
-  /** The candidate with a key, whether it answered or not; null if nobody told of it. */
-  Candidate candidate(Key key) {
+  /** The candidate with a key; null if it is unknown. */
+  Candidate candidate(KademliaKey key) {
     return shortlist.get(key);
   }
 
-  /** Ends with what has been found so far. */
+  /** Ends the lookup with the current result. */
   void finish() {
     if (!done) {
       done = true;
@@ -121,19 +123,19 @@ final class Lookup {
     candidate.asked();
     Query query = new Query(candidate);
     query.slowness = loop.schedule(SLOW_MILLIS, query::isSlow);
-    asker.ask(candidate.whereabouts(), name).onComplete(query::ended);
+    peers.ask(candidate.whereabouts(), name).onComplete(query::ended);
   }
 
   private void hear(PeerAddresses told, Candidate teller) {
-    Candidate known = shortlist.get(Key.of(told.peer()));
+    Candidate known = shortlist.get(KademliaKey.of(told.peer()));
     if (known != null) {
       known.toldAgain(told, teller);
       return;
     }
-    shortlist.add(new Candidate(told, teller, teller.path, neighbourhoods.of(told.addresses())));
+    shortlist.add(new Candidate(told, teller, teller.path, subnets.of(told.addresses())));
   }
 
-  /** One peer that is being asked. */
+  /** A query in progress. */
   private final class Query {
 
     private final Candidate candidate;
@@ -150,7 +152,7 @@ final class Lookup {
       proceed();
     }
 
-    private void ended(AsyncResult<Asker.Answer> outcome) {
+    private void ended(AsyncResult<PeerQuery.Answer> outcome) {
       slowness.cancel();
       inFlight--;
       slow -= late ? 1 : 0;
@@ -158,13 +160,13 @@ final class Lookup {
         return;
       }
       if (outcome.succeeded()) {
-        Asker.Answer answer = outcome.result();
-        candidate.answered(answer, neighbourhoods.of(answer.from()));
+        PeerQuery.Answer answer = outcome.result();
+        candidate.answered(answer, subnets.of(answer.from()));
         answer.closer().forEach(told -> hear(told, candidate));
       } else {
         candidate.failed();
       }
-      // Not in the middle of the caller's own loop over candidates, should this be at once.
+      // Deferred, since the query may fail at once, inside the loop over the candidates.
       loop.execute(Lookup.this::proceed);
     }
   }

@@ -16,26 +16,26 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/** The lookups of a node, a few at a time. */
+/** Runs the lookups of a node; a limited number in parallel, the others wait in a queue. */
 final class Lookups {
 
   /**
-   * Each remembers at most 160 peers that wait and 120 that were asked, with 16 addresses each:
-   * about 2 MiB in the hands of liars, some 100 KiB otherwise.
+   * A lookup stores at most 280 peers with 16 addresses each: up to 2 MiB if peers are hostile,
+   * about 100 KiB otherwise.
    */
   private static final int PARALLELISM = 8;
 
   private static final int MAX_WAITING = 256;
 
-  /** How many times k contacts a lookup begins with: the farther ones stand in for the dead. */
+  /** A lookup begins with this multiple of k contacts, since some may be offline. */
   private static final int SPARE_BEGINNINGS = 2;
 
   private final Host host;
   private final KademliaOptions options;
   private final RoutingTable table;
-  private final Neighbourhoods neighbourhoods;
-  private final Asker asker;
-  private final Counters counters;
+  private final SubnetCounts subnets;
+  private final PeerQuery query;
+  private final KademliaCounters counters;
   private final Set<Lookup> running = new LinkedHashSet<>();
   private final Deque<Waiting> waiting = new ArrayDeque<>();
   private boolean closed;
@@ -46,14 +46,14 @@ final class Lookups {
       Host host,
       KademliaOptions options,
       RoutingTable table,
-      Neighbourhoods neighbourhoods,
-      Asker asker,
-      Counters counters) {
+      SubnetCounts subnets,
+      PeerQuery query,
+      KademliaCounters counters) {
     this.host = host;
     this.options = options;
     this.table = table;
-    this.neighbourhoods = neighbourhoods;
-    this.asker = asker;
+    this.subnets = subnets;
+    this.query = query;
     this.counters = counters;
   }
 
@@ -72,7 +72,7 @@ final class Lookups {
     }
     byte[] name = peer.bytes();
     Lookup lookup = lookup(name, () -> host.connection(peer) != null);
-    return run(lookup, name).compose(found -> found(peer, lookup.candidate(Key.of(name))));
+    return run(lookup, name).compose(found -> found(peer, lookup.candidate(KademliaKey.of(name))));
   }
 
   private Future<PeerAddresses> found(PeerId peer, Candidate candidate) {
@@ -85,7 +85,7 @@ final class Lookups {
         : Future.succeededFuture(new PeerAddresses(peer, said));
   }
 
-  /** Where a connected peer lives; the address that was dialled comes first. */
+  /** The addresses of a connected peer, the dialled one first. */
   private PeerAddresses connected(PeerId peer, List<Multiaddr> said) {
     Connection connection = host.connection(peer);
     Set<Multiaddr> addresses = new LinkedHashSet<>();
@@ -98,7 +98,7 @@ final class Lookups {
   }
 
   private Lookup lookup(byte[] name, BooleanSupplier isFound) {
-    return new Lookup(host.loop(), options, neighbourhoods, asker, name, isFound);
+    return new Lookup(host.loop(), options, subnets, query, name, isFound);
   }
 
   private Future<List<Candidate>> run(Lookup lookup, byte[] name) {
@@ -106,7 +106,7 @@ final class Lookups {
       return Future.failedFuture(new Libp2pException(Reason.CLOSED, "Kademlia is closed"));
     }
     if (waiting.size() >= MAX_WAITING) {
-      return Future.failedFuture(new Libp2pException(Reason.LIMIT, "too many lookups wait"));
+      return Future.failedFuture(new Libp2pException(Reason.LIMIT, "too many lookups are waiting"));
     }
     Waiting last = new Waiting(lookup, name, Promise.promise());
     waiting.add(last);
@@ -119,12 +119,12 @@ final class Lookups {
       Waiting next = waiting.remove();
       counters.lookups++;
       running.add(next.lookup);
-      next.lookup.run(beginning(Key.of(next.name))).onSuccess(found -> ended(next, found));
+      next.lookup.run(beginning(KademliaKey.of(next.name))).onSuccess(found -> ended(next, found));
     }
   }
 
-  /** The nearest contacts that answer, and if these are few, those that did not of late. */
-  private List<Contact> beginning(Key target) {
+  /** The closest contacts; failing ones only if there are few others. */
+  private List<Contact> beginning(KademliaKey target) {
     table.bucket(target, host.loop().now()).lookedUp(host.loop().now());
     int enough = SPARE_BEGINNINGS * options.k();
     List<Contact> known = table.closest(target, enough, contact -> !contact.isSuspect());

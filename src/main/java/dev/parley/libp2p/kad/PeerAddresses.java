@@ -4,7 +4,7 @@ import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
 import java.util.List;
 
-/** A peer, and where it is said to live; addresses come without {@code /p2p/…}. */
+/** A peer with its reported addresses, without {@code /p2p/…}. */
 public record PeerAddresses(PeerId peer, List<Multiaddr> addresses) {
 
   public PeerAddresses {

@@ -1,18 +1,18 @@
 package dev.parley.libp2p.kad;
 
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.Malformed;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PeerInfo;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Answers requests out of the table. */
+/** Answers requests from the routing table. */
 final class Responder {
 
-  /** Type, and what the length of a message and of each peer in it takes at most. */
+  /** The most bytes of the type and length fields. */
   private static final int MESSAGE_OVERHEAD = 8;
 
   private static final int PEER_OVERHEAD = 4 + 2 + PeerId.MAX_LENGTH + 2;
@@ -23,35 +23,38 @@ final class Responder {
   private final Host host;
   private final KademliaOptions options;
   private final RoutingTable table;
-  private final Hearsay hearsay;
+  private final ReportedAddresses reported;
   private final int addressBytesPerPeer;
 
-  Responder(Host host, KademliaOptions options, RoutingTable table, Hearsay hearsay) {
+  Responder(Host host, KademliaOptions options, RoutingTable table, ReportedAddresses reported) {
     this.host = host;
     this.options = options;
     this.table = table;
-    this.hearsay = hearsay;
+    this.reported = reported;
     this.addressBytesPerPeer =
-        (Message.MAX_WRITTEN - MESSAGE_OVERHEAD) / options.k() - PEER_OVERHEAD;
+        (KademliaMessage.MAX_WRITTEN - MESSAGE_OVERHEAD) / options.k() - PEER_OVERHEAD;
   }
 
-  /** Values and providers are not kept here; whoever looks for them is told who may have them. */
-  Message answer(Message request, Connection asker) {
-    List<Message.Peer> closer =
+  /**
+   * Answers with closer peers. This node stores no values and providers; requests for them get
+   * closer peers too.
+   */
+  KademliaMessage answer(KademliaMessage request, Connection asker) {
+    List<KademliaMessage.Peer> closer =
         switch (request.type()) {
           case FIND_NODE, GET_VALUE, GET_PROVIDERS -> closer(request.key(), asker);
           default -> List.of();
         };
-    return Message.answer(request.type(), closer);
+    return KademliaMessage.answer(request.type(), closer);
   }
 
-  private List<Message.Peer> closer(byte[] name, Connection asker) {
-    List<Message.Peer> told = new ArrayList<>();
+  private List<KademliaMessage.Peer> closer(byte[] name, Connection asker) {
+    List<KademliaMessage.Peer> told = new ArrayList<>();
     PeerId wanted = peer(name);
     tellWanted(wanted, asker, told);
     List<Contact> nearest =
         table.closest(
-            Key.of(name),
+            KademliaKey.of(name),
             options.k(),
             contact ->
                 !contact.isSuspect()
@@ -63,8 +66,8 @@ final class Responder {
     return told.subList(0, Math.min(told.size(), options.k()));
   }
 
-  /** The peer that is asked for: this node, one in the table, or any that is connected. */
-  private void tellWanted(PeerId wanted, Connection asker, List<Message.Peer> told) {
+  /** Adds the requested peer itself, if this node knows it. */
+  private void tellWanted(PeerId wanted, Connection asker, List<KademliaMessage.Peer> told) {
     if (wanted == null || wanted.equals(asker.remotePeer())) {
       return;
     }
@@ -78,16 +81,17 @@ final class Responder {
     if (contact != null) {
       tell(wanted, contact.addresses(), asker, told);
     } else if (info != null) {
-      List<Multiaddr> said = hearsay.dialable(wanted, info.addresses(), connection.remoteAddress());
+      List<Multiaddr> said =
+          reported.dialable(wanted, info.addresses(), connection.remoteAddress());
       tell(wanted, said, asker, told);
     }
   }
 
   private void tell(
-      PeerId peer, List<Multiaddr> addresses, Connection asker, List<Message.Peer> told) {
+      PeerId peer, List<Multiaddr> addresses, Connection asker, List<KademliaMessage.Peer> told) {
     List<Multiaddr> fitting = new ArrayList<>();
     int room = addressBytesPerPeer;
-    for (Multiaddr address : hearsay.tellable(addresses, asker.remoteAddress())) {
+    for (Multiaddr address : reported.tellable(addresses, asker.remoteAddress())) {
       room -= address.encoded().length + ADDRESS_OVERHEAD;
       if (room < 0) {
         break;
@@ -95,7 +99,7 @@ final class Responder {
       fitting.add(address);
     }
     if (!fitting.isEmpty()) {
-      told.add(new Message.Peer(peer, fitting, host.connection(peer) != null));
+      told.add(new KademliaMessage.Peer(peer, fitting, host.connection(peer) != null));
     }
   }
 

@@ -11,36 +11,36 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The peers that a node knows, many of those near to it and few of those far away. It only keeps
- * the books: whoever adds a contact has had an answer from it.
+ * The Kademlia routing table: many contacts close to this node, few far away. Only peers that have
+ * answered a query are added.
  *
- * <p>There are 256 buckets of k contacts, of which a network of n nodes fills about log2(n/k); so a
- * million nodes make about 320 contacts, and whoever could forge keys for all buckets gets 5120.
+ * <p>There are 256 buckets of k contacts; a network of n nodes fills about log2(n/k) of them. So a
+ * million nodes give about 320 contacts; the maximum is 5120.
  */
 final class RoutingTable {
 
-  private final Key self;
+  private final KademliaKey self;
   private final int k;
   private final IpLimits limits;
-  private final Bucket[] buckets = new Bucket[Key.BITS];
+  private final Bucket[] buckets = new Bucket[KademliaKey.BITS];
   private final Map<PeerId, Contact> contacts = new LinkedHashMap<>();
-  private final Map<IpNetwork, Integer> crowds = new LinkedHashMap<>();
+  private final Map<IpNetwork, Integer> perSubnet = new LinkedHashMap<>();
 
-  /** What would become of a peer that wants a place. */
+  /** The result of adding a peer. */
   enum Place {
-    /** It has one. */
+    /** It is in the table already. */
     TAKEN,
-    /** There is one, or one whose owner does not answer. */
+    /** There is a free place, or one of a failing contact. */
     FREE,
-    /** Its bucket is full of peers that answered. */
+    /** Its bucket is full. */
     FULL,
-    /** Too many from its neighbourhood are here. */
+    /** The limit of its subnet is reached. */
     CROWDED,
     /** It is this node. */
     NONE
   }
 
-  RoutingTable(Key self, int k, IpLimits limits) {
+  RoutingTable(KademliaKey self, int k, IpLimits limits) {
     this.self = self;
     this.k = k;
     this.limits = limits;
@@ -59,21 +59,21 @@ final class RoutingTable {
     return contacts.get(peer);
   }
 
-  /** The bucket for a key, made where there is none. */
-  Bucket bucket(Key key, long now) {
-    int index = Math.min(self.sharedPrefix(key), Key.BITS - 1);
+  /** The bucket of a key; it is created if necessary. */
+  Bucket bucket(KademliaKey key, long now) {
+    int index = Math.min(self.sharedPrefix(key), KademliaKey.BITS - 1);
     if (buckets[index] == null) {
       buckets[index] = new Bucket(k, limits.perBucket(), now);
     }
     return buckets[index];
   }
 
-  /** The bucket of peers that share so many bits with this node; null if nobody needed it yet. */
+  /** The bucket with a number of common leading bits; null if it was never used. */
   Bucket bucketAt(int sharedPrefix) {
     return buckets[sharedPrefix];
   }
 
-  Place placeFor(PeerId peer, Key key, IpNetwork neighbourhood, long now) {
+  Place placeFor(PeerId peer, KademliaKey key, IpNetwork subnet, long now) {
     if (key.equals(self)) {
       return Place.NONE;
     }
@@ -81,21 +81,20 @@ final class RoutingTable {
       return Place.TAKEN;
     }
     Bucket bucket = bucket(key, now);
-    if (isCrowded(bucket, neighbourhood)) {
+    if (isCrowded(bucket, subnet)) {
       return Place.CROWDED;
     }
     return bucket.isFull() && bucket.worstSuspect() == null ? Place.FULL : Place.FREE;
   }
 
-  private boolean isCrowded(Bucket bucket, IpNetwork neighbourhood) {
-    return neighbourhood != null
-        && (bucket.isCrowded(neighbourhood)
-            || crowds.getOrDefault(neighbourhood, 0) >= limits.perTable());
+  private boolean isCrowded(Bucket bucket, IpNetwork subnet) {
+    return subnet != null
+        && (bucket.isCrowded(subnet) || perSubnet.getOrDefault(subnet, 0) >= limits.perTable());
   }
 
-  /** Gives a contact its place, if there is one; a contact that fails longest makes room. */
+  /** Adds a contact if there is room; a failing contact may be replaced. */
   boolean add(Contact contact, long now) {
-    if (placeFor(contact.peer, contact.key, contact.neighbourhood, now) != Place.FREE) {
+    if (placeFor(contact.peer, contact.key, contact.subnet, now) != Place.FREE) {
       return false;
     }
     Bucket bucket = bucket(contact.key, now);
@@ -104,8 +103,8 @@ final class RoutingTable {
     }
     bucket.add(contact);
     contacts.put(contact.peer, contact);
-    if (contact.neighbourhood != null) {
-      crowds.merge(contact.neighbourhood, 1, Integer::sum);
+    if (contact.subnet != null) {
+      perSubnet.merge(contact.subnet, 1, Integer::sum);
     }
     return true;
   }
@@ -121,19 +120,18 @@ final class RoutingTable {
       return;
     }
     buckets[self.sharedPrefix(contact.key)].remove(contact);
-    if (contact.neighbourhood != null) {
-      crowds.computeIfPresent(contact.neighbourhood, (where, n) -> n == 1 ? null : n - 1);
+    if (contact.subnet != null) {
+      perSubnet.computeIfPresent(contact.subnet, (where, n) -> n == 1 ? null : n - 1);
     }
   }
 
-  /** The nearest contacts to a key among those that pass, the nearest first. */
-  List<Contact> closest(Key key, int count, Predicate<Contact> passes) {
+  /** The contacts closest to a key that match a predicate, the closest first. */
+  List<Contact> closest(KademliaKey key, int count, Predicate<Contact> passes) {
     List<Contact> found = new ArrayList<>();
-    int home = Math.min(self.sharedPrefix(key), Key.BITS - 1);
-    // Whoever shares more bits with the key than this node does is in its bucket; those nearer to
-    // this node differ from the key there, and all others differ earlier.
+    int home = Math.min(self.sharedPrefix(key), KademliaKey.BITS - 1);
+    // The key's own bucket is the closest, then those closer to this node, then the farther ones.
     addNearest(key, count, passes, home, home, found);
-    addNearest(key, count, passes, home + 1, Key.BITS - 1, found);
+    addNearest(key, count, passes, home + 1, KademliaKey.BITS - 1, found);
     for (int i = home - 1; i >= 0 && found.size() < count; i--) {
       addNearest(key, count, passes, i, i, found);
     }
@@ -141,7 +139,12 @@ final class RoutingTable {
   }
 
   private void addNearest(
-      Key key, int count, Predicate<Contact> passes, int from, int to, List<Contact> found) {
+      KademliaKey key,
+      int count,
+      Predicate<Contact> passes,
+      int from,
+      int to,
+      List<Contact> found) {
     List<Contact> here = new ArrayList<>();
     for (int i = from; i <= to && found.size() < count; i++) {
       for (Contact contact : buckets[i] == null ? List.<Contact>of() : buckets[i].contacts()) {

@@ -11,20 +11,19 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The peers that a lookup has heard of, the nearest to its target first. The front of it are the k
- * nearest that may still count: not failed, not named by liars only, and not too many from one
- * neighbourhood.
+ * The candidates of a lookup, the closest first. Its front are the k closest eligible ones: not
+ * failed, not only from distrusted sources, and not too many from one subnet.
  */
 final class Shortlist {
 
-  /** How many times k peers may wait to be asked. The rest is far away. */
+  /** At most this multiple of k candidates wait for a query. */
   private static final int DEPTH = 8;
 
   private final int k;
   private final int perNeighbourhood;
-  private final NavigableMap<Key, Candidate> candidates;
+  private final NavigableMap<KademliaKey, Candidate> candidates;
 
-  Shortlist(Key target, int k, int perNeighbourhood) {
+  Shortlist(KademliaKey target, int k, int perNeighbourhood) {
     this.k = k;
     this.perNeighbourhood = perNeighbourhood;
     this.candidates = new TreeMap<>(target::compareDistances);
@@ -34,12 +33,12 @@ final class Shortlist {
     return candidates.size();
   }
 
-  /** The candidate that has been heard of before; null if there is none. */
-  Candidate get(Key key) {
+  /** The candidate with a key; null if there is none. */
+  Candidate get(KademliaKey key) {
     return candidates.get(key);
   }
 
-  /** Takes in somebody new; the farthest that waits makes room. */
+  /** Adds a candidate; if the list is full, the farthest one is removed. */
   void add(Candidate candidate) {
     candidates.put(candidate.key, candidate);
     if (countWaiting() > DEPTH * k) {
@@ -64,7 +63,10 @@ final class Shortlist {
     }
   }
 
-  /** Whom to ask next: the nearest on that path on which fewest are being asked; null if nobody. */
+  /**
+   * The next candidate to query: the closest one on the path with the fewest running queries; null
+   * if there is none.
+   */
   Candidate next() {
     List<Candidate> front = front();
     Candidate next = null;
@@ -89,7 +91,7 @@ final class Shortlist {
     return asked;
   }
 
-  /** Whether nobody in front is left to answer. */
+  /** Whether all candidates in the front have answered. */
   boolean isComplete() {
     for (Candidate candidate : front()) {
       if (candidate.state != State.ANSWERED) {
@@ -99,7 +101,7 @@ final class Shortlist {
     return true;
   }
 
-  /** The nearest of those that answered. */
+  /** The closest candidates that answered. */
   List<Candidate> answered() {
     return front(candidate -> candidate.state == State.ANSWERED);
   }
@@ -123,7 +125,7 @@ final class Shortlist {
       if (front.size() == k) {
         break;
       }
-      if (passes.test(candidate) && !isCrowded(candidate.neighbourhood, crowds)) {
+      if (passes.test(candidate) && !isCrowded(candidate.subnet, crowds)) {
         front.add(candidate);
       }
     }

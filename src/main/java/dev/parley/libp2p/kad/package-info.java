@@ -1,5 +1,5 @@
 /**
- * Kademlia: finds peers in a network that nobody knows as a whole, by asking peers for peers that
- * are closer to a key. What peers say is hearsay until whoever is named has answered itself.
+ * Kademlia: finds peers in a large network by asking peers for others that are closer to a key. A
+ * reported peer is trusted only after it has answered itself.
  */
 package dev.parley.libp2p.kad;

@@ -1,2 +1,2 @@
-/** Signatures of the two kinds of keys, and the files that keys live in. */
+/** Signatures for each type of key, and the key files. */
 package dev.parley.libp2p.keys;

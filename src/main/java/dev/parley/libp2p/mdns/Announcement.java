@@ -1,25 +1,27 @@
 package dev.parley.libp2p.mdns;
 
-import dev.parley.libp2p.Malformed;
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
-import dev.parley.libp2p.mdns.DnsPacket.Resource;
+import io.netty.handler.codec.dns.DnsRecord;
+import io.netty.util.NetUtil;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
- * What a packet says of one peer.
+ * The addresses of one peer in an mDNS packet.
  *
- * @param ttlSeconds 0 if the peer says goodbye
+ * @param ttlSeconds 0 if the peer is leaving
  */
 record Announcement(PeerId peer, List<Multiaddr> addresses, long ttlSeconds) {
 
   static final int MAX_ADDRESSES = 16;
 
-  /** A packet is about the peer that sent it; some speak for a few on one machine. */
+  /** A packet is usually about its sender; some programs announce a few peers on one machine. */
   static final int MAX_PEERS = 4;
 
   private static final String PREFIX = "dnsaddr=";
@@ -28,28 +30,40 @@ record Announcement(PeerId peer, List<Multiaddr> addresses, long ttlSeconds) {
     addresses = List.copyOf(addresses);
   }
 
-  /** What is announced, as a packet. */
+  /**
+   * Writes an announcement: libp2p reads the texts. Resolvers such as that of go-libp2p also want
+   * to know the host and its IP addresses, and of several text records they take only one.
+   */
   static DnsPacket packet(
       String service, String peerName, PeerId peer, List<Multiaddr> addresses, long ttlSeconds) {
     String name = peerName + "." + service;
-    List<Resource> records = new ArrayList<>();
-    records.add(Resource.pointer(service, name, ttlSeconds));
-    for (Multiaddr address : addresses) {
-      String text = PREFIX + address.withPeer(peer);
-      if (text.length() <= DnsPacket.MAX_TEXT && records.size() <= MAX_ADDRESSES) {
-        records.add(Resource.text(name, text, ttlSeconds));
-      }
-    }
+    String host = peerName + ".local";
+    List<String> texts =
+        addresses.stream()
+            .map(address -> PREFIX + address.withPeer(peer))
+            .filter(text -> text.length() <= DnsPacket.MAX_TEXT)
+            .limit(MAX_ADDRESSES)
+            .toList();
+    List<DnsRecord> records = new ArrayList<>();
+    records.add(DnsPacket.pointer(service, name, ttlSeconds));
+    records.add(DnsPacket.service(name, host, addresses.get(0).port(), ttlSeconds));
+    records.add(DnsPacket.texts(name, texts, ttlSeconds));
+    addresses.stream()
+        .map(address -> NetUtil.createInetAddressFromIpAddressString(address.host()))
+        .filter(Objects::nonNull)
+        .distinct()
+        .limit(MAX_ADDRESSES)
+        .forEach(ip -> records.add(DnsPacket.address(host, ip, ttlSeconds)));
     return new DnsPacket(true, List.of(), records);
   }
 
-  /** Every peer that the packet says something of, with those addresses that are believed. */
+  /** Reads all announced peers with their trusted addresses. */
   static List<Announcement> in(DnsPacket packet, String service, Predicate<Multiaddr> believed) {
     Map<PeerId, Announcement> announced = new LinkedHashMap<>();
-    for (Resource record : packet.records()) {
-      if (record.type() == DnsPacket.TEXT && record.name().endsWith("." + service)) {
-        for (String text : record.texts()) {
-          add(announced, text, record.ttlSeconds(), believed);
+    for (DnsRecord entry : packet.records()) {
+      if (DnsPacket.nameOf(entry).endsWith("." + service)) {
+        for (String text : DnsPacket.textsOf(entry)) {
+          add(announced, text, entry.timeToLive(), believed);
         }
       }
     }

@@ -7,18 +7,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Who was heard of and when, so that only what is news is told. */
+/** The peers found by mDNS; filters repeated announcements. */
 final class FoundPeers {
 
   static final int MAX_PEERS = 256;
 
-  /** One machine does not speak for all of the network. */
+  /** Limits what one machine can announce. */
   static final int MAX_PEERS_PER_SOURCE = 16;
 
-  /** What is heard again and again is told again this often, for those who lost the peer. */
+  /** A known peer is reported again after this time, in case that the connection was lost. */
   private static final long RENEWAL_MILLIS = 60_000;
 
-  /** Two that disagree about a peer are not both repeated at once. */
+  /**
+   * The shortest time between two reports of a peer, if machines announce different addresses for
+   * it.
+   */
   private static final long MIN_PAUSE_MILLIS = 5_000;
 
   private static final long MAX_LIFETIME_SECONDS = 3_600;
@@ -28,7 +31,7 @@ final class FoundPeers {
   private record Found(
       InetAddress source, List<Multiaddr> addresses, long toldAt, long expiresAt) {}
 
-  /** Remembers an announcement; true if somebody should hear of it. */
+  /** Stores an announcement; true if it should be reported. */
   boolean isNews(Announcement announced, InetAddress source, long now) {
     if (announced.ttlSeconds() == 0) {
       Found known = peers.get(announced.peer());

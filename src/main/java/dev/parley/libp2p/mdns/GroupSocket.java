@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One socket that belongs to one group, on as many networks as there are. */
+/** A multicast socket for one group, joined on all local networks. */
 final class GroupSocket {
 
   private static final Logger LOG = LoggerFactory.getLogger(GroupSocket.class);
@@ -22,7 +22,7 @@ final class GroupSocket {
   private final DatagramChannel channel;
   private final InetSocketAddress group;
 
-  /** By the number that the system gave them, under which they come back with other addresses. */
+  /** By interface index, which stays the same when addresses change. */
   private final Map<Integer, NetworkInterface> joined = new TreeMap<>();
 
   GroupSocket(ContextInternal context, DatagramChannel channel, InetSocketAddress group) {
@@ -31,7 +31,7 @@ final class GroupSocket {
     this.group = group;
   }
 
-  /** Joins networks that are new, and forgets those that are gone. */
+  /** Joins new networks and removes old ones. */
   void follow(LocalNetworks networks) {
     Map<Integer, NetworkInterface> present = new TreeMap<>();
     networks.interfaces().forEach(network -> present.put(network.getIndex(), network));
@@ -67,7 +67,10 @@ final class GroupSocket {
     }
   }
 
-  /** On the loop of the channel, so the datagram leaves before the network is chosen anew. */
+  /**
+   * Sends on one network; must run on the channel's loop, since the network is a setting of the
+   * socket.
+   */
   private void send(NetworkInterface network, byte[] packet) {
     try {
       channel.config().setNetworkInterface(network);

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The networks that this machine is on; it blocks for a moment to find out. */
+/** The local networks of this machine. Finding them blocks for a moment. */
 record LocalNetworks(List<NetworkInterface> interfaces, List<Subnet> subnets) {
 
-  /** Machines with more have them for containers, where nobody else is. */
+  /** More interfaces usually belong to containers. */
   private static final int MAX_INTERFACES = 8;
 
   LocalNetworks {
@@ -19,7 +19,7 @@ record LocalNetworks(List<NetworkInterface> interfaces, List<Subnet> subnets) {
     subnets = List.copyOf(subnets);
   }
 
-  /** The addresses that begin with the same bits. */
+  /** An address and its prefix length. */
   record Subnet(byte[] address, int prefixLength) {
 
     boolean contains(InetAddress ip) {
@@ -50,7 +50,7 @@ record LocalNetworks(List<NetworkInterface> interfaces, List<Subnet> subnets) {
     for (InterfaceAddress address : from.getInterfaceAddresses()) {
       InetAddress ip = address.getAddress();
       int prefixLength = address.getNetworkPrefixLength();
-      // A prefix of no bits would make everybody a neighbour.
+      // A prefix of 0 bits would match all addresses.
       if (prefixLength > 0 && prefixLength <= 8 * ip.getAddress().length) {
         subnets.add(new Subnet(ip.getAddress(), prefixLength));
       }

@@ -1,14 +1,17 @@
 package dev.parley.libp2p.mdns;
 
+import dev.parley.base.Malformed;
+import dev.parley.base.TokenBucket;
+import dev.parley.base.TokenBuckets;
 import dev.parley.libp2p.AddressProtocol;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.Malformed;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
-import dev.parley.libp2p.mdns.DnsPacket.Question;
-import dev.parley.libp2p.mdns.DnsPacket.Resource;
 import dev.parley.libp2p.peers.Reach;
+import io.netty.handler.codec.dns.DnsQuestion;
+import io.netty.handler.codec.dns.DnsRecord;
+import io.netty.handler.codec.dns.DnsRecordType;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.util.List;
@@ -19,29 +22,37 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds peers on the local network, and lets itself be found: it asks everybody who is there now
- * and then, and answers who asks. What it hears is hearsay; a connection proves it or not.
+ * Peer discovery by multicast DNS: queries the local network from time to time, and answers the
+ * queries of others. Found peers are unproven until a connection succeeds.
  */
 public final class Mdns {
 
   private static final Logger LOG = LoggerFactory.getLogger(Mdns.class);
 
-  /** RFC 6763, section 9: which services are there at all. */
+  /** The query for all services (RFC 6763, section 9). */
   private static final String SERVICES = "_services._dns-sd._udp.local";
 
-  private static final int ANY_TYPE = 255;
-
-  /** RFC 6762, section 6: answers wait so that not everybody speaks at once, and never crowd. */
+  /** Responses have a random delay and a minimum interval (RFC 6762, section 6). */
   private static final int MIN_DELAY_MILLIS = 20;
 
   private static final int MAX_DELAY_MILLIS = 120;
   private static final long MIN_PAUSE_MILLIS = 1_000;
 
-  /** Questions come quickly at first and then half as often each time. */
+  /** The first interval between queries; it doubles each time. */
   private static final long FIRST_QUERY_MILLIS = 1_000;
 
-  /** The specification asks for a name of 32 to 63 letters that says nothing about the peer. */
+  /** The specification requires a random name of 32 to 63 letters. */
   private static final int NAME_LENGTH = 40;
+
+  /** A machine with several peers on it says this much when all of them start. */
+  private static final int PACKETS_AT_ONCE = 50;
+
+  private static final int PACKETS_PER_SECOND = 5;
+
+  /** All machines together may send so many times as much as one, however many they are. */
+  private static final int BUSY_MACHINES = 10;
+
+  private static final int MAX_MACHINES = 512;
 
   private final Loop loop;
   private final Multicast lan;
@@ -49,7 +60,9 @@ public final class Mdns {
   private final PeerId self;
   private final Supplier<List<Multiaddr>> addresses;
   private final BiConsumer<PeerId, List<Multiaddr>> found;
-  private final SourceLimits limits;
+  private final TokenBucket packets;
+  private final TokenBuckets<InetAddress> packetsOfMachines =
+      new TokenBuckets<>(PACKETS_PER_SECOND, PACKETS_AT_ONCE, MAX_MACHINES);
   private final FoundPeers peers = new FoundPeers();
   private final String name;
   private Loop.Timer query;
@@ -71,7 +84,9 @@ public final class Mdns {
     this.self = self;
     this.addresses = addresses;
     this.found = found;
-    this.limits = new SourceLimits(loop.now());
+    this.packets =
+        new TokenBucket(
+            BUSY_MACHINES * PACKETS_PER_SECOND, BUSY_MACHINES * PACKETS_AT_ONCE, loop.now());
     this.name = randomName(loop.random());
     this.answeredAt = loop.now() - MIN_PAUSE_MILLIS;
   }
@@ -79,8 +94,7 @@ public final class Mdns {
   /**
    * Starts on the host's loop.
    *
-   * @param found hears of peers of the same network that have never proved anything, again every
-   *     minute or so for as long as they are there
+   * @param found called with found peers, which are unproven; repeated about once a minute
    */
   public static Mdns start(
       Host host, Multicast lan, MdnsOptions options, BiConsumer<PeerId, List<Multiaddr>> found) {
@@ -100,7 +114,7 @@ public final class Mdns {
     return mdns;
   }
 
-  /** Says goodbye and stops; the network stays open for whoever opened it. */
+  /** Announces that this peer is leaving, and stops. The network must be closed by its owner. */
   public void close() {
     if (closed) {
       return;
@@ -127,9 +141,9 @@ public final class Mdns {
   }
 
   private void ask(long pauseMillis) {
-    Question question = new Question(options.service(), DnsPacket.POINTER);
+    DnsQuestion question = DnsPacket.question(options.service(), DnsRecordType.PTR);
     lan.send(new DnsPacket(false, List.of(question), List.of()).encoded());
-    // Who asks answers itself too, and so is found by those who only listen.
+    // Answers its own query too, so that passive listeners find this peer.
     answerSoon();
     long next = Math.min(2 * pauseMillis, options.queryMillis());
     query = loop.schedule(pauseMillis, () -> ask(next));
@@ -160,8 +174,13 @@ public final class Mdns {
     }
   }
 
+  private boolean mayRead(InetAddress source) {
+    long now = loop.now();
+    return packetsOfMachines.tryTake(source, now) && packets.tryTake(now);
+  }
+
   private void received(InetAddress source, byte[] packet) {
-    if (closed || !lan.isOnLink(source) || !limits.admits(source, loop.now())) {
+    if (closed || !lan.isOnLink(source) || !mayRead(source)) {
       return;
     }
     try {
@@ -172,22 +191,26 @@ public final class Mdns {
         asked(read);
       }
     } catch (Malformed e) {
-      LOG.debug("a packet of {} is not for reading: {}", source, e.getMessage());
+      LOG.debug("a malformed packet from {}: {}", source, e.getMessage());
     }
   }
 
   private void asked(DnsPacket packet) {
-    for (Question question : packet.questions()) {
-      boolean pointers = question.type() == DnsPacket.POINTER || question.type() == ANY_TYPE;
-      servicesAsked |= pointers && question.name().equals(SERVICES);
-      if (servicesAsked || pointers && question.name().equals(options.service())) {
+    for (DnsQuestion question : packet.questions()) {
+      servicesAsked |= asksFor(question, SERVICES);
+      if (servicesAsked || asksFor(question, options.service())) {
         answerSoon();
       }
     }
   }
 
+  private static boolean asksFor(DnsQuestion question, String service) {
+    return DnsPacket.is(question, service, DnsRecordType.PTR)
+        || DnsPacket.is(question, service, DnsRecordType.ANY);
+  }
+
   private void nameService() {
-    Resource pointer = Resource.pointer(SERVICES, options.service(), options.lifetimeSeconds());
+    DnsRecord pointer = DnsPacket.pointer(SERVICES, options.service(), options.lifetimeSeconds());
     lan.send(new DnsPacket(true, List.of(), List.of(pointer)).encoded());
   }
 
@@ -204,13 +227,13 @@ public final class Mdns {
     try {
       found.accept(announced.peer(), announced.addresses());
     } catch (RuntimeException e) {
-      LOG.warn("a peer on the local network was found in vain", e);
+      LOG.warn("the handler of found peers failed", e);
     }
   }
 
   /**
-   * Whether an address is one of this network: an IP address that needs no router. Link-local IPv6
-   * needs a zone instead, which is another one on every machine.
+   * Whether an IP address is on the local network. Link-local IPv6 addresses are excluded, since
+   * they need a zone that differs on every machine.
    */
   private boolean isLocal(Multiaddr address) {
     AddressProtocol kind = address.parts().get(0).protocol();

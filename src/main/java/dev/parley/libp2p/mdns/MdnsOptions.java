@@ -1,31 +1,33 @@
 package dev.parley.libp2p.mdns;
 
+import dev.parley.base.Records;
+
 /**
- * How peers are looked for on the local network.
+ * Options of the discovery by multicast DNS.
  *
- * @param service the name that only peers of one network ask for
- * @param queryMillis how often it asks once it has been running for a while
- * @param lifetimeSeconds for how long others may believe what it says
+ * @param service the service name of the network
+ * @param queryMillis the longest interval between queries
+ * @param lifetimeSeconds the lifetime (TTL) of announcements
  */
 public record MdnsOptions(String service, long queryMillis, int lifetimeSeconds) {
 
-  /** What the specification of libp2p names, and the lifetime that RFC 6762 recommends. */
+  /** The service name of the libp2p specification and the lifetime of RFC 6762. */
   public static final MdnsOptions DEFAULT = new MdnsOptions("_p2p._udp.local", 60_000, 120);
 
   public MdnsOptions {
     if (!service.matches("_[a-z0-9-]{1,60}\\._udp\\.local")) {
-      throw new IllegalArgumentException("a service is called like _p2p._udp.local");
+      throw new IllegalArgumentException("a service name looks like _p2p._udp.local");
     }
     if (queryMillis < 1_000 || lifetimeSeconds < 1) {
-      throw new IllegalArgumentException("once a second is often enough to ask");
+      throw new IllegalArgumentException("the shortest query interval is one second");
     }
   }
 
   public MdnsOptions withService(String service) {
-    return new MdnsOptions(service, queryMillis, lifetimeSeconds);
+    return Records.with(this, "service", service);
   }
 
   public MdnsOptions withQueryMillis(long queryMillis) {
-    return new MdnsOptions(service, queryMillis, lifetimeSeconds);
+    return Records.with(this, "queryMillis", queryMillis);
   }
 }

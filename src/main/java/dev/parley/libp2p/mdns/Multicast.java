@@ -3,21 +3,21 @@ package dev.parley.libp2p.mdns;
 import io.vertx.core.Future;
 import java.net.InetAddress;
 
-/** The local network: datagrams to everybody in it. Only for the loop's thread. */
+/** Multicast datagrams on the local network. Only for the loop's thread. */
 public interface Multicast {
 
-  /** Takes what arrives. */
+  /** Sets the receiver of datagrams. */
   void receiver(Receiver receiver);
 
-  /** Sends to everybody, oneself too. */
+  /** Sends to all, including this machine. */
   void send(byte[] packet);
 
-  /** Whether an address is on a network that this machine is on; so are its own. */
+  /** Whether an address is on a local network of this machine. */
   boolean isOnLink(InetAddress address);
 
   Future<Void> close();
 
-  /** Takes a datagram; the array is its own. */
+  /** Receives datagrams; it may keep the array. */
   @FunctionalInterface
   interface Receiver {
     void received(InetAddress source, byte[] packet);

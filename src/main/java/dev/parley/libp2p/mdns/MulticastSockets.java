@@ -24,7 +24,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Real multicast, by IPv4 and IPv6, on every network that this machine is on by and by. */
+/** Multicast by IPv4 and IPv6 on all local networks, also on those that appear later. */
 public final class MulticastSockets implements Multicast {
 
   private static final Logger LOG = LoggerFactory.getLogger(MulticastSockets.class);
@@ -36,7 +36,7 @@ public final class MulticastSockets implements Multicast {
   /** RFC 6762, section 11. */
   private static final int HOPS = 255;
 
-  /** Machines move, and networks come up late. */
+  /** How often the list of local networks is updated. */
   private static final long LOOK_MILLIS = 30_000;
 
   private final ContextInternal context;
@@ -50,7 +50,7 @@ public final class MulticastSockets implements Multicast {
     this.looking = loop.every(LOOK_MILLIS, this::look);
   }
 
-  /** Opens what the machine allows; fails if that is nothing. To be called on the loop. */
+  /** Opens the IPv4 and IPv6 sockets; fails if neither works. To be called on the loop. */
   public static Future<Multicast> open(VertxLoop loop) {
     MulticastSockets opened = new MulticastSockets(loop);
     return Future.join(opened.open4(), opened.open6())
@@ -63,7 +63,7 @@ public final class MulticastSockets implements Multicast {
       return Future.succeededFuture(this);
     }
     looking.cancel();
-    return Future.failedFuture(new SocketException("multicast has no socket here"));
+    return Future.failedFuture(new SocketException("multicast is not available on this machine"));
   }
 
   @SuppressWarnings("deprecation") // Vert.x asks for the old name of the family.

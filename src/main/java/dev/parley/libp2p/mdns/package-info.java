@@ -1,2 +1,2 @@
-/** Finding peers on the local network, by multicast DNS. */
+/** Peer discovery on the local network by multicast DNS. */
 package dev.parley.libp2p.mdns;

@@ -1,19 +1,19 @@
 package dev.parley.libp2p.multistream;
 
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.Duplex;
-import dev.parley.libp2p.DuplexAround;
+import dev.parley.libp2p.ForwardingDuplex;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Malformed;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.function.Consumer;
 
 /**
- * A duplex that is used while the answer to the only proposal is on its way. The answer is taken
- * out of what arrives; anything but a yes closes the duplex.
+ * Optimistic negotiation: the duplex is usable while the answer to its single proposal is still on
+ * the way. A refusal closes it.
  */
-final class LazyDuplex implements DuplexAround {
+final class LazyDuplex implements ForwardingDuplex {
 
   private final Duplex duplex;
   private final String protocol;
@@ -31,8 +31,8 @@ final class LazyDuplex implements DuplexAround {
 
   void propose() {
     ByteBuf proposal = Unpooled.buffer(64);
-    Message.write(proposal, Message.HEADER);
-    Message.write(proposal, protocol);
+    MultistreamMessage.write(proposal, MultistreamMessage.HEADER);
+    MultistreamMessage.write(proposal, protocol);
     duplex.write(proposal);
     duplex.endHandler(this::ended);
     duplex.reader(this::received);
@@ -41,7 +41,7 @@ final class LazyDuplex implements DuplexAround {
   private void received(ByteBuf bytes) {
     try {
       String message;
-      while (!answered && (message = Message.tryRead(bytes)) != null) {
+      while (!answered && (message = MultistreamMessage.tryRead(bytes)) != null) {
         heard(message);
       }
     } catch (Malformed e) {
@@ -55,18 +55,18 @@ final class LazyDuplex implements DuplexAround {
   }
 
   private void heard(String message) {
-    if (!greeted && message.equals(Message.HEADER)) {
+    if (!greeted && message.equals(MultistreamMessage.HEADER)) {
       greeted = true;
     } else if (message.equals(protocol)) {
       answered = true;
-    } else if (message.equals(Message.NOT_AVAILABLE)) {
+    } else if (message.equals(MultistreamMessage.NOT_AVAILABLE)) {
       throw new Libp2pException(Reason.UNSUPPORTED, "the other side does not speak " + protocol);
     } else {
       throw new Libp2pException(Reason.VIOLATION, "a proposal was answered with something else");
     }
   }
 
-  /** From here on the duplex underneath does everything; it offers what is left of the bytes. */
+  /** Ends the negotiation: the underlying duplex delivers the remaining bytes directly. */
   private void handOver() {
     if (paused) {
       duplex.pause();
@@ -94,7 +94,7 @@ final class LazyDuplex implements DuplexAround {
     }
   }
 
-  /** The answer is read even while the user wants nothing: a refusal must not wait. */
+  /** The answer is read even while the user has paused, so that a refusal is noticed. */
   @Override
   public void pause() {
     paused = true;

@@ -8,26 +8,26 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Agrees with the other side on what a duplex speaks. A failure closes the duplex. Whoever waits
- * for an agreement sets the next reader and handlers at once, inside the completion: what came
- * behind the negotiation is offered to that reader.
+ * Negotiates the protocol of a duplex. A failure closes the duplex. The caller must set the next
+ * reader and handlers inside the completion of the future: bytes that arrived after the negotiation
+ * are offered to that reader.
  */
 public final class Multistream {
 
   private Multistream() {}
 
-  /** Proposes protocols in order; the answer is the first that the other side speaks. */
+  /** Proposes protocols in order; the result is the first one that the other side supports. */
   public static Future<String> propose(
       Duplex duplex, List<String> protocols, Loop loop, long timeoutMillis) {
-    Proposals proposals = new Proposals(protocols);
+    MultistreamInitiator proposals = new MultistreamInitiator(protocols);
     Negotiation negotiation = new Negotiation(duplex, proposals);
     proposals.begin(negotiation);
     return negotiation.start(loop, timeoutMillis);
   }
 
   /**
-   * Proposes the only protocol that will do without waiting: what is written to the duplex that is
-   * returned travels with the proposal. A refusal closes it as unsupported.
+   * Proposes a single protocol without waiting for the answer: the returned duplex is usable at
+   * once. A refusal closes it.
    */
   public static Duplex proposeLazily(Duplex duplex, String protocol) {
     LazyDuplex lazy = new LazyDuplex(duplex, protocol);
@@ -35,19 +35,20 @@ public final class Multistream {
     return lazy;
   }
 
-  /** Answers proposals until one is of a protocol that is spoken here; tells nobody which are. */
+  /** Answers proposals until one is supported; doesn't list the supported ones. */
   public static Future<String> answer(
       Duplex duplex, Predicate<String> speaks, Loop loop, long timeoutMillis) {
     return answer(duplex, speaks, List::of, loop, timeoutMillis);
   }
 
-  /** Answers proposals until one is of a protocol that is spoken here, and lists those known. */
+  /** Answers proposals until one is supported; lists the known protocols on request. */
   public static Future<String> answer(
       Duplex duplex,
       Predicate<String> speaks,
       Supplier<List<String>> known,
       Loop loop,
       long timeoutMillis) {
-    return new Negotiation(duplex, new Answers(speaks, known)).start(loop, timeoutMillis);
+    return new Negotiation(duplex, new MultistreamResponder(speaks, known))
+        .start(loop, timeoutMillis);
   }
 }

@@ -1,10 +1,10 @@
 package dev.parley.libp2p.multistream;
 
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.Malformed;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
@@ -12,12 +12,12 @@ import io.vertx.core.Promise;
 import java.util.List;
 
 /**
- * Hears messages until both sides agree or one of them gives up. What arrives behind the last
- * message stays on the duplex for whoever reads next.
+ * Exchanges messages until both sides agree or one fails. Bytes after the last message stay on the
+ * duplex for the next reader.
  */
 final class Negotiation {
 
-  /** One side of the conversation. */
+  /** One side of the negotiation. */
   interface Side {
 
     void heard(String message, Negotiation negotiation);
@@ -50,13 +50,13 @@ final class Negotiation {
     return agreement.future();
   }
 
-  /** Adds a message to what is sent together at the end of this step. */
+  /** Queues a message; all messages of one step are sent together. */
   void say(String message) {
-    Message.write(words(), message);
+    MultistreamMessage.write(words(), message);
   }
 
   void sayList(List<String> protocols) {
-    Message.writeList(words(), protocols);
+    MultistreamMessage.writeList(words(), protocols);
   }
 
   void agree(String protocol) {
@@ -85,7 +85,9 @@ final class Negotiation {
   private void hear(ByteBuf bytes) {
     try {
       String message;
-      while (agreed == null && failure == null && (message = Message.tryRead(bytes)) != null) {
+      while (agreed == null
+          && failure == null
+          && (message = MultistreamMessage.tryRead(bytes)) != null) {
         side.heard(message, this);
       }
     } catch (Malformed e) {

@@ -23,15 +23,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** From addresses to sockets and back; names are asked for through the resolver of Vert.x. */
+/** Converts between multiaddresses and socket addresses; DNS names are resolved by Vert.x. */
 final class SocketNames {
 
-  /** A name may have any number of addresses; the first few are as good as all. */
+  /** More addresses of one DNS name are ignored. */
   private static final int MAX_PER_NAME = 8;
 
   private SocketNames() {}
 
-  /** The sockets that an address stands for, in the order in which they are to be tried. */
+  /** The socket addresses of a multiaddress, in the order in which to try them. */
   static Future<List<InetSocketAddress>> sockets(Multiaddr address, ContextInternal context) {
     AddressProtocol kind = address.parts().get(0).protocol();
     if (kind == AddressProtocol.IP4 || kind == AddressProtocol.IP6) {
@@ -88,7 +88,7 @@ final class SocketNames {
         Reason.UNREACHABLE, "no address is known for the name " + address.host(), cause);
   }
 
-  /** The socket of an address that is no name. */
+  /** The socket address of an IP multiaddress. */
   static InetSocketAddress socket(Multiaddr address) {
     try {
       byte[] ip = NetUtil.createByteArrayFromIpAddressString(address.host());
@@ -98,7 +98,7 @@ final class SocketNames {
     }
   }
 
-  /** The address of a socket; an IPv4 peer of an IPv6 socket is told as what it is. */
+  /** The multiaddress of a socket; an IPv4-mapped address becomes IPv4. */
   static Multiaddr address(InetSocketAddress socket) {
     byte[] ip = socket.getAddress().getAddress();
     if (!isMapped(ip)) {
@@ -118,8 +118,8 @@ final class SocketNames {
   }
 
   /**
-   * What others may dial to reach a listening socket: never the wildcard, loopback only where
-   * nothing else is.
+   * The addresses at which others can dial a listening socket: never the wildcard, and loopback
+   * only if there is nothing else.
    */
   static List<Multiaddr> reachable(InetSocketAddress listening) {
     if (!listening.getAddress().isAnyLocalAddress()) {

@@ -9,7 +9,7 @@ import io.vertx.core.Promise;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/** Tries the sockets of one address, one after the other, within one time. */
+/** Dials the socket addresses of one multiaddress, one after the other, within one timeout. */
 final class TcpDial {
 
   private final Loop loop;
@@ -43,7 +43,7 @@ final class TcpDial {
     promise.tryFail(failure);
   }
 
-  /** Each socket gets its share of the time that is left. */
+  /** Each attempt gets its share of the remaining time. */
   private void tryNext() {
     if (promise.future().isComplete()) {
       return;

@@ -26,13 +26,13 @@ final class TcpLink extends ChannelInboundHandlerAdapter implements Link {
 
   private static final Logger log = LoggerFactory.getLogger(TcpLink.class);
 
-  /** No layer above needs more in one piece than a Noise message, which has 64 KiB and 2 bytes. */
+  /** The upper layers read at most one Noise message (64 KiB and 2 bytes) at once. */
   private static final int MAX_UNREAD = 256 << 10;
 
-  /** How long the last bytes may take to leave before the socket is closed over them. */
+  /** How long a close waits until the last bytes are sent. */
   private static final long LINGER_MILLIS = 3_000;
 
-  /** An unread rest holds on to a buffer at most this many times its size. */
+  /** Unread bytes are copied if their buffer is more than this many times larger. */
   private static final int MAX_WASTE = 4;
 
   private final DuplexChannel channel;
@@ -172,7 +172,7 @@ final class TcpLink extends ChannelInboundHandlerAdapter implements Link {
     channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(sent -> cut());
   }
 
-  /** Orderly, or with a reset, which the other side hears as one and which leaves no trace here. */
+  /** Closes the socket, by a TCP reset after a failure. */
   private void cut() {
     if (cause != null) {
       try {
@@ -184,7 +184,7 @@ final class TcpLink extends ChannelInboundHandlerAdapter implements Link {
     channel.close();
   }
 
-  /** Closes over what was not sent. */
+  /** Closes without sending the rest. */
   private void abort(Throwable cause) {
     if (!closing) {
       closing = true;
@@ -205,7 +205,7 @@ final class TcpLink extends ChannelInboundHandlerAdapter implements Link {
     context.dispatch(this::offer);
   }
 
-  /** Hands over what is unread, again while somebody new comes for it or asks for more. */
+  /** Offers unread bytes to the reader, again if a new reader was set or reading was resumed. */
   private void offer() {
     if (offering) {
       offerAgain = true;
@@ -237,7 +237,7 @@ final class TcpLink extends ChannelInboundHandlerAdapter implements Link {
     if (!unread.isReadable()) {
       dropUnread();
     } else if (unread.readableBytes() > MAX_UNREAD && !paused && reader != null) {
-      abort(new Libp2pException(Reason.VIOLATION, "bytes came that nobody can read"));
+      abort(new Libp2pException(Reason.VIOLATION, "the peer sent more than the reader can take"));
       return;
     } else if (unread.capacity() > MAX_WASTE * unread.readableBytes()) {
       ByteBuf rest = channel.alloc().buffer(unread.readableBytes()).writeBytes(unread);
@@ -250,7 +250,7 @@ final class TcpLink extends ChannelInboundHandlerAdapter implements Link {
     }
   }
 
-  /** Reads from the socket only while somebody takes what arrives. */
+  /** Reads from the socket only while the reader takes bytes (backpressure). */
   private void readOn() {
     if (!closed) {
       channel.config().setAutoRead(!paused && reader != null);

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A socket that listens. Which addresses a wildcard stands for is asked of the system off the loop,
- * now and then, since interfaces come and go.
+ * A listening TCP socket. The machine's addresses behind a wildcard are read again from time to
+ * time, outside of the loop.
  */
 final class TcpListener implements Transport.Listener {
 
@@ -44,7 +44,7 @@ final class TcpListener implements Transport.Listener {
     return reachable;
   }
 
-  /** Finds out where the socket can be reached. */
+  /** Updates the reachable addresses. */
   Future<TcpListener> look() {
     lookedAt = System.nanoTime();
     Promise<TcpListener> promise = Promise.promise();

@@ -25,13 +25,15 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** TCP, over IPv4 and IPv6, with the sockets that Vert.x was configured to use. */
+/**
+ * The TCP transport, for IPv4 and IPv6, with the native transport of Vert.x if it is configured.
+ */
 public final class TcpTransport implements Transport {
 
-  /** How many connections the system may keep for a listener that does not accept. */
+  /** The kernel's queue of connections that were not accepted yet. */
   private static final int BACKLOG = 256;
 
-  /** Enough to keep a fast path busy; above it the layers above wait. */
+  /** Enough for a fast network; above it, backpressure stops the writer. */
   private static final WriteBufferWaterMark UNSENT = new WriteBufferWaterMark(64 << 10, 256 << 10);
 
   private final VertxLoop loop;
@@ -46,10 +48,7 @@ public final class TcpTransport implements Transport {
     this.maxUnsent = limits.connectionMemory();
   }
 
-  /**
-   * Addresses to listen on, without those of IPv4 that another takes along: the wildcard of IPv6 is
-   * that of IPv4 as well, and a port is taken only once.
-   */
+  /** Removes IPv4 wildcard addresses that are covered by an IPv6 wildcard with the same port. */
   public static List<Multiaddr> withoutDoubles(List<Multiaddr> addresses) {
     return addresses.stream().filter(address -> !isTakenAlong(address, addresses)).toList();
   }
@@ -110,7 +109,7 @@ public final class TcpTransport implements Transport {
     }
   }
 
-  /** The link over a channel; null if the channel is gone by now. */
+  /** Creates the link of a channel; null if the channel has closed already. */
   private TcpLink link(Channel channel) {
     if (!channel.isActive() || channel.remoteAddress() == null || channel.localAddress() == null) {
       channel.close();
@@ -164,7 +163,7 @@ public final class TcpTransport implements Transport {
     return promise.future().compose(TcpListener::look).map(listener -> listener);
   }
 
-  /** Who pauses a listener gets nobody more, not even those that could be accepted at once. */
+  /** Accepts one connection at a time, so that a pause takes effect at once. */
   private static RecvByteBufAllocator oneByOne() {
     return new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(1);
   }
@@ -176,7 +175,7 @@ public final class TcpTransport implements Transport {
     }
   }
 
-  /** Waits in each new channel until it is registered, and makes room for the link. */
+  /** Waits until a new channel is active, then replaces itself by the link. */
   @Sharable
   private static final class Accepting extends ChannelInboundHandlerAdapter {
 
@@ -193,7 +192,7 @@ public final class TcpTransport implements Transport {
     }
   }
 
-  /** How a socket is dialled. */
+  /** Connects to a socket address. */
   @FunctionalInterface
   interface Connect {
     Future<Link> to(InetSocketAddress socket, long timeoutMillis);

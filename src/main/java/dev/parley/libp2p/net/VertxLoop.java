@@ -10,8 +10,8 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An event loop of Vert.x as a host's home. Whatever enters the host is dispatched on one context,
- * so that inside its handlers {@link Vertx#currentContext()} is the one a verticle expects.
+ * An event loop of Vert.x as the loop of a host. All events are dispatched on one context, so
+ * {@link Vertx#currentContext()} is correct inside of handlers.
  */
 public final class VertxLoop implements Loop {
 
@@ -22,7 +22,7 @@ public final class VertxLoop implements Loop {
     this.context = context;
   }
 
-  /** The loop of the event-loop verticle that calls, or else a new one. */
+  /** The loop of the calling event-loop verticle, or a new one. */
   public static VertxLoop of(Vertx vertx) {
     VertxInternal owner = (VertxInternal) vertx;
     ContextInternal current = owner.getContext();

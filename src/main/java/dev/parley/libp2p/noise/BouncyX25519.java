@@ -1,8 +1,8 @@
 package dev.parley.libp2p.noise;
 
-import dev.parley.libp2p.Malformed;
+import dev.parley.base.Malformed;
 
-/** A key of BouncyCastle: 80 µs an agreement, wherever Java runs. */
+/** X25519 by BouncyCastle: 80 µs for a key agreement; the portable fallback. */
 final class BouncyX25519 implements X25519.Pair {
 
   private final byte[] secret;
@@ -23,7 +23,7 @@ final class BouncyX25519 implements X25519.Pair {
     byte[] shared = new byte[X25519.LENGTH];
     if (!org.bouncycastle.math.ec.rfc7748.X25519.calculateAgreement(
         secret, 0, other, 0, shared, 0)) {
-      throw new Malformed("a key is a point of low order");
+      throw new Malformed("the key is a low-order point");
     }
     return shared;
   }

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.noise;
 
-import dev.parley.libp2p.Malformed;
+import dev.parley.base.Malformed;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.security.GeneralSecurityException;
@@ -12,8 +12,8 @@ import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * ChaCha20-Poly1305 with Noise's nonces (section 12.3 of its specification). One serves all links
- * of a loop, since every message brings its key: an idle link holds no cipher.
+ * ChaCha20-Poly1305 with Noise's nonces (section 12.3 of its specification). One instance serves
+ * all links of a loop, so an idle link holds no cipher.
  */
 final class ChaChaPoly {
 
@@ -23,7 +23,7 @@ final class ChaChaPoly {
   private static final int NONCE_LENGTH = 12;
   private static final int COUNTER_AT = 4;
 
-  /** What Java makes of a zero byte, sealed with a key of zeros, the number 1 and a zero byte. */
+  /** The ciphertext of a known input, computed by Java, to check the native library. */
   private static final String CHECK = "53108c76519f197106cf6ec4772eca1eb6";
 
   private static final boolean NATIVE = NativeProvider.INSTANCE != null && isRight();
@@ -62,7 +62,7 @@ final class ChaChaPoly {
     }
   }
 
-  /** A library that loads may still be the wrong one. */
+  /** Checks that the native library computes correct results. */
   private static boolean isRight() {
     try {
       byte[] sealed = new byte[1 + TAG_LENGTH];
@@ -78,7 +78,7 @@ final class ChaChaPoly {
     return new SecretKeySpec(source, from, KEY_LENGTH, "ChaCha20");
   }
 
-  /** Seals bytes where they lie; the tag goes behind them. */
+  /** Encrypts bytes in place and appends the tag. */
   void seal(SecretKey key, long counter, byte[] associated, byte[] bytes, int from, int count) {
     try {
       sealing.init(Cipher.ENCRYPT_MODE, key, nonce(counter));
@@ -91,10 +91,10 @@ final class ChaChaPoly {
     }
   }
 
-  /** Opens bytes where they lie, the tag behind them, and leaves them shorter by the tag. */
+  /** Decrypts bytes in place and removes the tag. */
   void open(SecretKey key, long counter, byte[] associated, byte[] bytes, int from, int count) {
     if (count < TAG_LENGTH) {
-      throw new Malformed("a sealed message is shorter than its tag");
+      throw new Malformed("an encrypted message is shorter than its tag");
     }
     try {
       opening.init(Cipher.DECRYPT_MODE, key, nonce(counter));
@@ -103,7 +103,7 @@ final class ChaChaPoly {
       }
       opening.doFinal(bytes, from, count, bytes, from);
     } catch (GeneralSecurityException e) {
-      throw new Malformed("a sealed message was changed on its way");
+      throw new Malformed("an encrypted message was changed or has the wrong key");
     }
   }
 

@@ -3,10 +3,10 @@ package dev.parley.libp2p.noise;
 import dev.parley.libp2p.Libp2pException;
 import javax.crypto.SecretKey;
 
-/** A key and how many messages it has sealed or opened: each number is used once. */
+/** A Noise cipher state: a key and a message counter, which is the nonce. */
 final class CipherState {
 
-  /** The js implementation opens no more under one key; nor does anybody live to see it. */
+  /** The same limit as in js-libp2p. */
   static final long MAX_MESSAGES = 1L << 32;
 
   private static final byte[] NOTHING = {};
@@ -21,7 +21,7 @@ final class CipherState {
     this.counter = counter;
   }
 
-  /** Seals bytes where they lie; behind them there is room for the tag. */
+  /** Encrypts bytes in place; there must be room for the tag after them. */
   void seal(byte[] bytes, int from, int count) {
     seal(NOTHING, bytes, from, count);
   }
@@ -30,7 +30,7 @@ final class CipherState {
     cipher.seal(key, next(), associated, bytes, from, count);
   }
 
-  /** Opens bytes where they lie; the last 16 of them are gone then. */
+  /** Decrypts bytes in place; the last 16 are the tag. */
   void open(byte[] bytes, int from, int count) {
     open(NOTHING, bytes, from, count);
   }
@@ -42,7 +42,7 @@ final class CipherState {
   private long next() {
     if (counter == MAX_MESSAGES) {
       throw new Libp2pException(
-          Libp2pException.Reason.LIMIT, "a key has sealed all the messages that it may");
+          Libp2pException.Reason.LIMIT, "the key has encrypted the maximum number of messages");
     }
     return counter++;
   }

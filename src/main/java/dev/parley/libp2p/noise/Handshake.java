@@ -1,9 +1,9 @@
 package dev.parley.libp2p.noise;
 
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Malformed;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PublicKey;
 import dev.parley.libp2p.Security.Secured;
@@ -13,7 +13,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
 
-/** One handshake on one link. What waits for its rest waits in the link, and is never much. */
+/** A Noise handshake on a link. Incomplete messages stay in the link's buffer. */
 final class Handshake {
 
   private static final int LENGTH_BYTES = 2;
@@ -74,7 +74,7 @@ final class Handshake {
       send(pattern.writeThird(noise.payload()));
       succeed(key, theirs.muxers());
     } else if (!answered) {
-      // Not before: whoever only connects is not worth a key.
+      // Created only now, since a key pair is expensive and many connections send nothing.
       answered = true;
       pattern = noise.pattern();
       pattern.readFirst(message);
@@ -104,7 +104,7 @@ final class Handshake {
     CipherState sealing = keys[initiator ? 0 : 1];
     CipherState opening = keys[initiator ? 1 : 0];
     SealedChannel channel = new SealedChannel(link, noise.loop(), sealing, opening);
-    // Muxers are settled here only between two that both named some.
+    // Early muxer negotiation works only if both sides have named muxers.
     promise.complete(new Secured(channel, key, noise.namesMuxers() ? theirMuxers : List.of()));
     channel.holdUntilRead();
   }
@@ -114,7 +114,7 @@ final class Handshake {
     fail(own ? cause : left("closed in the handshake", cause));
   }
 
-  /** Whoever leaves after this host has shown its name has expected another. */
+  /** If the peer leaves after this host has proved its identity, it expected another peer. */
   private Libp2pException left(String how, Throwable cause) {
     return new Libp2pException(answered ? Reason.IDENTITY : Reason.UNREACHABLE, how, cause);
   }

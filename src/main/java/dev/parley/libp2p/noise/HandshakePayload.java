@@ -1,7 +1,8 @@
 package dev.parley.libp2p.noise;
 
+import dev.parley.base.Malformed;
+import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.Libp2pException;
-import dev.parley.libp2p.Malformed;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.libp2p.PublicKey;
 import dev.parley.libp2p.wire.ProtoReader;
@@ -12,15 +13,15 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What each side says of itself in the handshake: its key, and with that a signature of its Noise
- * key; and the muxers that it speaks.
+ * The payload of a handshake: the identity key, its signature of the Noise key, and the supported
+ * muxers.
  */
 record HandshakePayload(byte[] identityKey, byte[] signature, List<String> muxers) {
 
-  /** Keys and signatures here take 120 bytes; the rest is room for extensions of others. */
+  /** Room for a key of RSA with its signature, and for extensions of others. */
   static final int MAX_LENGTH = 4 << 10;
 
-  /** More than anybody speaks. */
+  /** A handshake with more is malformed. */
   static final int MAX_MUXERS = 16;
 
   private static final int IDENTITY_KEY = 1;
@@ -28,10 +29,9 @@ record HandshakePayload(byte[] identityKey, byte[] signature, List<String> muxer
   private static final int EXTENSIONS = 4;
   private static final int STREAM_MUXERS = 2;
 
-  /** A key of RSA fits too, so that it is refused for what it is. */
-  private static final int MAX_KEY = 1_024;
+  /** As long as the longest key of RSA that is accepted. */
+  private static final int MAX_SIGNATURE = 1_024;
 
-  private static final int MAX_SIGNATURE = 128;
   private static final int MAX_MUXER_NAME = 256;
   private static final byte[] DOMAIN =
       "noise-libp2p-static-key:".getBytes(StandardCharsets.US_ASCII);
@@ -41,7 +41,7 @@ record HandshakePayload(byte[] identityKey, byte[] signature, List<String> muxer
         identity.publicKey().encoded(), identity.sign(signed(noiseKey)), muxers);
   }
 
-  /** Reads what the other side sent; repeated fields count once, the last of them. */
+  /** Decodes a payload; of repeated fields the last one counts. */
   static HandshakePayload decode(byte[] encoded) {
     byte[] key = null;
     byte[] signature = null;
@@ -49,14 +49,14 @@ record HandshakePayload(byte[] identityKey, byte[] signature, List<String> muxer
     ProtoReader reader = new ProtoReader(encoded);
     while (reader.next()) {
       switch (reader.field()) {
-        case IDENTITY_KEY -> key = reader.bytes(MAX_KEY);
+        case IDENTITY_KEY -> key = reader.bytes(KeyType.MAX_PUBLIC_LENGTH);
         case IDENTITY_SIGNATURE -> signature = reader.bytes(MAX_SIGNATURE);
         case EXTENSIONS -> muxers = muxers(reader.message(MAX_LENGTH));
         default -> reader.skip();
       }
     }
     if (key == null || signature == null) {
-      throw new Malformed("a handshake without a signed key proves nothing");
+      throw new Malformed("the handshake has no signed key");
     }
     return new HandshakePayload(key, signature, muxers);
   }
@@ -87,12 +87,12 @@ record HandshakePayload(byte[] identityKey, byte[] signature, List<String> muxer
     return payload.toBytes();
   }
 
-  /** The key that signed the Noise key of this handshake. */
+  /** Verifies the signature; returns the identity key. */
   PublicKey proven(byte[] noiseKey) {
     PublicKey key = PublicKey.decode(identityKey);
     if (!key.verify(signed(noiseKey), signature)) {
       throw new Libp2pException(
-          Libp2pException.Reason.IDENTITY, "the other side does not have the key that it shows");
+          Libp2pException.Reason.IDENTITY, "the other side cannot prove its identity key");
     }
     return key;
   }

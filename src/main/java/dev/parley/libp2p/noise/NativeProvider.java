@@ -5,12 +5,12 @@ import org.conscrypt.Conscrypt;
 import org.slf4j.LoggerFactory;
 
 /**
- * BoringSSL by way of Conscrypt, if it loads here. It is handed to those who use it and never
- * registered: which provider the rest of the program gets is not for a library to change.
+ * The security provider of Conscrypt (BoringSSL), if its native library loads. It isn't registered,
+ * so other code of the program keeps its providers.
  */
 final class NativeProvider {
 
-  /** Null where there is no native library; made once a process because a library loads once. */
+  /** Null without a native library. Static, since a process loads the library once. */
   static final Provider INSTANCE = load();
 
   private NativeProvider() {}

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.noise;
 
-import dev.parley.libp2p.Malformed;
+import dev.parley.base.Malformed;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
 import java.security.KeyFactory;
@@ -13,16 +13,16 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import javax.crypto.KeyAgreement;
 
-/** X25519 by BoringSSL: 30 µs an agreement. */
+/** X25519 by BoringSSL: 30 µs for a key agreement. */
 final class NativeX25519 implements X25519 {
 
-  /** What stands in front of the 32 bytes of a private key in PKCS #8, and of a public in X.509. */
+  /** The DER headers of a private key (PKCS #8) and a public key (X.509). */
   private static final byte[] PRIVATE_HEAD =
       HexFormat.of().parseHex("302e020100300506032b656e04220420");
 
   private static final byte[] PUBLIC_HEAD = HexFormat.of().parseHex("302a300506032b656e032100");
 
-  /** What BouncyCastle has for a secret of ones and a public key of twos. */
+  /** The result of BouncyCastle for a known input, to check the native library. */
   private static final String CHECK =
       "047f039121185037c302191e45982949f7d9b2c310cf0e173321535fbc14df3e";
 
@@ -31,7 +31,7 @@ final class NativeX25519 implements X25519 {
   private final KeyFactory keys;
   private final KeyAgreement agreement;
 
-  /** The point with which a secret gives its own public key. */
+  /** The base point of the curve. */
   private final PublicKey base;
 
   NativeX25519(Provider provider) {
@@ -44,7 +44,7 @@ final class NativeX25519 implements X25519 {
     base = publicKey(Arrays.copyOf(new byte[] {9}, LENGTH));
   }
 
-  /** A library that loads may still be the wrong one. */
+  /** Checks that the native library computes correct results. */
   private static boolean isRight() {
     try {
       Pair ones = new NativeX25519(NativeProvider.INSTANCE).pair(filled(1));
@@ -85,7 +85,7 @@ final class NativeX25519 implements X25519 {
       agreement.doPhase(other, true);
       return agreement.generateSecret();
     } catch (InvalidKeyException e) {
-      throw new Malformed("a key is a point of low order");
+      throw new Malformed("the key is a low-order point");
     }
   }
 

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Noise_XX_25519_ChaChaPoly_SHA256 with libp2p's payload: both sides prove their keys, and nobody
- * who listens learns them. One for each host, on its loop.
+ * The Noise protocol of libp2p (Noise_XX_25519_ChaChaPoly_SHA256): both sides prove their identity
+ * keys, which stay hidden from eavesdroppers. One instance for each host.
  */
 public final class Noise implements Security {
 
-  /** The name in the negotiation. */
+  /** The protocol id. */
   public static final String PROTOCOL = "/noise";
 
   private final Loop loop;
@@ -28,8 +28,8 @@ public final class Noise implements Security {
   private final boolean namesMuxers;
 
   /**
-   * Loads native code and what else a first handshake needs. That takes a good part of a second,
-   * which whoever has other work on the loop spends elsewhere, before making a Noise.
+   * Loads native libraries and classes. It may take most of a second, so call it outside of the
+   * loop before the constructor.
    */
   public static void load() {
     PrivateKey key = PrivateKey.generate(KeyType.SECP256K1, new Random(0));
@@ -39,10 +39,10 @@ public final class Noise implements Security {
   }
 
   /**
-   * Makes a Noise key and signs it, once for all handshakes.
+   * Creates a Noise key and signs it, once for all handshakes.
    *
-   * @param muxers what the handshake says that this host speaks, the best first; none if it does
-   *     not settle the muxer in the handshake
+   * @param muxers the supported muxers, the preferred one first; empty to disable early muxer
+   *     negotiation
    */
   public Noise(PrivateKey key, List<String> muxers, Loop loop) {
     this(key, muxers, loop, X25519.fastest());
@@ -61,7 +61,7 @@ public final class Noise implements Security {
     return PROTOCOL;
   }
 
-  /** Shakes hands. How long that may take is for the caller, who closes the link. */
+  /** Does the handshake. The caller handles the timeout, by closing the link. */
   @Override
   public Future<Secured> secure(Duplex link, boolean initiator, PeerId expected) {
     return new Handshake(this, link, initiator, expected).run();

@@ -1,27 +1,24 @@
 package dev.parley.libp2p.noise;
 
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.Malformed;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A link after the handshake: what is written is sealed, what arrives is opened. Between two
- * messages it holds two keys and nothing else.
- */
+/** An encrypted link after the handshake. When idle it holds only two keys, no buffers. */
 final class SealedChannel implements Duplex {
 
   private static final Logger LOG = LoggerFactory.getLogger(SealedChannel.class);
 
   private final Duplex link;
   private final Loop loop;
-  private final Incoming incoming;
-  private final Outgoing outgoing;
+  private final DecryptingReader input;
+  private final EncryptingWriter output;
   private Consumer<Throwable> closeHandler;
   private boolean closing;
   private boolean closed;
@@ -30,46 +27,46 @@ final class SealedChannel implements Duplex {
   SealedChannel(Duplex link, Loop loop, CipherState sealing, CipherState opening) {
     this.link = link;
     this.loop = loop;
-    this.incoming = new Incoming(link, loop, opening, this::fail);
-    this.outgoing = new Outgoing(link, sealing);
+    this.input = new DecryptingReader(link, loop, opening, this::fail);
+    this.output = new EncryptingWriter(link, sealing);
     link.endHandler(this::linkEnded);
     link.closeHandler(this::linkClosed);
   }
 
-  /** Lets the link wait until somebody reads, if nobody does yet. */
+  /** Pauses the link until a reader is set. */
   void holdUntilRead() {
-    incoming.holdUntilRead();
+    input.holdUntilRead();
   }
 
   @Override
   public void reader(Consumer<ByteBuf> reader) {
-    incoming.reader(reader);
+    input.reader(reader);
   }
 
   @Override
   public void pause() {
-    incoming.pause();
+    input.pause();
   }
 
   @Override
   public void resume() {
-    incoming.resume();
+    input.resume();
   }
 
   @Override
   public void endHandler(Runnable handler) {
-    incoming.endHandler(handler);
+    input.endHandler(handler);
   }
 
   @Override
   public void write(ByteBuf bytes) {
-    if (closing || outgoing.isEnded()) {
+    if (closing || output.isEnded()) {
       bytes.release();
       return;
     }
-    boolean first = outgoing.isEmpty();
+    boolean first = output.isEmpty();
     try {
-      outgoing.add(bytes);
+      output.add(bytes);
     } catch (RuntimeException e) {
       fail(e);
     }
@@ -80,7 +77,7 @@ final class SealedChannel implements Duplex {
 
   private void flush() {
     if (!closing) {
-      attempt(outgoing::flush);
+      attempt(output::flush);
     }
   }
 
@@ -104,8 +101,8 @@ final class SealedChannel implements Duplex {
 
   @Override
   public void end() {
-    if (!closing && !outgoing.isEnded()) {
-      attempt(outgoing::end);
+    if (!closing && !output.isEnded()) {
+      attempt(output::end);
     }
   }
 
@@ -138,17 +135,17 @@ final class SealedChannel implements Duplex {
     if (!closing) {
       closing = true;
       this.cause = cause;
-      incoming.discard();
-      outgoing.drop();
+      input.discard();
+      output.drop();
       link.close(cause);
     }
   }
 
   private void linkEnded() {
-    if (incoming.isInsideMessage()) {
+    if (input.isInsideMessage()) {
       shut(cutOff());
     } else {
-      incoming.end();
+      input.end();
     }
   }
 
@@ -156,9 +153,9 @@ final class SealedChannel implements Duplex {
     closed = true;
     if (!closing) {
       closing = true;
-      cause = linkCause == null && incoming.isInsideMessage() ? cutOff() : linkCause;
-      incoming.discard();
-      outgoing.drop();
+      cause = linkCause == null && input.isInsideMessage() ? cutOff() : linkCause;
+      input.discard();
+      output.drop();
     } else if (cause == null) {
       cause = linkCause;
     }
@@ -166,7 +163,7 @@ final class SealedChannel implements Duplex {
   }
 
   private static Libp2pException cutOff() {
-    return new Libp2pException(Reason.VIOLATION, "a link ended inside a sealed message");
+    return new Libp2pException(Reason.VIOLATION, "the link ended inside an encrypted message");
   }
 
   private void tellClosed() {

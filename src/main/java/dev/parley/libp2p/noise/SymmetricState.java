@@ -1,12 +1,12 @@
 package dev.parley.libp2p.noise;
 
-import dev.parley.libp2p.Malformed;
+import dev.parley.base.Malformed;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * What both sides have said and know so far (section 5.2 of the Noise specification). It is written
- * here because no Noise library that is still looked after is to be had from Maven Central.
+ * The symmetric state of a handshake (section 5.2 of the Noise specification). Written here, since
+ * Maven Central has no maintained Noise library.
  */
 final class SymmetricState {
 
@@ -16,7 +16,7 @@ final class SymmetricState {
   private byte[] chainingKey;
   private CipherState state;
 
-  /** The name has exactly as many bytes as a hash, so it is taken as it is. */
+  /** The protocol name has the length of a hash, so it is used directly. */
   SymmetricState(String protocolName, Sha256 sha256, ChaChaPoly cipher) {
     this.sha256 = sha256;
     this.cipher = cipher;
@@ -36,12 +36,12 @@ final class SymmetricState {
     state = new CipherState(cipher, ChaChaPoly.key(derived, Sha256.LENGTH), 0);
   }
 
-  /** How many bytes sealing adds at this point. */
+  /** The number of bytes that encryption adds now: 0 before the first key. */
   int overhead() {
     return state == null ? 0 : ChaChaPoly.TAG_LENGTH;
   }
 
-  /** Seals bytes where they lie, with room for the tag behind; answers how many there are then. */
+  /** Encrypts bytes in place, with room for the tag; returns the new length. */
   int encryptAndHash(byte[] bytes, int from, int count) {
     if (state != null) {
       state.seal(hash, bytes, from, count);
@@ -67,7 +67,7 @@ final class SymmetricState {
     return hash.clone();
   }
 
-  /** The keys of the two directions; the initiator's is the first. */
+  /** The cipher states of the two directions, the initiator's first. */
   CipherState[] split() {
     byte[] noInput = {};
     byte[] derived = sha256.derive(chainingKey, noInput);

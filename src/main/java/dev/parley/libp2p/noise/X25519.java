@@ -1,6 +1,6 @@
 package dev.parley.libp2p.noise;
 
-import dev.parley.libp2p.Malformed;
+import dev.parley.base.Malformed;
 
 /** Diffie-Hellman over Curve25519 (RFC 7748). */
 interface X25519 {
@@ -16,15 +16,15 @@ interface X25519 {
     byte[] publicKey();
 
     /**
-     * What this key and another one's owner both know.
+     * Computes the shared secret with another public key.
      *
-     * @throws Malformed if the other key is a point of low order, with which every secret gives
-     *     zero: whoever sends one knows what we would take for a shared secret
+     * @throws Malformed if the other key is a low-order point: every secret would give zero, so the
+     *     shared secret would be known to everybody
      */
     byte[] agree(byte[] other);
   }
 
-  /** The fastest that runs on this machine. */
+  /** The fastest implementation on this machine. */
   static X25519 fastest() {
     return NativeX25519.WORKS ? new NativeX25519(NativeProvider.INSTANCE) : BouncyX25519::new;
   }

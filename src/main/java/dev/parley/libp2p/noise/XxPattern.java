@@ -1,12 +1,12 @@
 package dev.parley.libp2p.noise;
 
-import dev.parley.libp2p.Malformed;
+import dev.parley.base.Malformed;
 import java.util.Arrays;
 
 /**
- * The three messages of the pattern XX (section 7.5 of the Noise specification), without the
- * lengths in front of them: {@code e}, then {@code e, ee, s, es}, then {@code s, se}. Each side
- * calls the three methods of its part once, in order.
+ * The three messages of the XX pattern (section 7.5 of the Noise specification), without length
+ * prefixes: {@code e}, then {@code e, ee, s, es}, then {@code s, se}. Each side calls the three
+ * methods of its part once, in order.
  */
 final class XxPattern {
 
@@ -15,7 +15,7 @@ final class XxPattern {
   private static final int KEY = X25519.LENGTH;
   private static final int SEALED_KEY = KEY + ChaChaPoly.TAG_LENGTH;
 
-  /** What the longest of the messages has beside its payload. */
+  /** The most bytes of a message beside its payload. */
   static final int MAX_OVERHEAD = KEY + SEALED_KEY + ChaChaPoly.TAG_LENGTH;
 
   private final SymmetricState state;
@@ -37,7 +37,7 @@ final class XxPattern {
     return message;
   }
 
-  /** What comes behind the key is unprotected, and nothing that anybody should rely on. */
+  /** Reads the first message; its payload is unencrypted and ignored. */
   void readFirst(byte[] message) {
     readEphemeral(message);
     state.decryptAndHash(message, KEY, message.length - KEY);
@@ -76,7 +76,7 @@ final class XxPattern {
     return state.decryptAndHash(message, SEALED_KEY, message.length - SEALED_KEY);
   }
 
-  /** The Noise key of the other side, proven by the end of its last message. */
+  /** The static Noise key of the other side. */
   byte[] remoteStatic() {
     return remoteStatic;
   }
@@ -85,7 +85,7 @@ final class XxPattern {
     return state.handshakeHash();
   }
 
-  /** The keys of the two directions; the initiator's is the first. */
+  /** The cipher states of the two directions, the initiator's first. */
   CipherState[] split() {
     return state.split();
   }

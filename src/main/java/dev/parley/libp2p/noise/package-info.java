@@ -1,2 +1,4 @@
-/** Proves who is at the other end of a link, and seals what both say: Noise, as libp2p uses it. */
+/**
+ * The Noise security protocol of libp2p: proves the identity of both sides and encrypts the link.
+ */
 package dev.parley.libp2p.noise;

@@ -11,22 +11,22 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An address book that no flood of peers or addresses makes large, or makes forget peers that were
- * really reached: what is full gives up first what was only heard of and has the least life left.
+ * An address book with a limited size. When it is full, addresses that were only reported and
+ * expire soonest are removed first, so a flood cannot displace peers that were really reached.
  */
 public final class BoundedAddressBook implements AddressBook {
 
   private static final int DEFAULT_MAX_PEERS = 10_000;
 
-  /** With names of 255 characters some 25 MB, with IP addresses a quarter of that. */
+  /** At most 25 MB with the longest DNS names, a quarter of it with IP addresses. */
   private static final int MAX_ADDRESSES_PER_PEER_ON_AVERAGE = 4;
 
-  /** Making room sorts all peers, so it makes room for many. */
+  /** Eviction sorts all peers, so it removes many at once. */
   private static final int FRACTION_DROPPED = 16;
 
   private static final long MAX_LIFETIME_MILLIS = 30L * 24 * 3_600_000;
 
-  /** A machine that answered is likely to answer tomorrow. */
+  /** An address that was reached is kept for a day. */
   private static final long REACHED_LIFETIME_MILLIS = 24 * 3_600_000;
 
   private final Loop loop;
@@ -104,7 +104,7 @@ public final class BoundedAddressBook implements AddressBook {
     return alive;
   }
 
-  /** What is held now, with what has expired and nobody asked for. */
+  /** The number of addresses, including expired ones. */
   int addressCount() {
     return addressCount;
   }

@@ -6,8 +6,8 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 
 /**
- * Addresses that are likely in one hand: a /16 of IPv4, a /32 of IPv6, one name. Many machines in
- * one group are cheap; many groups are not.
+ * A group of addresses that may belong to one operator: an IPv4 /16, an IPv6 /32, or one DNS name.
+ * Many addresses in one group are cheap for an attacker; many groups are not.
  *
  * @param key the same for addresses of a group
  */
@@ -28,7 +28,7 @@ public record IpGroup(String key) {
     return new IpGroup(key.toString());
   }
 
-  /** The IP address that a text is; nothing is looked up for a literal. */
+  /** Parses an IP address, without a DNS query. */
   static InetAddress literal(String ip) {
     try {
       return InetAddress.getByName(ip);

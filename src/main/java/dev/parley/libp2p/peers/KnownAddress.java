@@ -3,10 +3,10 @@ package dev.parley.libp2p.peers;
 import dev.parley.libp2p.Multiaddr;
 import java.util.Comparator;
 
-/** What is known of one address of one peer. */
+/** An address of a peer, with its history of dials. */
 final class KnownAddress {
 
-  /** After this long a failure counts half: machines come back. */
+  /** Half-life of failures, since machines come back. */
   private static final long FAILURE_HALF_LIFE_MILLIS = 10 * 60_000;
 
   private static final int MAX_FAILURES = 16;
@@ -41,13 +41,13 @@ final class KnownAddress {
     return expiresAt <= now;
   }
 
-  /** How much it is worth keeping; what was never reached and only heard of goes first. */
+  /** The eviction rank; addresses that were only reported are removed first. */
   int worth() {
     return wasReached() ? 2 : fromPeer ? 1 : 0;
   }
 
   /**
-   * The best to dial first: what did not fail of late, what was reached last, what is first hand.
+   * Order for dialling: no recent failures, then reached last, then reported by the peer itself.
    */
   static Comparator<KnownAddress> bestFirst(long now) {
     return Comparator.comparingInt((KnownAddress known) -> known.recentFailures(now))

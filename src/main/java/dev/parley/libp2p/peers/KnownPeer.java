@@ -7,10 +7,10 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
-/** The addresses of one peer, few enough to search them one by one. */
+/** The addresses of one peer. */
 final class KnownPeer {
 
-  /** A machine with several networks and a name has fewer; each costs a dial. */
+  /** Enough for a machine with several networks; each costs a dial. */
   static final int MAX_ADDRESSES = 16;
 
   final PeerId peer;
@@ -33,10 +33,7 @@ final class KnownPeer {
     return null;
   }
 
-  /**
-   * What is known of an address, making room for it if it is new; null if all others are worth
-   * more.
-   */
+  /** Returns the entry of an address, or adds it; null if the list is full of better ones. */
   KnownAddress findOrAdd(Multiaddr address, int worth) {
     KnownAddress known = find(address);
     if (known != null) {

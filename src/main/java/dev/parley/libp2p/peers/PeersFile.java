@@ -1,6 +1,6 @@
 package dev.parley.libp2p.peers;
 
-import dev.parley.libp2p.Malformed;
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
 import java.io.IOException;
@@ -27,13 +27,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The peers of a host on disk, so that a restart finds its network again: one line a peer, when it
- * was last seen and where. A question mark ends the line of a peer that was never dialled there. It
- * blocks, so it is not for a loop's thread.
+ * The file in which a host remembers its peers over a restart: each line has the time and address
+ * at which a peer was last seen. A question mark at the end marks an address that was never
+ * dialled. These methods block on the disk.
  */
 public final class PeersFile {
 
-  /** Enough to find any network again; more would only be dialled in vain. */
+  /** Enough to find a network again. */
   static final int MAX_ENTRIES = 1_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(PeersFile.class);
@@ -53,7 +53,7 @@ public final class PeersFile {
    *
    * @param address where it listens, without {@code /p2p/…}
    * @param lastSeenMillis milliseconds since 1970
-   * @param proven whether this host has reached it there; else the peer only said so
+   * @param proven whether this host reached it there; otherwise the peer only reported it
    */
   public record Entry(PeerId peer, Multiaddr address, long lastSeenMillis, boolean proven) {}
 
@@ -61,7 +61,7 @@ public final class PeersFile {
     this.path = path;
   }
 
-  /** The peers in the file, the last seen first: what can be read of it, none if nothing can. */
+  /** Reads the peers, the last seen first. Damaged lines are skipped. */
   public List<Entry> load() {
     if (!Files.exists(path)) {
       return List.of();
@@ -79,7 +79,7 @@ public final class PeersFile {
     return failure instanceof AccessDeniedException ? "permission denied" : failure.getMessage();
   }
 
-  /** Replaces the file, whole or not at all. */
+  /** Replaces the file atomically. */
   public void save(Collection<Entry> entries) {
     Path written = path.resolveSibling(path.getFileName() + ".new");
     try {
@@ -122,7 +122,7 @@ public final class PeersFile {
     return entries;
   }
 
-  /** Adds what can be read to the entries, and counts the lines that cannot. */
+  /** Adds the valid lines to the entries; returns the number of invalid ones. */
   static int parse(String text, List<Entry> entries) {
     int unreadable = 0;
     for (String line : text.split("\n")) {
@@ -167,7 +167,7 @@ public final class PeersFile {
     }
   }
 
-  /** Who a node talks to is nobody else's business. */
+  /** Other users must not see the peers of a node. */
   private FileAttribute<?>[] ownerOnly() {
     boolean posix = path.getFileSystem().supportedFileAttributeViews().contains("posix");
     return posix

@@ -8,9 +8,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 
-/** From how far away an address can be reached, from nowhere to anywhere. */
+/** The scope of an address: from where it can be dialled. */
 public enum Reach {
-  /** Nobody can be dialled there: not TCP, no port, or no single machine. */
+  /** Not dialable: not TCP, no port, or not a single machine. */
   NOWHERE,
   SAME_MACHINE,
   SAME_NETWORK,
@@ -26,8 +26,8 @@ public enum Reach {
   }
 
   /**
-   * Those addresses that a peer may be believed to have. What leads into a narrower network than
-   * the one that the word came from, leads the listener into his own.
+   * Filters addresses that a peer reports. An address with a narrower scope than the reporting
+   * peer's own is dropped: it would point into our network.
    */
   public static List<Multiaddr> believable(Collection<Multiaddr> told, Multiaddr toldFrom) {
     Reach source = of(toldFrom);
@@ -55,7 +55,7 @@ public enum Reach {
     return octets.length == 4 ? of4(octets[0] & 0xff, octets[1] & 0xff) : of6(octets[0] & 0xff);
   }
 
-  /** RFC 6890: "this" network, what is reserved, and the addresses behind a carrier's NAT. */
+  /** RFC 6890: "this" network, reserved addresses, carrier-grade NAT. */
   private static Reach of4(int first, int second) {
     if (first == 0 || first >= 240) {
       return NOWHERE;
@@ -68,7 +68,7 @@ public enum Reach {
     return (first & 0xfe) == 0xfc ? SAME_NETWORK : ANYWHERE;
   }
 
-  /** RFC 6761 and RFC 6762: names that never leave the machine or the network. */
+  /** RFC 6761 and RFC 6762: names of this machine or the local network. */
   private static Reach ofName(String name) {
     String lower = name.toLowerCase(Locale.ROOT);
     if (lower.equals("localhost") || lower.endsWith(".localhost")) {

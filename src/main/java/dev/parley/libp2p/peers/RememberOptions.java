@@ -1,17 +1,19 @@
 package dev.parley.libp2p.peers;
 
+import dev.parley.base.Records;
+
 /**
- * How a host finds the peers of its last run again.
+ * Options for finding the peers of the last run again.
  *
- * @param enoughConnections with how many connections it stops dialling
- * @param dialPauseMillis how long it waits between two dials
- * @param saveMillis how often it writes down whom it reached
+ * @param enoughConnections the number of connections at which it stops dialling
+ * @param dialPauseMillis the pause between two dials
+ * @param saveMillis how often the file is written
  */
 public record RememberOptions(int enoughConnections, long dialPauseMillis, long saveMillis) {
 
   public static final RememberOptions DEFAULT = new RememberOptions(8, 250, 60_000);
 
   public RememberOptions withEnoughConnections(int enoughConnections) {
-    return new RememberOptions(enoughConnections, dialPauseMillis, saveMillis);
+    return Records.with(this, "enoughConnections", enoughConnections);
   }
 }

@@ -23,18 +23,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a host's peers over a restart: after the start it dials those of the last run, one after
- * the other and from many networks, until enough are connected, and again when too few are left.
+ * Finds the peers of the last run again: after a start it dials them one after the other, from many
+ * networks, until enough are connected; and again when too few are left.
  *
- * <p>It writes down the peers that it reached, and those that came in and said where they listen: a
- * bootstrap node dials nobody, and would be alone after a restart. The latter are not proven. They
- * are dialled last and forgotten first, because they may be an attacker's invention.
+ * <p>It stores the peers that it reached, and inbound peers that reported a listen address: a
+ * bootstrap node dials nobody, and would be alone after a restart. Inbound peers may be invented by
+ * an attacker, so they are dialled last and forgotten first.
  */
 public final class RememberedPeers implements PeerListener {
 
   private static final Logger LOG = LoggerFactory.getLogger(RememberedPeers.class);
 
-  /** What is remembered need not have survived; what answers lives longer. */
+  /** The lifetime in the address book; it is extended when the peer answers. */
   private static final long LIFETIME_MILLIS = 3_600_000;
 
   private final Host host;
@@ -98,7 +98,7 @@ public final class RememberedPeers implements PeerListener {
     see(peer);
   }
 
-  /** Writes down a last time and stops; done when it is on disk. */
+  /** Writes the file a last time and stops. */
   public Future<Void> close() {
     if (closed) {
       return Future.succeededFuture();
@@ -117,7 +117,7 @@ public final class RememberedPeers implements PeerListener {
     if (closed) {
       return;
     }
-    // The oldest is the first to go, and whoever was reached in the meantime is newer than all.
+    // The list is sorted by age; peers reached in the meantime are newer than the file.
     List<Entry> newer = List.copyOf(entries.values());
     entries.clear();
     for (int i = loaded.size() - 1; i >= 0; i--) {
@@ -127,7 +127,7 @@ public final class RememberedPeers implements PeerListener {
     dialAgain();
   }
 
-  /** From the beginning, in case that the network was away and took all connections with it. */
+  /** Dials all again: the whole network may have been down. */
   private void dialAgain() {
     List<Entry> lastSeenFirst = new ArrayList<>(entries.values());
     Collections.reverse(lastSeenFirst);
@@ -138,7 +138,10 @@ public final class RememberedPeers implements PeerListener {
     dialNext(peers.iterator());
   }
 
-  /** The last seen of each network, then the last but one of each, and so on. */
+  /**
+   * Sorts peers so that each network's last seen peer comes first, then each network's second, and
+   * so on.
+   */
   static List<PeerId> fromManyNetworks(List<Entry> lastSeenFirst) {
     Map<IpGroup, List<PeerId>> networks = new LinkedHashMap<>();
     for (Entry entry : lastSeenFirst) {
@@ -182,7 +185,7 @@ public final class RememberedPeers implements PeerListener {
     changed = true;
   }
 
-  /** Forgets the oldest unproven peer, or a proven one in favour of another proven one. */
+  /** Removes the oldest unproven peer; a proven one only for another proven one. */
   private boolean forgetOne(boolean forProven) {
     Optional<Entry> oldest =
         entries.values().stream()
@@ -244,7 +247,7 @@ public final class RememberedPeers implements PeerListener {
       changed = true;
       LOG.warn("{}: {}", failure.getMessage(), String.valueOf(failure.getCause()));
     }
-    // A host without a memory is a host still.
+    // The host goes on without the file.
     done.complete();
   }
 }

@@ -1,2 +1,4 @@
-/** Who else is there: addresses, how far they are believed, and peers remembered over a restart. */
+/**
+ * Known peers: their addresses, how far these are trusted, and the peers remembered over a restart.
+ */
 package dev.parley.libp2p.peers;

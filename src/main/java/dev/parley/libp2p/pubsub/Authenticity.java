@@ -1,16 +1,16 @@
 package dev.parley.libp2p.pubsub;
 
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.Malformed;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.libp2p.PublicKey;
 import dev.parley.libp2p.Validation;
-import dev.parley.libp2p.pubsub.Message.Parts;
+import dev.parley.libp2p.pubsub.EncodedMessage.Parts;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** Signs the host's messages and checks those of others, as the policy says. */
+/** Signs the host's messages and verifies those of others, by the signing policy. */
 final class Authenticity {
 
   private static final byte[] PREFIX = "libp2p-pubsub:".getBytes(StandardCharsets.UTF_8);
@@ -28,25 +28,25 @@ final class Authenticity {
     this.loop = loop;
   }
 
-  /** A message of the host. */
-  Message create(JoinedTopic topic, byte[] data) {
+  /** Creates a message of this host. */
+  EncodedMessage create(JoinedTopic topic, byte[] data) {
     PeerId self = key.peerId();
     if (!signed) {
-      return new Message(topic, Parts.unsigned(data), self);
+      return new EncodedMessage(topic, Parts.unsigned(data), self);
     }
-    // Strictly increasing, across restarts too: some implementations drop what is not.
+    // Strictly increasing, also over a restart: some implementations drop other numbers.
     lastSequence = Math.max(lastSequence + 1, loop.wallClock() * NANOS_PER_MILLI);
     byte[] sequence = ByteBuffer.allocate(SEQUENCE_LENGTH).putLong(lastSequence).array();
-    // The key is part of the peer id for every kind of key that a host here has.
+    // No key field: this host's peer id contains its key.
     Parts parts = new Parts(self.bytes(), data, 0, data.length, sequence, null, null);
-    byte[] signature = key.sign(new Message(topic, parts, self).preimage(PREFIX));
-    Message message = new Message(topic, parts.signed(signature), self);
+    byte[] signature = key.sign(new EncodedMessage(topic, parts, self).preimage(PREFIX));
+    EncodedMessage message = new EncodedMessage(topic, parts.signed(signature), self);
     message.authored(self);
     return message;
   }
 
-  /** Whether the fields are there that must be, and no others; cheap. */
-  boolean hasRightFields(Message message) {
+  /** Whether the message has exactly the fields of the policy; a cheap check. */
+  boolean hasRightFields(EncodedMessage message) {
     Parts parts = message.parts();
     if (!signed) {
       return parts.from() == null
@@ -65,28 +65,22 @@ final class Authenticity {
     }
   }
 
-  /** What is wrong with a message that lacks {@linkplain #hasRightFields the right fields}. */
+  /** Describes a message without {@linkplain #hasRightFields the right fields}. */
   String wrongFields() {
     return signed
         ? "its gossip messages are not signed, and this network's are"
         : "its gossip messages name an author, and this network's are anonymous (StrictNoSign)";
   }
 
-  /**
-   * Whether the publisher signed it. What cannot be checked here is nobody's fault: peers with RSA
-   * keys are legitimate, and so are those who pass on what they say.
-   */
-  Validation verify(Message message) {
+  /** Verifies the publisher's signature. A key that isn't part of the peer id is in the message. */
+  Validation verify(EncodedMessage message) {
     if (!signed) {
       return Validation.ACCEPT;
     }
     try {
-      PublicKey publisher = message.from().publicKey();
-      if (publisher == null) {
-        return Validation.IGNORE;
-      }
       byte[] given = message.parts().key();
-      if (given != null && !PublicKey.decode(given).equals(publisher)) {
+      PublicKey publisher = given == null ? message.from().publicKey() : PublicKey.decode(given);
+      if (publisher == null || !publisher.peerId().equals(message.from())) {
         return Validation.REJECT;
       }
       boolean right = publisher.verify(message.preimage(PREFIX), message.parts().signature());

@@ -1,40 +1,36 @@
 package dev.parley.libp2p.pubsub;
 
+import dev.parley.base.BoundedMap;
 import dev.parley.libp2p.PeerId;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Which peers may not be grafted in a topic, and until when; also after they left. */
+/**
+ * The prune backoffs of a topic: which peers must not be grafted, and until when. They outlast a
+ * connection.
+ */
 final class Backoffs {
 
-  /** A peer names a backoff of up to 2^64 seconds; nobody needs more than an hour. */
+  /** Peers could send a backoff of up to 2^64 seconds; more than an hour is cut. */
   static final long MAX_SECONDS = 3_600;
 
-  /** For each entry somebody had to prove an identity; beyond, the oldest is forgotten. */
+  /** The oldest is removed beyond this number. */
   static final int MAX_PEERS = 4_096;
 
-  private final Map<PeerId, Long> until = new LinkedHashMap<>(0);
+  private final Map<PeerId, Long> until = new BoundedMap<>(MAX_PEERS);
 
-  /** Sets a backoff, if it ends later than one that is there. */
+  /** Sets a backoff, unless there is a longer one. */
   void add(PeerId peer, long now, long millis) {
     long end = now + Math.max(0, Math.min(millis, MAX_SECONDS * 1_000));
-    Long known = until.remove(peer);
-    until.put(peer, known == null ? end : Math.max(known, end));
-    if (until.size() > MAX_PEERS) {
-      Iterator<PeerId> oldest = until.keySet().iterator();
-      oldest.next();
-      oldest.remove();
-    }
+    until.merge(peer, end, Math::max);
   }
 
-  /** What a peer said, in milliseconds; a number of 64 bits without a sign. */
+  /** Converts a peer's unsigned seconds to milliseconds. */
   static long millis(long unsignedSeconds) {
     boolean large = Long.compareUnsigned(unsignedSeconds, MAX_SECONDS) > 0;
     return (large ? MAX_SECONDS : unsignedSeconds) * 1_000;
   }
 
-  /** Rounded up: no seconds at all would stand for the default. */
+  /** Rounds up, since 0 would mean the default. */
   static long wholeSeconds(long millis) {
     return (millis + 999) / 1_000 * 1_000;
   }
@@ -43,7 +39,7 @@ final class Backoffs {
     return remaining(peer, now) > 0;
   }
 
-  /** How long it still lasts; 0 if there is none. */
+  /** The remaining time; 0 if there is no backoff. */
   long remaining(PeerId peer, long now) {
     Long end = until.get(peer);
     return end == null ? 0 : Math.max(0, end - now);

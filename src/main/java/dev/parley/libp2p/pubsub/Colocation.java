@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * P6: how many peers share an address. For IPv6 that is its first half, for whoever has one such
- * address usually has 2^64.
+ * P6: counts peers with the same IP address; for IPv6 with the same /64, since that is what one
+ * customer usually has.
  */
 final class Colocation {
 
@@ -22,7 +22,7 @@ final class Colocation {
     this.options = options;
   }
 
-  /** What stands for an IP address; null for what is none. */
+  /** The key of an IP address; null if the text isn't one. */
   static String group(String host) {
     if (host == null || !host.contains(":")) {
       return host;
@@ -35,7 +35,7 @@ final class Colocation {
     }
   }
 
-  /** Counts a peer in; null for an address that is not counted. */
+  /** Counts a peer; returns null if its address isn't counted. */
   String enter(String host) {
     if (host == null || options.colocationWeight() == 0 || isAllowed(host)) {
       return null;

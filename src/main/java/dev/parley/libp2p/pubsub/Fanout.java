@@ -5,26 +5,26 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The peers that messages go to in a topic that is not subscribed to, as long as there are any. */
+/** The fanout peers of a topic: they get this host's messages while it isn't subscribed itself. */
 final class Fanout {
 
   private final JoinedTopic topic;
-  private final MeshSetting setting;
+  private final MeshContext context;
   private final Set<Peer> peers = new LinkedHashSet<>(0);
   private long lastPublished;
 
-  Fanout(JoinedTopic topic, MeshSetting setting) {
+  Fanout(JoinedTopic topic, MeshContext context) {
     this.topic = topic;
-    this.setting = setting;
+    this.context = context;
   }
 
   Set<Peer> peers() {
     return peers;
   }
 
-  /** Something is published: there must be peers. */
+  /** Returns the peers for a message, and chooses new ones if necessary. */
   Set<Peer> used() {
-    lastPublished = setting.loop().now();
+    lastPublished = context.loop().now();
     fill();
     return peers;
   }
@@ -37,7 +37,7 @@ final class Fanout {
     if (peers.isEmpty()) {
       return;
     }
-    if (setting.loop().now() - lastPublished > setting.timing().fanout()) {
+    if (context.loop().now() - lastPublished > context.timing().fanout()) {
       peers.clear();
       return;
     }
@@ -46,7 +46,7 @@ final class Fanout {
   }
 
   private void fill() {
-    int missing = setting.options().degree() - peers.size();
+    int missing = context.options().degree() - peers.size();
     if (missing <= 0) {
       return;
     }
@@ -56,12 +56,12 @@ final class Fanout {
         candidates.add(peer);
       }
     }
-    peers.addAll(Choice.some(candidates, missing, setting.loop().random()));
+    peers.addAll(RandomChoice.some(candidates, missing, context.loop().random()));
   }
 
   private boolean isSuitable(Peer peer) {
     return peer.protocol.hasMesh()
         && !peer.direct
-        && setting.scores().score(peer.stats) >= setting.thresholds().publish();
+        && context.scores().score(peer.stats) >= context.thresholds().publish();
   }
 }

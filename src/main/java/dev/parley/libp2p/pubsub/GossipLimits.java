@@ -1,19 +1,20 @@
 package dev.parley.libp2p.pubsub;
 
+import dev.parley.base.Records;
+
 /**
- * What a router's peers can make it keep, and what it does when that is reached.
+ * Memory limits of a router, and what happens when they are reached.
  *
- * @param maxRpcSize the most bytes of an RPC; a longer one resets the stream
- * @param outboxBytes the most bytes waiting for a peer; what does not fit is dropped and counted
- * @param outboxMessages the most messages waiting for a peer; further ones are dropped and counted
- * @param pendingPerPeer how many messages of a peer may wait for the application; from half of it
- *     on the peer is not read from, and what is beyond it is dropped unseen
- * @param pendingTotal the same of all peers together
- * @param seenIds how many ids are remembered; beyond, the oldest are forgotten before their time
- * @param cacheMessages how many messages can be asked for; beyond, the oldest are forgotten
- * @param cacheBytes the most bytes of them
- * @param idontwantThreshold from how many bytes of data on peers in the mesh are told not to send a
- *     message again
+ * @param maxRpcSize the most bytes of an RPC; a longer one is skipped
+ * @param outboxBytes the most queued bytes for a peer; further messages are dropped and counted
+ * @param outboxMessages the most queued messages for a peer; further ones are dropped and counted
+ * @param pendingPerPeer the most pending validations of one peer; at half of it the peer isn't read
+ *     any more, beyond it messages are dropped
+ * @param pendingTotal the most pending validations of all peers
+ * @param seenIds the most ids in the seen cache; the oldest are removed early
+ * @param cacheMessages the most cached messages; the oldest are removed
+ * @param cacheBytes the most bytes of cached messages
+ * @param idontwantThreshold the message size from which IDONTWANT is sent to mesh peers
  */
 public record GossipLimits(
     int maxRpcSize,
@@ -26,10 +27,10 @@ public record GossipLimits(
     int cacheBytes,
     int idontwantThreshold) {
 
-  /** Above this js-libp2p does not read either. */
+  /** The same limit as in js-libp2p. */
   public static final int LARGEST_RPC = 4 << 20;
 
-  /** What every known implementation accepts; larger RPCs are split if they can be. */
+  /** Accepted by every known implementation; larger RPCs are split if possible. */
   static final int COMMON_RPC = 65_536;
 
   public static final GossipLimits DEFAULT =
@@ -52,62 +53,23 @@ public record GossipLimits(
       throw new IllegalArgumentException("an outbox has room for at least one RPC");
     }
     if (pendingPerPeer < 1 || pendingTotal < pendingPerPeer || seenIds < 1_000) {
-      throw new IllegalArgumentException("something must be allowed to be pending and be seen");
+      throw new IllegalArgumentException(
+          "the limits of pending and seen messages must be positive");
     }
     if (cacheMessages < 1 || cacheBytes < 1 || idontwantThreshold < 0) {
-      throw new IllegalArgumentException("a cache is not empty");
+      throw new IllegalArgumentException("the limits of the cache must be positive");
     }
   }
 
-  public GossipLimits withMaxRpcSize(int maxRpcSize) {
-    return new GossipLimits(
-        maxRpcSize,
-        Math.max(outboxBytes, maxRpcSize),
-        outboxMessages,
-        pendingPerPeer,
-        pendingTotal,
-        seenIds,
-        cacheMessages,
-        cacheBytes,
-        idontwantThreshold);
+  public GossipLimits withOutbox(int outboxBytes, int outboxMessages) {
+    return Records.with(this, "outboxBytes", outboxBytes, "outboxMessages", outboxMessages);
   }
 
-  public GossipLimits withOutbox(int bytes, int messages) {
-    return new GossipLimits(
-        maxRpcSize,
-        bytes,
-        messages,
-        pendingPerPeer,
-        pendingTotal,
-        seenIds,
-        cacheMessages,
-        cacheBytes,
-        idontwantThreshold);
+  public GossipLimits withPending(int pendingPerPeer, int pendingTotal) {
+    return Records.with(this, "pendingPerPeer", pendingPerPeer, "pendingTotal", pendingTotal);
   }
 
-  public GossipLimits withPending(int perPeer, int total) {
-    return new GossipLimits(
-        maxRpcSize,
-        outboxBytes,
-        outboxMessages,
-        perPeer,
-        total,
-        seenIds,
-        cacheMessages,
-        cacheBytes,
-        idontwantThreshold);
-  }
-
-  public GossipLimits withIdontwantThreshold(int bytes) {
-    return new GossipLimits(
-        maxRpcSize,
-        outboxBytes,
-        outboxMessages,
-        pendingPerPeer,
-        pendingTotal,
-        seenIds,
-        cacheMessages,
-        cacheBytes,
-        bytes);
+  public GossipLimits withIdontwantThreshold(int idontwantThreshold) {
+    return Records.with(this, "idontwantThreshold", idontwantThreshold);
   }
 }

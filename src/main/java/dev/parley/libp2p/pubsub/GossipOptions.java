@@ -1,16 +1,18 @@
 package dev.parley.libp2p.pubsub;
 
+import dev.parley.base.Records;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PubSubMessage;
 import java.util.List;
 import java.util.function.Function;
 
 /**
- * What a router is started with.
+ * Options of a GossipSub router.
  *
  * @param signing whether messages are signed
- * @param messageId what makes two messages the same; all nodes of a network must agree on it
- * @param direct peers that get and give everything outside of meshes, whatever their score
+ * @param messageId computes the message id, by which duplicates are found; it must be the same in
+ *     the whole network
+ * @param direct direct peers: they exchange all messages outside of the mesh, whatever their score
  */
 public record GossipOptions(
     SigningPolicy signing,
@@ -21,7 +23,7 @@ public record GossipOptions(
     GossipLimits limits,
     ScoreOptions scores) {
 
-  /** Signed messages, known by their publisher and number, as the specification has it. */
+  /** Signed messages with publisher and sequence number as id: the default of the specification. */
   public static final GossipOptions DEFAULT =
       new GossipOptions(
           SigningPolicy.STRICT_SIGN,
@@ -32,7 +34,7 @@ public record GossipOptions(
           GossipLimits.DEFAULT,
           ScoreOptions.DEFAULT);
 
-  /** Anonymous messages, known by what they say. */
+  /** Anonymous messages (StrictNoSign) with the hash of their data as id. */
   public static final GossipOptions ANONYMOUS =
       DEFAULT.withSigning(SigningPolicy.STRICT_NO_SIGN).withMessageId(MessageIds::sha256OfData);
 
@@ -41,30 +43,26 @@ public record GossipOptions(
   }
 
   public GossipOptions withSigning(SigningPolicy signing) {
-    return new GossipOptions(signing, messageId, direct, mesh, timing, limits, scores);
+    return Records.with(this, "signing", signing);
   }
 
   public GossipOptions withMessageId(Function<PubSubMessage, byte[]> messageId) {
-    return new GossipOptions(signing, messageId, direct, mesh, timing, limits, scores);
+    return Records.with(this, "messageId", messageId);
   }
 
   public GossipOptions withDirect(List<PeerId> direct) {
-    return new GossipOptions(signing, messageId, direct, mesh, timing, limits, scores);
+    return Records.with(this, "direct", direct);
   }
 
   public GossipOptions withMesh(MeshOptions mesh) {
-    return new GossipOptions(signing, messageId, direct, mesh, timing, limits, scores);
-  }
-
-  public GossipOptions withTiming(TimingOptions timing) {
-    return new GossipOptions(signing, messageId, direct, mesh, timing, limits, scores);
+    return Records.with(this, "mesh", mesh);
   }
 
   public GossipOptions withLimits(GossipLimits limits) {
-    return new GossipOptions(signing, messageId, direct, mesh, timing, limits, scores);
+    return Records.with(this, "limits", limits);
   }
 
   public GossipOptions withScores(ScoreOptions scores) {
-    return new GossipOptions(signing, messageId, direct, mesh, timing, limits, scores);
+    return Records.with(this, "scores", scores);
   }
 }

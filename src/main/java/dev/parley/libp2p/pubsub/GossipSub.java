@@ -13,7 +13,7 @@ import java.util.List;
 public final class GossipSub implements PubSub {
 
   private final HostStreams streams;
-  private final Router router;
+  private final GossipRouter router;
 
   private GossipSub(HostStreams streams) {
     this.streams = streams;

@@ -5,19 +5,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What a router does once a second. */
+/** The periodic maintenance of a router, once a second. */
 final class Heartbeat {
 
-  /** The specification's period for looking after peers that should always be there. */
+  /** The specification's period for reconnecting direct peers. */
   private static final long DIRECT_MILLIS = 300_000;
 
-  private final Router router;
+  private final GossipRouter router;
   private final Loop loop;
   private final GossipOptions options;
   private Loop.Timer timer;
   private long directDue;
 
-  Heartbeat(Router router, Loop loop, GossipOptions options) {
+  Heartbeat(GossipRouter router, Loop loop, GossipOptions options) {
     this.router = router;
     this.loop = loop;
     this.options = options;
@@ -52,6 +52,7 @@ final class Heartbeat {
       maintain(topic, latest.getOrDefault(topic, List.of()));
     }
     router.topics().heartbeat(now);
+    router.check().heartbeat();
     router.cache().shift();
     connectDirect(now);
   }

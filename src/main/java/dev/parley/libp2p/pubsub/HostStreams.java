@@ -1,8 +1,8 @@
 package dev.parley.libp2p.pubsub;
 
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.Malformed;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.PeerListener;
@@ -17,25 +17,25 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Brings a router to a host: who of its peers speaks pubsub, and over which streams. */
+/** Connects a router to a host: finds the peers with pubsub and manages their streams. */
 final class HostStreams implements PeerListener, Network {
 
   private static final Logger LOG = LoggerFactory.getLogger(HostStreams.class);
 
-  /** Inbound: one for each connection of a peer, and for a moment the one that replaces it. */
+  /** Inbound: one for each connection of a peer, plus a replacement. */
   private static final StreamLimits LIMITS = new StreamLimits(8, 4);
 
-  /** A peer that has not said by then what it speaks is asked by the proposal of a stream. */
+  /** If identify hasn't finished by then, opening a stream tells whether the peer has pubsub. */
   private static final long IDENTIFY_MILLIS = 5_000;
 
-  /** More peers that others told of are not dialled at a time. */
+  /** The most parallel dials to peers from peer exchange. */
   private static final int MAX_DIALS = 8;
 
-  /** Records of strangers are kept so long. */
+  /** How long the addresses of unknown peers are kept. */
   private static final long RECORD_MILLIS = 600_000;
 
   private final Host host;
-  private final Router router;
+  private final GossipRouter router;
   private final int maxRpcSize;
   private final Map<PeerId, PeerStreams> streams = new LinkedHashMap<>();
   private int dials;
@@ -44,10 +44,10 @@ final class HostStreams implements PeerListener, Network {
   HostStreams(Host host, GossipOptions options) {
     this.host = host;
     this.maxRpcSize = options.limits().maxRpcSize();
-    this.router = new Router(host.key(), host.loop(), options, this);
+    this.router = new GossipRouter(host.key(), host.loop(), options, this);
   }
 
-  Router router() {
+  GossipRouter router() {
     return router;
   }
 
@@ -114,6 +114,12 @@ final class HostStreams implements PeerListener, Network {
   }
 
   @Override
+  public boolean reconnect(PeerId peer) {
+    PeerStreams silent = streams.get(peer);
+    return silent != null && silent.reconnect();
+  }
+
+  @Override
   public void discovered(PeerHint hint) {
     try {
       PeerId peer = PeerId.of(hint.peer());
@@ -131,7 +137,7 @@ final class HostStreams implements PeerListener, Network {
         dial(peer);
       }
     } catch (Malformed e) {
-      LOG.debug("a peer told of another one in an unreadable way: {}", e.getMessage());
+      LOG.debug("a malformed peer record in a PRUNE: {}", e.getMessage());
     }
   }
 
@@ -142,7 +148,7 @@ final class HostStreams implements PeerListener, Network {
             done -> {
               dials--;
               if (done.failed()) {
-                LOG.debug("{} is not reached: {}", peer, done.cause().getMessage());
+                LOG.debug("{} cannot be dialled: {}", peer, done.cause().getMessage());
               }
             });
   }

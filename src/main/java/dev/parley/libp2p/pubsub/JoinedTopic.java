@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/** A topic that this host takes part in, and who else does. */
+/** A joined topic with its subscribers, mesh and fanout. */
 final class JoinedTopic implements Topic {
 
-  private final Router router;
+  private final GossipRouter router;
   private final int index;
   private final String name;
   private final byte[] nameBytes;
@@ -32,12 +32,12 @@ final class JoinedTopic implements Topic {
   private boolean left;
 
   JoinedTopic(
-      Router router,
+      GossipRouter router,
       int index,
       String name,
       long hash,
       TopicOptions options,
-      MeshSetting setting,
+      MeshContext setting,
       Backoffs backoffs) {
     this.router = router;
     this.index = index;
@@ -62,12 +62,12 @@ final class JoinedTopic implements Topic {
     return nameBytes;
   }
 
-  /** The hash of the name, by the router's secret. */
+  /** The keyed hash of the name. */
   long hash() {
     return hash;
   }
 
-  /** A small number of its own among the topics that are joined. */
+  /** A small unique index among the joined topics. */
   int index() {
     return index;
   }
@@ -80,7 +80,7 @@ final class JoinedTopic implements Topic {
     return subscribers;
   }
 
-  /** Subscribers that get messages without being in the mesh: direct ones, and floodsub's. */
+  /** Subscribers that get all messages outside of the mesh: direct and FloodSub peers. */
   Set<Peer> beside() {
     return beside;
   }
@@ -128,7 +128,7 @@ final class JoinedTopic implements Topic {
     return validator;
   }
 
-  void deliver(Message message) {
+  void deliver(EncodedMessage message) {
     handler.handle(message);
   }
 
@@ -167,7 +167,7 @@ final class JoinedTopic implements Topic {
     }
   }
 
-  /** The same in each run, unlike the identity hash. */
+  /** Deterministic, unlike the identity hash, so that simulations are reproducible. */
   @Override
   public int hashCode() {
     return index;

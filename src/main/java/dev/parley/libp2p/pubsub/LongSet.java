@@ -2,7 +2,7 @@ package dev.parley.libp2p.pubsub;
 
 import java.util.Arrays;
 
-/** A set of numbers that are spread evenly by nature, at about 13 bytes each. */
+/** A hash set of longs that are hashes themselves; about 13 bytes for each. */
 final class LongSet {
 
   private static final int SMALLEST = 16;
@@ -37,7 +37,7 @@ final class LongSet {
     return size > 0 && table[find(table, value)] == value;
   }
 
-  /** Removes a number, and moves up those that had to make room for it. */
+  /** Removes a number, and closes the gap in its probe sequence. */
   void remove(long value) {
     if (value == 0) {
       hasZero = false;

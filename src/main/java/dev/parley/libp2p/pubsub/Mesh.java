@@ -10,25 +10,28 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The peers of a topic that messages are exchanged with in full, and how they are chosen. */
+/**
+ * The mesh of a topic: the peers that exchange full messages with this host. Chooses them by score,
+ * backoff and direction.
+ */
 final class Mesh {
 
-  /** The specification's number of peers to take in when those of a mesh are poor. */
+  /** The specification's number of peers for opportunistic grafting. */
   private static final int OPPORTUNISTIC_PEERS = 2;
 
   private final JoinedTopic topic;
-  private final MeshSetting setting;
+  private final MeshContext context;
   private final MeshOptions options;
   private final Scores scores;
   private final Backoffs backoffs;
   private final Set<Peer> peers = new LinkedHashSet<>();
   private long lastOpportunity;
 
-  Mesh(JoinedTopic topic, MeshSetting setting, Backoffs backoffs) {
+  Mesh(JoinedTopic topic, MeshContext context, Backoffs backoffs) {
     this.topic = topic;
-    this.setting = setting;
-    this.options = setting.options();
-    this.scores = setting.scores();
+    this.context = context;
+    this.options = context.options();
+    this.scores = context.scores();
     this.backoffs = backoffs;
     this.lastOpportunity = now();
   }
@@ -41,41 +44,49 @@ final class Mesh {
     return backoffs;
   }
 
-  /** The topic is joined. */
+  /** Called when the topic is joined. */
   void open() {
     graftSome(options.degree(), peer -> true);
   }
 
-  /** The topic is left: for a while nobody shall graft this host there. */
+  /** Called when the topic is left: prunes all peers, with a backoff. */
   void close() {
-    long backoff = setting.timing().unsubscribeBackoff();
+    long backoff = context.timing().unsubscribeBackoff();
     for (Peer peer : List.copyOf(peers)) {
       prune(peer, backoff, List.of());
     }
   }
 
-  /** A peer subscribes: a mesh that is too small takes it in at once. */
+  /** A peer has subscribed: it is grafted at once if the mesh is too small. */
   void subscribed(Peer peer) {
     if (topic.isSubscribed() && peers.size() < options.low() && isCandidate(peer)) {
       graft(peer);
     }
   }
 
-  /** A peer is gone from the topic, or altogether. */
+  /** A peer has unsubscribed or disconnected. */
   void remove(Peer peer) {
     if (peers.remove(peer)) {
       scores.pruned(peer.stats, topic);
     }
   }
 
-  /** A GRAFT. */
+  /** Prunes a peer that is of no use. */
+  void drop(Peer peer) {
+    if (peers.contains(peer)) {
+      refuse(peer, false);
+    }
+  }
+
+  /** Handles a GRAFT. */
   void grafted(Peer peer) {
     if (!topic.isSubscribed() || peers.contains(peer)) {
       return;
     }
     long backoff = backoffs.remaining(peer.id, now());
     if (backoff > 0 && !peer.parted.get(topic.index())) {
-      // It may have been restarted, and have forgotten: it is told once what is left.
+      // After a restart a peer doesn't know its backoff: it is told the rest once, without a
+      // penalty.
       prune(peer, Backoffs.wholeSeconds(backoff), List.of());
     } else if (backoff > 0) {
       punish(peer, backoff);
@@ -92,32 +103,32 @@ final class Mesh {
 
   private void punish(Peer peer, long remainingBackoff) {
     scores.penalize(peer.stats, 1);
-    long soon = setting.timing().pruneBackoff() - setting.timing().graftFlood();
+    long soon = context.timing().pruneBackoff() - context.timing().graftFlood();
     if (remainingBackoff > soon) {
       scores.penalize(peer.stats, 1);
     }
   }
 
   private void refuse(Peer peer, boolean tellOthers) {
-    prune(peer, setting.timing().pruneBackoff(), tellOthers ? others(peer) : List.of());
+    prune(peer, context.timing().pruneBackoff(), tellOthers ? others(peer) : List.of());
   }
 
-  /** A PRUNE. */
+  /** Handles a PRUNE. */
   void pruned(Peer peer, Prune prune) {
     remove(peer);
     peer.parted.set(topic.index());
     long backoff =
         prune.backoffSeconds() == 0
-            ? setting.timing().pruneBackoff()
+            ? context.timing().pruneBackoff()
             : Backoffs.millis(prune.backoffSeconds());
     backoffs.add(peer.id, now(), backoff);
     if (options.peerExchange()
-        && scores.score(peer.stats) >= setting.thresholds().acceptExchange()) {
-      prune.peers().forEach(setting.discovered());
+        && scores.score(peer.stats) >= context.thresholds().acceptExchange()) {
+      prune.peers().forEach(context.discovered());
     }
   }
 
-  /** Brings the mesh into its bounds, at each heartbeat. */
+  /** Keeps the size of the mesh within its bounds, at each heartbeat. */
   void maintain() {
     backoffs.expire(now() - slack());
     dropPoor();
@@ -141,11 +152,12 @@ final class Mesh {
     }
   }
 
-  /** Keeps the best, and of the others those whom chance favours, enough of them outbound. */
+  /** Keeps the best peers and random others, with enough outbound ones. */
   private void dropSurplus() {
-    List<Peer> ranked = Choice.shuffled(new ArrayList<>(peers), setting.loop().random());
+    List<Peer> ranked = RandomChoice.shuffled(new ArrayList<>(peers), context.loop().random());
     ranked.sort(Comparator.comparingDouble((Peer peer) -> scores.score(peer.stats)).reversed());
-    Choice.shuffled(ranked.subList(options.bestKept(), ranked.size()), setting.loop().random());
+    RandomChoice.shuffled(
+        ranked.subList(options.bestKept(), ranked.size()), context.loop().random());
     List<Peer> kept = new ArrayList<>(ranked.subList(0, options.degree()));
     List<Peer> dropped = new ArrayList<>(ranked.subList(options.degree(), ranked.size()));
     int missing = options.outbound() - outboundCount(kept);
@@ -176,15 +188,15 @@ final class Mesh {
     return count;
   }
 
-  /** If the better half of the mesh is not good, some who are better come in. */
+  /** Opportunistic grafting: if the median score is low, grafts better peers. */
   private void graftOpportunistically() {
-    if (peers.size() < 2 || now() - lastOpportunity < setting.timing().opportunisticGraft()) {
+    if (peers.size() < 2 || now() - lastOpportunity < context.timing().opportunisticGraft()) {
       return;
     }
     lastOpportunity = now();
     double[] sorted = peers.stream().mapToDouble(p -> scores.score(p.stats)).sorted().toArray();
     double median = sorted[sorted.length / 2];
-    if (median < setting.thresholds().opportunisticGraft()) {
+    if (median < context.thresholds().opportunisticGraft()) {
       graftSome(OPPORTUNISTIC_PEERS, peer -> scores.score(peer.stats) > median);
     }
   }
@@ -199,7 +211,7 @@ final class Mesh {
         candidates.add(peer);
       }
     }
-    Choice.some(candidates, count, setting.loop().random()).forEach(this::graft);
+    RandomChoice.some(candidates, count, context.loop().random()).forEach(this::graft);
   }
 
   private boolean isCandidate(Peer peer) {
@@ -210,16 +222,16 @@ final class Mesh {
         && scores.score(peer.stats) >= 0;
   }
 
-  /** The other side began to count a backoff at another moment, so one waits a little longer. */
+  /** Waits a little longer than the backoff, since the other side started its timer later. */
   private long slack() {
-    return setting.timing().heartbeat();
+    return context.timing().heartbeat();
   }
 
   private void graft(Peer peer) {
     peers.add(peer);
     scores.grafted(peer.stats, topic);
     peer.outbox.graft(topic);
-    setting.wake().accept(peer);
+    context.wake().accept(peer);
   }
 
   private void prune(Peer peer, long backoffMillis, List<PeerHint> others) {
@@ -228,10 +240,10 @@ final class Mesh {
     backoffs.add(peer.id, now(), backoffMillis);
     boolean newer = peer.protocol.hasBackoff();
     peer.outbox.prune(topic, newer ? backoffMillis / 1_000 : -1, newer ? others : List.of());
-    setting.wake().accept(peer);
+    context.wake().accept(peer);
   }
 
-  /** Whom to tell a peer of that finds no place here; its own addresses it knows best. */
+  /** Peer exchange: chooses other peers for a pruned one. */
   private List<PeerHint> others(Peer except) {
     if (!options.peerExchange() || scores.score(except.stats) < 0) {
       return List.of();
@@ -242,12 +254,12 @@ final class Mesh {
         others.add(peer);
       }
     }
-    return Choice.some(others, RpcReader.MAX_HINTS, setting.loop().random()).stream()
+    return RandomChoice.some(others, RpcReader.MAX_HINTS, context.loop().random()).stream()
         .map(peer -> new PeerHint(peer.id.bytes(), new byte[0]))
         .toList();
   }
 
   private long now() {
-    return setting.loop().now();
+    return context.loop().now();
   }
 }

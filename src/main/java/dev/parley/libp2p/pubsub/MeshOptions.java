@@ -1,19 +1,21 @@
 package dev.parley.libp2p.pubsub;
 
+import dev.parley.base.Records;
+
 /**
- * The parameters of GossipSub's meshes, on the values of the specification.
+ * The parameters of GossipSub's meshes; the defaults are those of the specification.
  *
- * @param degree D: how many peers a mesh should have
- * @param low Dlo: with fewer, peers are added
- * @param high Dhi: with more, peers are taken out
- * @param bestKept Dscore: how many peers are kept for their score when others are taken out
- * @param outbound Dout: how many peers this host has itself dialled at least
- * @param lazy Dlazy: how many peers outside the mesh are told of messages at least
- * @param gossipFactor and which part of them at least
+ * @param degree D: the desired size of a mesh
+ * @param low Dlo: below it, peers are added
+ * @param high Dhi: above it, peers are removed
+ * @param bestKept Dscore: how many peers are kept for their score when the mesh is too large
+ * @param outbound Dout: the minimum of outbound peers
+ * @param lazy Dlazy: the minimum of peers that get IHAVEs
+ * @param gossipFactor the fraction of peers that get IHAVEs
  * @param gossipWindows for how many heartbeats a message is announced
- * @param cacheWindows for how many it can be asked for
+ * @param cacheWindows for how many heartbeats a message stays in the cache
  * @param floodPublish whether the host's own messages go to all peers of the topic
- * @param peerExchange whether peers that are taken out are told of others
+ * @param peerExchange whether pruned peers get the addresses of others
  */
 public record MeshOptions(
     int degree,
@@ -41,33 +43,11 @@ public record MeshOptions(
   }
 
   public MeshOptions withFloodPublish(boolean floodPublish) {
-    return new MeshOptions(
-        degree,
-        low,
-        high,
-        bestKept,
-        outbound,
-        lazy,
-        gossipFactor,
-        gossipWindows,
-        cacheWindows,
-        floodPublish,
-        peerExchange);
+    return Records.with(this, "floodPublish", floodPublish);
   }
 
   public MeshOptions withPeerExchange(boolean peerExchange) {
-    return new MeshOptions(
-        degree,
-        low,
-        high,
-        bestKept,
-        outbound,
-        lazy,
-        gossipFactor,
-        gossipWindows,
-        cacheWindows,
-        floodPublish,
-        peerExchange);
+    return Records.with(this, "peerExchange", peerExchange);
   }
 
   private static void check(boolean right, String rule) {

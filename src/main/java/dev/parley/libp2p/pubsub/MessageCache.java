@@ -9,28 +9,30 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The valid messages of the last heartbeats, to announce and to answer IWANT from. */
+/** The cache of recent valid messages, for IHAVE and IWANT. */
 final class MessageCache {
 
-  /** The specification's gossip_retransmission: so often a peer gets a message that it asks for. */
+  /** The specification's gossip_retransmission: how often a peer can request the same message. */
   static final int MAX_RETRANSMISSIONS = 3;
+
+  private static final int MAX_SETTLED = 32;
 
   private final int maxMessages;
   private final long maxBytes;
   private final int gossipWindows;
   private final Map<MessageId, Cached> byId = new HashMap<>();
-  private final Deque<Message> inOrder = new ArrayDeque<>();
+  private final Deque<EncodedMessage> inOrder = new ArrayDeque<>();
 
-  /** How many messages came in each of the last heartbeats, the present one first. */
+  /** The number of messages in each of the last heartbeats, the current one first. */
   private final int[] windows;
 
   private long bytes;
 
   private static final class Cached {
-    private final Message message;
+    private final EncodedMessage message;
     private Map<Peer, Integer> sent;
 
-    private Cached(Message message) {
+    private Cached(EncodedMessage message) {
       this.message = message;
     }
   }
@@ -42,7 +44,7 @@ final class MessageCache {
     windows = new int[options.cacheWindows()];
   }
 
-  void put(Message message) {
+  void put(EncodedMessage message) {
     if (byId.putIfAbsent(message.messageId(), new Cached(message)) != null) {
       return;
     }
@@ -54,8 +56,8 @@ final class MessageCache {
     }
   }
 
-  /** The message, to be sent to a peer; null if it is not there, or went there too often. */
-  Message take(MessageId id, Peer peer) {
+  /** Returns a message for a peer; null if it isn't cached, or was sent to this peer too often. */
+  EncodedMessage take(MessageId id, Peer peer) {
     Cached cached = byId.get(id);
     if (cached == null) {
       return null;
@@ -67,22 +69,25 @@ final class MessageCache {
     return times > MAX_RETRANSMISSIONS ? null : cached.message;
   }
 
-  /** Whether a message is here that the peer reads: others must not be announced to it. */
+  /** Whether a message is cached and short enough for a peer. */
   boolean has(MessageId id, Peer peer) {
     Cached cached = byId.get(id);
     return cached != null && peer.outbox.takes(cached.message);
   }
 
   /**
-   * The ids to announce in each topic, the latest first. Where messages come so fast that they will
-   * not stay for long, only those from the younger half are announced: a promise must be kept.
+   * The ids to announce in each topic, the latest first. If messages come so fast that they leave
+   * the cache early, only the younger half is announced, since announced messages must be delivered
+   * on request.
    */
   Map<JoinedTopic, List<MessageId>> announced() {
     Map<JoinedTopic, List<MessageId>> ids = new LinkedHashMap<>();
     int left = recent();
     long room = maxBytes / 2;
-    for (Iterator<Message> latest = inOrder.descendingIterator(); left > 0 && room > 0; left--) {
-      Message message = latest.next();
+    for (Iterator<EncodedMessage> latest = inOrder.descendingIterator();
+        left > 0 && room > 0;
+        left--) {
+      EncodedMessage message = latest.next();
       room -= message.field().length;
       ids.computeIfAbsent(message.joinedTopic(), topic -> new ArrayList<>())
           .add(message.messageId());
@@ -98,7 +103,23 @@ final class MessageCache {
     return Math.min(recent, Math.max(1, maxMessages / 2));
   }
 
-  /** A heartbeat has passed: the oldest window goes. */
+  /**
+   * The last messages before the latest heartbeat: every peer that was sent one has it now, and
+   * still caches it.
+   */
+  List<EncodedMessage> settled() {
+    Iterator<EncodedMessage> latest = inOrder.descendingIterator();
+    for (int i = 0; i < windows[0]; i++) {
+      latest.next();
+    }
+    List<EncodedMessage> settled = new ArrayList<>();
+    for (int i = 0; windows.length > 1 && i < Math.min(windows[1], MAX_SETTLED); i++) {
+      settled.add(latest.next());
+    }
+    return settled;
+  }
+
+  /** Removes the oldest window, at each heartbeat. */
   void shift() {
     while (windows[windows.length - 1] > 0) {
       forgetOldest();
@@ -116,7 +137,7 @@ final class MessageCache {
   }
 
   private void forgetOldest() {
-    Message oldest = inOrder.removeFirst();
+    EncodedMessage oldest = inOrder.removeFirst();
     byId.remove(oldest.messageId());
     bytes -= oldest.field().length;
     int window = windows.length - 1;

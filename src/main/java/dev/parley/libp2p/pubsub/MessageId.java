@@ -2,10 +2,10 @@ package dev.parley.libp2p.pubsub;
 
 import java.util.Arrays;
 
-/** What makes two messages the same, with the hash that it is found by. */
+/** A message id with its keyed hash. */
 record MessageId(byte[] bytes, long hash) {
 
-  /** The longest in use has 72 bytes: a peer id and a number, both as text. */
+  /** The longest one in use has 72 bytes. */
   static final int MAX_LENGTH = 256;
 
   @Override

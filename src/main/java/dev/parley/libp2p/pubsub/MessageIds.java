@@ -5,12 +5,12 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
-/** Common answers to what makes two messages the same. */
+/** Common functions for message ids. */
 public final class MessageIds {
 
   private MessageIds() {}
 
-  /** The publisher's id followed by its number: the specification's default for signed messages. */
+  /** The publisher's peer id and the sequence number: the specification's default. */
   public static byte[] publisherAndSequence(PubSubMessage message) {
     byte[] from = message.from().bytes();
     byte[] sequence = message.sequence();

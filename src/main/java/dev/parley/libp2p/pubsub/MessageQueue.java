@@ -2,19 +2,22 @@ package dev.parley.libp2p.pubsub;
 
 import java.util.Arrays;
 
-/** Messages that wait for a peer, and since when: two rings, thrown away when they are empty. */
+/**
+ * A queue of messages with the time at which each was added: two ring buffers, released when it is
+ * empty.
+ */
 final class MessageQueue {
 
   private static final int SMALLEST = 8;
-  private static final Message[] NONE = {};
+  private static final EncodedMessage[] NONE = {};
   private static final long[] NEVER = {};
 
-  private Message[] messages = NONE;
+  private EncodedMessage[] messages = NONE;
   private long[] since = NEVER;
   private int first;
   private int size;
 
-  void add(Message message, long now) {
+  void add(EncodedMessage message, long now) {
     if (size == messages.length) {
       grow();
     }
@@ -28,7 +31,7 @@ final class MessageQueue {
     return size;
   }
 
-  Message peek() {
+  EncodedMessage peek() {
     return messages[first];
   }
 
@@ -49,7 +52,7 @@ final class MessageQueue {
 
   private void grow() {
     int capacity = Math.max(SMALLEST, 2 * size);
-    Message[] larger = new Message[capacity];
+    EncodedMessage[] larger = new EncodedMessage[capacity];
     long[] longer = Arrays.copyOf(NEVER, capacity);
     for (int i = 0; i < size; i++) {
       larger[i] = messages[first + i & size - 1];

@@ -3,15 +3,20 @@ package dev.parley.libp2p.pubsub;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.pubsub.Rpc.PeerHint;
 
-/** What a router wants of the host that is not about the streams of a peer. */
+/** The functions of the host that a router needs, apart from streams. */
 interface Network {
 
-  /** Disconnects a peer and keeps it out for a while. */
+  /** Disconnects and bans a peer. */
   void ban(PeerId peer, long durationMillis, String reason);
 
-  /** Connects to a peer that should always be there. */
+  /** Connects to a direct peer. */
   void connect(PeerId peer);
 
-  /** Connects to a peer that another one told of, if its address is known. */
+  /**
+   * Replaces the connection to a peer whose gossip has stopped; false if only the peer can dial.
+   */
+  boolean reconnect(PeerId peer);
+
+  /** Connects to a peer from peer exchange, if its address is known. */
   void discovered(PeerHint hint);
 }

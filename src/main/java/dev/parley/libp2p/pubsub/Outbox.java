@@ -8,22 +8,24 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What waits to be sent to a peer: control messages go first, then the host's own messages, then
- * what it passes on. It is sent when the loop's turn is over, all at once; what does not fit is
- * dropped, and the peer that does not read loses score.
+ * The outgoing queue of a peer: control messages first, then this host's messages, then forwarded
+ * ones. It is flushed once at the end of a loop turn. When it is full, messages are dropped and the
+ * peer's score falls.
  */
 final class Outbox {
 
-  /** So much goes into one write before the link is asked whether it is full. */
+  /** The size of one write. */
   private static final int WRITE_LENGTH = 256 * 1024;
 
-  /** What is around a message in memory while it waits. */
+  /** The memory of a queued message beside its bytes. */
   private static final int OVERHEAD = 32;
 
-  /** The host's own messages may wait longer by this factor: nobody else would bring them. */
+  /** This host's messages may wait longer by this factor, since no other peer has them. */
   private static final int OWN_PATIENCE = 6;
 
-  /** A peer that ends the stream so soon after a long message did so because of it. */
+  /**
+   * If a peer ends the stream within this time after a long message, that is taken as the reason.
+   */
   private static final long REFUSAL_MILLIS = 10_000;
 
   private static final long NEVER = Long.MIN_VALUE / 2;
@@ -42,12 +44,12 @@ final class Outbox {
   private int queuedBytes;
   private boolean scheduled;
 
-  /** When the last message went out that not every implementation reads. */
+  /** When the last message was sent that some implementations refuse. */
   private long longSentAt = NEVER;
 
   private boolean refusesLong;
 
-  /** A PRUNE to be sent; null stands for a GRAFT. */
+  /** A queued PRUNE; null means GRAFT. */
   private record PruneOrder(long backoffSeconds, List<PeerHint> peers) {}
 
   Outbox(GossipLimits limits, long staleMillis, Runnable dropped) {
@@ -56,7 +58,7 @@ final class Outbox {
     this.dropped = dropped;
   }
 
-  /** The last word on a topic is what counts. */
+  /** Queues a SUBSCRIBE or UNSUBSCRIBE; the last one of a topic wins. */
   void subscription(String topic, boolean subscribe) {
     subscriptions.remove(topic);
     subscriptions.put(topic, subscribe);
@@ -72,7 +74,7 @@ final class Outbox {
     meshChanges.put(topic, new PruneOrder(backoffSeconds, peers));
   }
 
-  /** Forgets announcements of the last heartbeat, and messages, that were not sent in time. */
+  /** Drops old announcements and messages that could not be sent in time. */
   void heartbeat(long now) {
     announcements.clear();
     announced = 0;
@@ -87,7 +89,7 @@ final class Outbox {
     }
   }
 
-  /** How many more ids can be announced in this heartbeat. */
+  /** The number of ids that can still be announced in this heartbeat. */
   int roomForAnnouncements() {
     return RpcReader.MAX_IDS - announced;
   }
@@ -112,19 +114,20 @@ final class Outbox {
     target.addAll(ids.subList(0, Math.min(room, ids.size())));
   }
 
-  /** A message of the host itself; false if there was no room. */
-  boolean publish(Message message, long now) {
+  /** Queues a message of this host; false if the queue is full. */
+  boolean publish(EncodedMessage message, long now) {
     return add(own, message, now);
   }
 
-  /** A message of another; false if there was no room. */
-  boolean forward(Message message, long now) {
+  /** Queues a forwarded message; false if the queue is full. */
+  boolean forward(EncodedMessage message, long now) {
     return add(forwarded, message, now);
   }
 
   /**
-   * The stream broke. rust-libp2p ends it at a message of more than 64 KiB, and after a few times
-   * for good: such a peer gets no long messages any more. Other ways, such as sync, bring them.
+   * The stream was lost. rust-libp2p ends it after a message of more than 64 KiB, and after a few
+   * times for good. So such a peer gets no long messages any more; they reach it by other ways,
+   * such as sync.
    */
   void interrupted(long now) {
     refusesLong |= now - longSentAt < REFUSAL_MILLIS;
@@ -134,16 +137,16 @@ final class Outbox {
     return refusesLong;
   }
 
-  /** Whether the peer can be sent a message of this one's length. */
-  boolean takes(Message message) {
+  /** Whether the peer accepts messages of this length. */
+  boolean takes(EncodedMessage message) {
     return !refusesLong || !isLong(message);
   }
 
-  private static boolean isLong(Message message) {
+  private static boolean isLong(EncodedMessage message) {
     return message.field().length > GossipLimits.COMMON_RPC;
   }
 
-  private boolean add(MessageQueue queue, Message message, long now) {
+  private boolean add(MessageQueue queue, EncodedMessage message, long now) {
     if (!takes(message)) {
       return false;
     }
@@ -158,7 +161,7 @@ final class Outbox {
     return true;
   }
 
-  /** Whether this is the first that waits in this turn of the loop. */
+  /** Marks the outbox as scheduled; false if it was already. */
   boolean schedule() {
     boolean first = !scheduled;
     scheduled = true;
@@ -173,13 +176,13 @@ final class Outbox {
     return own.size() + forwarded.size();
   }
 
-  /** Sends what waits, as long as the link takes it. */
+  /** Sends queued messages while the stream has room. */
   void flush(PeerLink link, UnwantedIds unwantedByPeer, long now) {
     scheduled = false;
     while (!link.isFull()) {
       RpcWriter writer = new RpcWriter(Math.min(queuedBytes + 64, WRITE_LENGTH + 4_096));
       writeControl(writer);
-      Message message;
+      EncodedMessage message;
       while (writer.length() < WRITE_LENGTH && (message = next(unwantedByPeer, now)) != null) {
         writer.message(message);
         longSentAt = isLong(message) ? now : longSentAt;
@@ -217,16 +220,16 @@ final class Outbox {
     announcements.clear();
   }
 
-  private Message next(UnwantedIds unwantedByPeer, long now) {
+  private EncodedMessage next(UnwantedIds unwantedByPeer, long now) {
     while (own.size() > 0) {
-      Message message = remove(own);
+      EncodedMessage message = remove(own);
       if (takes(message)) {
         return message;
       }
     }
     expire(forwarded, now - staleMillis);
     while (forwarded.size() > 0) {
-      Message message = remove(forwarded);
+      EncodedMessage message = remove(forwarded);
       if (takes(message) && !unwantedByPeer.contains(message.messageId().hash())) {
         return message;
       }
@@ -234,8 +237,8 @@ final class Outbox {
     return null;
   }
 
-  private Message remove(MessageQueue queue) {
-    Message message = queue.peek();
+  private EncodedMessage remove(MessageQueue queue) {
+    EncodedMessage message = queue.peek();
     queue.remove();
     queuedBytes -= message.field().length + OVERHEAD;
     return message;

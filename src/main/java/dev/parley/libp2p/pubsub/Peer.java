@@ -3,18 +3,18 @@ package dev.parley.libp2p.pubsub;
 import dev.parley.libp2p.PeerId;
 import java.util.BitSet;
 
-/** A peer that is connected now and speaks pubsub. */
+/** A connected peer with pubsub. */
 final class Peer {
 
-  /** How many subscriptions to topics that are not joined are remembered, at 13 bytes. */
+  /** The most stored subscriptions to topics that this host hasn't joined. */
   static final int MAX_OTHER_TOPICS = 256;
 
   final PeerId id;
 
-  /** Whether this host dialled: such peers are harder to choose for an attacker. */
+  /** Whether this host dialled: an attacker cannot choose such peers. */
   final boolean outbound;
 
-  /** Outside of meshes, and trusted whatever it does. */
+  /** A direct peer: outside of meshes, and trusted whatever its score. */
   final boolean direct;
 
   final PeerLink link;
@@ -22,24 +22,25 @@ final class Peer {
   final PeerStats stats;
   final UnwantedIds unwanted = new UnwantedIds();
   final LongSet otherTopics = new LongSet();
+  final MeshCheck.State check = new MeshCheck.State();
 
-  /** By index, the topics in which a PRUNE went one way or the other since it connected. */
+  /** The topics (by index) with a PRUNE in either direction since it connected. */
   final BitSet parted = new BitSet();
 
   Protocol protocol = Protocol.MESHSUB_1_0;
 
-  /** In this heartbeat: how many IHAVEs came, and how many ids were asked for. */
+  /** The IHAVEs received and the ids requested in this heartbeat. */
   int announcements;
 
   int asked;
 
-  /** Until then nothing that it announces is asked for. */
+  /** Until then its announcements are ignored. */
   long askedAgainAt = Long.MIN_VALUE;
 
-  /** What it last did wrong, for the log. */
+  /** Its last violation, for the log. */
   String fault = "its gossip breaks the rules";
 
-  /** How many of its messages wait for the application's judgement. */
+  /** The number of its pending validations. */
   int pending;
 
   boolean gone;
@@ -63,7 +64,7 @@ final class Peer {
     this.outbox = outbox;
   }
 
-  /** Reads no more from it until it is released as often as it was held. */
+  /** Pauses reading until {@link #release} was called as often as this. */
   void hold() {
     if (holds++ == 0) {
       link.pause(true);
@@ -76,12 +77,12 @@ final class Peer {
     }
   }
 
-  /** Whether it gets messages without being in a mesh. */
+  /** Whether it gets all messages outside of the mesh. */
   boolean isBesideMeshes() {
     return direct || !protocol.hasMesh();
   }
 
-  /** The same in each run, unlike the identity hash. */
+  /** Deterministic, unlike the identity hash, so that simulations are reproducible. */
   @Override
   public int hashCode() {
     return number;

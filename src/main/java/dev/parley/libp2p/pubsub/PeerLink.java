@@ -5,15 +5,15 @@ import io.netty.buffer.ByteBuf;
 /** The two streams between this router and a peer. */
 interface PeerLink {
 
-  /** Whether nothing more can be sent just now; {@link Router#drained} says when it can. */
+  /** Whether the stream is full; {@link GossipRouter#drained} is called when it has room again. */
   boolean isFull();
 
-  /** Sends whole RPCs with their lengths in front. */
+  /** Sends RPCs with their length prefixes. */
   void write(ByteBuf frames);
 
   /** Stops and resumes reading what the peer sends. */
   void pause(boolean paused);
 
-  /** Resets the streams that the peer sends on, because it sent what cannot be read. */
+  /** Resets the peer's streams after a malformed RPC. */
   void refuse();
 }

@@ -3,8 +3,10 @@ package dev.parley.libp2p.pubsub;
 import dev.parley.libp2p.PeerId;
 import java.util.Arrays;
 
-/** What a peer has done, over all topics; kept for a while after it left. */
+/** The counters behind a peer's score; kept for some time after it has disconnected. */
 final class PeerStats {
+
+  static final long NOT_SILENT = Long.MIN_VALUE;
 
   private static final TopicCounters[] NONE = {};
 
@@ -15,13 +17,16 @@ final class PeerStats {
   double behaviour;
   double slowness;
 
-  /** The score as last computed, and in which state of the world. */
+  /** Since when requests of {@link MeshCheck} are unanswered. */
+  long silentSince = NOT_SILENT;
+
+  /** The cached score, with the state for which it was computed. */
   double score;
 
   double scoreWithoutColocation;
   long scoredIn = -1;
 
-  /** By the index of the topic; null where there is nothing to count. */
+  /** By the index of the topic; null if nothing was counted. */
   TopicCounters[] topics = NONE;
 
   PeerStats(PeerId peer) {

@@ -1,5 +1,6 @@
 package dev.parley.libp2p.pubsub;
 
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.FramedStream;
 import dev.parley.libp2p.FramedStream.Prefix;
@@ -7,7 +8,6 @@ import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.Malformed;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.Stream;
 import io.netty.buffer.ByteBuf;
@@ -21,11 +21,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one-way streams with a peer: one that this host opens and writes to, and one on each
- * connection that the peer does. The own one is opened again when it breaks, with a growing delay.
+ * The one-way streams with a peer: one outbound stream, and an inbound one on each connection. A
+ * lost outbound stream is reopened with exponential backoff.
  *
- * <p>All inbound streams are read: when both sides have dialled at once there are two connections,
- * and rust-libp2p spreads its messages over both.
+ * <p>All inbound streams are read: after a simultaneous dial there are two connections, and
+ * rust-libp2p uses both.
  */
 final class PeerStreams implements PeerLink {
 
@@ -33,20 +33,20 @@ final class PeerStreams implements PeerLink {
 
   private static final long FIRST_RETRY_MILLIS = 1_000;
 
-  /** After as many failures in a row the peer has to say anew that it speaks pubsub. */
+  /** After so many failures in a row, the next attempt waits for a new identify message. */
   private static final int MAX_FAILURES = 6;
 
-  /** A peer that ends its side of the stream so soon just says that it writes nothing here. */
+  /** A peer that half-closes the stream within this time only says that it won't write on it. */
   private static final long HALF_CLOSE_MILLIS = 1_000;
 
-  /** So often the stream is opened again even after such an early end. */
+  /** The stream is reopened so often even after an early half-close. */
   private static final int MAX_EARLY_ENDS = 3;
 
-  /** A stream that lived so long has not failed. */
+  /** After this time a lost stream doesn't count as a failure. */
   private static final long SUCCESS_MILLIS = 30_000;
 
   private final Host host;
-  private final Router router;
+  private final GossipRouter router;
   private final int maxRpcSize;
   private final PeerId id;
   private final Peer peer;
@@ -54,7 +54,7 @@ final class PeerStreams implements PeerLink {
   private Stream outbound;
   private Loop.Timer retry;
 
-  /** Where the peer has taken a stream of this host before. */
+  /** The connection on which the peer has accepted a stream before. */
   private Connection spokenOn;
 
   private long openedAt;
@@ -65,7 +65,7 @@ final class PeerStreams implements PeerLink {
   private boolean paused;
   private boolean closed;
 
-  PeerStreams(Host host, Router router, int maxRpcSize, Connection connection) {
+  PeerStreams(Host host, GossipRouter router, int maxRpcSize, Connection connection) {
     this.host = host;
     this.router = router;
     this.maxRpcSize = maxRpcSize;
@@ -74,13 +74,13 @@ final class PeerStreams implements PeerLink {
         router.connected(id, connection.remoteAddress().host(), connection.isInitiator(), this);
   }
 
-  /** The peer says that it speaks pubsub. */
+  /** Identify has reported pubsub for this peer. */
   void identified() {
     failures = 0;
     open();
   }
 
-  /** Opens the stream of this host, unless it is there. */
+  /** Opens the outbound stream, unless it exists. */
   void open() {
     Connection connection = host.connection(id);
     if (outbound != null || opening || closed || connection == null) {
@@ -111,16 +111,16 @@ final class PeerStreams implements PeerLink {
     stream.exceptionHandler(failure -> LOG.debug("the stream to {} failed", id, failure));
     stream.closeHandler(cause -> lost(stream));
     stream.drainHandler(drained -> router.drained(peer));
-    // The other side has nothing to say here.
+    // The other side doesn't write on this stream.
     stream.handler(ignored -> {});
     stream.endHandler(end -> ended(stream));
     router.opened(peer, Protocol.of(stream.protocol()));
   }
 
   /**
-   * The peer ended its side. Most implementations do so when they stop reading the stream: what is
-   * written to it afterwards is lost. So the stream is opened again. Some end their side of every
-   * stream at once and go on reading; they are recognised by doing so again and again.
+   * The peer has half-closed the outbound stream. Most implementations do so when they stop reading
+   * it, so later messages would be lost: the stream is reopened. Some half-close every stream at
+   * once and go on reading; they are recognised by doing so repeatedly.
    */
   private void ended(Stream stream) {
     if (outbound != stream) {
@@ -153,21 +153,24 @@ final class PeerStreams implements PeerLink {
     boolean unsupported = cause instanceof Libp2pException e && e.reason() == Reason.UNSUPPORTED;
     if (!unsupported) {
       retry();
-    } else if (connection == spokenOn && !host.addressBook().addresses(id).isEmpty()) {
-      reconnect(connection);
+    } else if (connection == spokenOn) {
+      // It has given up on this connection, as rust-libp2p does after five streams.
+      LOG.info("{} takes no more gossip on this connection: connecting again", id);
+      reconnect();
     }
   }
 
-  /**
-   * A peer that spoke pubsub on a connection and refuses it now has given up on that connection, as
-   * rust-libp2p does after five streams. On a new one both sides begin again.
-   */
-  private void reconnect(Connection connection) {
-    LOG.info("{} takes no more gossip on this connection: connecting again", id);
+  /** Replaces the connection; false if only the peer can dial. */
+  boolean reconnect() {
+    Connection connection = host.connection(id);
+    if (connection == null || host.addressBook().addresses(id).isEmpty()) {
+      return false;
+    }
     connection
         .close("it takes no more gossip")
         .eventually(() -> host.connect(id))
-        .onFailure(failure -> LOG.debug("{} is not reached: {}", id, failure.getMessage()));
+        .onFailure(failure -> LOG.debug("{} cannot be dialled: {}", id, failure.getMessage()));
+    return true;
   }
 
   private void retry() {
@@ -178,7 +181,7 @@ final class PeerStreams implements PeerLink {
     retry = host.loop().schedule(delay, this::open);
   }
 
-  /** The peer opened a stream; a new one replaces the last one of the same connection. */
+  /** Accepts an inbound stream; it replaces the last one of the same connection. */
   void accept(Stream stream) {
     Connection connection = stream.connection();
     FramedStream framed = new FramedStream(stream, Prefix.VARINT, maxRpcSize);
@@ -203,7 +206,7 @@ final class PeerStreams implements PeerLink {
   }
 
   private void received(FramedStream from, Buffer rpc) {
-    // The rest of a stream that was replaced or refused is ignored.
+    // Messages of a replaced or refused stream are ignored.
     if (isRead(from)) {
       router.received(peer, bytes(rpc));
     }
@@ -213,7 +216,7 @@ final class PeerStreams implements PeerLink {
     return !closed && inbound.get(stream.stream().connection()) == stream;
   }
 
-  /** The array inside, where nobody else has it. */
+  /** The backing array if it isn't shared, otherwise a copy. */
   private static byte[] bytes(Buffer rpc) {
     ByteBuf content = ((BufferInternal) rpc).getByteBuf();
     boolean whole =
@@ -243,7 +246,7 @@ final class PeerStreams implements PeerLink {
   @Override
   public void pause(boolean pause) {
     paused = pause;
-    // Resuming delivers at once, and what is delivered may replace or refuse streams.
+    // A copy, since resuming delivers at once and may change the map.
     List.copyOf(inbound.values()).forEach(pause ? FramedStream::pause : FramedStream::resume);
   }
 
@@ -254,7 +257,7 @@ final class PeerStreams implements PeerLink {
     refused.forEach(stream -> stream.stream().reset());
   }
 
-  /** The last connection is gone, or pubsub ends. */
+  /** Closes all streams: the peer has disconnected, or pubsub was closed. */
   void close() {
     if (closed) {
       return;

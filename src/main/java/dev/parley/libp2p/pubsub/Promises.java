@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * What peers announced and were asked for: one id of each IWANT, chosen by chance, must arrive in
- * time, from whomever.
+ * Tracks whether peers deliver what they announced: a random id of each IWANT must arrive in time,
+ * from any peer.
  */
 final class Promises {
 
-  /** Further ones are not watched. */
+  /** Further ones aren't tracked. */
   static final int MAX_PROMISES = 10_000;
 
   private final long patienceMillis;
@@ -37,7 +37,7 @@ final class Promises {
     }
   }
 
-  /** The message has arrived. */
+  /** Removes the promises for a message that has arrived. */
   void fulfilled(MessageId id) {
     if (count > 0) {
       List<Promise> promises = byId.remove(id);
@@ -45,7 +45,7 @@ final class Promises {
     }
   }
 
-  /** Hands over each peer for each promise that it broke. */
+  /** Calls the handler for each broken promise. */
   void expire(long now, Consumer<Peer> broken) {
     Iterator<List<Promise>> lists = byId.values().iterator();
     while (lists.hasNext()) {

@@ -3,7 +3,7 @@ package dev.parley.libp2p.pubsub;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The dialects of pubsub, the best first. */
+/** The versions of the pubsub protocol, the newest first. */
 enum Protocol {
   MESHSUB_1_2("/meshsub/1.2.0"),
   MESHSUB_1_1("/meshsub/1.1.0"),
@@ -30,7 +30,7 @@ enum Protocol {
     return this != FLOODSUB;
   }
 
-  /** Whether a PRUNE says for how long, and may tell of other peers. */
+  /** Whether PRUNE has a backoff and peer exchange. */
   boolean hasBackoff() {
     return compareTo(MESHSUB_1_1) <= 0;
   }

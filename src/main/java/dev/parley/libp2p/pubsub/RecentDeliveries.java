@@ -1,34 +1,28 @@
 package dev.parley.libp2p.pubsub;
 
+import dev.parley.base.BoundedMap;
 import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Who delivered the messages of the last moments, for P3; only in topics that count it. */
+/** The peers that delivered recent messages, for P3; only for topics with P3. */
 final class RecentDeliveries {
 
-  /** Beyond, the oldest are forgotten, and late copies of them earn nothing. */
+  /** The oldest are removed; late copies of them don't count. */
   static final int MAX_MESSAGES = 8_192;
 
-  private final Map<Long, Delivery> byHash = new LinkedHashMap<>();
+  private final Map<Long, Delivery> byHash = new BoundedMap<>(MAX_MESSAGES);
 
   private record Delivery(long until, List<Peer> peers) {}
 
-  void add(Message message, Peer first, long now) {
+  void add(EncodedMessage message, Peer first, long now) {
     long window = message.joinedTopic().options().scoring().meshDeliveries().windowMillis();
     List<Peer> peers = new ArrayList<>(2);
     peers.add(first);
     byHash.put(message.messageId().hash(), new Delivery(now + window, peers));
-    if (byHash.size() > MAX_MESSAGES) {
-      Iterator<Long> oldest = byHash.keySet().iterator();
-      oldest.next();
-      oldest.remove();
-    }
   }
 
-  /** Whether a copy counts as a delivery: in time, and the first one of that peer. */
+  /** Whether a copy counts as a delivery: it came in time, and is the first one of this peer. */
   boolean counts(long hash, Peer peer, long now) {
     Delivery delivery = byHash.get(hash);
     if (delivery == null || now > delivery.until || delivery.peers.contains(peer)) {

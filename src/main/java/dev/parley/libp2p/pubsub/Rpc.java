@@ -3,27 +3,27 @@ package dev.parley.libp2p.pubsub;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What an RPC says, as far as it concerns this router; {@link RpcReader} bounds every list. */
+/** A decoded RPC, without unknown topics; {@link RpcReader} bounds every list. */
 final class Rpc {
 
   final List<Subscription> subscriptions = new ArrayList<>(0);
-  final List<Message> messages = new ArrayList<>(4);
+  final List<EncodedMessage> messages = new ArrayList<>(4);
   final List<Announcement> announcements = new ArrayList<>(0);
   final List<MessageId> wanted = new ArrayList<>(0);
   final List<JoinedTopic> grafts = new ArrayList<>(0);
   final List<Prune> prunes = new ArrayList<>(0);
   final List<MessageId> unwanted = new ArrayList<>(0);
 
-  /** Messages and control messages of topics that are not joined. */
+  /** The number of messages and control messages for unknown topics. */
   int unknownTopics;
 
-  /** Ids and peers beyond a limit, passed over. */
+  /** The number of ids and peers ignored because of a limit. */
   int surplus;
 
   /**
-   * A SUBSCRIBE or its end.
+   * A SUBSCRIBE or UNSUBSCRIBE.
    *
-   * @param topic null if it is not joined
+   * @param topic null if this host hasn't joined it
    * @param hash the hash of its name
    */
   record Subscription(JoinedTopic topic, long hash, boolean subscribe) {}
@@ -34,10 +34,10 @@ final class Rpc {
   /**
    * A PRUNE.
    *
-   * @param backoffSeconds as an unsigned number, 0 if it is not said
+   * @param backoffSeconds unsigned; 0 if absent
    */
   record Prune(JoinedTopic topic, long backoffSeconds, List<PeerHint> peers) {}
 
-  /** Another peer to try, as a PRUNE tells of it; the record may be empty. */
+  /** A peer from peer exchange; the record may be empty. */
   record PeerHint(byte[] peer, byte[] signedRecord) {}
 }

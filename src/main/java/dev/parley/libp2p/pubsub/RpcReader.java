@@ -1,8 +1,9 @@
 package dev.parley.libp2p.pubsub;
 
-import dev.parley.libp2p.Malformed;
+import dev.parley.base.Malformed;
+import dev.parley.base.SipHash;
 import dev.parley.libp2p.PeerId;
-import dev.parley.libp2p.pubsub.Message.Parts;
+import dev.parley.libp2p.pubsub.EncodedMessage.Parts;
 import dev.parley.libp2p.pubsub.Rpc.Announcement;
 import dev.parley.libp2p.pubsub.Rpc.PeerHint;
 import dev.parley.libp2p.pubsub.Rpc.Prune;
@@ -12,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads RPCs and counts while it does: nothing is kept for topics that are not joined, and what is
- * kept of an RPC has a bound however small its fields are.
+ * Decodes RPCs with limits: fields of unknown topics are skipped, and the memory of an RPC is
+ * bounded however small its fields are.
  */
 final class RpcReader {
 
@@ -27,34 +28,36 @@ final class RpcReader {
   static final int PRUNE = 4;
   static final int IDONTWANT = 5;
 
-  /** More topics than a peer has use for; an RPC with more is malformed. */
+  /** An RPC with more is malformed. */
   static final int MAX_SUBSCRIPTIONS = 5_000;
 
-  /** As many as the smallest real messages make in the largest RPC; with more it is malformed. */
+  /** The number of the smallest real messages in the largest RPC; one with more is malformed. */
   static final int MAX_MESSAGES = 16_384;
 
-  /** As many as there may be subscriptions, for GRAFT and PRUNE each; more are malformed. */
+  /** For GRAFT and PRUNE each; an RPC with more is malformed. */
   static final int MAX_MESH_CHANGES = 5_000;
 
-  /** The specification's max_ihave_length, for IHAVE, IWANT and IDONTWANT each; more are unread. */
+  /**
+   * The specification's max_ihave_length, for IHAVE, IWANT and IDONTWANT each; more are ignored.
+   */
   static final int MAX_IDS = 5_000;
 
-  /** The specification's number of peers in a PRUNE; more are unread. */
+  /** The specification's number of peers in a PRUNE; more are ignored. */
   static final int MAX_HINTS = 16;
 
-  /** All PRUNEs of an RPC together, at up to 8 KiB each; more are unread. */
+  /** For all PRUNEs of an RPC, with up to 8 KiB each; more are ignored. */
   static final int MAX_ALL_HINTS = 64;
 
   private static final int MAX_SIGNED_RECORD = 8_192;
   private static final int MAX_TOPIC = 1_024;
 
-  /** Room for RSA keys and signatures, which are passed over but not wrong. */
+  /** Enough for RSA keys and signatures. */
   private static final int MAX_PROOF = 2_048;
 
   private static final int ANY = Integer.MAX_VALUE;
 
   private final TopicTable topics;
-  private final IdHash idHash;
+  private final SipHash idHash;
   private byte[] source;
   private PeerId sender;
   private Rpc rpc;
@@ -62,7 +65,7 @@ final class RpcReader {
   private int hints;
   private int announced;
 
-  RpcReader(TopicTable topics, IdHash idHash) {
+  RpcReader(TopicTable topics, SipHash idHash) {
     this.topics = topics;
     this.idHash = idHash;
   }
@@ -121,15 +124,15 @@ final class RpcReader {
     int dataLength = -1;
     while (reader.next()) {
       switch (reader.field()) {
-        case Message.FROM -> from = part(reader);
-        case Message.DATA -> {
+        case EncodedMessage.FROM -> from = part(reader);
+        case EncodedMessage.DATA -> {
           dataLength = reader.pass(ANY);
           dataFrom = reader.position() - dataLength;
         }
-        case Message.SEQUENCE -> sequence = part(reader);
-        case Message.TOPIC -> topic = topic(reader);
-        case Message.SIGNATURE -> signature = part(reader);
-        case Message.KEY -> key = part(reader);
+        case EncodedMessage.SEQUENCE -> sequence = part(reader);
+        case EncodedMessage.TOPIC -> topic = topic(reader);
+        case EncodedMessage.SIGNATURE -> signature = part(reader);
+        case EncodedMessage.KEY -> key = part(reader);
         default -> reader.skip();
       }
     }
@@ -138,10 +141,10 @@ final class RpcReader {
       return;
     }
     Parts parts = new Parts(from, source, dataFrom, dataLength, sequence, signature, key);
-    rpc.messages.add(new Message(topic, parts, sender));
+    rpc.messages.add(new EncodedMessage(topic, parts, sender));
   }
 
-  /** Some implementations write empty fields, some leave them out. */
+  /** Treats an empty field as absent: implementations differ. */
   private static byte[] part(ProtoReader reader) {
     byte[] part = reader.bytes(MAX_PROOF);
     return part.length == 0 ? null : part;
@@ -203,7 +206,7 @@ final class RpcReader {
 
   private MessageId id(ProtoReader reader) {
     byte[] id = reader.bytes(MessageId.MAX_LENGTH);
-    return new MessageId(id, idHash.of(id));
+    return new MessageId(id, idHash.hash(id));
   }
 
   private void graft(ProtoReader reader) {

@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Puts fields together to RPCs of a size that everyone accepts, as far as single messages allow,
- * many RPCs into one buffer.
+ * Encodes fields into one or more RPCs in a buffer. Each RPC has a size that all implementations
+ * accept, unless a single message is longer.
  */
 final class RpcWriter {
 
-  /** Small enough that a control message of a few of them still fits into an RPC. */
+  /** The most bytes of ids in one control message. */
   private static final int IDS_LENGTH = 24_000;
 
   private static final int CONTROL_LENGTH = GossipLimits.COMMON_RPC - 2_048;
@@ -29,7 +29,7 @@ final class RpcWriter {
     target = Unpooled.buffer(expectedLength);
   }
 
-  /** How many bytes there are so far. */
+  /** The number of bytes so far. */
   int length() {
     return target.writerIndex() + length;
   }
@@ -39,7 +39,7 @@ final class RpcWriter {
     field(new ProtoWriter().message(RpcReader.SUBSCRIPTION, inner).toBytes());
   }
 
-  void message(Message message) {
+  void message(EncodedMessage message) {
     field(message.field());
   }
 
@@ -59,7 +59,7 @@ final class RpcWriter {
     control(RpcReader.GRAFT, new ProtoWriter().bytes(1, topic.nameBytes()));
   }
 
-  /** A negative backoff is not said, for peers of the first version. */
+  /** Writes a PRUNE; a negative backoff is omitted, for GossipSub 1.0. */
   void prune(JoinedTopic topic, long backoffSeconds, List<PeerHint> peers) {
     ProtoWriter inner = new ProtoWriter().bytes(1, topic.nameBytes());
     for (PeerHint peer : peers) {
@@ -75,7 +75,7 @@ final class RpcWriter {
     control(RpcReader.PRUNE, inner);
   }
 
-  /** Ends the control messages: an RPC has one field of them. */
+  /** Completes the field with all control messages. */
   void endControl() {
     if (control.length() == 0) {
       return;

@@ -1,23 +1,24 @@
 package dev.parley.libp2p.pubsub;
 
+import dev.parley.base.Records;
 import dev.parley.libp2p.IpNetwork;
 import dev.parley.libp2p.PeerId;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /**
- * How peers are scored over all topics, P5 to P7 of GossipSub 1.1, and what follows from a score.
- * Decays are what is left after a second.
+ * Score parameters over all topics (P5 to P7 of GossipSub 1.1) and the thresholds. Each second a
+ * counter is multiplied by its decay.
  *
- * @param topicCap the most that all topics together earn a peer; 0 for no cap
- * @param application P5: what the application thinks of a peer
+ * @param topicCap the highest score from all topics together; 0 for no limit
+ * @param application P5: the score from the application
  * @param colocationWeight P6: for peers of one address beyond the threshold, squared; 0 for off
- * @param colocationThreshold how many peers of one address are nothing unusual
+ * @param colocationThreshold the number of peers with one address that is still normal
  * @param colocationAllowed networks where many peers may share an address, such as 127.0.0.0/8
  * @param behaviourWeight P7: for broken promises and rules beyond a threshold, squared
- * @param slownessWeight for messages that could not be sent since the peer did not read
- * @param retainMillis how long the score of a peer is kept after it left
- * @param thresholds what follows from a score
+ * @param slownessWeight for messages that were dropped because the peer read too slowly
+ * @param retainMillis how long the score of a disconnected peer is kept
+ * @param thresholds the score limits for each reaction
  */
 public record ScoreOptions(
     double topicCap,
@@ -34,16 +35,16 @@ public record ScoreOptions(
     Thresholds thresholds) {
 
   /**
-   * What follows from a score below, or above, a threshold.
+   * The score thresholds.
    *
    * @param gossip below, no gossip is exchanged
    * @param publish below, the host's own messages are not sent there
-   * @param graylist below, whatever the peer says is ignored
-   * @param ban below, the peer is disconnected and banned; the cost of shared addresses does not
-   *     count here, for it proves nothing about the single peer
-   * @param banMillis for how long
-   * @param acceptExchange from here on peers are accepted that a peer tells of
-   * @param opportunisticGraft a mesh with a median below looks for better peers
+   * @param graylist below, all RPCs of the peer are ignored
+   * @param ban below, the peer is disconnected and banned; P6 doesn't count here, since it proves
+   *     nothing about a single peer
+   * @param banMillis the duration of a ban
+   * @param acceptExchange above, peer exchange is accepted from the peer
+   * @param opportunisticGraft a mesh with a lower median grafts better peers
    */
   public record Thresholds(
       double gossip,
@@ -61,7 +62,7 @@ public record ScoreOptions(
         throw new IllegalArgumentException("thresholds: 0 >= gossip >= publish >= graylist >= ban");
       }
       if (acceptExchange < 0 || opportunisticGraft < 0 || banMillis < 0) {
-        throw new IllegalArgumentException("thresholds of trust are not negative");
+        throw new IllegalArgumentException("the thresholds of trust must not be negative");
       }
     }
   }
@@ -94,61 +95,17 @@ public record ScoreOptions(
     }
   }
 
-  /** Switches P6 off, for networks whose peers all live behind one address. */
+  /** Switches P6 off, for networks whose peers share one IP address. */
   public ScoreOptions withoutColocation() {
-    return withColocation(0, colocationThreshold, colocationAllowed);
+    return Records.with(this, "colocationWeight", 0.0);
   }
 
-  /** Lets many peers share an address in some networks. */
-  public ScoreOptions withColocationAllowed(List<IpNetwork> networks) {
-    return withColocation(colocationWeight, colocationThreshold, networks);
-  }
-
-  public ScoreOptions withColocation(double weight, int threshold, List<IpNetwork> allowed) {
-    return new ScoreOptions(
-        topicCap,
-        application,
-        weight,
-        threshold,
-        allowed,
-        behaviourWeight,
-        behaviourThreshold,
-        behaviourDecay,
-        slownessWeight,
-        slownessDecay,
-        retainMillis,
-        thresholds);
+  /** Exempts some networks from P6. */
+  public ScoreOptions withColocationAllowed(List<IpNetwork> colocationAllowed) {
+    return Records.with(this, "colocationAllowed", colocationAllowed);
   }
 
   public ScoreOptions withApplication(ToDoubleFunction<PeerId> application) {
-    return new ScoreOptions(
-        topicCap,
-        application,
-        colocationWeight,
-        colocationThreshold,
-        colocationAllowed,
-        behaviourWeight,
-        behaviourThreshold,
-        behaviourDecay,
-        slownessWeight,
-        slownessDecay,
-        retainMillis,
-        thresholds);
-  }
-
-  public ScoreOptions withThresholds(Thresholds thresholds) {
-    return new ScoreOptions(
-        topicCap,
-        application,
-        colocationWeight,
-        colocationThreshold,
-        colocationAllowed,
-        behaviourWeight,
-        behaviourThreshold,
-        behaviourDecay,
-        slownessWeight,
-        slownessDecay,
-        retainMillis,
-        thresholds);
+    return Records.with(this, "application", application);
   }
 }

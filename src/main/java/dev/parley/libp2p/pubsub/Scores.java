@@ -1,27 +1,27 @@
 package dev.parley.libp2p.pubsub;
 
+import dev.parley.base.BoundedMap;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PeerScore;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What each peer is worth: P1 to P7 of GossipSub 1.1, and how well a peer reads. */
+/** Computes the scores of peers: P1 to P7 of GossipSub 1.1, and a penalty for slow reading. */
 final class Scores {
 
-  /** Of peers that have left; beyond, the one that left first is forgotten. */
+  /** The most stored scores of disconnected peers; the oldest is removed. */
   static final int MAX_RETAINED = 4_096;
 
   private static final Logger LOG = LoggerFactory.getLogger(Scores.class);
   private static final long DECAY_MILLIS = 1_000;
 
-  /** A peer that does not read falls out of meshes and gossip, but is not taken for an attacker. */
+  /** Limits the penalty: a slow peer leaves the mesh, but isn't banned. */
   private static final double MAX_SLOWNESS = 200;
 
   private final ScoreOptions options;
@@ -29,10 +29,10 @@ final class Scores {
   private final Loop loop;
   private final Colocation colocation;
   private final Map<PeerId, PeerStats> connected = new LinkedHashMap<>();
-  private final Map<PeerId, PeerStats> retained = new LinkedHashMap<>();
+  private final Map<PeerId, PeerStats> retained = new BoundedMap<>(MAX_RETAINED);
   private long lastDecay;
 
-  /** Counts the moments at which any score may have changed by itself. */
+  /** Incremented whenever scores may have changed by time. */
   private long state;
 
   Scores(ScoreOptions options, TopicTable topics, Loop loop) {
@@ -43,20 +43,21 @@ final class Scores {
     this.lastDecay = loop.now();
   }
 
-  /** A peer is there, perhaps again. */
+  /** A peer has connected or reconnected. */
   PeerStats connected(PeerId peer, String host) {
     PeerStats stats = retained.remove(peer);
     if (stats == null) {
       stats = new PeerStats(peer);
     }
     stats.connected = true;
+    stats.silentSince = PeerStats.NOT_SILENT;
     stats.address = colocation.enter(host);
     connected.put(peer, stats);
     state++;
     return stats;
   }
 
-  /** A peer has left: what is bad about it is kept, what is good is not. */
+  /** A peer has disconnected: only its penalties are kept. */
   void disconnected(PeerStats stats) {
     connected.remove(stats.peer);
     stats.connected = false;
@@ -79,11 +80,6 @@ final class Scores {
 
   private void retain(PeerStats stats) {
     retained.put(stats.peer, stats);
-    if (retained.size() > MAX_RETAINED) {
-      Iterator<PeerId> first = retained.keySet().iterator();
-      first.next();
-      first.remove();
-    }
   }
 
   void grafted(PeerStats stats, JoinedTopic topic) {
@@ -126,7 +122,7 @@ final class Scores {
     stats.scoredIn = -1;
   }
 
-  /** What was counted in a topic that is left is forgotten: its index goes to another. */
+  /** Removes the counters of a topic that was left, since its index is reused. */
   void left(JoinedTopic topic) {
     connected.values().forEach(stats -> forget(stats, topic));
     retained.values().forEach(stats -> forget(stats, topic));
@@ -144,7 +140,7 @@ final class Scores {
     return stats.score;
   }
 
-  /** The score by what the peer has done itself, not by where it lives. */
+  /** The score without P6: only what the peer itself has done. */
   double scoreWithoutColocation(PeerStats stats) {
     compute(stats);
     return stats.scoreWithoutColocation;
@@ -188,7 +184,11 @@ final class Scores {
     return options.slownessWeight() * stats.slowness;
   }
 
-  /** Lets a second pass, if one has. */
+  private long silence(PeerStats stats) {
+    return stats.silentSince == PeerStats.NOT_SILENT ? 0 : loop.now() - stats.silentSince;
+  }
+
+  /** Applies the decay once a second. */
   void heartbeat() {
     long now = loop.now();
     state++;
@@ -208,7 +208,7 @@ final class Scores {
     }
   }
 
-  /** All of them, the worst first. */
+  /** All scores, the worst first. */
   List<PeerScore> all() {
     List<PeerScore> scores = new ArrayList<>();
     connected.values().forEach(stats -> scores.add(describe(stats)));
@@ -226,6 +226,7 @@ final class Scores {
         colocation.score(stats.address),
         behaviour(stats),
         slowness(stats),
+        silence(stats),
         stats.connected);
   }
 }

@@ -1,8 +1,8 @@
 package dev.parley.libp2p.pubsub;
 
 /**
- * Which ids were there, for a time, or until there are too many: two generations, of which the
- * older is forgotten as a whole. An id costs about 13 bytes.
+ * The cache of seen message ids, by their hashes. It has two generations; the older one is dropped
+ * as a whole after its lifetime or when there are too many. An id costs about 13 bytes.
  */
 final class SeenCache {
 
@@ -22,7 +22,7 @@ final class SeenCache {
     return young.contains(hash) || old.contains(hash);
   }
 
-  /** Remembers an id for at least its lifetime, if not more come than there is room for. */
+  /** Adds an id. It is kept for at least the lifetime, unless the cache is full. */
   void add(long hash, long now) {
     if (young.size() >= perGeneration) {
       turn(now);
@@ -30,7 +30,7 @@ final class SeenCache {
     young.add(hash);
   }
 
-  /** Forgets a generation that is old enough. */
+  /** Drops an expired generation. */
   void expire(long now) {
     if (now - youngSince >= lifetimeMillis) {
       turn(now);

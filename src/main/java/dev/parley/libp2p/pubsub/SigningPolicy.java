@@ -1,9 +1,11 @@
 package dev.parley.libp2p.pubsub;
 
-/** Whether messages name and prove their publisher. Each policy refuses the other's messages. */
+/**
+ * Whether messages are signed by their publisher. Each policy refuses the messages of the other.
+ */
 public enum SigningPolicy {
-  /** Publisher, number and signature are required. */
+  /** StrictSign: publisher, sequence number and signature are required. */
   STRICT_SIGN,
-  /** They must not be there. */
+  /** StrictNoSign: they must be absent. */
   STRICT_NO_SIGN
 }

@@ -1,19 +1,19 @@
 package dev.parley.libp2p.pubsub;
 
 /**
- * How long things take in GossipSub, in milliseconds.
+ * The intervals and timeouts of GossipSub, in milliseconds.
  *
- * @param firstHeartbeat when the first heartbeat is due after the start
+ * @param firstHeartbeat the delay of the first heartbeat
  * @param heartbeat the time between two heartbeats
- * @param pruneBackoff how long a pair of peers that separated stays apart
- * @param unsubscribeBackoff and how long after one of them left the topic
- * @param graftFlood a GRAFT so soon after a PRUNE counts as a flood
- * @param fanout how long peers are kept for a topic that is only published to
- * @param promise how long an announced message may take after it was asked for
- * @param opportunisticGraft the time between two looks for better peers than those in a mesh
- * @param seen how long ids are remembered, at least
- * @param validation how long the application's judgement may take before it counts as none
- * @param stale how long a message may wait for a peer that does not read
+ * @param pruneBackoff the backoff after a PRUNE
+ * @param unsubscribeBackoff the backoff after leaving a topic
+ * @param graftFlood a GRAFT within this time after a PRUNE counts as a flood
+ * @param fanout how long fanout peers are kept
+ * @param promise the timeout of a requested message
+ * @param opportunisticGraft the interval of opportunistic grafting
+ * @param seen how long ids stay in the seen cache
+ * @param validation the timeout of a validation
+ * @param stale how long a message may wait in an outbox
  */
 public record TimingOptions(
     long firstHeartbeat,
@@ -39,35 +39,5 @@ public record TimingOptions(
     if (pruneBackoff < 0 || unsubscribeBackoff < 0 || fanout < 0 || promise < 0) {
       throw new IllegalArgumentException("a time is not negative");
     }
-  }
-
-  public TimingOptions withHeartbeat(long first, long every) {
-    return new TimingOptions(
-        first,
-        every,
-        pruneBackoff,
-        unsubscribeBackoff,
-        graftFlood,
-        fanout,
-        promise,
-        opportunisticGraft,
-        seen,
-        validation,
-        stale);
-  }
-
-  public TimingOptions withSeen(long seen) {
-    return new TimingOptions(
-        firstHeartbeat,
-        heartbeat,
-        pruneBackoff,
-        unsubscribeBackoff,
-        graftFlood,
-        fanout,
-        promise,
-        opportunisticGraft,
-        seen,
-        validation,
-        stale);
   }
 }

@@ -4,10 +4,10 @@ import dev.parley.libp2p.TopicScoring;
 import dev.parley.libp2p.TopicScoring.Counter;
 import dev.parley.libp2p.TopicScoring.MeshDeliveries;
 
-/** What a peer has done in one topic: the counters of P1 to P4. */
+/** The counters of P1 to P4 for one peer in one topic. */
 final class TopicCounters {
 
-  /** A counter below counts as none. */
+  /** Smaller counters are set to 0. */
   static final double NEARLY_ZERO = 0.01;
 
   private boolean inMesh;
@@ -22,7 +22,7 @@ final class TopicCounters {
     graftedAt = now;
   }
 
-  /** A peer that leaves the mesh takes its deficit along, so that leaving does not clear it. */
+  /** Keeps the deficit of a peer that leaves the mesh (P3b), so leaving doesn't clear it. */
   void pruned(TopicScoring scoring, long now) {
     double deficit = deficit(scoring.meshDeliveries(), now);
     meshFailure = Math.min(scoring.meshFailure().cap(), meshFailure + deficit * deficit);
@@ -38,7 +38,7 @@ final class TopicCounters {
     meshDelivery(scoring);
   }
 
-  /** The first copy of a message, or one soon after it, from a peer of the mesh. */
+  /** Counts a delivery of a mesh peer within the time window. */
   void meshDelivery(TopicScoring scoring) {
     if (inMesh) {
       meshDeliveries = Math.min(scoring.meshDeliveries().cap(), meshDeliveries + 1);
@@ -65,7 +65,7 @@ final class TopicCounters {
     return rest < NEARLY_ZERO ? 0 : rest;
   }
 
-  /** What was good about a peer is not kept when it leaves. */
+  /** Clears the positive counters, when the peer disconnects. */
   void forgetMerits() {
     firstDeliveries = 0;
   }

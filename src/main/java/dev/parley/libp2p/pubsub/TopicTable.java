@@ -1,19 +1,22 @@
 package dev.parley.libp2p.pubsub;
 
+import dev.parley.base.SipHash;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The topics that are joined, found by their bytes so that others' names are never copied. */
+/**
+ * The joined topics. They are found by the bytes of their names, so names in RPCs are never copied.
+ */
 final class TopicTable {
 
-  private final IdHash hash;
+  private final SipHash hash;
   private final Map<String, JoinedTopic> byName = new LinkedHashMap<>();
   private final Map<Long, JoinedTopic> byHash = new HashMap<>();
 
-  TopicTable(IdHash hash) {
+  TopicTable(SipHash hash) {
     this.hash = hash;
   }
 
@@ -32,10 +35,10 @@ final class TopicTable {
   }
 
   long hash(byte[] source, int from, int length) {
-    return hash.of(source, from, length);
+    return hash.hash(source, from, length);
   }
 
-  /** The topic of that name; null if it is not joined. */
+  /** The topic with a name; null if it isn't joined. */
   JoinedTopic find(byte[] source, int from, int length) {
     return find(hash(source, from, length), source, from, length);
   }

@@ -1,38 +1,37 @@
 package dev.parley.libp2p.pubsub;
 
+import dev.parley.base.BoundedMap;
 import dev.parley.libp2p.TopicOptions;
 import dev.parley.libp2p.pubsub.Rpc.Subscription;
 import java.util.BitSet;
 import java.util.Collection;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The topics that are joined, and who subscribes to them. */
+/** The joined topics and their subscribers. */
 final class Topics {
 
-  /** Of topics that were left, so many are remembered with their backoffs. */
+  /** The backoffs of so many left topics are kept. */
   static final int MAX_LEFT = 64;
 
   private static final int MAX_NAME = 1_024;
 
-  private final Router router;
+  private final GossipRouter router;
   private final TopicTable table;
-  private final MeshSetting setting;
+  private final MeshContext context;
   private final Collection<Peer> peers;
-  private final Counters counters;
+  private final PubSubCounters counters;
   private final BitSet indexes = new BitSet();
-  private final Map<String, Backoffs> left = new LinkedHashMap<>();
+  private final Map<String, Backoffs> left = new BoundedMap<>(MAX_LEFT);
 
   Topics(
-      Router router,
+      GossipRouter router,
       TopicTable table,
-      MeshSetting setting,
+      MeshContext context,
       Collection<Peer> peers,
-      Counters counters) {
+      PubSubCounters counters) {
     this.router = router;
     this.table = table;
-    this.setting = setting;
+    this.context = context;
     this.peers = peers;
     this.counters = counters;
   }
@@ -55,7 +54,7 @@ final class Topics {
     long hash = table.hash(bytes, 0, bytes.length);
     JoinedTopic topic =
         new JoinedTopic(
-            router, index, name, hash, options, setting, known == null ? new Backoffs() : known);
+            router, index, name, hash, options, context, known == null ? new Backoffs() : known);
     table.add(topic);
     for (Peer peer : peers) {
       if (peer.otherTopics.contains(hash)) {
@@ -75,11 +74,6 @@ final class Topics {
     table.remove(topic);
     indexes.clear(topic.index());
     left.put(topic.name(), topic.mesh().backoffs());
-    if (left.size() > MAX_LEFT) {
-      Iterator<String> first = left.keySet().iterator();
-      first.next();
-      first.remove();
-    }
     for (Peer peer : peers) {
       if (topic.subscribers().contains(peer)) {
         rememberOther(peer, topic.hash());
@@ -93,10 +87,10 @@ final class Topics {
 
   private void announce(Peer peer, JoinedTopic topic, boolean subscribe) {
     peer.outbox.subscription(topic.name(), subscribe);
-    setting.wake().accept(peer);
+    context.wake().accept(peer);
   }
 
-  /** A new peer hears first what this host subscribes to. */
+  /** Sends all subscriptions to a new peer. */
   void introduce(Peer peer) {
     for (JoinedTopic topic : table.all()) {
       if (topic.isSubscribed()) {
@@ -105,7 +99,7 @@ final class Topics {
     }
   }
 
-  /** Says subscriptions and grafts again to a peer that may have forgotten them. */
+  /** Repeats subscriptions and GRAFTs for a peer that may have lost its state. */
   void repeat(Peer peer) {
     introduce(peer);
     for (JoinedTopic topic : table.all()) {
@@ -115,7 +109,7 @@ final class Topics {
     }
   }
 
-  /** A peer subscribes to a topic, or does so no more. */
+  /** Handles a SUBSCRIBE or UNSUBSCRIBE of a peer. */
   void heard(Peer peer, Subscription subscription) {
     JoinedTopic topic = subscription.topic();
     if (topic == null) {
@@ -133,14 +127,17 @@ final class Topics {
     }
   }
 
-  /** In case that topic is joined later; a peer says only once what it subscribes to. */
+  /**
+   * Stores a subscription to an unknown topic, for the case that it is joined later: peers send it
+   * only once.
+   */
   private static void rememberOther(Peer peer, long hash) {
     if (peer.otherTopics.size() < Peer.MAX_OTHER_TOPICS) {
       peer.otherTopics.add(hash);
     }
   }
 
-  /** A peer speaks another dialect than was thought. */
+  /** The protocol version of a peer has changed. */
   void moved(Peer peer) {
     for (JoinedTopic topic : table.all()) {
       if (topic.subscribers().contains(peer)) {

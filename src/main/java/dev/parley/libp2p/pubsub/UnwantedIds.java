@@ -1,11 +1,12 @@
 package dev.parley.libp2p.pubsub;
 
 /**
- * What a peer does not want to be sent, by IDONTWANT: for two to four heartbeats, up to a bound.
+ * The messages that a peer doesn't want (IDONTWANT); kept for two to four heartbeats, up to a
+ * limit.
  */
 final class UnwantedIds {
 
-  /** For each generation; what is beyond is forgotten, and the peer gets duplicates. */
+  /** For each generation; further ones are ignored, so the peer may get duplicates. */
   static final int MAX_IDS = 4_096;
 
   private static final int HEARTBEATS = 2;
@@ -14,7 +15,7 @@ final class UnwantedIds {
   private LongSet old = new LongSet();
   private int heartbeats;
 
-  /** Remembers an id; false if there is no room. */
+  /** Adds an id; false if the limit is reached. */
   boolean add(long hash) {
     if (young.size() >= MAX_IDS) {
       return false;

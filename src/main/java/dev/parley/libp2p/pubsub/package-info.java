@@ -1,6 +1,6 @@
 /**
- * GossipSub 1.2 and its forerunners: messages reach whoever subscribes to a topic over a sparse
- * mesh of peers, and what the mesh misses is announced and asked for. Peers are scored by what they
- * do, and whatever a peer can make grow has a bound.
+ * GossipSub 1.2 and earlier versions: messages reach the subscribers of a topic over a sparse mesh
+ * of peers; missing ones are announced and requested. Peers are scored by their behaviour, and
+ * everything that a peer can fill has a limit.
  */
 package dev.parley.libp2p.pubsub;

@@ -1,14 +1,14 @@
 package dev.parley.libp2p.wire;
 
-import dev.parley.libp2p.Malformed;
+import dev.parley.base.Malformed;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Reads one protobuf message out of an array, field by field, without building a tree: the caller
- * counts what it accepts, so that a message never costs more memory than its bytes.
+ * A streaming protobuf reader: reads a message field by field, without building a tree. The caller
+ * bounds what it accepts, so a message never costs more memory than its bytes.
  *
  * <pre>
  * while (reader.next()) {
@@ -79,14 +79,14 @@ public final class ProtoReader {
     return value;
   }
 
-  /** Passes over the field's bytes and tells their number; they end at {@link #position()}. */
+  /** Skips the field's bytes and returns their number; they end at {@link #position()}. */
   public int pass(int maxLength) {
     int length = length(maxLength);
     position += length;
     return length;
   }
 
-  /** The index in the array behind what was read last. */
+  /** The index after the last byte that was read. */
   public int position() {
     return position;
   }
@@ -111,7 +111,7 @@ public final class ProtoReader {
     return inner;
   }
 
-  /** Passes over a field that nobody here knows. */
+  /** Skips an unknown field. */
   public void skip() {
     switch (wireType) {
       case VARINT -> varint();
@@ -122,7 +122,7 @@ public final class ProtoReader {
     }
   }
 
-  /** How many bytes of the message are left. */
+  /** The number of unread bytes. */
   public int remaining() {
     return end - position;
   }

@@ -20,7 +20,7 @@ public final class ProtoWriter {
     target = new byte[expectedLength];
   }
 
-  /** Writes a number, zero too: proto3's rule of leaving zeros out is the caller's. */
+  /** Writes a number, also if it is zero; omitting zeros, as proto3 does, is up to the caller. */
   public ProtoWriter number(int field, long value) {
     tag(field, VARINT);
     varint(value);
@@ -52,7 +52,7 @@ public final class ProtoWriter {
     return bytes(field, inner.target, 0, inner.length);
   }
 
-  /** Writes a number without a tag, as the length in front of a frame is. */
+  /** Writes a varint without a tag, such as the length prefix of a frame. */
   public ProtoWriter varint(long value) {
     reserve(Varint.MAX_LENGTH);
     long rest = value;

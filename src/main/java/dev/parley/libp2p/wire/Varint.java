@@ -1,9 +1,9 @@
 package dev.parley.libp2p.wire;
 
-import dev.parley.libp2p.Malformed;
+import dev.parley.base.Malformed;
 import io.netty.buffer.ByteBuf;
 
-/** Unsigned varints: seven bits a byte, the lowest first. */
+/** Unsigned varints (LEB128). */
 public final class Varint {
 
   /** The most bytes that a number of 64 bits takes. */

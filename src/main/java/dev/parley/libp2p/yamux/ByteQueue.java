@@ -5,20 +5,20 @@ import io.netty.buffer.Unpooled;
 import java.util.ArrayDeque;
 
 /**
- * Bytes that wait. Small pieces are copied together, so that a thousand of them cost little more
- * than their bytes; a large piece is kept as it is.
+ * A queue of bytes. Small buffers are merged, so many of them cost little more than their bytes;
+ * large buffers are kept without copying.
  */
 final class ByteQueue {
 
-  /** Pieces up to here are copied together. */
+  /** Buffers up to this size are merged. */
   private static final int SMALL = 4 << 10;
 
-  /** What small pieces are copied into grows by doubling, and is this long at most. */
+  /** The largest merged buffer. */
   private static final int MAX_CHUNK = 64 << 10;
 
   private final ArrayDeque<ByteBuf> chunks = new ArrayDeque<>(2);
 
-  /** The last chunk, if it is one of the queue's own with room for more. */
+  /** The last chunk, if it is a merged one with room for more. */
   private ByteBuf open;
 
   private long length;
@@ -31,7 +31,7 @@ final class ByteQueue {
     return length == 0;
   }
 
-  /** Adds a buffer and takes it over. */
+  /** Adds a buffer and takes ownership of it. */
   void add(ByteBuf bytes) {
     if (bytes.readableBytes() > SMALL && isMostOfItsArray(bytes)) {
       chunks.add(bytes);
@@ -43,12 +43,15 @@ final class ByteQueue {
     bytes.release();
   }
 
-  /** A short slice must not keep a long array alive. */
+  /**
+   * Whether keeping the buffer wastes little memory: a short slice would keep its whole array
+   * alive.
+   */
   private static boolean isMostOfItsArray(ByteBuf bytes) {
     return bytes.hasArray() && bytes.readableBytes() >= bytes.array().length / 2;
   }
 
-  /** Adds a copy of what is readable. */
+  /** Adds a copy of a buffer. */
   void copy(ByteBuf bytes) {
     length += bytes.readableBytes();
     while (bytes.isReadable()) {
@@ -76,13 +79,14 @@ final class ByteQueue {
   }
 
   /**
-   * The first bytes, to be read out of it and then to be {@link #taken}; not for an empty queue.
+   * The first chunk; bytes read from it must be reported by {@link #taken}. The queue must not be
+   * empty.
    */
   ByteBuf first() {
     return chunks.peek();
   }
 
-  /** Says how many bytes were read out of {@link #first}. */
+  /** Removes bytes that were read from {@link #first}. */
   void taken(int count) {
     length -= count;
     if (!chunks.peek().isReadable()) {
@@ -90,16 +94,16 @@ final class ByteQueue {
     }
   }
 
-  /** Whether there is more than {@link #first}. */
+  /** Whether there is another chunk after {@link #first}. */
   boolean hasSecond() {
     return chunks.size() > 1;
   }
 
-  /** Makes the first two chunks one, for a reader that can do nothing with the first alone. */
+  /** Merges the first two chunks, for a reader that needs more bytes at once. */
   void joinFirst() {
     ByteBuf first = chunks.poll();
     ByteBuf second = chunks.poll();
-    // Doubled, so that a reader that waits for much costs no copy of all of it for each chunk.
+    // The size doubles, so that repeated merging costs linear time.
     int together = first.readableBytes() + second.readableBytes();
     ByteBuf joined = Unpooled.buffer(Math.max(together, 2 * first.readableBytes()));
     joined.writeBytes(first).writeBytes(second);

@@ -2,7 +2,7 @@ package dev.parley.libp2p.yamux;
 
 import io.netty.buffer.ByteBuf;
 
-/** What the twelve bytes in front of everything say. */
+/** The 12-byte frame header of yamux. */
 final class Frame {
 
   static final int HEADER_LENGTH = 12;
@@ -22,10 +22,10 @@ final class Frame {
   static final int PROTOCOL_ERROR = 1;
   static final int INTERNAL_ERROR = 2;
 
-  /** What each side may send on a new stream. */
+  /** The initial receive window of a stream. */
   static final int INITIAL_WINDOW = 256 << 10;
 
-  /** The most that a window grows to here, and in every implementation known. */
+  /** The largest window, the same as in other implementations. */
   static final int MAX_WINDOW = 16 << 20;
 
   private Frame() {}

@@ -1,21 +1,21 @@
 package dev.parley.libp2p.yamux;
 
-import dev.parley.libp2p.Malformed;
+import dev.parley.base.Malformed;
 import io.netty.buffer.ByteBuf;
 
 /**
- * Takes frames out of a sequence of bytes, however it is cut. The body of a data frame is passed on
- * in the pieces in which it arrives and never collected.
+ * Decodes frames from a byte stream. The body of a data frame is passed on in the pieces in which
+ * it arrives, without buffering.
  */
 final class FrameReader {
 
-  /** Who is told of the frames. */
+  /** The receiver of decoded frames. */
   interface Target {
 
     /** A data frame begins; its body follows in pieces. */
     void data(int flags, int stream, int length);
 
-    /** The next bytes of the body; with the last of them nothing is left. */
+    /** The next piece of the body; {@code left} is 0 for the last one. */
     void body(ByteBuf piece, int left);
 
     void windowUpdate(int flags, int stream, long delta);
@@ -24,7 +24,7 @@ final class FrameReader {
 
     void goAway(int code);
 
-    /** Whether to stop here for now. */
+    /** Whether to pause decoding. */
     boolean isStopped();
   }
 
@@ -35,15 +35,15 @@ final class FrameReader {
     this.target = target;
   }
 
-  /** Whether a frame has begun whose body is not all there. */
+  /** Whether the body of a frame is incomplete. */
   boolean isInsideBody() {
     return bodyLeft > 0;
   }
 
   /**
-   * Reads as far as there are whole headers, leaving what is behind them.
+   * Reads frames until a header is incomplete, and leaves the rest.
    *
-   * @throws Malformed if there is something that is not a frame
+   * @throws Malformed if there is an invalid frame
    */
   void read(ByteBuf bytes) {
     while (!target.isStopped()) {
@@ -88,7 +88,7 @@ final class FrameReader {
   }
 
   private void data(int flags, int stream, long length) {
-    // Not even a stream that is gone here can have been allowed more.
+    // No window can be larger, not even that of a removed stream.
     if (length > Frame.MAX_WINDOW) {
       throw new Malformed("a data frame of " + length + " bytes");
     }

@@ -6,16 +6,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** The streams of a session by their numbers, and those of this side that wait to be announced. */
+/** The streams of a session by id, and outbound ones that wait to be announced. */
 final class Streams {
 
   private final YamuxOptions options;
   private final IntObjectHashMap<YamuxStream> byId = new IntObjectHashMap<>();
   private final ArrayDeque<YamuxStream> unannounced = new ArrayDeque<>();
-  private final Sender sender;
+  private final FrameScheduler sender;
   private int unacknowledged;
 
-  Streams(YamuxOptions options, Sender sender) {
+  Streams(YamuxOptions options, FrameScheduler sender) {
     this.options = options;
     this.sender = sender;
   }
@@ -32,13 +32,13 @@ final class Streams {
     return byId.containsKey(id);
   }
 
-  /** A stream that both sides know; null if there is none. */
+  /** The announced stream with an id; null if there is none. */
   YamuxStream known(int id) {
     YamuxStream stream = byId.get(id);
     return stream != null && stream.outgoing().isStarted() ? stream : null;
   }
 
-  /** Adds a stream and announces it; one of this side only when the other side has kept up. */
+  /** Adds a stream and announces it. An outbound one waits while too many are unacknowledged. */
   void add(YamuxStream stream) {
     byId.put(stream.id(), stream);
     if (stream.isOpened()) {
@@ -49,7 +49,7 @@ final class Streams {
     }
   }
 
-  /** The other side said something about a stream of this side, so it has accepted it. */
+  /** The other side has accepted an outbound stream. */
   void acknowledged(YamuxStream stream) {
     if (stream.isOpened() && !stream.isAcknowledged()) {
       stream.acknowledged();
@@ -66,14 +66,14 @@ final class Streams {
     }
   }
 
-  /** All of them in the order of their numbers, to be changed while they are gone through. */
+  /** A copy of all streams, sorted by id. */
   List<YamuxStream> all() {
     List<YamuxStream> all = new ArrayList<>(byId.values());
     all.sort(Comparator.comparingInt(YamuxStream::id));
     return all;
   }
 
-  /** The stream with the most unread bytes; null if there are none. */
+  /** The stream with the most unread bytes; null if there are no streams. */
   YamuxStream leastRead() {
     YamuxStream least = null;
     long most = 0;

@@ -1,15 +1,17 @@
 package dev.parley.libp2p.yamux;
 
+import dev.parley.base.Records;
+
 /**
- * What a session allows the other side.
+ * Limits and intervals of a session.
  *
- * @param maxStreams how many streams may be open, both directions together
- * @param acceptBacklog how many streams of this side may wait until the other side says something
- *     about them; more are announced one by one as it does
- * @param connectionMemory how many bytes may be unread; the streams that are read slowest are reset
- *     before it is more. Windows grow into half of it, and writers wait when half as much is unsent
- * @param pingIntervalMillis how often the round trip is measured; 0 for never
- * @param pingTimeoutMillis how long a ping may stay unanswered before the session is dead
+ * @param maxStreams the most open streams in both directions together
+ * @param acceptBacklog the most outbound streams without an acknowledgement; more are announced as
+ *     acknowledgements arrive
+ * @param connectionMemory the most unread bytes; above it the slowest streams are reset. Grown
+ *     windows may use half of it, and writers wait when half as much is unsent
+ * @param pingIntervalMillis the interval of pings; 0 for none
+ * @param pingTimeoutMillis the timeout of a ping, after which the session is closed
  */
 public record YamuxOptions(
     int maxStreams,
@@ -21,17 +23,15 @@ public record YamuxOptions(
   public static final YamuxOptions DEFAULT = new YamuxOptions(512, 256, 16 << 20, 30_000, 30_000);
 
   public YamuxOptions withMaxStreams(int maxStreams) {
-    return new YamuxOptions(
-        maxStreams, acceptBacklog, connectionMemory, pingIntervalMillis, pingTimeoutMillis);
+    return Records.with(this, "maxStreams", maxStreams);
   }
 
   public YamuxOptions withConnectionMemory(int connectionMemory) {
-    return new YamuxOptions(
-        maxStreams, acceptBacklog, connectionMemory, pingIntervalMillis, pingTimeoutMillis);
+    return Records.with(this, "connectionMemory", connectionMemory);
   }
 
-  public YamuxOptions withPing(long intervalMillis, long timeoutMillis) {
-    return new YamuxOptions(
-        maxStreams, acceptBacklog, connectionMemory, intervalMillis, timeoutMillis);
+  public YamuxOptions withPing(long pingIntervalMillis, long pingTimeoutMillis) {
+    return Records.with(
+        this, "pingIntervalMillis", pingIntervalMillis, "pingTimeoutMillis", pingTimeoutMillis);
   }
 }

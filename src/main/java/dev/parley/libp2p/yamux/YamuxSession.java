@@ -1,35 +1,35 @@
 package dev.parley.libp2p.yamux;
 
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.Malformed;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Many streams over one channel. Only for the loop's thread. */
+/** A yamux session: multiplexes streams over one channel. Only for the loop's thread. */
 public final class YamuxSession {
 
-  /** The name in the negotiation. */
+  /** The protocol id. */
   public static final String PROTOCOL = "/yamux/1.0.0";
 
   private static final Logger log = LoggerFactory.getLogger(YamuxSession.class);
 
-  /** How long streams may go on after the other side has said goodbye. */
+  /** How long open streams may continue after the other side has sent GO_AWAY. */
   private static final long GOODBYE_MILLIS = 30_000;
 
   private final Duplex channel;
   private final Loop loop;
-  private final Memory memory;
-  private final Sender sender;
+  private final BufferBudget memory;
+  private final FrameScheduler sender;
   private final Streams streams;
-  private final Heartbeat heartbeat;
+  private final KeepAlive keepAlive;
   private final FrameReader frames;
-  private final Lingering lingering;
-  private final Acceptance acceptance;
+  private final ClosedStreams closedStreams;
+  private final InboundStreamLimiter inboundLimiter;
   private Consumer<Throwable> closeHandler;
   private long nextId;
   private Loop.Timer goodbye;
@@ -39,18 +39,18 @@ public final class YamuxSession {
   private boolean told;
   private Throwable cause;
 
-  /** Takes over a channel; reads it from the loop's next turn on. */
+  /** Takes ownership of a channel; reading begins in the next loop turn. */
   public YamuxSession(Duplex channel, boolean initiator, Loop loop, YamuxOptions options) {
     this.channel = channel;
     this.loop = loop;
     this.nextId = initiator ? 1 : 2;
-    memory = new Memory(options.connectionMemory());
-    sender = new Sender(channel, loop, this::flushed);
+    memory = new BufferBudget(options.connectionMemory());
+    sender = new FrameScheduler(channel, loop, this::flushed);
     streams = new Streams(options, sender);
-    heartbeat = new Heartbeat(loop, options, sender, this::died);
-    acceptance = new Acceptance(this, streams, sender, initiator, loop);
-    frames = new FrameReader(new Received(this, acceptance, streams, heartbeat));
-    lingering = new Lingering(loop, streams);
+    keepAlive = new KeepAlive(loop, options, sender, this::died);
+    inboundLimiter = new InboundStreamLimiter(this, streams, sender, initiator, loop);
+    frames = new FrameReader(new FrameHandler(this, inboundLimiter, streams, keepAlive));
+    closedStreams = new ClosedStreams(loop, streams);
     channel.reader(this::received);
     channel.endHandler(this::channelEnded);
     channel.closeHandler(this::over);
@@ -61,10 +61,11 @@ public final class YamuxSession {
   /**
    * Opens a stream.
    *
-   * @throws Libp2pException LIMIT if there are too many, CLOSED if the session is or will be
+   * @throws Libp2pException LIMIT if there are too many streams, CLOSED if the session is closed or
+   *     closing
    */
   public Duplex open() {
-    if (closed || acceptance.isOver()) {
+    if (closed || inboundLimiter.isOver()) {
       throw new Libp2pException(Reason.CLOSED, "the connection is closed");
     }
     if (streams.isFull() || nextId > 0xffffffffL) {
@@ -76,12 +77,15 @@ public final class YamuxSession {
     return stream;
   }
 
-  /** Takes each stream that the other side opens. Without a handler they are refused. */
+  /** Sets the handler of inbound streams. Without a handler they are refused. */
   public void streamHandler(Consumer<Duplex> handler) {
-    acceptance.handler(handler);
+    inboundLimiter.handler(handler);
   }
 
-  /** Called once, on a turn of its own, when the session is over; null after an orderly end. */
+  /**
+   * Called once, in its own loop turn, when the session has ended; the cause is null after an
+   * orderly end.
+   */
   public void closeHandler(Consumer<Throwable> handler) {
     closeHandler = handler;
     if (closed) {
@@ -89,7 +93,7 @@ public final class YamuxSession {
     }
   }
 
-  /** Says goodbye, ends every stream, and closes the channel; a null cause is an orderly end. */
+  /** Sends GO_AWAY, ends every stream and closes the channel; a null cause is an orderly end. */
   public void close(Throwable why) {
     if (closed) {
       return;
@@ -103,15 +107,15 @@ public final class YamuxSession {
 
   /** The round trip as last measured, -1 before the first measurement. */
   public long roundTripMillis() {
-    return heartbeat.roundTripMillis();
+    return keepAlive.roundTripMillis();
   }
 
-  /** How many streams are open, both directions together. */
+  /** The number of open streams in both directions. */
   public int streamCount() {
     return streams.size();
   }
 
-  /** How many bytes wait in the buffers of the session, both directions together. */
+  /** The buffered bytes of the session in both directions. */
   public long bufferedBytes() {
     return memory.held() + sender.unsentAnswers();
   }
@@ -133,7 +137,7 @@ public final class YamuxSession {
   private void start() {
     if (!closed) {
       started = true;
-      heartbeat.start();
+      keepAlive.start();
       channel.reader(this::received);
     }
   }
@@ -142,7 +146,7 @@ public final class YamuxSession {
     if (!started || closed || !reading) {
       return;
     }
-    heartbeat.heard();
+    keepAlive.heard();
     sender.hold();
     try {
       frames.read(bytes);
@@ -153,7 +157,7 @@ public final class YamuxSession {
     }
   }
 
-  /** Nothing more is read while the other side does not take the answers to what it asked. */
+  /** Whether reading is paused because the other side doesn't read its responses. */
   boolean isStopped() {
     if (!closed && reading && sender.isClogged()) {
       sender.flush();
@@ -168,7 +172,7 @@ public final class YamuxSession {
   private void flushed() {
     if (!reading && !closed && !sender.isClogged()) {
       reading = true;
-      // On a turn of its own: the flush may be part of reading.
+      // Deferred, since a flush may happen inside of reading.
       loop.execute(this::readOn);
     }
     if (memory.takeRelief()) {
@@ -189,16 +193,16 @@ public final class YamuxSession {
       over(new Libp2pException(Reason.CLOSED, message));
       return;
     }
-    if (!acceptance.isOver()) {
-      acceptance.end();
+    if (!inboundLimiter.isOver()) {
+      inboundLimiter.end();
       goodbye = loop.schedule(GOODBYE_MILLIS, () -> close(null));
       closeWhenIdle();
     }
   }
 
-  /** Streams that are open may end in peace, but there will be no others. */
+  /** Open streams may finish; new ones are refused. */
   private void closeWhenIdle() {
-    if (acceptance.isOver() && streams.size() == 0) {
+    if (inboundLimiter.isOver() && streams.size() == 0) {
       loop.execute(
           () -> {
             if (streams.size() == 0) {
@@ -212,7 +216,7 @@ public final class YamuxSession {
     streams.remove(stream);
     if (!closed) {
       closeWhenIdle();
-      acceptance.removed(stream, reset);
+      inboundLimiter.removed(stream, reset);
     }
   }
 
@@ -220,7 +224,7 @@ public final class YamuxSession {
     close(new Libp2pException(Reason.VIOLATION, message));
   }
 
-  /** Resets the streams that are read slowest until the rest fits. */
+  /** Resets the slowest streams until the memory limit is met. */
   void checkMemory() {
     YamuxStream least;
     while (memory.isUnreadOver() && (least = streams.leastRead()) != null) {
@@ -228,10 +232,10 @@ public final class YamuxSession {
     }
   }
 
-  /** A stream is closed here whose other side may still have to end it. */
+  /** A stream was closed here, but not yet by the other side. */
   void lingers() {
     if (!closed) {
-      lingering.begin();
+      closedStreams.begin();
     }
   }
 
@@ -250,8 +254,8 @@ public final class YamuxSession {
     }
     closed = true;
     cause = why;
-    heartbeat.stop();
-    lingering.stop();
+    keepAlive.stop();
+    closedStreams.stop();
     if (goodbye != null) {
       goodbye.cancel();
     }
@@ -270,7 +274,7 @@ public final class YamuxSession {
     }
   }
 
-  /** Runs what is not of this package; whatever it throws costs its stream and no other. */
+  /** Runs a user's handler; an exception resets its stream only. */
   void guard(Runnable task, YamuxStream stream) {
     try {
       task.run();
@@ -284,11 +288,11 @@ public final class YamuxSession {
     stream.abort(new Libp2pException(Reason.RESET, "a handler of this side failed", failure));
   }
 
-  Memory memory() {
+  BufferBudget memory() {
     return memory;
   }
 
-  Sender sender() {
+  FrameScheduler sender() {
     return sender;
   }
 

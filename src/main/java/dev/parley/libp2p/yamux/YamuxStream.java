@@ -6,14 +6,14 @@ import dev.parley.libp2p.Libp2pException.Reason;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
 
-/** One of the streams of a session. */
+/** A stream of a yamux session. */
 final class YamuxStream implements Duplex {
 
   private final YamuxSession session;
   private final int id;
   private final boolean opened;
-  private final Incoming incoming;
-  private final Outgoing outgoing;
+  private final StreamInput incoming;
+  private final StreamOutput outgoing;
   private Consumer<Throwable> closeHandler;
   private Throwable cause;
   private boolean closing;
@@ -25,10 +25,10 @@ final class YamuxStream implements Duplex {
 
   private boolean acknowledged;
 
-  /** Whether something was sent since somebody last looked. */
+  /** Whether something was sent since the last {@link #takeStirred}. */
   private boolean stirred = true;
 
-  /** Places in the sender's queues. */
+  /** Whether it is in the scheduler's queues. */
   boolean isUrgent;
 
   boolean isReady;
@@ -37,8 +37,8 @@ final class YamuxStream implements Duplex {
     this.session = session;
     this.id = id;
     this.opened = opened;
-    this.incoming = new Incoming(this, session);
-    this.outgoing = new Outgoing(this, session, !opened);
+    this.incoming = new StreamInput(this, session);
+    this.outgoing = new StreamOutput(this, session, !opened);
   }
 
   int id() {
@@ -50,11 +50,11 @@ final class YamuxStream implements Duplex {
     return opened;
   }
 
-  Incoming incoming() {
+  StreamInput incoming() {
     return incoming;
   }
 
-  Outgoing outgoing() {
+  StreamOutput outgoing() {
     return outgoing;
   }
 
@@ -70,7 +70,7 @@ final class YamuxStream implements Duplex {
     acknowledged = true;
   }
 
-  /** Writes everything that is not data: the opening, its acknowledgement, the window, the end. */
+  /** Writes control frames: SYN, ACK, window update and FIN. */
   void sendControl(ByteBuf target) {
     int flags = introduced ? 0 : opened ? Frame.SYN : Frame.ACK;
     introduced = true;
@@ -95,7 +95,7 @@ final class YamuxStream implements Duplex {
     checkFinished();
   }
 
-  /** Once both directions are done nobody needs the stream any more. */
+  /** Removes the stream when both directions have ended. */
   void checkFinished() {
     if (closed || !outgoing.isFinished()) {
       return;
@@ -103,12 +103,12 @@ final class YamuxStream implements Duplex {
     if (incoming.isFinished()) {
       finish(null);
     } else if (closing) {
-      // The other side may still be reading; the stream waits for its end, but not the user.
+      // The user is told at once; the stream itself waits until the other side ends it.
       tellClosed();
     }
   }
 
-  /** The stream is gone; nothing is sent about it any more. */
+  /** Removes the stream without sending anything. */
   void finish(Throwable why) {
     if (closed) {
       return;
@@ -124,7 +124,7 @@ final class YamuxStream implements Duplex {
     tellClosed();
   }
 
-  /** Tells the other side and forgets the stream. */
+  /** Resets and removes the stream. */
   void abort(Throwable why) {
     if (closed) {
       return;

@@ -1,2 +1,4 @@
-/** Many streams over one channel, each with a window of its own: yamux 1.0. */
+/**
+ * The stream multiplexer yamux 1.0: many streams over one channel, each with its own flow control.
+ */
 package dev.parley.libp2p.yamux;

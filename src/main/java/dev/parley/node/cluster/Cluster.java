@@ -24,14 +24,14 @@ import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.util.UUID;
 
 /**
- * Makes a Vert.x whose event bus reaches the other processes of a cluster. Hazelcast and the event
- * bus listen on one address only, and with a secret they talk only to those who prove it.
+ * Creates a clustered Vert.x with Hazelcast. Both listen on one address only, and accept only
+ * members that know the secret of the cluster.
  */
 public final class Cluster {
 
   private Cluster() {}
 
-  /** Joins the cluster, or founds it. Blocks for some seconds. */
+  /** Joins the cluster or creates it. Blocks for some seconds. */
   public static Future<Vertx> join(VertxOptions options, ClusterOptions cluster) {
     HazelcastInstance member =
         HazelcastInstanceFactory.newHazelcastInstance(
@@ -44,10 +44,10 @@ public final class Cluster {
   }
 
   private static Config config(ClusterOptions cluster) {
-    // With the maps that Vert.x keeps there.
+    // The configuration of Vert.x defines the maps that it needs.
     Config config = ConfigUtil.loadConfig();
     config.getMemberAttributeConfig().setAttribute("__vertx.nodeId", UUID.randomUUID().toString());
-    // It would tell its makers about every cluster that is started.
+    // Hazelcast would report each cluster to its makers.
     config.setProperty("hazelcast.phone.home.enabled", "false");
     config.setProperty("hazelcast.logging.type", "slf4j");
     // The node leaves the cluster itself, when it has stopped.
@@ -80,7 +80,7 @@ public final class Cluster {
     return bus;
   }
 
-  /** Leaves Hazelcast with Vert.x. */
+  /** Shuts Hazelcast down when Vert.x leaves the cluster. */
   private static final class Manager extends HazelcastClusterManager {
 
     private final HazelcastInstance member;
@@ -104,7 +104,7 @@ public final class Cluster {
     }
   }
 
-  /** Puts the handshake where Hazelcast's commercial edition has its own. */
+  /** Installs the handshake at an extension point of Hazelcast's commercial edition. */
   private static final class Context extends DefaultNodeContext {
 
     private final ClusterOptions cluster;

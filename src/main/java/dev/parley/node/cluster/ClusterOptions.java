@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a process finds the others of its cluster.
+ * Options of a clustered process.
  *
- * @param host this machine's address in the cluster; both ports are open there and nowhere else
- * @param port of the membership protocol; the next free one if it is taken
- * @param busPort of the event bus; 0 takes a free one
- * @param members hosts of the other processes, each with a port or without
- * @param secret what all processes of the cluster share; required unless {@code host} is loopback
+ * @param host the address on which both ports are opened
+ * @param port the port of Hazelcast; the next free one if it is in use
+ * @param busPort the port of the event bus; 0 for a free one
+ * @param members hosts of the other processes, with or without a port
+ * @param secret the shared secret; required unless {@code host} is loopback
  */
 public record ClusterOptions(
     String host, int port, int busPort, List<String> members, Optional<ClusterSecret> secret) {
 
-  /** Processes on this machine alone. */
+  /** For processes on the same machine. */
   public static final ClusterOptions LOCAL =
       new ClusterOptions("127.0.0.1", 5701, 0, List.of("127.0.0.1"), Optional.empty());
 

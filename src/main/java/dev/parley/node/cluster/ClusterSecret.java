@@ -13,12 +13,12 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * What all processes of a cluster share. Both keys derive from it: the one that proves membership
- * to Hazelcast, and the one of the event bus's TLS certificate, which is the same in all processes.
+ * The shared secret of a cluster. Two keys are derived from it: one for the {@link MemberHandshake}
+ * of Hazelcast, and one for the TLS certificate of the event bus, which all members have in common.
  */
 public final class ClusterSecret {
 
-  /** So that nobody finds it by trying. */
+  /** Long enough against brute force. */
   public static final int MIN_BYTES = 16;
 
   private final byte[] secret;
@@ -40,7 +40,7 @@ public final class ClusterSecret {
     return of(HexSecretFile.read(file));
   }
 
-  /** Proves the secret to whoever has sent the nonces, without telling it. */
+  /** A MAC over both nonces, which proves that this member knows the secret. */
   byte[] proof(String role, byte[] connecting, byte[] accepting) {
     return mac(derived("join"), role.getBytes(StandardCharsets.US_ASCII), connecting, accepting);
   }
@@ -52,7 +52,7 @@ public final class ClusterSecret {
         .setKeyValue(Buffer.buffer(certificate.keyPem()));
   }
 
-  /** Trusts the derived certificate, and no other. */
+  /** Trusts only this certificate. */
   static PemTrustOptions trust(PemKeyCertOptions certificate) {
     return new PemTrustOptions().addCertValue(certificate.getCertValue());
   }

@@ -32,8 +32,8 @@ import org.bouncycastle.crypto.signers.ECDSASigner;
 import org.bouncycastle.crypto.signers.HMacDSAKCalculator;
 
 /**
- * A self-signed TLS certificate with its key, both computed from a seed, so that all who have the
- * seed have the same. The curve is P-256.
+ * A self-signed TLS certificate and its P-256 key, both derived from a seed, so that all members of
+ * a cluster have the same one.
  */
 record DerivedCertificate(String certificatePem, String keyPem) {
 
@@ -44,7 +44,7 @@ record DerivedCertificate(String certificatePem, String keyPem) {
   private static final Time BEGIN = new Time(Date.from(Instant.parse("2000-01-01T00:00:00Z")));
   private static final Time END = new Time(Date.from(Instant.parse("2999-12-31T00:00:00Z")));
 
-  /** Two halves make the bias of the remainder too small to matter. */
+  /** Reduces 512 bits modulo the order of the curve, which makes the bias negligible. */
   static DerivedCertificate of(byte[] seed, byte[] more) {
     BigInteger wide = new BigInteger(1, seed).shiftLeft(256).or(new BigInteger(1, more));
     BigInteger key = wide.mod(CURVE.getN().subtract(BigInteger.ONE)).add(BigInteger.ONE);
@@ -101,7 +101,7 @@ record DerivedCertificate(String certificatePem, String keyPem) {
         .formatted(type, lines.encodeToString(bytes));
   }
 
-  /** Without the key. */
+  /** Leaves out the private key. */
   @Override
   public String toString() {
     return certificatePem;

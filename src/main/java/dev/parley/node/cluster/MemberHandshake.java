@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Challenge and response on each new connection between members, in both directions, before
- * Hazelcast reads a byte of it: whoever cannot prove the secret is disconnected.
+ * Mutual challenge-response authentication on each new Hazelcast connection. A member that does not
+ * know the secret is disconnected before Hazelcast reads anything.
  */
 final class MemberHandshake implements MemberSocketInterceptor {
 
@@ -26,9 +26,9 @@ final class MemberHandshake implements MemberSocketInterceptor {
 
   private static final Logger LOG = LoggerFactory.getLogger(MemberHandshake.class);
 
-  private static final long SILENCE = TimeUnit.MINUTES.toNanos(1);
+  private static final long LOG_INTERVAL = TimeUnit.MINUTES.toNanos(1);
 
-  private final AtomicLong told = new AtomicLong(System.nanoTime() - SILENCE);
+  private final AtomicLong loggedAt = new AtomicLong(System.nanoTime() - LOG_INTERVAL);
   private final ClusterSecret secret;
   private final SecureRandom random = new SecureRandom();
 
@@ -38,7 +38,7 @@ final class MemberHandshake implements MemberSocketInterceptor {
 
   @Override
   public void init(Properties properties) {
-    // Everything is known.
+    // There is nothing to configure.
   }
 
   @Override
@@ -67,18 +67,18 @@ final class MemberHandshake implements MemberSocketInterceptor {
 
   private void require(Socket socket, byte[] proof) throws IOException {
     if (!MessageDigest.isEqual(proof, read(socket, proof.length))) {
-      throw stranger(socket);
+      throw rejected(socket);
     }
   }
 
-  /** Whoever wants to may cause this, so it is told once a minute. */
-  private IOException stranger(Socket socket) {
+  /** Logs at most once a minute, because an attacker can cause this at will. */
+  private IOException rejected(Socket socket) {
     long now = System.nanoTime();
-    long last = told.get();
-    if (now - last >= SILENCE && told.compareAndSet(last, now)) {
+    long last = loggedAt.get();
+    if (now - last >= LOG_INTERVAL && loggedAt.compareAndSet(last, now)) {
       LOG.warn("{} does not have the secret of this cluster", socket.getRemoteSocketAddress());
     }
-    return new IOException("no secret in common");
+    return new IOException("the peer does not have the secret of this cluster");
   }
 
   private byte[] read(Socket socket, int length) throws IOException {
@@ -86,7 +86,7 @@ final class MemberHandshake implements MemberSocketInterceptor {
     InputStream in = socket.getInputStream();
     byte[] bytes = in.readNBytes(length);
     if (bytes.length < length) {
-      throw stranger(socket);
+      throw rejected(socket);
     }
     return bytes;
   }

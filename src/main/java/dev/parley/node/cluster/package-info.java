@@ -1,2 +1,2 @@
-/** Several processes as one node, over Hazelcast and the clustered event bus of Vert.x. */
+/** Runs one node in several processes, over the clustered event bus of Vert.x. */
 package dev.parley.node.cluster;

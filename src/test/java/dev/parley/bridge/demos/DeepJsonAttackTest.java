@@ -21,7 +21,7 @@ class DeepJsonAttackTest {
   @ValueSource(strings = {"[", "{\"a\":", "[[{\"a\":[", "[{},"})
   void nesting_ends_long_before_the_stack_does(String opening) {
     assertThatThrownBy(() -> Json.parse(bytes(opening.repeat(2_000_000 / opening.length()))))
-        .isInstanceOf(NotJson.class);
+        .isInstanceOf(InvalidJson.class);
   }
 
   @Test

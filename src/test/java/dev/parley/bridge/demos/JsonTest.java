@@ -6,9 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.parley.protocol.Bytes;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -20,7 +18,7 @@ class JsonTest {
   private static final ObjectMapper JACKSON =
       new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
-  private static Json parse(String text) throws NotJson {
+  private static Json parse(String text) throws InvalidJson {
     return Json.parse(text.getBytes(UTF_8));
   }
 
@@ -70,7 +68,7 @@ class JsonTest {
         "'a'", "{a:1}", "\ufeff{}", "NaN", "[1 2]", "{\"a\":1 \"b\":2}", "]", "\u0000"
       })
   void what_is_not_json_is_refused(String text) {
-    assertThatThrownBy(() -> parse(text)).isInstanceOf(NotJson.class);
+    assertThatThrownBy(() -> parse(text)).isInstanceOf(InvalidJson.class);
   }
 
   @Test
@@ -89,7 +87,7 @@ class JsonTest {
       {'[', 0, ']', 0}
     };
     for (byte[] bytes : wrong) {
-      assertThatThrownBy(() -> Json.parse(bytes)).isInstanceOf(NotJson.class);
+      assertThatThrownBy(() -> Json.parse(bytes)).isInstanceOf(InvalidJson.class);
     }
   }
 
@@ -98,8 +96,8 @@ class JsonTest {
     int most = JsonScanner.MAX_DEPTH;
     assertThat(parse("[".repeat(most) + "]".repeat(most)).isArray()).isTrue();
     assertThatThrownBy(() -> parse("[".repeat(most + 1) + "]".repeat(most + 1)))
-        .isInstanceOf(NotJson.class);
-    assertThatThrownBy(() -> parse("{\"a\":".repeat(1_000_000))).isInstanceOf(NotJson.class);
+        .isInstanceOf(InvalidJson.class);
+    assertThatThrownBy(() -> parse("{\"a\":".repeat(1_000_000))).isInstanceOf(InvalidJson.class);
   }
 
   @Test
@@ -117,38 +115,11 @@ class JsonTest {
     }
   }
 
-  @Test
-  void what_is_written_is_read_again() throws Exception {
-    String nasty = "\"\\\b\f\n\r\t\u0001\u001fé€😀\u2028/\ud800x\udc00";
-    byte[] written =
-        new JsonText(4)
-            .object()
-            .field("text", nasty)
-            .field("raw", Bytes.of("[1, 2]".getBytes(UTF_8)))
-            .field("number", 5L)
-            .field("yes", true)
-            .name("list")
-            .array()
-            .string("a")
-            .string("b")
-            .endArray()
-            .end()
-            .toBytes();
-
-    JsonNode read = JACKSON.readTree(written);
-    assertThat(read.get("text").asText()).isEqualTo(nasty);
-    assertThat(read.get("raw").size()).isEqualTo(2);
-    assertThat(new String(written, UTF_8))
-        .endsWith(",\"raw\":[1, 2],\"number\":5,\"yes\":true,\"list\":[\"a\",\"b\"]}")
-        .contains("\\ud800x\\udc00")
-        .contains("\\u0001\\u001fé€😀\u2028/");
-  }
-
   private static boolean isJson(byte[] bytes) {
     try {
       Json.parse(bytes);
       return true;
-    } catch (NotJson e) {
+    } catch (InvalidJson e) {
       return false;
     }
   }

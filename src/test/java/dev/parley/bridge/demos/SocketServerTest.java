@@ -13,12 +13,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SocketServerTest {
 
   private static final Duration LONG = Duration.ofMinutes(1);
   private static final Duration SHORT = Duration.ofMillis(60);
+
+  /** For a client that answers at once, on a machine that is busy with other things. */
+  private static final Duration PATIENCE = Duration.ofSeconds(3);
 
   @Test
   void any_path_is_upgraded_and_no_extension_is_agreed_on() {
@@ -140,8 +144,9 @@ class SocketServerTest {
   }
 
   @Test
+  @Tag("slow")
   void who_is_silent_gets_an_empty_ping_and_who_does_not_answer_is_dropped() {
-    SocketLimits limits = SocketLimits.DEFAULT.withTimes(SHORT, SHORT, LONG);
+    SocketLimits limits = SocketLimits.DEFAULT.withTimes(SHORT, PATIENCE, LONG);
     try (EchoServer server = EchoServer.start(limits);
         TestSocket client = TestSocket.connect(server.port())) {
       for (int i = 0; i < 3; i++) {

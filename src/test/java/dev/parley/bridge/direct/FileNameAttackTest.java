@@ -2,9 +2,9 @@ package dev.parley.bridge.direct;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bridge.direct.Control.Data;
-import dev.parley.bridge.direct.Control.End;
-import dev.parley.bridge.direct.Control.Offer;
+import dev.parley.bridge.direct.ControlMessage.Data;
+import dev.parley.bridge.direct.ControlMessage.End;
+import dev.parley.bridge.direct.ControlMessage.Offer;
 import dev.parley.bridge.direct.DirectEvent.Offered;
 import dev.parley.bridge.direct.DirectEvent.Received;
 import dev.parley.bridge.direct.Meeting.Side;
@@ -66,7 +66,7 @@ class FileNameAttackTest {
       attacker.control(new Offer(1, 3, name));
       assertThat(side.next(Offered.class).name()).isEqualTo("escaped.txt");
       side.session().accept();
-      while (!(attacker.hearControl() instanceof Control.Accept)) {}
+      while (!(attacker.hearControl() instanceof ControlMessage.Accept)) {}
       byte[] content = {1, 2, 3};
       attacker.control(new Data(1, content));
       attacker.control(new End(1, ReceivingFile.sha256().digest(content)));
@@ -86,7 +86,7 @@ class FileNameAttackTest {
       attacker.control(new Offer(1, 0, "a.txt"));
       side.next(Offered.class);
       side.session().accept();
-      while (!(attacker.hearControl() instanceof Control.Accept)) {}
+      while (!(attacker.hearControl() instanceof ControlMessage.Accept)) {}
       attacker.control(new End(1, ReceivingFile.sha256().digest()));
       assertThat(side.next(Received.class).file()).isEqualTo(directory.resolve("a (1).txt"));
       assertThat(target).doesNotExist();

@@ -2,13 +2,13 @@ package dev.parley.bridge.direct;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bridge.direct.Control.Accept;
-import dev.parley.bridge.direct.Control.Cancel;
-import dev.parley.bridge.direct.Control.Data;
-import dev.parley.bridge.direct.Control.End;
-import dev.parley.bridge.direct.Control.Offer;
-import dev.parley.bridge.direct.Control.Reason;
-import dev.parley.bridge.direct.Control.Refuse;
+import dev.parley.bridge.direct.ControlMessage.Accept;
+import dev.parley.bridge.direct.ControlMessage.Cancel;
+import dev.parley.bridge.direct.ControlMessage.Data;
+import dev.parley.bridge.direct.ControlMessage.End;
+import dev.parley.bridge.direct.ControlMessage.Offer;
+import dev.parley.bridge.direct.ControlMessage.Reason;
+import dev.parley.bridge.direct.ControlMessage.Refuse;
 import dev.parley.bridge.direct.DirectEvent.FileFailed;
 import dev.parley.bridge.direct.DirectEvent.Offered;
 import dev.parley.bridge.direct.Meeting.Side;
@@ -44,8 +44,8 @@ class FileSizeLieAttackTest {
     meeting.close();
   }
 
-  private <T extends Control> T hear(Class<T> kind) throws IOException {
-    Control control = attacker.hearControl();
+  private <T extends ControlMessage> T hear(Class<T> kind) throws IOException {
+    ControlMessage control = attacker.hearControl();
     while (!kind.isInstance(control)) {
       control = attacker.hearControl();
     }
@@ -119,7 +119,7 @@ class FileSizeLieAttackTest {
   @Test
   void acceptances_of_what_was_never_offered_change_nothing() throws Exception {
     attacker.control(new Accept(0));
-    attacker.control(new Control.Received(0));
+    attacker.control(new ControlMessage.Received(0));
     attacker.control(new Refuse(0, Reason.DECLINED));
     attacker.control(new Cancel(0, Reason.STOPPED));
     attacker.sayMarked("bob> well?");

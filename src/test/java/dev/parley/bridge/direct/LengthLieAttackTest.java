@@ -29,7 +29,7 @@ class LengthLieAttackTest {
 
   @Test
   void a_promise_costs_no_memory_before_it_is_kept() {
-    FrameReader reader = new FrameReader();
+    DirectFrameReader reader = new DirectFrameReader();
     reader.add(Buffer.buffer(new byte[] {(byte) 0xff, (byte) 0xff}));
     for (int i = 0; i < 100; i++) {
       reader.add(Buffer.buffer(new byte[1]));
@@ -76,7 +76,7 @@ class LengthLieAttackTest {
       Side side = meeting.side();
       byte[][] senseless = {{}, {1}, {2, 0, 1}, {3, 1}, {5, 0, 0, 0, 0}, {9, 0, 0, 0, 0, 1}};
       for (int i = 0; i < 101; i++) {
-        attacker.write(attacker.marked(NonceMarks.CONTROL, senseless[i % senseless.length]));
+        attacker.write(attacker.marked(NonceSequence.CONTROL, senseless[i % senseless.length]));
       }
       assertThat(side.end()).isEqualTo(DirectEnd.TOO_MUCH_DAMAGE);
     }

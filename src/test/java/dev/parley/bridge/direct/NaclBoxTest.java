@@ -66,7 +66,7 @@ class NaclBoxTest {
 
   @Test
   void frames_of_the_vectors_are_read() {
-    FrameReader reader = new FrameReader();
+    DirectFrameReader reader = new DirectFrameReader();
     for (JsonObject vector : frames()) {
       reader.add(Buffer.buffer(HEX.parseHex(vector.getString("frameHex"))));
       byte[] payload = reader.nextPayload();
@@ -97,12 +97,13 @@ class NaclBoxTest {
 
   @Test
   void nonces_of_a_direction_say_what_they_number_and_nothing_to_others() {
-    NonceMarks there = new NonceMarks(box, key("a", "pk"), key("b", "pk"));
-    NonceMarks back = new NonceMarks(box, key("b", "pk"), key("a", "pk"));
-    byte[] nonce = there.nonce(NonceMarks.CONTROL, 0x12345678L);
-    assertThat(there.read(nonce)).isEqualTo(new NonceMarks.Mark(NonceMarks.CONTROL, 0x12345678L));
+    NonceSequence there = new NonceSequence(box, key("a", "pk"), key("b", "pk"));
+    NonceSequence back = new NonceSequence(box, key("b", "pk"), key("a", "pk"));
+    byte[] nonce = there.nonce(NonceSequence.CONTROL, 0x12345678L);
+    assertThat(there.read(nonce))
+        .isEqualTo(new NonceSequence.Mark(NonceSequence.CONTROL, 0x12345678L));
     assertThat(back.read(nonce)).isNull();
-    assertThat(there.nonce(NonceMarks.TEXT, 0x12345678L)).isNotEqualTo(nonce);
+    assertThat(there.nonce(NonceSequence.TEXT, 0x12345678L)).isNotEqualTo(nonce);
     for (int bit = 0; bit < 8 * nonce.length; bit++) {
       byte[] changed = nonce.clone();
       changed[bit / 8] ^= (byte) (1 << bit % 8);
@@ -112,9 +113,9 @@ class NaclBoxTest {
 
   @Test
   void the_wire_extension_is_the_documented_one() {
-    NonceMarks marks = new NonceMarks(box, key("a", "pk"), key("b", "pk"));
-    assertThat(HEX.formatHex(marks.nonce(NonceMarks.TEXT, 0))).isEqualTo(documented("text 0"));
-    assertThat(HEX.formatHex(marks.nonce(NonceMarks.CONTROL, 1)))
+    NonceSequence marks = new NonceSequence(box, key("a", "pk"), key("b", "pk"));
+    assertThat(HEX.formatHex(marks.nonce(NonceSequence.TEXT, 0))).isEqualTo(documented("text 0"));
+    assertThat(HEX.formatHex(marks.nonce(NonceSequence.CONTROL, 1)))
         .isEqualTo(documented("control 1"));
     assertThat(SafetyCode.of(box, key("a", "pk"), key("b", "pk")))
         .isEqualTo(documented("safety code"));
@@ -123,7 +124,7 @@ class NaclBoxTest {
   /** The worked example of the page for implementers. */
   private static String documented(String what) {
     try {
-      String page = Files.readString(Path.of("src/main/resources/docs/direct.md"));
+      String page = Files.readString(Path.of("src/main/resources/docs/protocol/direct.md"));
       return page.lines()
           .filter(line -> line.startsWith(what + " = "))
           .map(line -> line.substring(line.indexOf('=') + 2))

@@ -2,9 +2,9 @@ package dev.parley.bridge.direct;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bridge.direct.Control.Hello;
-import dev.parley.bridge.direct.Control.Ping;
-import dev.parley.bridge.direct.Control.Pong;
+import dev.parley.bridge.direct.ControlMessage.Hello;
+import dev.parley.bridge.direct.ControlMessage.Ping;
+import dev.parley.bridge.direct.ControlMessage.Pong;
 import dev.parley.bridge.direct.DirectEvent.Missing;
 import dev.parley.bridge.direct.DirectEvent.ParleyFound;
 import dev.parley.bridge.direct.DirectEvent.Proven;
@@ -83,8 +83,8 @@ class ParleySessionTest {
       Side side = meeting.side();
       peer.sayMarked("one");
       side.hearsFirst("one");
-      peer.marked(NonceMarks.TEXT, new byte[1]);
-      peer.marked(NonceMarks.TEXT, new byte[1]);
+      peer.marked(NonceSequence.TEXT, new byte[1]);
+      peer.marked(NonceSequence.TEXT, new byte[1]);
       peer.sayMarked("four");
       assertThat(side.next()).isEqualTo(new Missing(2));
       side.hears("four");
@@ -97,7 +97,7 @@ class ParleySessionTest {
       Side side = meeting.side();
       peer.sayMarked("one");
       side.hearsFirst("one");
-      byte[] damaged = peer.marked(NonceMarks.TEXT, new byte[10]);
+      byte[] damaged = peer.marked(NonceSequence.TEXT, new byte[10]);
       damaged[40] ^= 1;
       peer.write(damaged);
       peer.sayMarked("three");
@@ -111,7 +111,7 @@ class ParleySessionTest {
     try (RawPeer peer = meeting.peer()) {
       peer.control(new Ping(7));
       assertThat(peer.hearControl()).isInstanceOf(Hello.class);
-      Control next = peer.hearControl();
+      ControlMessage next = peer.hearControl();
       assertThat(next instanceof Pong ? next : peer.hearControl()).isEqualTo(new Pong(7));
     }
   }
@@ -151,7 +151,7 @@ class ParleySessionTest {
   void what_is_newer_than_this_program_is_passed_over() throws Exception {
     try (RawPeer peer = meeting.peer()) {
       Side side = meeting.side();
-      peer.write(peer.marked(NonceMarks.CONTROL, new byte[] {99, 1, 2}));
+      peer.write(peer.marked(NonceSequence.CONTROL, new byte[] {99, 1, 2}));
       peer.write(peer.marked(77, new byte[] {1}));
       peer.sayMarked("on");
       side.hearsFirst("on");

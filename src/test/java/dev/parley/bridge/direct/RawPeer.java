@@ -20,8 +20,8 @@ public final class RawPeer implements AutoCloseable {
   final byte[] own;
   byte[] theirs;
   NaclBox box;
-  NonceMarks marks;
-  NonceMarks theirMarks;
+  NonceSequence marks;
+  NonceSequence theirMarks;
 
   private final SecureRandom random = new SecureRandom();
   private final Socket socket;
@@ -60,8 +60,8 @@ public final class RawPeer implements AutoCloseable {
     write(own);
     theirs = readBytes(NaclBox.KEY_LENGTH);
     box = NaclBox.between(secret, theirs);
-    marks = new NonceMarks(box, own, theirs);
-    theirMarks = new NonceMarks(box, theirs, own);
+    marks = new NonceSequence(box, own, theirs);
+    theirMarks = new NonceSequence(box, theirs, own);
     return this;
   }
 
@@ -94,11 +94,11 @@ public final class RawPeer implements AutoCloseable {
   }
 
   void sayMarked(String text) throws IOException {
-    write(marked(NonceMarks.TEXT, text.getBytes(StandardCharsets.UTF_8)));
+    write(marked(NonceSequence.TEXT, text.getBytes(StandardCharsets.UTF_8)));
   }
 
-  void control(Control control) throws IOException {
-    write(marked(NonceMarks.CONTROL, control.encode()));
+  void control(ControlMessage control) throws IOException {
+    write(marked(NonceSequence.CONTROL, control.encode()));
   }
 
   byte[] readBytes(int count) throws IOException {
@@ -117,11 +117,11 @@ public final class RawPeer implements AutoCloseable {
   }
 
   /** The next control that a Parley sends, past its texts. */
-  Control hearControl() throws IOException {
+  ControlMessage hearControl() throws IOException {
     while (true) {
       byte[] payload = readPayload();
-      if (theirMarks.read(payload).kind() == NonceMarks.CONTROL) {
-        return Control.decode(box.open(payload));
+      if (theirMarks.read(payload).kind() == NonceSequence.CONTROL) {
+        return ControlMessage.decode(box.open(payload));
       }
     }
   }

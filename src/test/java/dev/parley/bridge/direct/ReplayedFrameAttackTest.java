@@ -38,7 +38,8 @@ class ReplayedFrameAttackTest {
   void a_line_of_a_parley_is_shown_once() throws Exception {
     try (RawPeer peer = meeting.peer()) {
       Side side = meeting.side();
-      byte[] frame = peer.marked(NonceMarks.TEXT, "bob> pay 10".getBytes(StandardCharsets.UTF_8));
+      byte[] frame =
+          peer.marked(NonceSequence.TEXT, "bob> pay 10".getBytes(StandardCharsets.UTF_8));
       peer.write(frame);
       peer.sayMarked("bob> thanks");
       peer.write(frame);

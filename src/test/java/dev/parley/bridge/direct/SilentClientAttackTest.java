@@ -15,6 +15,7 @@ import java.net.SocketException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients that connect and say nothing, or too little. */
@@ -95,6 +96,7 @@ class SilentClientAttackTest {
   }
 
   @Test
+  @Tag("slow")
   void a_side_that_does_not_read_is_left_all_the_same() throws Exception {
     try (Meeting meeting = new Meeting(DirectOptions.DEFAULT);
         RawPeer deaf = meeting.peer()) {

@@ -3,7 +3,7 @@ package dev.parley.bridge.direct;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.bridge.direct.Control.Proof;
+import dev.parley.bridge.direct.ControlMessage.Proof;
 import dev.parley.bridge.direct.DirectEvent.NotProven;
 import dev.parley.bridge.direct.DirectEvent.Proven;
 import dev.parley.bridge.direct.Meeting.Side;
@@ -33,7 +33,7 @@ class StolenProofAttackTest {
   }
 
   private static Proof proofOf(RawPeer peer) throws Exception {
-    Control control = peer.hearControl();
+    ControlMessage control = peer.hearControl();
     while (!(control instanceof Proof)) {
       control = peer.hearControl();
     }
@@ -82,7 +82,7 @@ class StolenProofAttackTest {
       AddressProof proof = new AddressProof(false, peer.own, peer.theirs);
       peer.control(proof.by(key));
       peer.control(proof.by(SigningKey.random()));
-      peer.control(new Control.Hello(true, 1));
+      peer.control(new ControlMessage.Hello(true, 1));
       peer.sayMarked("bob> it is me");
       assertThat(side.next(Proven.class).address()).isEqualTo(key.address());
       // Done by the same workers in order, so a second check would be through.

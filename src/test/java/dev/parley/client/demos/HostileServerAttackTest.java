@@ -99,11 +99,11 @@ class HostileServerAttackTest {
 
   @Test
   void json_that_would_grow_in_memory_is_not_read() {
-    assertThat(Frames.parse("{\"a\":" + "[".repeat(40) + "]".repeat(40) + "}")).isEmpty();
-    assertThat(Frames.parse("{\"a\":[" + "{},".repeat(60_000) + "{}]}")).isEmpty();
-    assertThat(Frames.parse("[".repeat(1_000_000))).isEmpty();
-    assertThat(Frames.parse("{\"a\":" + "9".repeat(2_000) + "}")).isEmpty();
-    assertThat(Frames.parse("{\"a\":[" + "0,".repeat(99_999) + "0]}")).isPresent();
+    assertThat(DemosFrameReader.parse("{\"a\":" + "[".repeat(40) + "]".repeat(40) + "}")).isEmpty();
+    assertThat(DemosFrameReader.parse("{\"a\":[" + "{},".repeat(60_000) + "{}]}")).isEmpty();
+    assertThat(DemosFrameReader.parse("[".repeat(1_000_000))).isEmpty();
+    assertThat(DemosFrameReader.parse("{\"a\":" + "9".repeat(2_000) + "}")).isEmpty();
+    assertThat(DemosFrameReader.parse("{\"a\":[" + "0,".repeat(99_999) + "0]}")).isPresent();
   }
 
   @Test

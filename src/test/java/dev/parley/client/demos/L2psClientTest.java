@@ -120,14 +120,14 @@ class L2psClientTest {
     server.script((socket, frame) -> answer(socket, frame, echo));
     await(client.connect());
 
-    Future<Sending> sent = client.send(BOB_ADDRESS, "hello", NETWORK);
-    Future<Sending> queued = client.send("away", "hello", NETWORK);
+    Future<SendResult> sent = client.send(BOB_ADDRESS, "hello", NETWORK);
+    Future<SendResult> queued = client.send("away", "hello", NETWORK);
     Future<HistoryPage> refused = client.history("bb", Instant.EPOCH, 10);
     Future<List<String>> peers = client.discover();
     Future<Boolean> online = client.isOnline("cc");
 
-    assertThat(await(sent)).isEqualTo(Sending.FORWARDED);
-    assertThat(await(queued)).isEqualTo(Sending.QUEUED);
+    assertThat(await(sent)).isEqualTo(SendResult.FORWARDED);
+    assertThat(await(queued)).isEqualTo(SendResult.QUEUED);
     assertThatThrownBy(() -> await(refused)).hasMessageContaining("History proof failed");
     assertThat(await(peers)).containsExactly("bb");
     assertThat(await(online)).isFalse();
@@ -146,9 +146,9 @@ class L2psClientTest {
           }
         });
     await(client.connect());
-    Future<Sending> sent = client.send("bb", new Encrypted("Y3Q=", "bm9uY2U=", "00"), "h2");
+    Future<SendResult> sent = client.send("bb", new Encrypted("Y3Q=", "bm9uY2U=", "00"), "h2");
     assertThat(await(client.discover())).containsExactly("bb");
-    assertThat(await(sent)).isEqualTo(Sending.FORWARDED);
+    assertThat(await(sent)).isEqualTo(SendResult.FORWARDED);
   }
 
   @Test

@@ -27,9 +27,13 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -195,7 +199,7 @@ class SignalingClientTest {
     server.registering(SignalingClientTest::withBob);
     await(client.connect());
 
-    assertThat(await(client.send("bob", "hello ✓"))).isEqualTo(Sending.FORWARDED);
+    assertThat(await(client.send("bob", "hello ✓"))).isEqualTo(SendResult.FORWARDED);
 
     JsonObject payload = server.next("message").getJsonObject("payload");
     SealedMessage sealed = SignalingFrames.sealed(payload).orElseThrow();
@@ -223,7 +227,7 @@ class SignalingClientTest {
     await(known.remember("bob", BOB.publicKey()));
     await(client.connect());
 
-    assertThat(await(client.send("bob", "later"))).isEqualTo(Sending.QUEUED);
+    assertThat(await(client.send("bob", "later"))).isEqualTo(SendResult.QUEUED);
   }
 
   private static JsonObject queuedForBob() {
@@ -244,7 +248,7 @@ class SignalingClientTest {
     await(known.remember("bob", BOB.publicKey()));
     await(client.connect());
 
-    assertThat(await(client.send("bob", "later"))).isEqualTo(Sending.QUEUED);
+    assertThat(await(client.send("bob", "later"))).isEqualTo(SendResult.QUEUED);
   }
 
   @Test
@@ -351,6 +355,41 @@ class SignalingClientTest {
     }
   }
 
+  /** More than the client reads ahead, and slower than servers wait for the end of a connection. */
+  @Test
+  @Tag("slow")
+  void what_was_sent_before_it_closes_arrives_at_a_slow_listener_too() {
+    List<String> sent =
+        IntStream.range(0, 300).mapToObj(number -> number + " ".repeat(10_000)).toList();
+    List<String> stored = new CopyOnWriteArrayList<>();
+    SignalingListener slow =
+        message ->
+            vertx
+                .timer(10, TimeUnit.MILLISECONDS)
+                .onSuccess(done -> stored.add(message.text()))
+                .mapEmpty();
+    server.registering(
+        (socket, frame) -> {
+          write(socket, frame("discover", new JsonObject().put("peers", new JsonArray())));
+          sent.forEach(text -> write(socket, delivery(text)));
+        });
+    SignalingClient reader =
+        SignalingClient.create(
+            vertx,
+            new SignalingOptions(
+                server.options(),
+                "alice",
+                ALICE.signing(ProofAlgorithm.ED25519),
+                ALICE.kem(),
+                known),
+            slow);
+    await(reader.connect());
+
+    await(reader.discover().compose(peers -> reader.close()));
+
+    assertThat(stored).isEqualTo(sent);
+  }
+
   @Test
   void who_only_asks_who_is_there_does_not_register() {
     server.script(
@@ -407,6 +446,7 @@ class SignalingClientTest {
   }
 
   @Test
+  @Tag("slow")
   void a_server_without_a_sign_of_life_is_left() {
     server.registering((socket, frame) -> socket.pause());
     SignalingClient watchful =

@@ -19,6 +19,7 @@ import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
  * The answer: it gets as many places as any machine, the rest is refused before anything is
  * computed, and others are served meanwhile.
  */
+@Tag("slow")
 class ConnectFloodAttackTest {
 
   private static final int CONNECTS = 10_000;

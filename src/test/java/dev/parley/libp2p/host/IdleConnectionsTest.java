@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What connections cost that nobody uses, over real sockets and with real keys. */
@@ -26,6 +27,7 @@ class IdleConnectionsTest {
   private static final long MAX_BYTES_EACH = 48 << 10;
 
   @Test
+  @Tag("slow")
   void two_hundred_idle_connections_cost_a_bounded_heap_each() throws Exception {
     Vertx vertx = Vertx.vertx();
     try {

@@ -2,7 +2,7 @@ package dev.parley.libp2p.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.ConnectionLimits;
@@ -33,6 +33,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,7 +60,7 @@ class TcpHostTest {
 
   @Test
   void two_hosts_talk_over_ip6() throws Exception {
-    assumeThat(NetworkInterface.getByInetAddress(InetAddress.getByName("::1"))).isNotNull();
+    assumeTrue(NetworkInterface.getByInetAddress(InetAddress.getByName("::1")) != null);
     Host bob = host("/ip6/::1/tcp/0", KeyType.ED25519);
     Host ann = host("/ip6/::1/tcp/0", KeyType.ED25519);
 
@@ -86,7 +87,7 @@ class TcpHostTest {
 
   @Test
   void the_wildcards_of_both_families_share_a_port() throws Exception {
-    assumeThat(NetworkInterface.getByInetAddress(InetAddress.getByName("::1"))).isNotNull();
+    assumeTrue(NetworkInterface.getByInetAddress(InetAddress.getByName("::1")) != null);
     Host ann = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
     Host bob = host("/ip6/::/tcp/0", KeyType.ED25519);
     int port = bob.addresses().get(0).port();
@@ -191,6 +192,7 @@ class TcpHostTest {
   }
 
   @ParameterizedTest(name = "native sockets: {0}")
+  @Tag("slow")
   @ValueSource(booleans = {false, true})
   void who_comes_behind_silent_sockets_waits_for_seconds_only(boolean nativeSockets)
       throws Exception {

@@ -1,7 +1,7 @@
 package dev.parley.libp2p.identify;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import dev.parley.libp2p.Malformed;
+import dev.parley.base.Malformed;
 
 /**
  * What peers say of themselves under Jazzer; see {@link dev.parley.protocol.DecoderFuzz} for how to

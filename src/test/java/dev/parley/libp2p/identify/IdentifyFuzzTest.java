@@ -2,16 +2,18 @@ package dev.parley.libp2p.identify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.KeyType;
-import dev.parley.libp2p.Malformed;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever bytes a peer introduces itself with: they are read within their bounds, or refused. */
+@Tag("slow")
 class IdentifyFuzzTest {
 
   private static final long SEARCH_NANOS = Long.getLong("parley.fuzz.seconds", 1) * 1_000_000_000L;

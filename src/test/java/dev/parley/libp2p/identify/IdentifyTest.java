@@ -259,7 +259,7 @@ class IdentifyTest {
       talkative.host.handle("/protocol/" + i, StreamLimits.DEFAULT, stream -> {});
     }
 
-    byte[] said = new OwnIntroduction(talkative.host, IdentifyOptions.DEFAULT).to(many[0]);
+    byte[] said = new LocalPeerInfo(talkative.host, IdentifyOptions.DEFAULT).to(many[0]);
     IdentifyMessage read = IdentifyMessage.decode(said);
     assertThat(said).hasSizeLessThan(4_096);
     assertThat(read.listenAddresses).isNotEmpty();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.parley.libp2p.Malformed;
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
 import java.io.IOException;

@@ -19,11 +19,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** One connection with js-libp2p, whoever dialled, with either kind of key, and what runs on it. */
+@Execution(ExecutionMode.SAME_THREAD)
 class JsConnectionIT {
 
   /** Far more than a window, so that both sides must give it back. */
@@ -32,8 +35,13 @@ class JsConnectionIT {
   private static final Map<Kind, Meeting> MEETINGS = new LinkedHashMap<>();
 
   static Stream<Kind> everyKind() {
-    return Stream.of(JsStack.values())
-        .flatMap(stack -> Stream.of(KeyType.values()).flatMap(key -> kinds(stack, key)));
+    return Stream.of(
+            kinds(JsStack.JS2, KeyType.ED25519),
+            kinds(JsStack.JS2, KeyType.SECP256K1),
+            kinds(JsStack.JS3, KeyType.ED25519),
+            kinds(JsStack.JS3, KeyType.SECP256K1),
+            kinds(JsStack.JS3, KeyType.RSA))
+        .flatMap(kinds -> kinds);
   }
 
   /** For what the key has no part in. */
@@ -269,9 +277,12 @@ class JsConnectionIT {
   @MethodSource("eachDialler")
   void we_notice_that_js_hangs_up(Kind kind) {
     try (Meeting meeting = Meeting.of(kind)) {
+      // It may dial again, so that another connection is there soon.
+      Connection connection = meeting.java().connectionTo(meeting.js().id());
+
       meeting.js().hangUp(meeting.java().id());
 
-      meeting.java().until(() -> meeting.java().host().connections().isEmpty());
+      meeting.java().until(connection::isClosed);
     }
   }
 

@@ -10,11 +10,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Connections on which nothing is said live on. The tests wait, so they run beside the others. */
-@Execution(ExecutionMode.CONCURRENT)
 class JsIdleIT {
 
   /** Long enough for every keep-alive of js-libp2p: its muxer pings every 30 s. */

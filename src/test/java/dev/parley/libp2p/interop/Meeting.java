@@ -6,7 +6,7 @@ import java.util.function.UnaryOperator;
 /** A host of ours and a peer of js-libp2p that are connected. */
 record Meeting(Peers peers, JavaPeer java, JsPeer js) implements AutoCloseable {
 
-  /** Which kinds of peers meet, and who dials; both have a key of the same kind. */
+  /** Which kinds of peers meet, and who dials; both have a key of the same kind if we can. */
   record Kind(JsStack stack, KeyType key, Dialler dialler) {
 
     @Override
@@ -23,7 +23,7 @@ record Meeting(Peers peers, JavaPeer java, JsPeer js) implements AutoCloseable {
     Peers peers = new Peers();
     try {
       JsPeer js = peers.js(more.apply(JsOptions.of(kind.stack).withKey(kind.key)));
-      JavaPeer java = peers.java(kind.key);
+      JavaPeer java = peers.java(kind.key == KeyType.ED25519 ? kind.key : KeyType.SECP256K1);
       kind.dialler.connect(java, js);
       java.until(() -> java.host().connection(js.id()) != null);
       return new Meeting(peers, java, js);

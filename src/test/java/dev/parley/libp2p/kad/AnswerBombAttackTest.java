@@ -22,7 +22,8 @@ class AnswerBombAttackTest {
 
   @Test
   void an_answer_above_64_kib_is_refused() {
-    byte[] large = new ProtoWriter().number(1, 4).bytes(99, new byte[Message.MAX_READ]).toBytes();
+    byte[] large =
+        new ProtoWriter().number(1, 4).bytes(99, new byte[KademliaMessage.MAX_READ]).toBytes();
     Liar.answering(mallory, request -> large);
 
     meet();
@@ -42,7 +43,8 @@ class AnswerBombAttackTest {
 
   @Test
   void an_answer_to_another_question_is_refused() {
-    Liar.answering(mallory, r -> Message.answer(Message.Type.GET_VALUE, List.of()).encode());
+    Liar.answering(
+        mallory, r -> KademliaMessage.answer(KademliaMessage.Type.GET_VALUE, List.of()).encode());
 
     meet();
 
@@ -84,19 +86,21 @@ class AnswerBombAttackTest {
 
   @Test
   void thousands_of_peers_and_addresses_become_twenty_with_sixteen() {
-    List<Message.Peer> many = new ArrayList<>();
+    List<KademliaMessage.Peer> many = new ArrayList<>();
     for (int i = 0; i < 60; i++) {
       List<Multiaddr> addresses = new ArrayList<>();
       for (int port = 1; port <= 90; port++) {
         addresses.add(Peers.tcp("203.0.113." + i, port));
       }
-      many.add(new Message.Peer(Peers.random(cluster.random()), addresses, false));
+      many.add(new KademliaMessage.Peer(Peers.random(cluster.random()), addresses, false));
     }
     byte[] answer = Liar.telling(many);
-    assertThat(answer.length).isLessThan(Message.MAX_READ);
+    assertThat(answer.length).isLessThan(KademliaMessage.MAX_READ);
 
-    Hearsay hearsay = new Hearsay(victim.peerId(), KademliaOptions.DEFAULT, new Counters());
-    List<PeerAddresses> usable = hearsay.usable(Message.decode(answer).closer(), mallory.address());
+    ReportedAddresses hearsay =
+        new ReportedAddresses(victim.peerId(), KademliaOptions.DEFAULT, new KademliaCounters());
+    List<PeerAddresses> usable =
+        hearsay.usable(KademliaMessage.decode(answer).closer(), mallory.address());
 
     assertThat(usable).hasSize(20).allMatch(peer -> peer.addresses().size() == 16);
   }
@@ -107,7 +111,7 @@ class AnswerBombAttackTest {
     byte[] name = Peers.random(swarm.random).bytes();
     List<Contact> known = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
-      PeerId bomber = Peers.near(Key.of(name), 6, swarm.random);
+      PeerId bomber = Peers.near(KademliaKey.of(name), 6, swarm.random);
       swarm.addLiar(bomber, Peers.everywhere(5_000 + i), any -> bomb(swarm));
       known.add(swarm.contact(bomber));
     }

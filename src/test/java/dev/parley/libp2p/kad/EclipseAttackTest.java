@@ -8,9 +8,11 @@ import dev.parley.libp2p.sim.Cluster;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sixty long-lived peers of one network, which tell of each other only, surround a node. */
+@Tag("slow")
 class EclipseAttackTest {
 
   private static final int HONEST = 30;
@@ -34,8 +36,8 @@ class EclipseAttackTest {
     }
   }
 
-  private List<Message.Peer> others(Cluster.Node self) {
-    List<Message.Peer> others = new ArrayList<>();
+  private List<KademliaMessage.Peer> others(Cluster.Node self) {
+    List<KademliaMessage.Peer> others = new ArrayList<>();
     for (int i = 1; i <= 20; i++) {
       Cluster.Node other = sybils.get((sybils.indexOf(self) + i) % sybils.size());
       others.add(Liar.peer(other.peerId(), other.address().withoutPeer()));
@@ -98,11 +100,11 @@ class EclipseAttackTest {
   }
 
   private List<PeerId> nearestHonest(Cluster.Node from, byte[] name) {
-    Key target = Key.of(name);
+    KademliaKey target = KademliaKey.of(name);
     return cluster.up().stream()
         .filter(node -> node != from && !sybils.contains(node))
         .map(Cluster.Node::peerId)
-        .sorted(Comparator.comparing(Key::of, target::compareDistances))
+        .sorted(Comparator.comparing(KademliaKey::of, target::compareDistances))
         .toList();
   }
 

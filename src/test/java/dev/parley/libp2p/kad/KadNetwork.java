@@ -83,11 +83,11 @@ final class KadNetwork {
 
   /** The truth: the closest k of those that are up, without the one who asks. */
   List<PeerId> nearest(Cluster.Node from, byte[] name) {
-    Key target = Key.of(name);
+    KademliaKey target = KademliaKey.of(name);
     return cluster.up().stream()
         .filter(node -> node != from)
         .map(Cluster.Node::peerId)
-        .sorted(Comparator.comparing(Key::of, target::compareDistances))
+        .sorted(Comparator.comparing(KademliaKey::of, target::compareDistances))
         .limit(K)
         .toList();
   }

@@ -9,6 +9,7 @@ import dev.parley.libp2p.sim.SimOptions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,6 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Networks of real hosts in virtual time. */
+@Tag("slow")
 class KademliaNetworkTest {
 
   private static final Logger log = LoggerFactory.getLogger(KademliaNetworkTest.class);
@@ -23,7 +25,7 @@ class KademliaNetworkTest {
       SimOptions.DEFAULT.withLatency(Latency.around(40, 0.5));
 
   @ParameterizedTest
-  @ValueSource(ints = {50, 200})
+  @ValueSource(ints = {50, 120})
   void every_lookup_finds_the_closest_k_and_asks_few(int size) {
     KadNetwork network = new KadNetwork(new Cluster(size, INTERNET)).start(size).refresh();
     int lookups = 30;

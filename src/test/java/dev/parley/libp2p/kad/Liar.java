@@ -24,45 +24,46 @@ final class Liar {
   }
 
   /** Answers each request with the bytes of a message. */
-  static Liar answering(Cluster.Node node, Function<Message, byte[]> answer) {
+  static Liar answering(Cluster.Node node, Function<KademliaMessage, byte[]> answer) {
     Liar liar = new Liar(node);
     node.host()
         .handle(PROTOCOL, new StreamLimits(1_000, 1_000), stream -> liar.answer(stream, answer));
     return liar;
   }
 
-  private void answer(Stream stream, Function<Message, byte[]> answer) {
-    FramedStream frames = new FramedStream(stream, FramedStream.Prefix.VARINT, Message.MAX_READ);
+  private void answer(Stream stream, Function<KademliaMessage, byte[]> answer) {
+    FramedStream frames =
+        new FramedStream(stream, FramedStream.Prefix.VARINT, KademliaMessage.MAX_READ);
     frames.handler(
         request -> {
           asked++;
-          frames.write(Buffer.buffer(answer.apply(Message.decode(request.getBytes()))));
+          frames.write(Buffer.buffer(answer.apply(KademliaMessage.decode(request.getBytes()))));
         });
     stream.endHandler(end -> stream.end());
   }
 
   /** Does with each stream and request whatever it likes. */
-  static Liar doing(Cluster.Node node, BiConsumer<Stream, Message> act) {
+  static Liar doing(Cluster.Node node, BiConsumer<Stream, KademliaMessage> act) {
     Liar liar = new Liar(node);
     node.host()
         .handle(
             PROTOCOL,
             new StreamLimits(1_000, 1_000),
             stream ->
-                new FramedStream(stream, FramedStream.Prefix.VARINT, Message.MAX_READ)
+                new FramedStream(stream, FramedStream.Prefix.VARINT, KademliaMessage.MAX_READ)
                     .handler(
                         request -> {
                           liar.asked++;
-                          act.accept(stream, Message.decode(request.getBytes()));
+                          act.accept(stream, KademliaMessage.decode(request.getBytes()));
                         }));
     return liar;
   }
 
-  static byte[] telling(List<Message.Peer> peers) {
-    return Message.answer(Message.Type.FIND_NODE, peers).encode();
+  static byte[] telling(List<KademliaMessage.Peer> peers) {
+    return KademliaMessage.answer(KademliaMessage.Type.FIND_NODE, peers).encode();
   }
 
-  static Message.Peer peer(PeerId id, Multiaddr... addresses) {
-    return new Message.Peer(id, List.of(addresses), false);
+  static KademliaMessage.Peer peer(PeerId id, Multiaddr... addresses) {
+    return new KademliaMessage.Peer(id, List.of(addresses), false);
   }
 }

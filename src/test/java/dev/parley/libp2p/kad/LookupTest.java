@@ -6,6 +6,7 @@ import dev.parley.libp2p.PeerId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,6 +15,7 @@ class LookupTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
+  @Tag("slow")
   void every_lookup_among_a_thousand_finds_the_closest_k(long seed) {
     Swarm swarm = new Swarm(seed, 1_000);
     for (int i = 0; i < 20; i++) {
@@ -28,6 +30,7 @@ class LookupTest {
 
   @ParameterizedTest
   @ValueSource(ints = {100, 400, 1_600})
+  @Tag("slow")
   void the_number_of_queries_grows_with_the_logarithm_of_the_network(int size) {
     Swarm swarm = new Swarm(5, size);
     int queries = 0;
@@ -122,6 +125,6 @@ class LookupTest {
   }
 
   private static List<Contact> known(Swarm swarm, PeerId from, byte[] name) {
-    return swarm.table(from).closest(Key.of(name), Swarm.K, contact -> true);
+    return swarm.table(from).closest(KademliaKey.of(name), Swarm.K, contact -> true);
   }
 }

@@ -22,7 +22,7 @@ class MalformedFrameAttackTest {
   @AfterEach
   void the_victim_answers_others() {
     Questions questions = Questions.open(cluster, cluster.node(2), victim);
-    questions.ask(Message.findNode(victim.peerId().bytes()));
+    questions.ask(KademliaMessage.findNode(victim.peerId().bytes()));
     cluster.run(1_000);
 
     assertThat(questions.answers).hasSize(1);
@@ -71,14 +71,14 @@ class MalformedFrameAttackTest {
 
   @Test
   void a_key_of_ten_thousand_bytes_is_refused() {
-    attack.ask(Message.findNode(new byte[10_000]));
+    attack.ask(KademliaMessage.findNode(new byte[10_000]));
 
     assertReset();
   }
 
   @Test
   void a_frame_that_comes_byte_by_byte_is_not_waited_for() {
-    byte[] frame = Questions.frame(Message.findNode(victim.peerId().bytes()).encode());
+    byte[] frame = Questions.frame(KademliaMessage.findNode(victim.peerId().bytes()).encode());
     for (int i = 0; i < 15 && !attack.closed; i++) {
       attack.write(new byte[] {frame[i]});
       cluster.run(1_000);

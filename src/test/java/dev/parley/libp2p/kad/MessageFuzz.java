@@ -9,6 +9,6 @@ class MessageFuzz {
 
   @FuzzTest(maxDuration = "60s")
   void any_bytes_are_a_message_or_refused(byte[] input) {
-    MessageFuzzTest.decode(input);
+    KademliaMessageFuzzTest.decode(input);
   }
 }

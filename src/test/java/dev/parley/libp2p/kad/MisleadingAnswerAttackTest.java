@@ -78,7 +78,7 @@ class MisleadingAnswerAttackTest {
     assertThat(victim.host().stats().dialsFailed()).isZero();
   }
 
-  private void tell(Message.Peer... peers) {
+  private void tell(KademliaMessage.Peer... peers) {
     liar = Liar.answering(mallory, request -> Liar.telling(List.of(peers)));
     cluster.await(victim.host().connect(mallory.address()));
     cluster.run(3_000);

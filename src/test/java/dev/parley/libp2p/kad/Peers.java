@@ -18,9 +18,9 @@ final class Peers {
   }
 
   /** A peer whose key shares at least so many bits with a target: found by trying. */
-  static PeerId near(Key target, int sharedBits, Random random) {
+  static PeerId near(KademliaKey target, int sharedBits, Random random) {
     PeerId peer = random(random);
-    while (target.sharedPrefix(Key.of(peer)) < sharedBits) {
+    while (target.sharedPrefix(KademliaKey.of(peer)) < sharedBits) {
       peer = random(random);
     }
     return peer;

@@ -6,6 +6,7 @@ import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Peers that answer with peers who are not there, not theirs, or all the same. */
@@ -15,7 +16,7 @@ class PoisonedLookupAttackTest {
 
   private final Swarm swarm = new Swarm(21, 400);
   private final byte[] name = Peers.random(swarm.random).bytes();
-  private final Key target = Key.of(name);
+  private final KademliaKey target = KademliaKey.of(name);
 
   @Test
   void peers_that_do_not_exist_cost_time_but_hide_nobody() {
@@ -35,6 +36,7 @@ class PoisonedLookupAttackTest {
   }
 
   @Test
+  @Tag("slow")
   void a_liar_that_always_knows_somebody_nearer_does_not_keep_a_lookup_busy() {
     PeerId liar = Peers.near(target, 8, swarm.random);
     swarm.addLiar(liar, Peers.everywhere(5_000), any -> phantoms(2_000));

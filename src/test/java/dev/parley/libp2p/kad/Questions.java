@@ -12,15 +12,15 @@ import java.util.List;
 final class Questions {
 
   final Stream stream;
-  final List<Message> answers = new ArrayList<>();
+  final List<KademliaMessage> answers = new ArrayList<>();
   boolean closed;
 
   private Questions(Stream stream) {
     this.stream = stream;
     stream.exceptionHandler(failure -> {});
     stream.closeHandler(cause -> closed = true);
-    new FramedStream(stream, FramedStream.Prefix.VARINT, Message.MAX_WRITTEN)
-        .handler(answer -> answers.add(Message.decode(answer.getBytes())));
+    new FramedStream(stream, FramedStream.Prefix.VARINT, KademliaMessage.MAX_WRITTEN)
+        .handler(answer -> answers.add(KademliaMessage.decode(answer.getBytes())));
   }
 
   static Questions open(Cluster cluster, Cluster.Node from, Cluster.Node to) {
@@ -29,7 +29,7 @@ final class Questions {
     return new Questions(cluster.await(from.host().open(to.peerId(), protocol)));
   }
 
-  Questions ask(Message request) {
+  Questions ask(KademliaMessage request) {
     byte[] encoded = request.encode();
     return write(frame(encoded));
   }

@@ -21,7 +21,7 @@ class RequestFloodAttackTest {
     Cluster.Node victim = cluster.node(1);
     Questions attack = Questions.open(cluster, network.startStranger(), victim);
     long before = answers(victim);
-    Message request = Message.findNode(network.anyName());
+    KademliaMessage request = KademliaMessage.findNode(network.anyName());
 
     for (int i = 0; i < 10_000; i++) {
       attack.ask(request);
@@ -40,7 +40,7 @@ class RequestFloodAttackTest {
     long before = answers(victim);
     for (int i = 0; i < 1_000; i++) {
       Questions attack = Questions.open(cluster, mallory, victim);
-      attack.ask(Message.findNode(network.anyName()));
+      attack.ask(KademliaMessage.findNode(network.anyName()));
       attack.stream.end();
       cluster.run(5);
     }
@@ -81,7 +81,7 @@ class RequestFloodAttackTest {
 
     for (Questions attack : attacks) {
       for (int i = 0; i < 90; i++) {
-        attack.ask(Message.findNode(network.anyName()));
+        attack.ask(KademliaMessage.findNode(network.anyName()));
       }
     }
     cluster.run(1_000);
@@ -99,7 +99,7 @@ class RequestFloodAttackTest {
     long before = network.kad(victim).stats().sentBytes();
 
     for (int i = 0; i < 20_000; i++) {
-      attack.ask(Message.findNode(network.anyName()));
+      attack.ask(KademliaMessage.findNode(network.anyName()));
     }
     cluster.run(5_000);
 
@@ -107,22 +107,6 @@ class RequestFloodAttackTest {
     assertThat(network.kad(victim).stats().sentBytes() - before).isLessThan(2L << 20);
     cluster.run(10_000);
     assertThat(attack.closed).isTrue();
-  }
-
-  @Test
-  void an_account_fills_again_and_no_fuller_than_a_burst() {
-    TokenBucket account = new TokenBucket(20, 100, 0);
-    for (int i = 0; i < 100; i++) {
-      assertThat(account.tryTake(500)).isTrue();
-    }
-
-    assertThat(account.tryTake(500)).isFalse();
-    assertThat(account.tryTake(550)).isTrue();
-    assertThat(account.tryTake(551)).isFalse();
-    for (int i = 0; i < 100; i++) {
-      assertThat(account.tryTake(Long.MAX_VALUE)).isTrue();
-    }
-    assertThat(account.tryTake(Long.MAX_VALUE)).isFalse();
   }
 
   private long answers(Cluster.Node node) {

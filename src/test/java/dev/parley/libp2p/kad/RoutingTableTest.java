@@ -19,10 +19,10 @@ class RoutingTableTest {
   private static final int K = 4;
 
   private final Random random = new Random(7);
-  private final Key self = Key.of(Peers.random(random));
+  private final KademliaKey self = KademliaKey.of(Peers.random(random));
   private final RoutingTable table = table(self);
 
-  private static RoutingTable table(Key self) {
+  private static RoutingTable table(KademliaKey self) {
     return new RoutingTable(self, K, IpLimits.DEFAULT.withLimits(2, 5, 5));
   }
 
@@ -30,7 +30,7 @@ class RoutingTableTest {
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void a_table_does_what_a_list_of_everything_would(long seed) {
     Random random = new Random(seed);
-    Key self = Key.of(Peers.random(random));
+    KademliaKey self = KademliaKey.of(Peers.random(random));
     RoutingTable table = table(self);
     Map<PeerId, Contact> model = new LinkedHashMap<>();
     for (long now = 1; now < 3_000; now++) {
@@ -59,7 +59,7 @@ class RoutingTableTest {
   }
 
   /** The contact that has to go for a newcomer: of a full bucket the one that fails longest. */
-  private static Contact evicted(Key self, Map<PeerId, Contact> model, Contact newcomer) {
+  private static Contact evicted(KademliaKey self, Map<PeerId, Contact> model, Contact newcomer) {
     List<Contact> bucket = new ArrayList<>(model.values());
     int index = self.sharedPrefix(newcomer.key);
     bucket.removeIf(contact -> self.sharedPrefix(contact.key) != index);
@@ -72,21 +72,21 @@ class RoutingTableTest {
   }
 
   private static void check(
-      Key self, RoutingTable table, Map<PeerId, Contact> model, Random random) {
+      KademliaKey self, RoutingTable table, Map<PeerId, Contact> model, Random random) {
     assertThat(table.contacts()).containsExactlyInAnyOrderElementsOf(model.values());
     Map<Object, Integer> crowds = new LinkedHashMap<>();
     for (Contact contact : model.values()) {
       int bucket = self.sharedPrefix(contact.key);
-      crowds.merge(contact.neighbourhood, 1, Integer::sum);
+      crowds.merge(contact.subnet, 1, Integer::sum);
       crowds.merge(bucket, 1, Integer::sum);
-      crowds.merge(bucket + " " + contact.neighbourhood, 1, Integer::sum);
+      crowds.merge(bucket + " " + contact.subnet, 1, Integer::sum);
     }
     crowds.forEach(
         (of, count) -> {
           int limit = of instanceof Integer ? K : of instanceof String ? 2 : 5;
           assertThat(count).isLessThanOrEqualTo(limit);
         });
-    Key target = Key.of(Peers.random(random));
+    KademliaKey target = KademliaKey.of(Peers.random(random));
     List<Contact> nearest = new ArrayList<>(model.values());
     nearest.removeIf(Contact::isSuspect);
     nearest.sort((left, right) -> target.compareDistances(left.key, right.key));
@@ -148,7 +148,7 @@ class RoutingTableTest {
   @Test
   void this_node_is_never_in_its_own_table() {
     PeerId me = Peers.random(random);
-    RoutingTable own = table(Key.of(me));
+    RoutingTable own = table(KademliaKey.of(me));
 
     assertThat(own.add(contact(me, null, 1), 1)).isFalse();
   }
@@ -187,14 +187,14 @@ class RoutingTableTest {
 
   private Contact inBucket(int index, IpNetwork where) {
     PeerId peer = Peers.random(random);
-    while (self.sharedPrefix(Key.of(peer)) != index) {
+    while (self.sharedPrefix(KademliaKey.of(peer)) != index) {
       peer = Peers.random(random);
     }
     return contact(peer, where, 1);
   }
 
   private Place place(Contact contact) {
-    return table.placeFor(contact.peer, contact.key, contact.neighbourhood, 5);
+    return table.placeFor(contact.peer, contact.key, contact.subnet, 5);
   }
 
   private static IpNetwork where(int number) {

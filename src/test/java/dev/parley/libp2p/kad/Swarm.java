@@ -23,7 +23,7 @@ import java.util.function.Function;
 final class Swarm {
 
   static final int K = KademliaOptions.DEFAULT.k();
-  private static final Neighbourhoods NEIGHBOURHOODS = new Neighbourhoods(IpLimits.DEFAULT);
+  private static final SubnetCounts NEIGHBOURHOODS = new SubnetCounts(IpLimits.DEFAULT);
 
   final VirtualTime time;
   final Loop loop;
@@ -44,7 +44,7 @@ final class Swarm {
     }
     List<Contact> everyone = new ArrayList<>(contacts(peers));
     for (PeerId peer : peers) {
-      RoutingTable table = new RoutingTable(Key.of(peer), K, IpLimits.DEFAULT);
+      RoutingTable table = new RoutingTable(KademliaKey.of(peer), K, IpLimits.DEFAULT);
       // Everyone knows its neighbours, and of those far away as many as have a place.
       Collections.shuffle(everyone, random);
       everyone.forEach(contact -> table.add(contact, 0));
@@ -81,12 +81,12 @@ final class Swarm {
   List<PeerId> nearest(byte[] name) {
     List<PeerId> alive = new ArrayList<>(peers);
     alive.removeAll(dead);
-    return nearest(Key.of(name), alive).subList(0, Math.min(K, alive.size()));
+    return nearest(KademliaKey.of(name), alive).subList(0, Math.min(K, alive.size()));
   }
 
-  private static List<PeerId> nearest(Key target, List<PeerId> some) {
-    Map<PeerId, Key> keys = new LinkedHashMap<>();
-    some.forEach(peer -> keys.put(peer, Key.of(peer)));
+  private static List<PeerId> nearest(KademliaKey target, List<PeerId> some) {
+    Map<PeerId, KademliaKey> keys = new LinkedHashMap<>();
+    some.forEach(peer -> keys.put(peer, KademliaKey.of(peer)));
     List<PeerId> sorted = new ArrayList<>(some);
     sorted.sort((left, right) -> target.compareDistances(keys.get(left), keys.get(right)));
     return sorted;
@@ -108,9 +108,9 @@ final class Swarm {
     return found.get().stream().map(candidate -> candidate.peer).toList();
   }
 
-  private Future<Asker.Answer> ask(PeerAddresses peer, byte[] name) {
+  private Future<PeerQuery.Answer> ask(PeerAddresses peer, byte[] name) {
     asked.add(peer.peer());
-    Promise<Asker.Answer> answer = Promise.promise();
+    Promise<PeerQuery.Answer> answer = Promise.promise();
     boolean there =
         addresses.containsKey(peer.peer())
             && !dead.contains(peer.peer())
@@ -124,7 +124,7 @@ final class Swarm {
     Multiaddr from = addresses.get(peer.peer());
     loop.schedule(
         20 + random.nextInt(200),
-        () -> answer.complete(new Asker.Answer(from, true, closer(peer.peer(), name))));
+        () -> answer.complete(new PeerQuery.Answer(from, true, closer(peer.peer(), name))));
     return answer.future();
   }
 
@@ -132,7 +132,7 @@ final class Swarm {
     if (liars.containsKey(peer)) {
       return liars.get(peer).apply(name);
     }
-    return tables.get(peer).closest(Key.of(name), K, contact -> true).stream()
+    return tables.get(peer).closest(KademliaKey.of(name), K, contact -> true).stream()
         .map(contact -> new PeerAddresses(contact.peer, contact.addresses()))
         .toList();
   }

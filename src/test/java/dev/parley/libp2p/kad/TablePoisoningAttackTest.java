@@ -6,9 +6,11 @@ import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.sim.Cluster;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A proven peer fills its answers with peers who are not there, are others, or are not its own. */
+@Tag("slow")
 class TablePoisoningAttackTest {
 
   private final Cluster cluster = new Cluster(16).withAddresses(TablePoisoningAttackTest::address);
@@ -61,9 +63,9 @@ class TablePoisoningAttackTest {
     Liar.answering(
         mallory,
         request -> {
-          List<Message.Peer> stolen = new ArrayList<>();
+          List<KademliaMessage.Peer> stolen = new ArrayList<>();
           for (int i = 0; i < 20; i++) {
-            PeerId fake = Peers.near(Key.of(request.key()), 6, cluster.random());
+            PeerId fake = Peers.near(KademliaKey.of(request.key()), 6, cluster.random());
             stolen.add(Liar.peer(fake, cluster.node(i + 5).address().withoutPeer()));
           }
           return Liar.telling(stolen);
@@ -88,12 +90,13 @@ class TablePoisoningAttackTest {
     Liar.answering(
         mallory,
         request -> {
-          PeerId fake = Peers.near(Key.of(request.key()), 8, cluster.random());
+          PeerId fake = Peers.near(KademliaKey.of(request.key()), 8, cluster.random());
           return Liar.telling(List.of(Liar.peer(fake, honest.address().withoutPeer())));
         });
     meet(mallory);
     for (int i = 0; i < 5; i++) {
-      network.find(victim, Peers.near(Key.of(mallory.peerId()), 7, cluster.random()).bytes());
+      network.find(
+          victim, Peers.near(KademliaKey.of(mallory.peerId()), 7, cluster.random()).bytes());
     }
     assertThat(victim.host().stats().dialsFailed()).isPositive();
     victim.host().disconnect(honest.peerId(), "test");
@@ -113,10 +116,10 @@ class TablePoisoningAttackTest {
   }
 
   /** Peers near to what is asked for, where nobody is. */
-  private List<Message.Peer> phantoms(byte[] name) {
-    List<Message.Peer> phantoms = new ArrayList<>();
+  private List<KademliaMessage.Peer> phantoms(byte[] name) {
+    List<KademliaMessage.Peer> phantoms = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
-      PeerId phantom = Peers.near(Key.of(name), 7, cluster.random());
+      PeerId phantom = Peers.near(KademliaKey.of(name), 7, cluster.random());
       phantoms.add(Liar.peer(phantom, Peers.tcp("203.0.113." + i, 4001 + i)));
     }
     return phantoms;

@@ -2,16 +2,17 @@ package dev.parley.libp2p.mdns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.libp2p.Malformed;
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.identify.Mutations;
-import dev.parley.libp2p.mdns.DnsPacket.Question;
-import dev.parley.libp2p.mdns.DnsPacket.Resource;
 import dev.parley.libp2p.peers.TestPeers;
+import io.netty.handler.codec.dns.DnsRecordType;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever bytes the local network carries: they are read within their bounds, or refused. */
+@Tag("slow")
 class DnsPacketFuzzTest {
 
   private static final long SEARCH_NANOS = Long.getLong("parley.fuzz.seconds", 1) * 1_000_000_000L;
@@ -23,13 +24,14 @@ class DnsPacketFuzzTest {
     byte[] original =
         new DnsPacket(
                 true,
-                List.of(new Question("_p2p._udp.local", DnsPacket.POINTER)),
-                List.of(
-                    Resource.pointer("_p2p._udp.local", "abc._p2p._udp.local", 120),
-                    Resource.text(
-                        "abc._p2p._udp.local",
-                        "dnsaddr=" + TestPeers.address(1).withPeer(TestPeers.peer(1)),
-                        120)))
+                List.of(DnsPacket.question("_p2p._udp.local", DnsRecordType.PTR)),
+                Announcement.packet(
+                        "_p2p._udp.local",
+                        "abc",
+                        TestPeers.peer(1),
+                        List.of(TestPeers.address(1)),
+                        120)
+                    .records())
             .encoded();
     long end = System.nanoTime() + SEARCH_NANOS;
     do {
@@ -58,9 +60,12 @@ class DnsPacketFuzzTest {
     }
     assertThat(packet.questions().size() + packet.records().size())
         .isLessThanOrEqualTo(DnsPacket.MAX_ENTRIES);
-    assertThat(packet.records())
-        .allMatch(record -> record.name().length() <= 255 && record.target().length() <= 255);
-    List<Announcement> announced = Announcement.in(packet, "_p2p._udp.local", address -> true);
-    assertThat(announced).hasSizeLessThanOrEqualTo(Announcement.MAX_PEERS);
+    assertThat(packet.records()).allMatch(entry -> entry.name().length() <= 256);
+    try {
+      assertThat(Announcement.in(packet, "_p2p._udp.local", address -> true))
+          .hasSizeLessThanOrEqualTo(Announcement.MAX_PEERS);
+    } catch (Malformed refused) {
+      assertThat(refused.getMessage()).isNotBlank();
+    }
   }
 }

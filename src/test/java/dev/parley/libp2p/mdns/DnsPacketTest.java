@@ -3,11 +3,8 @@ package dev.parley.libp2p.mdns;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.libp2p.Malformed;
-import dev.parley.libp2p.mdns.DnsPacket.Question;
-import dev.parley.libp2p.mdns.DnsPacket.Resource;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
+import dev.parley.base.Malformed;
+import io.netty.handler.codec.dns.DnsRecordType;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,22 +18,9 @@ class DnsPacketTest {
   void a_question_is_written_as_everybody_writes_it() {
     DnsPacket packet =
         new DnsPacket(
-            false, List.of(new Question("_p2p._udp.local", DnsPacket.POINTER)), List.of());
+            false, List.of(DnsPacket.question("_p2p._udp.local", DnsRecordType.PTR)), List.of());
 
     assertThat(HexFormat.of().formatHex(packet.encoded())).isEqualTo(QUESTION);
-    assertThat(DnsPacket.decode(packet.encoded())).isEqualTo(packet);
-  }
-
-  @Test
-  void an_answer_is_read_as_it_was_written() {
-    DnsPacket packet =
-        new DnsPacket(
-            true,
-            List.of(),
-            List.of(
-                Resource.pointer("_p2p._udp.local", "x._p2p._udp.local", 120),
-                Resource.text("x._p2p._udp.local", "dnsaddr=/ip4/1.2.3.4/tcp/1", 0)));
-
     assertThat(DnsPacket.decode(packet.encoded())).isEqualTo(packet);
   }
 
@@ -57,13 +41,13 @@ class DnsPacketTest {
                 + "026869"); // cache flush, "hi"
 
     assertThat(packet.records())
-        .containsExactly(
-            Resource.pointer("_p2p._udp.local", "x._p2p._udp.local", 120),
-            Resource.text("x._p2p._udp.local", "hi", 120));
+        .map(DnsPacket::nameOf)
+        .containsExactly("_p2p._udp.local", "x._p2p._udp.local");
+    assertThat(DnsPacket.textsOf(packet.records().get(1))).containsExactly("hi");
   }
 
   @Test
-  void records_of_other_types_and_classes_are_passed_over() {
+  void texts_of_other_types_and_classes_are_passed_over() {
     DnsPacket packet =
         decode(
             "000084000000000200000000"
@@ -82,7 +66,24 @@ class DnsPacketTest {
                 + "0003"
                 + "026869");
 
-    assertThat(packet.records()).isEmpty();
+    assertThat(packet.records()).hasSize(2).flatMap(DnsPacket::textsOf).isEmpty();
+  }
+
+  @Test
+  void a_text_that_reaches_beyond_its_record_is_refused() {
+    DnsPacket packet =
+        decode(
+            "000084000000000100000000"
+                + "0161"
+                + "00"
+                + "0010"
+                + "0001"
+                + "00000078"
+                + "0003"
+                + "096869");
+
+    assertThatThrownBy(() -> DnsPacket.textsOf(packet.records().get(0)))
+        .isInstanceOf(Malformed.class);
   }
 
   @Test
@@ -91,26 +92,21 @@ class DnsPacketTest {
   }
 
   @Test
-  void a_name_that_points_forward_is_refused() {
-    refused("000000000001000000000000" + "c00e" + "000c0001" + "00");
-  }
-
-  @Test
   void a_loop_of_names_is_refused() {
     refused("000000000001000000000000" + "0161c00c" + "000c0001");
   }
 
   @Test
-  void a_name_that_leads_through_many_places_is_refused() {
-    StringBuilder chain = new StringBuilder("000000000002000000000000" + "00" + "000c0001");
-    for (int i = 0; i < 40; i++) {
-      chain.append("c0%02x".formatted(i == 0 ? 12 : 17 + 2 * (i - 1)));
+  void a_compressed_name_that_grows_beyond_its_limit_is_refused() {
+    // Each record's name is a label of 60 letters in front of the name before.
+    StringBuilder packet = new StringBuilder("000084000000000600000000");
+    for (int i = 0; i < 6; i++) {
+      packet.append("3c").append("61".repeat(60));
+      packet.append(i == 0 ? "00" : "%04x".formatted(0xc000 | (i == 1 ? 12 : 84 + (i - 2) * 73)));
+      packet.append("00010001").append("00000078").append("0000");
     }
-    ByteBuf packet = Unpooled.wrappedBuffer(HexFormat.of().parseHex(chain));
 
-    assertThat(DnsName.read(packet.readerIndex(17 + 2 * 10))).isEmpty();
-    assertThatThrownBy(() -> DnsName.read(packet.readerIndex(17 + 2 * 39)))
-        .isInstanceOf(Malformed.class);
+    refused(packet.toString());
   }
 
   @Test

@@ -5,15 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
-import dev.parley.libp2p.mdns.DnsPacket.Question;
-import dev.parley.libp2p.mdns.DnsPacket.Resource;
 import dev.parley.libp2p.peers.TestPeers;
 import dev.parley.libp2p.sim.VirtualTime;
+import io.netty.handler.codec.dns.DnsQuestion;
+import io.netty.handler.codec.dns.DnsRecord;
+import io.netty.handler.codec.dns.DnsRecordType;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -104,11 +105,11 @@ class MdnsSpamAttackTest {
 
   @Test
   void a_packet_full_of_peers_and_addresses_counts_for_few() {
-    List<Resource> records = new ArrayList<>();
+    List<DnsRecord> records = new ArrayList<>();
     for (int i = 0; i < 60; i++) {
       PeerId peer = TestPeers.peer(1 + i % 10);
       String address = "/ip4/192.168.1." + (1 + i) + "/tcp/4001/p2p/" + peer;
-      records.add(Resource.text("x." + SERVICE, "dnsaddr=" + address, 120));
+      records.add(DnsPacket.texts("x." + SERVICE, List.of("dnsaddr=" + address), 120));
     }
     mallory.send(new DnsPacket(true, List.of(), records).encoded());
     time.run(1_000);
@@ -134,14 +135,8 @@ class MdnsSpamAttackTest {
 
   @Test
   void a_flood_of_questions_is_answered_about_once_a_second() {
-    byte[] question =
-        new DnsPacket(
-                false,
-                IntStream.range(0, 100)
-                    .mapToObj(i -> new Question(SERVICE, DnsPacket.POINTER))
-                    .toList(),
-                List.of())
-            .encoded();
+    DnsQuestion pointers = DnsPacket.question(SERVICE, DnsRecordType.PTR);
+    byte[] question = new DnsPacket(false, Collections.nCopies(100, pointers), List.of()).encoded();
     for (int i = 0; i < 1_000; i++) {
       mallory.send(question);
       time.run(10);

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
-import dev.parley.libp2p.mdns.DnsPacket.Question;
 import dev.parley.libp2p.peers.TestPeers;
 import dev.parley.libp2p.sim.VirtualTime;
+import io.netty.handler.codec.dns.DnsPtrRecord;
+import io.netty.handler.codec.dns.DnsRecord;
+import io.netty.handler.codec.dns.DnsRecordType;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -130,9 +132,9 @@ class MdnsTest {
         .map(DnsPacket::decode)
         .flatExtracting(DnsPacket::records)
         .anyMatch(
-            record ->
-                record.name().equals("_services._dns-sd._udp.local")
-                    && record.target().equals(SERVICE));
+            entry ->
+                DnsPacket.is(entry, "_services._dns-sd._udp.local", DnsRecordType.PTR)
+                    && ((DnsPtrRecord) entry).hostname().equals(SERVICE + "."));
   }
 
   @Test
@@ -147,17 +149,21 @@ class MdnsTest {
             .orElseThrow();
 
     assertThat(packet.questions()).isEmpty();
-    assertThat(packet.records().get(0).name()).isEqualTo(SERVICE);
-    String name = packet.records().get(0).target();
-    assertThat(name).matches("[a-z0-9]{32,63}\\._p2p\\._udp\\.local");
-    assertThat(packet.records().get(1).name()).isEqualTo(name);
-    assertThat(packet.records().get(1).ttlSeconds()).isEqualTo(120);
-    assertThat(packet.records().get(1).texts())
+    DnsRecord pointer = packet.records().get(0);
+    assertThat(DnsPacket.nameOf(pointer)).isEqualTo(SERVICE);
+    String name = ((DnsPtrRecord) pointer).hostname();
+    assertThat(name).matches("[a-z0-9]{32,63}\\._p2p\\._udp\\.local\\.");
+    assertThat(packet.records().stream().skip(1).map(DnsRecord::type))
+        .containsExactly(DnsRecordType.SRV, DnsRecordType.TXT, DnsRecordType.A);
+    DnsRecord texts = packet.records().get(2);
+    assertThat(texts.name()).isEqualTo(name);
+    assertThat(texts.timeToLive()).isEqualTo(120);
+    assertThat(DnsPacket.textsOf(texts))
         .containsExactly("dnsaddr=/ip4/192.168.1.1/tcp/4001/p2p/" + one.peer);
   }
 
   private static byte[] question(String name) {
-    return new DnsPacket(false, List.of(new Question(name, DnsPacket.POINTER)), List.of())
+    return new DnsPacket(false, List.of(DnsPacket.question(name, DnsRecordType.PTR)), List.of())
         .encoded();
   }
 

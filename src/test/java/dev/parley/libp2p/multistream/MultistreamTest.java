@@ -115,7 +115,7 @@ class MultistreamTest {
     pair.near.write(LinkPair.hex(HEADER + LS));
     pair.settle();
     int length = read.length() / 2 - HEADER.length() / 2 - 2;
-    assertThat(length).isBetween(Message.MAX_LENGTH - 17, Message.MAX_LENGTH);
+    assertThat(length).isBetween(MultistreamMessage.MAX_LENGTH - 17, MultistreamMessage.MAX_LENGTH);
   }
 
   @Test

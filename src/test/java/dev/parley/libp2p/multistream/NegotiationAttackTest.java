@@ -52,14 +52,14 @@ class NegotiationAttackTest {
   void endless_proposals_are_cut_short() {
     Future<String> answered = answer();
     StringBuilder read = LinkPair.readText(pair.near);
-    ByteBuf flood = message(Message.HEADER);
+    ByteBuf flood = message(MultistreamMessage.HEADER);
     for (int i = 0; i < 10_000; i++) {
       flood.writeBytes(message("/nothing"));
     }
     pair.near.write(flood);
     pair.settle();
     assertThat(reason(answered)).isEqualTo(Reason.VIOLATION);
-    assertThat(read.length()).isLessThan(20 + 4 * Answers.MAX_PROPOSALS + 1);
+    assertThat(read.length()).isLessThan(20 + 4 * MultistreamResponder.MAX_PROPOSALS + 1);
   }
 
   @Test
@@ -73,20 +73,21 @@ class NegotiationAttackTest {
           read[0] += bytes.readableBytes();
           bytes.skipBytes(bytes.readableBytes());
         });
-    ByteBuf flood = message(Message.HEADER);
+    ByteBuf flood = message(MultistreamMessage.HEADER);
     for (int i = 0; i < 10_000; i++) {
-      flood.writeBytes(message(Message.LIST));
+      flood.writeBytes(message(MultistreamMessage.LIST));
     }
     pair.near.write(flood);
     pair.settle();
     assertThat(reason(answered)).isEqualTo(Reason.VIOLATION);
-    assertThat(read[0]).isLessThan(Answers.MAX_PROPOSALS * (Message.MAX_LENGTH + 2L) + 20);
+    assertThat(read[0])
+        .isLessThan(MultistreamResponder.MAX_PROPOSALS * (MultistreamMessage.MAX_LENGTH + 2L) + 20);
   }
 
   @Test
   void a_message_that_never_ends_is_given_up() {
     Future<String> answered = answer();
-    pair.near.write(message(Message.HEADER));
+    pair.near.write(message(MultistreamMessage.HEADER));
     pair.near.write(Unpooled.wrappedBuffer(new byte[] {(byte) 0x80, 0x08}));
     for (int i = 0; i < 30; i++) {
       pair.near.write(Unpooled.wrappedBuffer(new byte[] {'x'}));
@@ -99,7 +100,7 @@ class NegotiationAttackTest {
   void an_answer_that_was_not_proposed_is_refused() {
     Future<String> proposed =
         Multistream.propose(pair.near, List.of("/noise", "/tls"), pair.loop, TIMEOUT);
-    ByteBuf answer = message(Message.HEADER);
+    ByteBuf answer = message(MultistreamMessage.HEADER);
     answer.writeBytes(message("/tls"));
     pair.far.write(answer);
     pair.settle();
@@ -109,8 +110,8 @@ class NegotiationAttackTest {
   @Test
   void a_second_header_is_no_answer() {
     Future<String> proposed = Multistream.propose(pair.near, List.of("/noise"), pair.loop, TIMEOUT);
-    ByteBuf answer = message(Message.HEADER);
-    answer.writeBytes(message(Message.HEADER));
+    ByteBuf answer = message(MultistreamMessage.HEADER);
+    answer.writeBytes(message(MultistreamMessage.HEADER));
     pair.far.write(answer);
     pair.settle();
     assertThat(reason(proposed)).isEqualTo(Reason.VIOLATION);

@@ -2,21 +2,29 @@ package dev.parley.libp2p.multistream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.libp2p.Malformed;
+import dev.parley.base.Malformed;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.time.Duration;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Any bytes are messages or refused, however they are cut. */
+@Tag("slow")
 class NegotiationFuzzTest {
 
   private static final Duration SEARCH = Duration.ofSeconds(Long.getLong("parley.fuzz.seconds", 1));
   private static final long SEED = Long.getLong("parley.fuzz.seed", 1);
 
   private static final String[] WORDS = {
-    Message.HEADER, Message.NOT_AVAILABLE, Message.LIST, "/noise", "", "/é", "x".repeat(1023)
+    MultistreamMessage.HEADER,
+    MultistreamMessage.NOT_AVAILABLE,
+    MultistreamMessage.LIST,
+    "/noise",
+    "",
+    "/é",
+    "x".repeat(1023)
   };
 
   @Test
@@ -33,8 +41,8 @@ class NegotiationFuzzTest {
   void what_is_written_is_read() {
     for (String word : WORDS) {
       ByteBuf written = Unpooled.buffer();
-      Message.write(written, word);
-      assertThat(Message.tryRead(written)).isEqualTo(word);
+      MultistreamMessage.write(written, word);
+      assertThat(MultistreamMessage.tryRead(written)).isEqualTo(word);
       assertThat(written.isReadable()).isFalse();
     }
   }
@@ -42,7 +50,7 @@ class NegotiationFuzzTest {
   private static byte[] mutated(Random random) {
     ByteBuf messages = Unpooled.buffer();
     for (int i = random.nextInt(6); i >= 0; i--) {
-      Message.write(messages, WORDS[random.nextInt(WORDS.length)]);
+      MultistreamMessage.write(messages, WORDS[random.nextInt(WORDS.length)]);
     }
     byte[] input = new byte[messages.readableBytes()];
     messages.readBytes(input);
@@ -75,7 +83,7 @@ class NegotiationFuzzTest {
   private static boolean readAll(ByteBuf source, StringBuilder read) {
     try {
       String message;
-      while ((message = Message.tryRead(source)) != null) {
+      while ((message = MultistreamMessage.tryRead(source)) != null) {
         read.append(message).append('\n');
       }
       return true;

@@ -2,7 +2,7 @@ package dev.parley.libp2p.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Libp2pException;
@@ -56,7 +56,7 @@ class TcpTransportTest {
 
   @Test
   void bytes_travel_both_ways_over_ip6() throws Exception {
-    assumeThat(NetworkInterface.getByInetAddress(InetAddress.getByName("::1"))).isNotNull();
+    assumeTrue(NetworkInterface.getByInetAddress(InetAddress.getByName("::1")) != null);
 
     assertThat(echoed("/ip6/::1/tcp/0", "hello")).isEqualTo("hello");
   }

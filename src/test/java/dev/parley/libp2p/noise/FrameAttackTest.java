@@ -130,7 +130,7 @@ class FrameAttackTest {
 
   @Test
   void a_length_alone_holds_no_memory() {
-    Frames frames = new Frames();
+    NoiseFrameBuffer frames = new NoiseFrameBuffer();
     frames.next(Unpooled.buffer().writeShort(0xffff).writeZero(100));
 
     assertThat(frames.isInside()).isTrue();
@@ -139,7 +139,7 @@ class FrameAttackTest {
 
   @Test
   void room_grows_with_what_has_come_and_is_given_back() {
-    Frames frames = new Frames();
+    NoiseFrameBuffer frames = new NoiseFrameBuffer();
     frames.next(Unpooled.buffer().writeShort(0xffff).writeZero(100));
     for (int have = 100; have < 0xffff - 1_000; have += 1_000) {
       frames.next(Unpooled.buffer().writeZero(1_000));

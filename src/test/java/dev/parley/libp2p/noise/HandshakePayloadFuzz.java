@@ -1,8 +1,8 @@
 package dev.parley.libp2p.noise;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.Libp2pException;
-import dev.parley.libp2p.Malformed;
 
 /**
  * Payloads of the handshake under Jazzer; see {@link dev.parley.protocol.DecoderFuzz} for how to

@@ -4,8 +4,8 @@ import static dev.parley.libp2p.noise.NoiseTest.reason;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Malformed;
 import dev.parley.libp2p.Security.Secured;
 import io.vertx.core.Future;
 import java.util.Arrays;

@@ -12,9 +12,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many links that do nothing, or stop in the middle, to hold as much memory as they can. */
+@Tag("slow")
 class MemoryAttackTest {
 
   private static final int LINKS = 4_000;

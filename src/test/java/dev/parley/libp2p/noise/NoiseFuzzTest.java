@@ -2,8 +2,8 @@ package dev.parley.libp2p.noise;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.Libp2pException;
-import dev.parley.libp2p.Malformed;
 import dev.parley.libp2p.Security.Secured;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -13,9 +13,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever arrives is a handshake and sealed messages, or ends the link with a reason. */
+@Tag("slow")
 class NoiseFuzzTest {
 
   private static final Duration SEARCH = Duration.ofSeconds(Long.getLong("parley.fuzz.seconds", 1));

@@ -1,12 +1,12 @@
 package dev.parley.libp2p.noise;
 
 import dev.parley.libp2p.Duplex;
-import dev.parley.libp2p.DuplexAround;
+import dev.parley.libp2p.ForwardingDuplex;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Predicate;
 
 /** Somebody on the line who sees what is written and decides whether it goes on. */
-record Tap(Duplex duplex, Predicate<ByteBuf> passes) implements DuplexAround {
+record Tap(Duplex duplex, Predicate<ByteBuf> passes) implements ForwardingDuplex {
 
   @Override
   public void write(ByteBuf bytes) {

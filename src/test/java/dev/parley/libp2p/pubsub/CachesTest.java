@@ -2,10 +2,11 @@ package dev.parley.libp2p.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.base.SipHash;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PrivateKey;
-import dev.parley.libp2p.pubsub.Message.Parts;
+import dev.parley.libp2p.pubsub.EncodedMessage.Parts;
 import dev.parley.libp2p.sim.VirtualTime;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -43,8 +44,9 @@ class CachesTest {
     return new MessageId(bytes, number);
   }
 
-  private Message message(JoinedTopic in, int number) {
-    Message message = new Message(in, Parts.unsigned(new byte[100]), node.key.peerId());
+  private EncodedMessage message(JoinedTopic in, int number) {
+    EncodedMessage message =
+        new EncodedMessage(in, Parts.unsigned(new byte[100]), node.key.peerId());
     message.identify(id(number));
     return message;
   }
@@ -166,22 +168,22 @@ class CachesTest {
 
   @Test
   void hashes_differ_from_router_to_router_and_from_id_to_id() {
-    IdHash one = new IdHash(new Random(1));
-    IdHash two = new IdHash(new Random(2));
+    SipHash one = SipHash.withRandomKey(new Random(1));
+    SipHash two = SipHash.withRandomKey(new Random(2));
     Set<Long> hashes = new HashSet<>();
     for (int length = 0; length < 40; length++) {
       byte[] id = new byte[length];
-      hashes.add(one.of(id));
-      hashes.add(two.of(id));
+      hashes.add(one.hash(id));
+      hashes.add(two.hash(id));
       for (int i = 0; i < length; i++) {
         id[i] = 1;
-        hashes.add(one.of(id));
+        hashes.add(one.hash(id));
         id[i] = 0;
       }
     }
 
     assertThat(hashes).hasSize(80 + 39 * 40 / 2);
-    assertThat(one.of(Say.bytes("xxhello"), 2, 5)).isEqualTo(one.of(Say.bytes("hello")));
+    assertThat(one.hash(Say.bytes("xxhello"), 2, 5)).isEqualTo(one.hash(Say.bytes("hello")));
   }
 
   @Test

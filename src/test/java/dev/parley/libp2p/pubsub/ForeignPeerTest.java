@@ -110,13 +110,15 @@ class ForeignPeerTest {
   void long_messages_do_not_cost_a_peer_with_a_lower_limit_the_short_ones() {
     listen(RUST_LIMIT);
     Topic topic = join();
-    speak(cluster.await(cluster.connect(cluster.node(1), cluster.node(0))));
+    FramedStream speaking = speak(cluster.await(cluster.connect(cluster.node(1), cluster.node(0))));
     cluster.run(3_000);
     for (int i = 0; i < 12; i++) {
       topic.publish(Buffer.buffer("x".repeat(RUST_LIMIT + i)));
       cluster.run(5_000);
       topic.publish(Buffer.buffer("short " + i));
       cluster.run(5_000);
+      // The answer to the IWANT by which a mesh peer is checked.
+      speaking.write(message("short " + i));
     }
 
     assertThat(heard.stream().filter(word -> word.startsWith("MESSAGE")))

@@ -42,7 +42,7 @@ class GossipSpamAttackTest {
       peer.say(Say.have("news", "id" + i));
     }
 
-    assertThat(asked()).isEqualTo(Gossip.MAX_ANNOUNCEMENTS);
+    assertThat(asked()).isEqualTo(LazyPush.MAX_ANNOUNCEMENTS);
     assertThat(node.router.stats().refused()).isEqualTo(10);
     time.run(1_000);
     peer.say(Say.have("news", "id again"));

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.parley.base.SipHash;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.libp2p.Validation;
-import dev.parley.libp2p.pubsub.Message.Parts;
+import dev.parley.libp2p.pubsub.EncodedMessage.Parts;
 import dev.parley.libp2p.sim.VirtualTime;
 import dev.parley.libp2p.wire.ProtoReader;
 import java.io.IOException;
@@ -70,13 +71,13 @@ class GossipVectorsTest {
     return new Parts(fields[1], fields[2], 0, fields[2].length, fields[3], fields[5], fields[6]);
   }
 
-  private Message message(String name) {
-    Message message = new Message(topic, parts(vector(name)), publisher.peerId());
+  private EncodedMessage message(String name) {
+    EncodedMessage message = new EncodedMessage(topic, parts(vector(name)), publisher.peerId());
     assertThat(authenticity.hasRightFields(message)).isTrue();
     return message;
   }
 
-  private static byte[] body(Message message) {
+  private static byte[] body(EncodedMessage message) {
     ProtoReader reader = new ProtoReader(message.field());
     reader.next();
     return reader.bytes(1_000);
@@ -117,11 +118,11 @@ class GossipVectorsTest {
   }
 
   private RpcReader reader() {
-    IdHash hash = new IdHash(new Random(3));
+    SipHash hash = SipHash.withRandomKey(new Random(3));
     TopicTable table = new TopicTable(hash);
     byte[] name = topic.nameBytes();
-    MeshSetting setting =
-        new MeshSetting(
+    MeshContext setting =
+        new MeshContext(
             MeshOptions.DEFAULT,
             TimingOptions.DEFAULT,
             ScoreOptions.Thresholds.DEFAULT,
@@ -183,7 +184,7 @@ class GossipVectorsTest {
 
   @Test
   void the_default_id_is_the_publisher_and_its_number() {
-    Message message = message("messageWithoutKey_rustStyle");
+    EncodedMessage message = message("messageWithoutKey_rustStyle");
     byte[] from = publisher.peerId().bytes();
     byte[] sequence = message.sequence();
 
@@ -194,7 +195,7 @@ class GossipVectorsTest {
 
   @Test
   void ids_of_other_implementations_can_be_made() {
-    Message message = message("messageWithoutKey_rustStyle");
+    EncodedMessage message = message("messageWithoutKey_rustStyle");
     byte[] key = message.from().publicKey().encoded();
     String rust =
         message.from() + Long.toUnsignedString(ByteBuffer.wrap(message.sequence()).getLong());

@@ -7,6 +7,8 @@ import java.util.function.Supplier;
 /** How much memory something keeps. */
 final class Heap {
 
+  private static final int COLLECTIONS = 4;
+
   private Heap() {}
 
   /** Bytes that are still in use after a task; what it returns is kept alive meanwhile. */
@@ -26,9 +28,13 @@ final class Heap {
     return threads.getCurrentThreadAllocatedBytes() - before;
   }
 
+  /** The least after some collections: other threads of the JVM allocate meanwhile. */
   private static long used() {
-    System.gc();
-    System.gc();
-    return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+    long least = Long.MAX_VALUE;
+    for (int i = 0; i < COLLECTIONS; i++) {
+      System.gc();
+      least = Math.min(least, ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+    }
+    return least;
   }
 }

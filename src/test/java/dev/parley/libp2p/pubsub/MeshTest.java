@@ -295,9 +295,20 @@ class MeshTest {
         peer.say(Say.message("news", peer.peer + " at " + second));
       }
       time.run(1_000);
+      members.forEach(MeshTest::answer);
     }
 
     assertThat(inMesh(better)).isEqualTo(2);
+  }
+
+  /** Whoever answers nothing is soon out of the mesh. */
+  private static void answer(TestPeer peer) {
+    for (String word : peer.news()) {
+      if (word.startsWith("IWANT ")) {
+        String[] first = word.split(" ");
+        peer.say(Say.message("news", first[1] + " at " + first[3]));
+      }
+    }
   }
 
   @Test

@@ -2,19 +2,22 @@ package dev.parley.libp2p.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.base.Malformed;
+import dev.parley.base.SipHash;
 import dev.parley.libp2p.KeyType;
-import dev.parley.libp2p.Malformed;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.libp2p.identify.Mutations;
-import dev.parley.libp2p.pubsub.Message.Parts;
+import dev.parley.libp2p.pubsub.EncodedMessage.Parts;
 import dev.parley.libp2p.pubsub.Rpc.PeerHint;
 import dev.parley.libp2p.sim.VirtualTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** RPCs, mutated at random for as long as {@code parley.fuzz.seconds} says. */
+@Tag("slow")
 class RpcFuzzTest {
 
   private static final Duration SEARCH = Duration.ofSeconds(Long.getLong("parley.fuzz.seconds", 1));
@@ -25,14 +28,14 @@ class RpcFuzzTest {
   private final JoinedTopic topic = node.join("news");
   private final Random random = new Random(SEED);
   private final PrivateKey key = PrivateKey.generate(KeyType.ED25519, random);
-  private final IdHash hash = new IdHash(random);
+  private final SipHash hash = SipHash.withRandomKey(random);
   private final TopicTable table = new TopicTable(hash);
   private final RpcReader reader = new RpcReader(table, hash);
 
   RpcFuzzTest() {
     byte[] name = topic.nameBytes();
-    MeshSetting setting =
-        new MeshSetting(
+    MeshContext setting =
+        new MeshContext(
             MeshOptions.DEFAULT,
             TimingOptions.DEFAULT,
             ScoreOptions.Thresholds.DEFAULT,
@@ -68,13 +71,13 @@ class RpcFuzzTest {
     return Heard.frames(writer.finish()).get(0);
   }
 
-  private Message message() {
+  private EncodedMessage message() {
     byte[] data = bytes(random.nextInt(60));
     Parts parts =
         random.nextBoolean()
             ? Parts.unsigned(data)
             : new Parts(key.peerId().bytes(), data, 0, data.length, bytes(8), bytes(64), bytes(36));
-    return new Message(topic, parts, key.peerId());
+    return new EncodedMessage(topic, parts, key.peerId());
   }
 
   private List<MessageId> ids() {
@@ -124,7 +127,7 @@ class RpcFuzzTest {
             + rpc.prunes.size()
             + rpc.announcements.size();
     assertThat(statements).isLessThanOrEqualTo(length / 2);
-    for (Message message : rpc.messages) {
+    for (EncodedMessage message : rpc.messages) {
       Rpc again = reader.read(message.field(), key.peerId());
       assertThat(again.messages).hasSize(1);
       assertThat(again.messages.get(0).field()).isEqualTo(message.field());

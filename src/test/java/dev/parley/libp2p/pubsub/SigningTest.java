@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
-import dev.parley.libp2p.pubsub.Message.Parts;
+import dev.parley.libp2p.pubsub.EncodedMessage.Parts;
 import dev.parley.libp2p.sim.VirtualTime;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -40,13 +40,13 @@ class SigningTest {
     Parts unsigned =
         new Parts(key.peerId().bytes(), data, 0, data.length, sequence, null, keyField);
     byte[] preimage =
-        new Message(topic, unsigned, key.peerId()).preimage(Say.bytes("libp2p-pubsub:"));
+        new EncodedMessage(topic, unsigned, key.peerId()).preimage(Say.bytes("libp2p-pubsub:"));
     return unsigned.signed(signer.sign(preimage));
   }
 
   private int received(TestNode node, Parts parts) {
     TestPeer peer = TestPeer.of(node, "news");
-    peer.say(new Message(topic, parts, key.peerId()).field());
+    peer.say(new EncodedMessage(topic, parts, key.peerId()).field());
     return node.received.size();
   }
 
@@ -181,7 +181,7 @@ class SigningTest {
       byte[] sequence = ByteBuffer.allocate(8).putLong(number).array();
       Parts unsigned = new Parts(key.peerId().bytes(), data, 0, 5, sequence, null, null);
       byte[] preimage =
-          new Message(topic, unsigned, key.peerId()).preimage(Say.bytes("libp2p-pubsub:"));
+          new EncodedMessage(topic, unsigned, key.peerId()).preimage(Say.bytes("libp2p-pubsub:"));
       received(node, unsigned.signed(key.sign(preimage)));
     }
 

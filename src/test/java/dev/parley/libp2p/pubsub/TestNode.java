@@ -28,10 +28,11 @@ final class TestNode implements Network {
   final VirtualTime time;
   final Loop loop;
   final PrivateKey key;
-  final Router router;
+  final GossipRouter router;
   final List<String> received = new ArrayList<>();
   final List<PeerId> banned = new ArrayList<>();
   final List<PeerHint> discovered = new ArrayList<>();
+  final List<PeerId> reconnected = new ArrayList<>();
   final List<PeerId> wanted = new ArrayList<>();
   final Map<PeerId, MemoryLink> links = new LinkedHashMap<>();
 
@@ -39,7 +40,7 @@ final class TestNode implements Network {
     this.time = time;
     this.loop = time.loop();
     this.key = PrivateKey.generate(KeyType.ED25519, loop.random());
-    this.router = new Router(key, loop, options, this);
+    this.router = new GossipRouter(key, loop, options, this);
   }
 
   static TestNode on(VirtualTime time) {
@@ -82,6 +83,11 @@ final class TestNode implements Network {
   @Override
   public void connect(PeerId peer) {
     wanted.add(peer);
+  }
+
+  @Override
+  public boolean reconnect(PeerId peer) {
+    return reconnected.add(peer);
   }
 
   @Override

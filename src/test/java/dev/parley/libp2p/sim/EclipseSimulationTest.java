@@ -20,9 +20,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An attacker with many names and few addresses surrounds a host. */
+@Tag("slow")
 class EclipseSimulationTest {
 
   private static final int HONEST = 100;

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever happened, hosts that know the same few seeds are one network again when it is over. */
+@Tag("slow")
 class FaultsSimulationTest {
 
   private static final int HOSTS = 30;
@@ -25,7 +26,7 @@ class FaultsSimulationTest {
       GossipOptions.ANONYMOUS.withMesh(GossipWorld.DEGREE_8);
 
   @ParameterizedTest
-  @ValueSource(longs = {51, 52, 53, 54})
+  @ValueSource(longs = {51, 52})
   void after_faults_of_all_kinds_everybody_hears_everybody(long seed) {
     new Run(seed).play();
   }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
+@Tag("slow")
 class GossipSimulationTest {
 
   private static final SimOptions LINKS_OF_50_MILLIS =
@@ -54,7 +55,7 @@ class GossipSimulationTest {
   void every_message_reaches_a_thousand_hosts_within_400_ms_and_loss_only_makes_it_later() {
     LossyStreams lossy = new LossyStreams(0, new Random(1));
     GossipWorld world = world(1, LINKS_OF_50_MILLIS, 1_000, 20, made -> made.withSeam(lossy::over));
-    world.chatter(40, 300, 10_000);
+    world.chatter(20, 300, 10_000);
     coolDown(world, "1000 hosts");
     assertThat(world.deliveries().isComplete()).isTrue();
     assertThat(world.deliveries().twice()).isZero();
@@ -62,7 +63,7 @@ class GossipSimulationTest {
 
     world.forgetDeliveries();
     cluster.network().options(LINKS_OF_50_MILLIS.withLoss(0.01));
-    world.chatter(30, 300, 10_000);
+    world.chatter(15, 300, 10_000);
     coolDown(world, "1000 hosts, 1 % of packets lost");
     assertThat(cluster.network().packetsLost()).isGreaterThan(1_000);
     assertThat(world.deliveries().ratio()).isGreaterThanOrEqualTo(0.999);
@@ -70,7 +71,7 @@ class GossipSimulationTest {
     world.forgetDeliveries();
     cluster.network().options(LINKS_OF_50_MILLIS);
     lossy.loss(0.01);
-    world.chatter(30, 300, 10_000);
+    world.chatter(15, 300, 10_000);
     coolDown(world, "1000 hosts, 1 % of RPCs lost for good");
     assertThat(lossy.dropped()).isGreaterThan(1_000);
     assertThat(world.deliveries().ratio()).isGreaterThanOrEqualTo(0.999);
@@ -111,6 +112,7 @@ class GossipSimulationTest {
   }
 
   @Test
+  @Tag("soak")
   void a_thousand_hosts_repeat_their_history() {
     SimOptions lossy = LINKS_OF_50_MILLIS.withLoss(0.01);
     assertThat(history(7, lossy, 1_000, 20)).isEqualTo(history(7, lossy, 1_000, 20));

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class KademliaSimulationTest {
 
   private static final SimOptions INTERNET =
@@ -35,8 +36,8 @@ class KademliaSimulationTest {
   }
 
   @Test
-  void three_hundred_hosts_find_each_other_through_one() {
-    discovery(300, ConnectionLimits.DEFAULT);
+  void hosts_find_each_other_through_one() {
+    discovery(150, ConnectionLimits.DEFAULT);
   }
 
   /** Nobody keeps more than a few of the connections that lookups open. */

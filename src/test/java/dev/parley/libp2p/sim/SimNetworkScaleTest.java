@@ -8,8 +8,10 @@ import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.Transport;
 import io.netty.buffer.Unpooled;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class SimNetworkScaleTest {
 
   private static final int MACHINES = 1_000;

@@ -9,10 +9,12 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Everybody dials everybody at the same moment. */
+@Tag("slow")
 class SimultaneousDialsTest {
 
   private static final int HOSTS = 30;

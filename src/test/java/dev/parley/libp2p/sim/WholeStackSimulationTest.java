@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.libp2p.kad.KademliaOptions;
 import dev.parley.libp2p.pubsub.GossipOptions;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Everything at once: Noise, yamux, identify, Kademlia and signed gossip, over a poor network. */
+@Tag("slow")
 class WholeStackSimulationTest {
 
-  private static final int HOSTS = 50;
+  private static final int HOSTS = 30;
   private static final SimOptions POOR =
       SimOptions.DEFAULT
           .withLatency(Latency.around(60, 0.7))

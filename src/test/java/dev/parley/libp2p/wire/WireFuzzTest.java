@@ -2,15 +2,17 @@ package dev.parley.libp2p.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.libp2p.Malformed;
+import dev.parley.base.Malformed;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Any bytes at all, for as long as {@code parley.fuzz.seconds} says. */
+@Tag("slow")
 class WireFuzzTest {
 
   private static final Duration SEARCH = Duration.ofSeconds(Long.getLong("parley.fuzz.seconds", 1));

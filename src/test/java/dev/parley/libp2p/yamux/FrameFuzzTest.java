@@ -2,16 +2,18 @@ package dev.parley.libp2p.yamux;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.base.Malformed;
 import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.LinkPair;
-import dev.parley.libp2p.Malformed;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.time.Duration;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Any bytes are frames or refused, however they are cut, and a session survives or ends. */
+@Tag("slow")
 class FrameFuzzTest {
 
   private static final Duration SEARCH = Duration.ofSeconds(Long.getLong("parley.fuzz.seconds", 1));

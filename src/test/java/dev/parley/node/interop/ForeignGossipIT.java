@@ -4,11 +4,11 @@ import static dev.parley.node.interop.WholeNode.await;
 import static dev.parley.node.interop.WholeNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.Delivery;
 import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
 import dev.parley.libp2p.interop.JsStack;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Message;
@@ -70,7 +70,7 @@ class ForeignGossipIT {
               .send(
                   new Recipient.Peer(users.bob.address()),
                   Draft.text("hello"),
-                  Delivery.COMMITTED));
+                  WriteConcern.COMMITTED));
 
       assertThat(foreigner.records(Domain.MESSAGES, 1)).isEqualTo(node.records(Domain.MESSAGES));
     }

@@ -7,6 +7,7 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +24,11 @@ class ForeignRecordsIT {
 
   private static final Path VECTORS = Path.of("src/test/resources/vectors/protocol-v1.json");
   private static final Path SYNC_VECTORS = Path.of("src/test/resources/vectors/sync-v2.json");
+  private static final Path GROUP_VECTORS = Path.of("src/test/resources/vectors/groups.json");
+  private static final List<String> OP_FIELDS =
+      List.of(
+          "chat_id", "target", "op_type", "role", "kind", "nonce", "title", "prev", "author", "ts",
+          "hlc");
   private static final String STAMP = "115816896929660933";
 
   @ParameterizedTest
@@ -45,7 +51,47 @@ class ForeignRecordsIT {
         checked.add(vector.getString("kind"));
       }
     }
-    assertThat(checked).contains("message", "member", "identity", "read");
+    assertThat(checked).contains("message", "identity", "read");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void every_vector_of_a_group_comes_out_the_same(JsStack stack) throws IOException {
+    JsonObject vectors = new JsonObject(Files.readString(GROUP_VECTORS));
+    String origin = vectors.getJsonObject("node").getString("peer_id_hex");
+    JsonObject group = vectors.getJsonArray("groups").getJsonObject(0);
+    try (Foreigner foreigner = Foreigner.join(stack)) {
+      for (Object one : group.getJsonArray("ops")) {
+        JsonObject vector = (JsonObject) one;
+        JsonObject made =
+            foreigner.describe(Domain.MEMBERS, author(vectors, vector), fields(vector, origin));
+        assertThat(made.getString("content")).isEqualTo(vector.getString("content"));
+        assertThat(made.getString("signature")).isEqualTo(vector.getString("sig"));
+        assertThat(made.getString("id")).isEqualTo(vector.getString("op_id"));
+        assertThat(made.getString("encoded")).isEqualTo(vector.getString("encoded"));
+      }
+    }
+  }
+
+  private static JsonObject author(JsonObject vectors, JsonObject op) {
+    return vectors.getJsonArray("users").stream()
+        .map(JsonObject.class::cast)
+        .filter(user -> user.getString("address").equals(op.getString("author")))
+        .findAny()
+        .orElseThrow();
+  }
+
+  /** The fields of an op by the names that they have on the wire. */
+  private static JsonObject fields(JsonObject op, String origin) {
+    JsonObject fields =
+        new JsonObject().put("origin", origin).put("sv", op.getValue("sig_version"));
+    for (String name : OP_FIELDS) {
+      boolean isEmpty = op.getValue(name) instanceof JsonArray array && array.isEmpty();
+      if (op.containsKey(name) && !isEmpty) {
+        fields.put(name, op.getValue(name));
+      }
+    }
+    return fields;
   }
 
   @ParameterizedTest
@@ -81,9 +127,6 @@ class ForeignRecordsIT {
     }
     if (domain(vector) == Domain.MESSAGES && !fields.containsKey("text")) {
       fields.put("text", "");
-    }
-    if (vector.getString("name").equals("remove")) {
-      fields.put("observed", STAMP);
     }
     return fields
         .put("ts", vector.getLong("ts"))

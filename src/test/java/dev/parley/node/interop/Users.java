@@ -15,6 +15,7 @@ import dev.parley.protocol.Role;
 import dev.parley.protocol.Signed;
 import dev.parley.protocol.SignedRecord;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 
 /** Two people, and what Ann writes to Bob: as a foreigner is told to, and as a node does it. */
 final class Users {
@@ -40,7 +41,7 @@ final class Users {
       case MESSAGES -> message("from a foreigner").put("control", "0001feff");
       case MEMBERS ->
           new JsonObject()
-              .put("chat_id", Ids.groupChat(ann.address(), NONCE).toHex())
+              .put("chat_id", Ids.groupChat(ann.address(), ChatKind.GROUP, NONCE).toHex())
               .put("target", ann.address().toString())
               .put("op_type", OpType.CREATE.ordinal())
               .put("role", Role.ADMIN.ordinal())
@@ -64,14 +65,14 @@ final class Users {
       case MESSAGES -> Message.dialog(ann.address(), 0, "from the node", Bytes.EMPTY, signed);
       case MEMBERS ->
           MemberOp.of(
-              Ids.groupChat(bob.address(), NONCE),
+              Ids.groupChat(bob.address(), ChatKind.CHANNEL, NONCE),
               ann.address(),
               OpType.REMOVE,
               Role.MEMBER,
               ChatKind.CHANNEL,
               Bytes.EMPTY,
               "",
-              0,
+              List.of(dialog()),
               signed);
       case IDENTITY -> Identity.of(NONCE, signed);
       case READS -> ReadMark.of(dialog(), POSITION, signed);

@@ -7,7 +7,7 @@ import dev.parley.bus.Outcomes;
 import dev.parley.bus.Query;
 import dev.parley.bus.Submission;
 import dev.parley.bus.Submission.Source;
-import dev.parley.bus.SyncFound;
+import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
 import dev.parley.client.Author;
 import dev.parley.client.ClientOptions;
@@ -99,10 +99,10 @@ final class WholeNode implements AutoCloseable {
   /** The encodings of all records of a domain, by their keys. */
   List<String> records(Domain domain) {
     List<Integer> buckets = IntStream.range(0, BUCKETS).boxed().toList();
-    SyncFound.Items found = ask(new SyncQuery.Items(domain, buckets, 0));
+    SyncAnswer.Items found = ask(new SyncQuery.Items(domain, buckets, 0));
     List<Hash> keys =
         found.items().stream().map(item -> Hash.of(Arrays.copyOf(item, Hash.LENGTH))).toList();
-    SyncFound.Records records = ask(new SyncQuery.ByKey(domain, keys, Integer.MAX_VALUE));
+    SyncAnswer.Records records = ask(new SyncQuery.ByKey(domain, keys, Integer.MAX_VALUE));
     return records.records().stream().map(record -> Bytes.of(record).toHex()).toList();
   }
 
@@ -110,9 +110,7 @@ final class WholeNode implements AutoCloseable {
   int askMesh(Domain domain, String key) {
     Hash hash = Hash.of(HexFormat.of().parseHex(key));
     Future<Message<Outcomes>> answer =
-        vertx
-            .eventBus()
-            .request(parley.addresses().network(), new MeshQuery(domain, List.of(hash)));
+        vertx.eventBus().request(parley.addresses().mesh(), new MeshQuery(domain, List.of(hash)));
     return await(answer).body().outcomes().size();
   }
 

@@ -1,6 +1,6 @@
 package dev.parley.bridge.demos.l2ps;
 
-import static dev.parley.bridge.demos.l2ps.Refused.Code.INVALID_MESSAGE;
+import static dev.parley.bridge.demos.l2ps.L2psError.Code.INVALID_MESSAGE;
 
 import dev.parley.bridge.demos.Json;
 import dev.parley.bridge.demos.Socket;
@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers what clients send (specification B). */
+/** Handles the requests of L2PS clients (specification B). */
 final class L2psServer implements SocketHandler {
 
   private static final Logger LOG = LoggerFactory.getLogger(L2psServer.class);
@@ -28,41 +28,41 @@ final class L2psServer implements SocketHandler {
 
   private final Vertx vertx;
   private final Map<String, Room> rooms = new LinkedHashMap<>();
-  private final Map<Socket, Session> sessions = new HashMap<>();
-  private final Answers answers;
-  private final Registrations registrations;
-  private final Letters letters;
+  private final Map<Socket, L2psSession> sessions = new HashMap<>();
+  private final L2psReplies answers;
+  private final L2psRegistration registrations;
+  private final L2psDelivery letters;
   final LongAdder errors = new LongAdder();
 
   L2psServer(Vertx vertx, L2psServices services, MailClient mail, WorkerExecutor workers) {
     this.vertx = vertx;
-    L2psOptions options = services.options();
-    answers = new Answers(services.clock());
+    L2psServerOptions options = services.options();
+    answers = new L2psReplies(services.clock());
     options
         .networks()
         .forEach(network -> rooms.put(network.uid(), new Room(vertx, network, mail, answers)));
     Proofs proofs = new Proofs(services.clock(), mail, workers);
-    registrations = new Registrations(rooms, proofs, answers, options);
-    letters = new Letters(mail, proofs, answers, options.offlineLimit());
+    registrations = new L2psRegistration(rooms, proofs, answers, options);
+    letters = new L2psDelivery(mail, proofs, answers, options.offlineLimit());
   }
 
-  Letters letters() {
+  L2psDelivery letters() {
     return letters;
   }
 
-  /** How many addresses are there, in all networks. For any thread to look at, roughly. */
+  /** The approximate number of connected addresses; any thread may call it. */
   int present() {
     return rooms.values().stream().mapToInt(room -> room.addresses().size()).sum();
   }
 
   @Override
   public void opened(Socket socket) {
-    sessions.put(socket, new Session(vertx, socket));
+    sessions.put(socket, new L2psSession(vertx, socket));
   }
 
   @Override
   public void closed(Socket socket) {
-    Session session = sessions.remove(socket);
+    L2psSession session = sessions.remove(socket);
     if (session.room() != null) {
       session.room().leave(session);
     }
@@ -70,21 +70,21 @@ final class L2psServer implements SocketHandler {
 
   @Override
   public Handled received(Socket socket, byte[] message) {
-    Session session = sessions.get(socket);
+    L2psSession session = sessions.get(socket);
     Request request;
     try {
       request = Request.read(message);
-    } catch (Refused refused) {
+    } catch (L2psError refused) {
       return inOrder(session, null, () -> Future.failedFuture(refused));
     }
     try {
       return received(session, request);
-    } catch (Refused refused) {
+    } catch (L2psError refused) {
       return inOrder(session, request.id(), () -> Future.failedFuture(refused));
     }
   }
 
-  private Handled received(Session session, Request request) {
+  private Handled received(L2psSession session, Request request) {
     String type = request.requireType();
     if (type.equals("ack") && session.receipts().areByWord()) {
       session.receipts().acknowledged(request.members("ackId").get("ackId"));
@@ -104,7 +104,7 @@ final class L2psServer implements SocketHandler {
     };
   }
 
-  private Future<Void> discover(Session session, Request request) {
+  private Future<Void> discover(L2psSession session, Request request) {
     session.requireRegistered("Register before discovering peers");
     Collection<String> peers = session.room().addresses();
     session.socket().charge(peers.size() / LISTED_A_CHARGE);
@@ -112,10 +112,10 @@ final class L2psServer implements SocketHandler {
     return Future.succeededFuture();
   }
 
-  private Future<Void> tellKey(Session session, Request request) {
+  private Future<Void> tellKey(L2psSession session, Request request) {
     session.requireRegistered("Register before requesting public keys");
     Json target = request.members("targetId").get("targetId");
-    if (!Letters.isText(target)) {
+    if (!L2psDelivery.isText(target)) {
       throw INVALID_MESSAGE.because("Missing targetId");
     }
     String address = PeerKey.canonical(target.text());
@@ -125,17 +125,17 @@ final class L2psServer implements SocketHandler {
     return Future.succeededFuture();
   }
 
-  /** Answers when the letters before it have been. */
-  private Handled inOrder(Session session, Bytes requestId, Supplier<Future<Void>> answer) {
+  /** Answers after the replies to earlier messages. */
+  private Handled inOrder(L2psSession session, Bytes requestId, Supplier<Future<Void>> answer) {
     Future<Void> answered = session.turns.behind(answer);
     return Handled.when(
         answered.onFailure(
             failure -> {
-              if (!(failure instanceof Refused)) {
+              if (!(failure instanceof L2psError)) {
                 LOG.debug("demos l2ps request failed reason=\"{}\"", failure.toString());
               }
               errors.increment();
-              session.socket().send(answers.error(Refused.of(failure), requestId));
+              session.socket().send(answers.error(L2psError.of(failure), requestId));
             }));
   }
 }

@@ -5,7 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 
 /**
- * What the L2PS server needs of its node.
+ * The dependencies of the L2PS server.
  *
  * @param options how to serve
  * @param addresses where the mail listens
@@ -14,7 +14,7 @@ import java.time.InstantSource;
  * @param meters where it is counted what happens
  */
 public record L2psServices(
-    L2psOptions options,
+    L2psServerOptions options,
     Addresses addresses,
     String server,
     InstantSource clock,

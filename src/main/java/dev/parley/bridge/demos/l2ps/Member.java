@@ -1,8 +1,8 @@
 package dev.parley.bridge.demos.l2ps;
 
-import dev.parley.bridge.demos.Delivery;
+import dev.parley.bridge.demos.QueueDelivery;
 import dev.parley.bus.Letter;
-import dev.parley.bus.Waiting;
+import dev.parley.bus.WaitingLetter;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -10,19 +10,19 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Somebody who is on a network, with all connections of that address. */
-final class Member implements Delivery.Recipient {
+/** A connected address of a network, with all its connections. */
+final class Member implements QueueDelivery.Recipient {
 
   private final String address;
-  private final Answers answers;
-  private final Set<Session> sessions = new LinkedHashSet<>();
+  private final L2psReplies answers;
+  private final Set<L2psSession> sessions = new LinkedHashSet<>();
 
-  /** Letters that were written while it was there, and take the way through the queue. */
+  /** Messages that go through the queue although the member was connected. */
   private final Set<String> live = new HashSet<>();
 
-  private Delivery delivery;
+  private QueueDelivery delivery;
 
-  Member(String address, Answers answers) {
+  Member(String address, L2psReplies answers) {
     this.address = address;
     this.answers = answers;
   }
@@ -31,31 +31,34 @@ final class Member implements Delivery.Recipient {
     return address;
   }
 
-  Set<Session> sessions() {
+  Set<L2psSession> sessions() {
     return sessions;
   }
 
-  /** Brings it what has waited. */
-  Delivery delivery() {
+  /** Delivers its queue. */
+  QueueDelivery delivery() {
     return delivery;
   }
 
-  void delivery(Delivery own) {
+  void delivery(QueueDelivery own) {
     delivery = own;
   }
 
-  /** Whether letters must go through the queue: behind others, or until it acknowledges them. */
+  /**
+   * Whether messages must go through the queue: because others are in it, or because the client
+   * acknowledges.
+   */
   boolean takesFromQueue() {
     return delivery.isBehind()
         || sessions.stream().anyMatch(session -> session.receipts().areByWord());
   }
 
-  /** A letter that it gets from the queue has not waited for it. */
+  /** Marks a queued message as live, not as stored while the member was offline. */
   void awaits(Letter letter) {
     live.add(name(letter.from(), letter.hash()));
   }
 
-  /** The letter is not in the queue after all. */
+  /** Removes that mark: the message isn't in the queue. */
   void awaitsNoMore(Letter letter) {
     live.remove(name(letter.from(), letter.hash()));
   }
@@ -64,18 +67,18 @@ final class Member implements Delivery.Recipient {
     return from + '/' + hash;
   }
 
-  /** Tells all connections something. */
+  /** Sends a frame to all connections. */
   void tell(byte[] frame) {
     List.copyOf(sessions).forEach(session -> session.pushes().push(frame));
   }
 
-  /** Whether a letter can be kept until it has arrived. */
+  /** Whether there is memory to keep a message until it has arrived. */
   boolean hasRoomFor(Letter letter) {
     return sessions.stream()
         .allMatch(session -> session.receipts().haveRoom(letter.content().length()));
   }
 
-  /** Sends a letter to all connections; done when it has arrived at one, failed if at none. */
+  /** Sends a message to all connections; completes when it has arrived at one of them. */
   Future<Void> pass(byte[] letter) {
     List<Future<Void>> arrived = new ArrayList<>(1);
     List.copyOf(sessions).forEach(session -> arrived.add(session.receipts().pass(letter)));
@@ -87,9 +90,9 @@ final class Member implements Delivery.Recipient {
     return sessions.stream().anyMatch(session -> session.socket().isOpen());
   }
 
-  /** Sends to all connections; a letter has arrived when it has at one of them. */
+  /** Sends to all connections; a message has arrived when one of them has it. */
   @Override
-  public List<Future<Void>> send(List<Waiting> letters) {
+  public List<Future<Void>> send(List<WaitingLetter> letters) {
     List<Boolean> waited = new ArrayList<>(letters.size());
     letters.forEach(letter -> waited.add(!live.remove(name(letter.from(), letter.hash()))));
     List<List<Future<Void>>> arrived = new ArrayList<>(1);
@@ -105,11 +108,12 @@ final class Member implements Delivery.Recipient {
     return somewhere;
   }
 
-  private List<Future<Void>> send(Session session, List<Waiting> letters, List<Boolean> waited) {
+  private List<Future<Void>> send(
+      L2psSession session, List<WaitingLetter> letters, List<Boolean> waited) {
     List<byte[]> frames = new ArrayList<>(letters.size());
     List<String> ids = new ArrayList<>(letters.size());
     for (int i = 0; i < letters.size(); i++) {
-      Waiting letter = letters.get(i);
+      WaitingLetter letter = letters.get(i);
       String ackId = session.receipts().idOf(letter.sequence());
       frames.add(
           answers.message(letter.from(), letter.content(), letter.hash(), waited.get(i), ackId));

@@ -3,22 +3,22 @@ package dev.parley.bridge.demos.l2ps;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** The public keys that peers are known by: in hex, in whatever spelling clients use. */
+/** Normalizes public keys in hex, which identify peers. */
 final class PeerKey {
 
   private static final Pattern HEX = Pattern.compile("(0[xX])?[0-9a-fA-F]{1,256}");
 
-  /** Of an Ed25519 key. */
+  /** The length of an Ed25519 key in hex. */
   private static final int SHORTEST = 64;
 
   private PeerKey() {}
 
-  /** A key in lower case without {@code 0x}; null for what is no hex. */
+  /** The key in lower case without {@code 0x}; null if it isn't hex. */
   static String canonical(String spelled) {
     return HEX.matcher(spelled).matches() ? withoutPrefix(spelled).toLowerCase(Locale.ROOT) : null;
   }
 
-  /** The same, for keys that somebody can register with. */
+  /** The same, for keys that can register. */
   static String registrable(String spelled) {
     String key = canonical(spelled);
     return key == null || key.length() < SHORTEST ? null : key;

@@ -1,6 +1,6 @@
 package dev.parley.bridge.demos.l2ps;
 
-import static dev.parley.bridge.demos.l2ps.Refused.Code.INVALID_PROOF;
+import static dev.parley.bridge.demos.l2ps.L2psError.Code.INVALID_PROOF;
 
 import dev.parley.bus.MailClient;
 import dev.parley.crypto.proof.ProofAlgorithm;
@@ -18,16 +18,16 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Whether who asks has the key (specification B.4, B.7). The reference takes a proof for ever, from
- * anybody who has seen it. Here it has a time, and a registration is good once: the times of those
- * of the last minutes are kept with the mail, so a restart forgets none.
+ * Verifies that a client has its key (specification B.4, B.7). The original server accepts an old
+ * proof again from anybody. Here a proof must be recent, and one for a registration is valid once:
+ * used ones are stored for some minutes, also over a restart (replay protection).
  */
 final class Proofs {
 
-  /** Of one address within the window; the oldest are forgotten, and older ones refused then. */
+  /** The most stored proofs of one address; older ones than these are refused. */
   private static final int REMEMBERED = 16;
 
-  /** How far the time of a proof may be from the server's. */
+  /** The largest difference between a proof's time and the server's. */
   private static final long WINDOW_MS = 300_000;
 
   private static final int KEY_DIGITS = 64;
@@ -44,7 +44,7 @@ final class Proofs {
   }
 
   /**
-   * That one of these texts was signed at its time; fails with what is to be answered.
+   * Verifies that one of these texts was signed; fails with the error response.
    *
    * @param address the key, as {@link PeerKey} writes it
    */
@@ -72,27 +72,27 @@ final class Proofs {
                     key, text.getBytes(StandardCharsets.UTF_8), signature));
   }
 
-  /** Half a byte at the end is nothing; what is no hex is a signature of nobody. */
+  /** Decodes hex; ignores an odd digit at the end, and returns no bytes for invalid hex. */
   private static byte[] bytes(String hex) {
     int digits = hex.length() / 2 * 2;
     boolean isHex = hex.chars().limit(digits).allMatch(HexFormat::isHexDigit);
     return isHex ? HexFormat.of().parseHex(hex, 0, digits) : new byte[digits / 2];
   }
 
-  /** Whether a proof of this time may be taken now. */
+  /** Whether the time of a proof is recent. */
   boolean isFresh(Request request) {
     long ms = request.timestampMs();
     return ms >= 0 && Math.abs(clock.millis() - ms) <= WINDOW_MS;
   }
 
-  /** That an address has not registered with this time before; remembers that it has now. */
+  /** Checks that an address hasn't used this proof before, and stores it as used. */
   Future<Void> firstUse(String realm, String address, Request request) {
     String turn = realm + '/' + address;
     Future<?> before = turns.getOrDefault(turn, Future.succeededFuture());
     Future<Void> mine =
         before.transform(
             done ->
-                mail.known(realm, address)
+                mail.value(realm, address)
                     .compose(known -> remember(realm, address, known, request.timestampMs())));
     turns.put(turn, mine);
     return mine.onComplete(done -> turns.remove(turn, mine));
@@ -110,10 +110,10 @@ final class Proofs {
     if (full) {
       used.pollFirst();
     }
-    return mail.know(realm, address, write(used));
+    return mail.setValue(realm, address, write(used));
   }
 
-  /** Times that would be refused for their age need not be known. */
+  /** Drops times that would be refused for their age anyway. */
   private void read(Bytes bytes, TreeSet<Long> used) {
     long oldest = clock.millis() - WINDOW_MS;
     ByteBuffer times = ByteBuffer.wrap(bytes.view());

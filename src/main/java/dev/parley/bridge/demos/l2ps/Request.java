@@ -1,16 +1,16 @@
 package dev.parley.bridge.demos.l2ps;
 
-import static dev.parley.bridge.demos.l2ps.Refused.Code.INVALID_MESSAGE;
+import static dev.parley.bridge.demos.l2ps.L2psError.Code.INVALID_MESSAGE;
 
+import dev.parley.bridge.demos.InvalidJson;
 import dev.parley.bridge.demos.Json;
-import dev.parley.bridge.demos.NotJson;
 import dev.parley.protocol.Bytes;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * What a client asks (specification B.2).
+ * A request of a client (specification B.2).
  *
  * @param id of the request, JSON as it was sent; null for none. It goes into the direct answer:
  *     without it, the common client does not take an answer for one (B.11)
@@ -23,7 +23,7 @@ record Request(Json type, Json payload, Json timestamp, Bytes id) {
   /**
    * Reads a message.
    *
-   * @throws Refused if it is not JSON
+   * @throws L2psError if it is not JSON
    */
   static Request read(byte[] message) {
     try {
@@ -36,12 +36,12 @@ record Request(Json type, Json payload, Json timestamp, Bytes id) {
           members.get("payload"),
           members.get("timestamp"),
           known ? id.raw() : null);
-    } catch (NotJson e) {
+    } catch (InvalidJson e) {
       throw INVALID_MESSAGE.because("Invalid JSON");
     }
   }
 
-  /** Its type, if it is a request at all. */
+  /** The type; throws if the message isn't a request. */
   String requireType() {
     if (!type.isText() || !type.isTruthy() || !payload.isObject() && !payload.isArray()) {
       throw INVALID_MESSAGE.because("Missing or invalid type/payload");
@@ -49,7 +49,7 @@ record Request(Json type, Json payload, Json timestamp, Bytes id) {
     return type.text();
   }
 
-  Refused unknownType() {
+  L2psError unknownType() {
     return INVALID_MESSAGE.because("Unknown type: " + type.shown());
   }
 
@@ -57,7 +57,7 @@ record Request(Json type, Json payload, Json timestamp, Bytes id) {
     return payload.members(names);
   }
 
-  /** The timestamp as JavaScript puts it into a text. */
+  /** The timestamp as JavaScript prints it. */
   String timestampText() {
     if (timestamp.isText()) {
       return timestamp.text();
@@ -72,12 +72,12 @@ record Request(Json type, Json payload, Json timestamp, Bytes id) {
     return plain ? new BigDecimal(number + 0.0).toPlainString() : Double.toString(number);
   }
 
-  /** The timestamp as a time; -1 if it is none. */
+  /** The timestamp in milliseconds; -1 if it is invalid. */
   long timestampMs() {
     return timestamp.isNumber() ? (long) Double.parseDouble(timestamp.source()) : -1;
   }
 
-  /** How many letters are asked for, from 1 to {@code most}. */
+  /** The page size, 1 to {@code most}. */
   static int limit(Json value, int otherwise, int most) {
     if (value == Json.ABSENT || value.isNull()) {
       return otherwise;
@@ -88,7 +88,7 @@ record Request(Json type, Json payload, Json timestamp, Bytes id) {
     return (int) Math.max(1, Math.min(Double.parseDouble(value.source()), most));
   }
 
-  /** A time before which letters are asked for, as a number or its digits; 0 for none. */
+  /** The upper time limit of a page, as a number or its digits; 0 for none. */
   static long before(Json value) {
     if (value == Json.ABSENT || value.isNull()) {
       return 0;

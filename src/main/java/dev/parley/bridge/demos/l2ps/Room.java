@@ -1,8 +1,8 @@
 package dev.parley.bridge.demos.l2ps;
 
-import dev.parley.bridge.demos.Crossing;
-import dev.parley.bridge.demos.Delivery;
-import dev.parley.bridge.demos.l2ps.L2psOptions.Network;
+import dev.parley.bridge.demos.DeliveryOrder;
+import dev.parley.bridge.demos.QueueDelivery;
+import dev.parley.bridge.demos.l2ps.L2psServerOptions.Network;
 import dev.parley.bus.MailClient;
 import io.vertx.core.Vertx;
 import java.util.Collection;
@@ -10,19 +10,19 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Who of one network is there, and the delivery of what has waited for them. */
+/** The connected members of a network. */
 final class Room {
 
   private final Vertx vertx;
   private final Network network;
   private final MailClient mail;
-  private final Answers answers;
+  private final L2psReplies answers;
   private final Map<String, Member> members = new LinkedHashMap<>();
 
-  /** Keeps letters of one sender in order. */
-  final Crossing crossing = new Crossing();
+  /** Keeps the order of messages to each recipient. */
+  final DeliveryOrder order = new DeliveryOrder();
 
-  Room(Vertx vertx, Network network, MailClient mail, Answers answers) {
+  Room(Vertx vertx, Network network, MailClient mail, L2psReplies answers) {
     this.vertx = vertx;
     this.network = network;
     this.mail = mail;
@@ -33,23 +33,23 @@ final class Room {
     return network;
   }
 
-  /** Whose mail it is, beside that of other networks. */
+  /** The namespace of this network's addresses in the mail store. */
   String realm() {
     return "l2ps:" + network.uid();
   }
 
-  /** Who is there under an address, null for nobody. */
+  /** The connected member with an address; null if there is none. */
   Member member(String address) {
     return members.get(address);
   }
 
-  /** The addresses of all who are there, in the order in which they came. */
+  /** The addresses of all connected members, in the order of their arrival. */
   Collection<String> addresses() {
     return Collections.unmodifiableSet(members.keySet());
   }
 
-  /** Lets a socket in; whether its address was not there before. */
-  boolean join(Session session, String address) {
+  /** Adds a connection; true if its address is new. */
+  boolean join(L2psSession session, String address) {
     boolean isNew = !members.containsKey(address);
     Member member = members.computeIfAbsent(address, this::newcomer);
     member.sessions().add(session);
@@ -59,12 +59,12 @@ final class Room {
 
   private Member newcomer(String address) {
     Member member = new Member(address, answers);
-    member.delivery(new Delivery(vertx, mail, crossing, realm(), address, member));
+    member.delivery(new QueueDelivery(vertx, mail, order, realm(), address, member));
     return member;
   }
 
-  /** A socket is no longer its member's. */
-  void leave(Session session) {
+  /** Removes a connection. */
+  void leave(L2psSession session) {
     Member member = session.member();
     session.is(null, null);
     member.sessions().remove(session);

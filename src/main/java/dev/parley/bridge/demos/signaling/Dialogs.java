@@ -4,11 +4,11 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Message;
 
-/** Writes messages of Parley to one user, signed by a key of the node's own. */
+/** Creates Parley messages, signed by a key of the node. */
 public interface Dialogs {
 
   /**
-   * Makes a message.
+   * Creates a message.
    *
    * @param control what it carries; it has no text
    * @param timeMs when it is signed

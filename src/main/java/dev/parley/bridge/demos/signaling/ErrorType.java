@@ -1,6 +1,6 @@
 package dev.parley.bridge.demos.signaling;
 
-/** What an error frame says first (specification A.3). */
+/** The types of error frames (specification A.3). */
 enum ErrorType {
   INVALID_MESSAGE,
   CLIENT_ID_TAKEN,
@@ -10,7 +10,7 @@ enum ErrorType {
   PEER_NOT_FOUND,
   INTERNAL_ERROR;
 
-  /** With its text, as it goes to a client: the reason why something was refused. */
+  /** Creates an error with the text for the client. */
   Refused because(String details) {
     return new Refused(this, details);
   }

@@ -2,18 +2,18 @@ package dev.parley.bridge.demos.signaling;
 
 import dev.parley.bridge.demos.Json;
 
-/** A public key as clients send it: a JSON array of byte values. */
+/** Reads public keys, which clients send as JSON arrays of numbers. */
 final class KeyBytes {
 
   private static final int MOST = 4_096;
 
-  /** With a few blanks; that of the common client has about 4 700. */
+  /** The common client's key takes about 4 700 bytes. */
   private static final int MAX_JSON = 32 * 1024;
 
   private KeyBytes() {}
 
   /**
-   * The bytes.
+   * Decodes a key.
    *
    * @return null if there are none, too many, or something else than whole numbers from 0 to 255
    */

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /** Ids that name the signing key of their owner: {@code 0x} and the key in hex. */
 final class KeyId {
 
-  /** No algorithm has shorter keys, so a shorter id is one that somebody chose. */
+  /** No algorithm has shorter keys, so a shorter id is a chosen name. */
   private static final Pattern ANY = Pattern.compile("0[xX][0-9a-fA-F]{64,}");
 
   private static final Pattern ED25519 = Pattern.compile("0x[0-9a-f]{64}");
@@ -18,7 +18,7 @@ final class KeyId {
     return "0x" + HexFormat.of().formatHex(signingKey);
   }
 
-  /** Whether an id names a key, in whatever spelling. */
+  /** Whether an id is a key in hex, in any spelling. */
   static boolean isOne(String id) {
     return ANY.matcher(id).matches();
   }

@@ -5,7 +5,7 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 
 /**
- * What the server remembers of an id for ever, or until there are too many.
+ * The stored facts of a client id, kept until there are too many.
  *
  * @param challenged whether it was registered with a challenge, and should be from then on
  * @param fingerprint of the signing key that registered it last
@@ -15,7 +15,7 @@ record KnownClient(boolean challenged, Bytes fingerprint, Bytes publicKey) {
 
   private static final int FINGERPRINT_BYTES = 32;
 
-  /** Whether a registration is by the same, and no weaker than the last one. */
+  /** Whether a registration has the same key, and a proof that isn't weaker than the last one. */
   boolean mayBe(KnownClient registering) {
     return (registering.challenged || !challenged)
         && MessageDigest.isEqual(fingerprint.view(), registering.fingerprint.view());

@@ -1,13 +1,13 @@
 package dev.parley.bridge.demos.signaling;
 
-import dev.parley.bridge.demos.JsonText;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.JsonWriter;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Collection;
 
-/** What the server says (specification A). */
+/** Encodes the frames of the server (specification A). */
 final class ServerFrames {
 
   private static final DateTimeFormatter TIME =
@@ -19,7 +19,7 @@ final class ServerFrames {
   private ServerFrames() {}
 
   static byte[] error(ErrorType.Refused refused, String messageId, Instant now) {
-    JsonText text =
+    JsonWriter text =
         frame("error", 192)
             .field("errorType", refused.type().name())
             .field("details", refused.getMessage())
@@ -35,7 +35,7 @@ final class ServerFrames {
     return end(frame("register_challenge", 128).field("challenge", challenge));
   }
 
-  /** The address is empty if the id is tied to none. */
+  /** The response to a bridge request; the address is empty if the link was removed. */
   static byte[] bridged(String clientId, String address) {
     return end(
         frame("bridge", 160)
@@ -45,7 +45,7 @@ final class ServerFrames {
   }
 
   static byte[] peers(Collection<String> ids) {
-    JsonText text = frame("discover", 64 + 24 * ids.size()).name("peers").array();
+    JsonWriter text = frame("discover", 64 + 24 * ids.size()).name("peers").array();
     ids.forEach(text::string);
     return end(text.endArray());
   }
@@ -54,39 +54,45 @@ final class ServerFrames {
     return end(
         frame("public_key_response", 96 + key.length())
             .field("peerId", peer)
-            .field("publicKey", key));
+            .name("publicKey")
+            .json(key));
   }
 
-  /** The key of somebody who is away, which the reference cannot tell. */
+  /** The key of an offline client; the original server doesn't have these. */
   static byte[] keptPublicKey(String peer, Bytes key) {
     return end(
         frame("public_key_response", 112 + key.length())
             .field("peerId", peer)
-            .field("publicKey", key)
+            .name("publicKey")
+            .json(key)
             .field("online", false));
   }
 
   static byte[] message(Bytes content, String from) {
     return end(
-        frame("message", 96 + content.length()).field("message", content).field("fromId", from));
+        frame("message", 96 + content.length())
+            .name("message")
+            .json(content)
+            .field("fromId", from));
   }
 
   /**
-   * A message that has waited.
+   * A message from the queue.
    *
-   * @param ackId by which the client acknowledges it, null if it does not
+   * @param ackId the id for the client's acknowledgement; null if it doesn't acknowledge
    */
   static byte[] message(Bytes content, String from, long sentAt, String ackId) {
-    JsonText text =
+    JsonWriter text =
         frame("message", 160 + content.length())
-            .field("message", content)
+            .name("message")
+            .json(content)
             .field("fromId", from)
             .field("timestamp", sentAt);
     return end(ackId == null ? text : text.field("ackId", ackId));
   }
 
   static byte[] queued(String target, String messageId) {
-    JsonText text =
+    JsonWriter text =
         frame("message_queued", 160)
             .field("targetId", target)
             .field("status", "offline")
@@ -94,9 +100,9 @@ final class ServerFrames {
     return end(withMessageId(text, messageId));
   }
 
-  /** Only for senders who have given their message an id. */
+  /** Only for senders that gave their message an id. */
   static byte[] sent(String target, String messageId, long timeMs) {
-    JsonText text = frame("message_sent", 160).field("targetId", target);
+    JsonWriter text = frame("message_sent", 160).field("targetId", target);
     return end(withMessageId(text, messageId).field("timestamp", timeMs));
   }
 
@@ -114,15 +120,19 @@ final class ServerFrames {
             .end());
   }
 
-  private static JsonText withMessageId(JsonText text, String messageId) {
+  private static JsonWriter withMessageId(JsonWriter text, String messageId) {
     return messageId == null ? text : text.field("messageId", messageId);
   }
 
-  private static JsonText frame(String type, int expectedSize) {
-    return new JsonText(expectedSize).object().field("type", type).name("payload").object();
+  private static JsonWriter frame(String type, int expectedSize) {
+    return JsonWriter.likeJavaScript(expectedSize)
+        .object()
+        .field("type", type)
+        .name("payload")
+        .object();
   }
 
-  private static byte[] end(JsonText text) {
+  private static byte[] end(JsonWriter text) {
     return text.end().end().toBytes();
   }
 }

@@ -5,15 +5,15 @@ import static dev.parley.bridge.demos.signaling.ErrorType.INVALID_MESSAGE;
 import static dev.parley.bridge.demos.signaling.ErrorType.PEER_NOT_FOUND;
 import static dev.parley.bridge.demos.signaling.ErrorType.REGISTRATION_REQUIRED;
 
+import dev.parley.base.secp256k1.Secp256k1;
+import dev.parley.bridge.demos.InvalidJson;
 import dev.parley.bridge.demos.Json;
-import dev.parley.bridge.demos.NotJson;
 import dev.parley.bridge.demos.Socket;
 import dev.parley.bridge.demos.SocketHandler;
-import dev.parley.bridge.demos.signaling.Clients.Client;
+import dev.parley.bridge.demos.signaling.RegisteredClients.Client;
 import dev.parley.bus.MailClient;
 import dev.parley.bus.Submission;
 import dev.parley.bus.WriterClient;
-import dev.parley.crypto.Secp256k1;
 import dev.parley.crypto.Signatures;
 import dev.parley.protocol.Bytes;
 import io.vertx.core.Future;
@@ -27,10 +27,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/** Answers what clients send (specification A). */
+/** Handles the requests of signaling clients (specification A). */
 final class SignalingServer implements SocketHandler {
 
-  /** Whose mail it is, beside that of other servers. */
+  /** The namespace of this server's ids in the mail store. */
   static final String REALM = "signaling";
 
   private static final int CHALLENGE_BYTES = 32;
@@ -42,15 +42,15 @@ final class SignalingServer implements SocketHandler {
   private final SignalingServices services;
   private final MailClient mail;
   private final SecureRandom random = new SecureRandom();
-  private final Clients clients = new Clients();
-  private final Map<Socket, Session> sessions = new HashMap<>();
-  private final Replies replies;
-  private final Registrations registrations;
-  private final Letters letters;
-  private final Departures departures;
+  private final RegisteredClients clients = new RegisteredClients();
+  private final Map<Socket, SignalingSession> sessions = new HashMap<>();
+  private final SignalingErrors replies;
+  private final SignalingRegistration registrations;
+  private final SignalingDelivery letters;
+  private final DepartureNotices departures;
 
   /** Null if there is none. */
-  private final Bridge bridge;
+  private final DialogBridge bridge;
 
   SignalingServer(
       Vertx vertx, SignalingServices services, MailClient mail, WorkerExecutor workers) {
@@ -58,39 +58,40 @@ final class SignalingServer implements SocketHandler {
     this.vertx = vertx;
     this.services = services;
     this.mail = mail;
-    this.replies = new Replies(services.clock());
-    this.registrations = new Registrations(vertx, services, clients, mail, workers);
-    this.letters = new Letters(vertx, services.options(), clients, mail, replies, bridge);
-    this.departures = new Departures(vertx, clients, sessions.values());
+    this.replies = new SignalingErrors(services.clock());
+    this.registrations = new SignalingRegistration(vertx, services, clients, mail, workers);
+    this.letters = new SignalingDelivery(vertx, services.options(), clients, mail, replies, bridge);
+    this.departures = new DepartureNotices(vertx, clients, sessions.values());
   }
 
-  private Bridge bridge(
+  private DialogBridge bridge(
       Vertx vertx, SignalingServices services, MailClient mail, WorkerExecutor workers) {
     WriterClient writer =
         new WriterClient(vertx, services.addresses(), Submission.Source.LOCAL, BRIDGED_AT_ONCE);
-    return new Bridge(services, clients, mail, writer, workers, new Signatures(Secp256k1.load()));
+    return new DialogBridge(
+        services, clients, mail, writer, workers, new Signatures(Secp256k1.load()));
   }
 
   /** Null if there is none. */
-  Bridge bridge() {
+  DialogBridge bridge() {
     return bridge;
   }
 
-  Clients clients() {
+  RegisteredClients clients() {
     return clients;
   }
 
-  Letters letters() {
+  SignalingDelivery letters() {
     return letters;
   }
 
-  Replies replies() {
+  SignalingErrors replies() {
     return replies;
   }
 
   @Override
   public void opened(Socket socket) {
-    sessions.put(socket, new Session(vertx, socket));
+    sessions.put(socket, new SignalingSession(vertx, socket));
   }
 
   @Override
@@ -104,7 +105,7 @@ final class SignalingServer implements SocketHandler {
 
   @Override
   public Handled received(Socket socket, byte[] message) {
-    Session session = sessions.get(socket);
+    SignalingSession session = sessions.get(socket);
     try {
       Json data = Json.parse(message);
       if (data.isNull()) {
@@ -117,14 +118,14 @@ final class SignalingServer implements SocketHandler {
         throw INVALID_MESSAGE.because("Invalid message format");
       }
       return received(session, type, payload);
-    } catch (NotJson e) {
+    } catch (InvalidJson e) {
       return refuse(session, INTERNAL_ERROR.because("JSON Parse error: " + e.getMessage()));
     } catch (ErrorType.Refused refused) {
       return refuse(session, refused);
     }
   }
 
-  private Handled received(Session session, Json type, Json payload) {
+  private Handled received(SignalingSession session, Json type, Json payload) {
     String name = type.isText() ? type.text() : "";
     if (name.equals("ack") && session.receipts().areByWord()) {
       session.receipts().acknowledged(payload.members("ackId").get("ackId"));
@@ -142,7 +143,7 @@ final class SignalingServer implements SocketHandler {
     };
   }
 
-  private Future<Void> register(Session session, Json payload) {
+  private Future<Void> register(SignalingSession session, Json payload) {
     return registrations
         .register(session, payload)
         .compose(
@@ -151,15 +152,16 @@ final class SignalingServer implements SocketHandler {
                     client, () -> session.answer(ServerFrames.registered(client.id()))));
   }
 
-  private Future<Void> discover(Session session) {
+  private Future<Void> discover(SignalingSession session) {
     byte[] listed = clients.listed();
     session.socket().charge(listed.length / BYTES_A_CHARGE);
     session.answer(listed);
     return Future.succeededFuture();
   }
 
-  private Future<Void> tellKey(Session session, Json payload) {
-    String id = Names.target(payload.members("targetId").get("targetId"), "Missing target ID");
+  private Future<Void> tellKey(SignalingSession session, Json payload) {
+    String id =
+        ClientNames.target(payload.members("targetId").get("targetId"), "Missing target ID");
     Client client = clients.get(id);
     if (client != null) {
       session.answer(ServerFrames.publicKey(id, client.publicKey()));
@@ -169,20 +171,20 @@ final class SignalingServer implements SocketHandler {
       throw notFound(id);
     }
     session.socket().charge(COST_OF_DISK);
-    return mail.known(REALM, id)
+    return mail.value(REALM, id)
         .recover(
             failure -> Future.failedFuture(INTERNAL_ERROR.because("Failed to retrieve public key")))
         .map(known -> tellKept(session, id, known));
   }
 
-  private Void tellKept(Session session, String id, Optional<Bytes> known) {
+  private Void tellKept(SignalingSession session, String id, Optional<Bytes> known) {
     Bytes key = known.orElseThrow(() -> notFound(id));
     session.answer(ServerFrames.keptPublicKey(id, KnownClient.decode(key).publicKey()));
     return null;
   }
 
-  private Future<Void> challenge(Session session) {
-    Registrations.requireFirst(session);
+  private Future<Void> challenge(SignalingSession session) {
+    SignalingRegistration.requireFirst(session);
     byte[] challenge = new byte[CHALLENGE_BYTES];
     random.nextBytes(challenge);
     session.challenge(HexFormat.of().formatHex(challenge));
@@ -190,14 +192,14 @@ final class SignalingServer implements SocketHandler {
     return Future.succeededFuture();
   }
 
-  private Future<Void> tie(Session session, Json type, Json payload) {
+  private Future<Void> tie(SignalingSession session, Json type, Json payload) {
     if (bridge == null) {
       throw INVALID_MESSAGE.because("Unknown message type: " + type.shown());
     }
     return bridge.tie(session, payload);
   }
 
-  private Future<Void> ask(Session session) {
+  private Future<Void> ask(SignalingSession session) {
     if (session.id() == null) {
       throw REGISTRATION_REQUIRED.because("You must register before sending debug messages");
     }
@@ -205,12 +207,12 @@ final class SignalingServer implements SocketHandler {
     return Future.succeededFuture();
   }
 
-  private Handled refuse(Session session, ErrorType.Refused refused) {
+  private Handled refuse(SignalingSession session, ErrorType.Refused refused) {
     return inOrder(session, () -> Future.failedFuture(refused));
   }
 
-  /** Answers when the letters before it have been. */
-  private Handled inOrder(Session session, Supplier<Future<Void>> answer) {
+  /** Answers after the replies to earlier messages. */
+  private Handled inOrder(SignalingSession session, Supplier<Future<Void>> answer) {
     Future<Void> answered = session.turns.behind(answer);
     return Handled.when(
         session

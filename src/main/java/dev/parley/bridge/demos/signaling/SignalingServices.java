@@ -5,7 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 
 /**
- * What the signaling server needs of its node.
+ * The dependencies of the signaling server.
  *
  * @param options how to serve
  * @param addresses where the mail listens
@@ -15,7 +15,7 @@ import java.time.InstantSource;
  * @param dialogs writes what is bridged; null if nothing is
  */
 public record SignalingServices(
-    SignalingOptions options,
+    SignalingServerOptions options,
     Addresses addresses,
     String server,
     InstantSource clock,

@@ -11,13 +11,13 @@ import java.util.Base64;
 import java.util.Map;
 
 /**
- * What a client has signed (specification A.4).
+ * The signed proof of a registration (specification A.4).
  *
  * @param signature by the key over the message
  */
 record SignedProof(ProofAlgorithm algorithm, byte[] key, byte[] message, byte[] signature) {
 
-  /** How a message begins that answers a challenge. */
+  /** The prefix of a signed answer to a challenge. */
   private static final String CHALLENGE = "[\"im-register-v1\",";
 
   private static final int MAX_TEXT = 64 * 1024;
@@ -37,12 +37,12 @@ record SignedProof(ProofAlgorithm algorithm, byte[] key, byte[] message, byte[] 
         base64(members, "serializedSignedData"));
   }
 
-  /** Takes a while; see {@link ProofAlgorithm#verify}. */
+  /** Verifies the signature, which is slow; see {@link ProofAlgorithm#verify}. */
   boolean holds() {
     return algorithm.verify(key, message, signature);
   }
 
-  /** Whether it answers a challenge, the right one or not. */
+  /** Whether it answers any challenge. */
   boolean isForChallenge() {
     byte[] start = CHALLENGE.getBytes(StandardCharsets.US_ASCII);
     return message.length > start.length
@@ -75,7 +75,7 @@ record SignedProof(ProofAlgorithm algorithm, byte[] key, byte[] message, byte[] 
     return text.toString().getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Tells keys apart, those of different algorithms too. */
+  /** A hash of the algorithm and the key. */
   Bytes fingerprint() {
     return Bytes.of(sha256(joined(named(), key)));
   }

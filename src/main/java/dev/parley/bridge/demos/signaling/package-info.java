@@ -1,5 +1,5 @@
 /**
- * The Demos signaling server: people register under ids of their choice, find each other's keys and
- * pass messages on, now or when the other one is back.
+ * The Demos signaling server: clients register ids, find each other's keys and exchange messages,
+ * which are queued for offline recipients.
  */
 package dev.parley.bridge.demos.signaling;

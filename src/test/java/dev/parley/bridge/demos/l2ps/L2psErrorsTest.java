@@ -3,7 +3,7 @@ package dev.parley.bridge.demos.l2ps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bridge.demos.TestSocket;
-import dev.parley.bridge.demos.l2ps.L2psOptions.Network;
+import dev.parley.bridge.demos.l2ps.L2psServerOptions.Network;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

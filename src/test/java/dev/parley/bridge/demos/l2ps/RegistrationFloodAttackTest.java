@@ -40,7 +40,7 @@ class RegistrationFloodAttackTest {
 
   @Test
   void an_address_may_try_so_often_a_minute_over_all_its_connections() {
-    L2psOptions options = RunningServer.options().withRegistrationsPerMinute(30);
+    L2psServerOptions options = RunningServer.options().withRegistrationsPerMinute(30);
     try (RunningServer server = RunningServer.start(data, options)) {
       for (int i = 0; i < 30; i++) {
         try (Peer eve = Peer.connect(server, 3)) {

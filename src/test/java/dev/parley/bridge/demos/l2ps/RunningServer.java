@@ -1,15 +1,15 @@
 package dev.parley.bridge.demos.l2ps;
 
 import dev.parley.bridge.demos.SocketOptions;
-import dev.parley.bridge.demos.l2ps.L2psOptions.Network;
+import dev.parley.bridge.demos.l2ps.L2psServerOptions.Network;
 import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
 import dev.parley.node.BlockedLoops;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.PeerId;
-import dev.parley.store.Checkpoint.Signer;
+import dev.parley.protocol.NodeId;
 import dev.parley.store.Mail;
 import dev.parley.store.MailOptions;
+import dev.parley.store.SignedCheckpoint.Signer;
 import dev.parley.store.StoreOptions;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
@@ -25,19 +25,19 @@ final class RunningServer implements AutoCloseable {
   static final String NETWORK = "testnet_l2ps_001";
   static final long NOW = 1_795_264_333_018L;
 
-  private static final PeerId NODE =
-      PeerId.parse("16Uiu2HAmBdR6uoQ3FczAGMD6DqMqk2ZUWp2fpTQTFpqTKRdfwzTv");
+  private static final NodeId NODE =
+      NodeId.parse("16Uiu2HAmBdR6uoQ3FczAGMD6DqMqk2ZUWp2fpTQTFpqTKRdfwzTv");
 
   final AtomicLong now = new AtomicLong(NOW);
   private final Vertx vertx = Vertx.vertx(BlockedLoops.options());
   private final BlockedLoops loops = BlockedLoops.watch(vertx);
   private final Path data;
-  private final L2psOptions options;
+  private final L2psServerOptions options;
   private Mail mail;
   private L2psVerticle server;
   private String deployment;
 
-  private RunningServer(Path data, L2psOptions options) {
+  private RunningServer(Path data, L2psServerOptions options) {
     this.data = data;
     this.options = options;
     BusCodec.registerAll(vertx.eventBus());
@@ -47,16 +47,16 @@ final class RunningServer implements AutoCloseable {
     return start(data, options());
   }
 
-  static RunningServer start(Path data, L2psOptions options) {
+  static RunningServer start(Path data, L2psServerOptions options) {
     RunningServer server = new RunningServer(data, options);
     server.start();
     return server;
   }
 
   /** The defaults on a free port, with two networks and any number of registrations. */
-  static L2psOptions options() {
-    SocketOptions sockets = L2psOptions.DEFAULT.sockets().listenOn("127.0.0.1", 0);
-    return L2psOptions.DEFAULT
+  static L2psServerOptions options() {
+    SocketOptions sockets = L2psServerOptions.DEFAULT.sockets().listenOn("127.0.0.1", 0);
+    return L2psServerOptions.DEFAULT
         .withSockets(sockets)
         .withRegistrationsPerMinute(0)
         .withNetworks(List.of(new Network(NETWORK, Set.of()), new Network("other", Set.of())));

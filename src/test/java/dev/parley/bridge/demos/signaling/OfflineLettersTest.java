@@ -7,6 +7,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -138,7 +139,7 @@ class OfflineLettersTest {
 
   @Test
   void keys_of_who_is_away_are_not_told_if_that_is_set() {
-    SignalingOptions options = RunningSignaling.OPTIONS.withOfflineKeys(false);
+    SignalingServerOptions options = RunningSignaling.OPTIONS.withOfflineKeys(false);
     try (RunningSignaling server = RunningSignaling.start(data, options);
         TestClient alice = server.connect("alice")) {
       server.connect("bob").close();
@@ -151,6 +152,7 @@ class OfflineLettersTest {
   }
 
   @Test
+  @Tag("slow")
   void what_has_not_arrived_for_sure_is_delivered_again() {
     try (RunningSignaling server = RunningSignaling.start(data);
         TestClient alice = server.connect("alice")) {
@@ -177,6 +179,7 @@ class OfflineLettersTest {
   }
 
   @Test
+  @Tag("slow")
   void a_live_message_that_has_not_arrived_for_sure_waits() {
     try (RunningSignaling server = RunningSignaling.start(data);
         TestClient alice = server.connect("alice")) {

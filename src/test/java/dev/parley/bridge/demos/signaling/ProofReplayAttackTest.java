@@ -2,7 +2,7 @@ package dev.parley.bridge.demos.signaling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bridge.demos.signaling.SignalingOptions.RegisterMode;
+import dev.parley.bridge.demos.signaling.SignalingServerOptions.RegisterMode;
 import dev.parley.crypto.proof.ProofKey;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ class ProofReplayAttackTest {
 
   @Test
   void an_answer_to_a_challenge_is_good_on_its_connection_only() {
-    SignalingOptions options = RunningSignaling.OPTIONS.withRegisterMode(RegisterMode.STRICT);
+    SignalingServerOptions options = RunningSignaling.OPTIONS.withRegisterMode(RegisterMode.STRICT);
     try (RunningSignaling server = RunningSignaling.start(data, options);
         TestClient eve = server.connect()) {
       JsonObject seen;

@@ -2,7 +2,7 @@ package dev.parley.bridge.demos.signaling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bridge.demos.signaling.SignalingOptions.RegisterMode;
+import dev.parley.bridge.demos.signaling.SignalingServerOptions.RegisterMode;
 import dev.parley.crypto.proof.ProofAlgorithm;
 import dev.parley.crypto.proof.ProofKey;
 import dev.parley.crypto.proof.ProofKeys;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a registration must prove, in both modes (specification G). */
 class RegistrationRulesTest {
 
-  private static final SignalingOptions STRICT =
+  private static final SignalingServerOptions STRICT =
       RunningSignaling.OPTIONS.withRegisterMode(RegisterMode.STRICT);
 
   private static final ProofKey KEY = TestClient.keyOf("alice");

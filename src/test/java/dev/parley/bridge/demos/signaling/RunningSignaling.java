@@ -7,10 +7,10 @@ import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
 import dev.parley.node.BlockedLoops;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.PeerId;
-import dev.parley.store.Checkpoint.Signer;
+import dev.parley.protocol.NodeId;
 import dev.parley.store.Mail;
 import dev.parley.store.MailOptions;
+import dev.parley.store.SignedCheckpoint.Signer;
 import dev.parley.store.StoreOptions;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
@@ -20,22 +20,22 @@ import java.time.InstantSource;
 /** A signaling server with a mail on a real disk. */
 final class RunningSignaling implements AutoCloseable {
 
-  static final PeerId NODE = PeerId.parse("16Uiu2HAmG9wtyMGxaa9h7tQBJXvKBkL61stVuarXiiPg7pVjtwiW");
+  static final NodeId NODE = NodeId.parse("16Uiu2HAmG9wtyMGxaa9h7tQBJXvKBkL61stVuarXiiPg7pVjtwiW");
 
-  static final SignalingOptions OPTIONS =
-      SignalingOptions.DEFAULT.withSockets(
+  static final SignalingServerOptions OPTIONS =
+      SignalingServerOptions.DEFAULT.withSockets(
           new SocketOptions("127.0.0.1", 0, false, SocketLimits.DEFAULT));
 
   final Vertx vertx = Vertx.vertx(BlockedLoops.options());
   final SimpleMeterRegistry meters = new SimpleMeterRegistry();
   private final BlockedLoops loops = BlockedLoops.watch(vertx);
   private final MailOptions mailOptions;
-  private final SignalingOptions options;
+  private final SignalingServerOptions options;
   private Mail mail;
   private SignalingVerticle server;
   private String deployment;
 
-  private RunningSignaling(MailOptions mailOptions, SignalingOptions options) {
+  private RunningSignaling(MailOptions mailOptions, SignalingServerOptions options) {
     this.mailOptions = mailOptions;
     this.options = options;
     BusCodec.registerAll(vertx.eventBus());
@@ -46,16 +46,16 @@ final class RunningSignaling implements AutoCloseable {
     return start(data, OPTIONS);
   }
 
-  static RunningSignaling start(Path data, SignalingOptions options) {
+  static RunningSignaling start(Path data, SignalingServerOptions options) {
     Signer signer = new Signer(Bytes.of(new byte[] {1}), message -> new byte[] {2});
     return start(MailOptions.at(data, StoreOptions.at(data.resolve("db")), signer), options);
   }
 
-  static RunningSignaling start(MailOptions mail, SignalingOptions options) {
+  static RunningSignaling start(MailOptions mail, SignalingServerOptions options) {
     return new RunningSignaling(mail, options);
   }
 
-  static SignalingOptions limited(SocketLimits limits) {
+  static SignalingServerOptions limited(SocketLimits limits) {
     return OPTIONS.withSockets(OPTIONS.sockets().withLimits(limits));
   }
 

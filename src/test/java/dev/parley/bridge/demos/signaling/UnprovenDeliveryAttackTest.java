@@ -7,6 +7,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ class UnprovenDeliveryAttackTest {
   }
 
   @Test
+  @Tag("slow")
   void who_answers_no_ping_gets_a_few_messages_and_is_cut_off() {
     SocketLimits limits =
         SocketLimits.DEFAULT.withTimes(

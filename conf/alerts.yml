@@ -1,0 +1,105 @@
+# Alert rules for Prometheus, which prometheus.yml reads. What to do about each stands in the node's documentation, under
+# "Monitor a node".
+
+groups:
+  - name: parley
+    rules:
+      - alert: ParleyDown
+        expr: up{job="parley"} == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} does not answer."
+      - alert: ParleyNotWritable
+        expr: parley_store_writable == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} takes no messages: its disk is full or failing."
+      - alert: ParleyWarning
+        expr: parley_warnings > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} shows the warning {{ $labels.code }}."
+      - alert: ParleyDiskLow
+        expr: parley_store_disk_free < 4 * parley_store_disk_free_min and parley_store_disk_free > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The disk of {{ $labels.instance }} is nearly full."
+      - alert: ParleyDiskFilling
+        expr: predict_linear(parley_store_disk_free[6h], 7 * 86400) < parley_store_disk_free_min and parley_store_disk_free offset 6h > 0
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "The disk of {{ $labels.instance }} is full within a week."
+      - alert: ParleyInternalErrors
+        expr: increase(parley_http_refusals_total{code="internal"}[5m]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "Requests to {{ $labels.instance }} failed by a fault of the node. Please report it."
+      - alert: ParleyOverloaded
+        expr: increase(parley_http_refusals_total{code="overloaded"}[5m]) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} is too small, or its disk too slow."
+      - alert: ParleyMemoryShort
+        expr: parley_http_memory_waiting > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "Clients of {{ $labels.instance }} ask for more than the Java heap has room for."
+      - alert: ParleyWriterBehind
+        expr: parley_store_queued > 8192
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "The writer of {{ $labels.instance }} does not keep up."
+      - alert: ParleyEventLoopLate
+        expr: max without (loop) (parley_event_loop_delay_seconds) > 0.1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "The cores of {{ $labels.instance }} have too much to do."
+      - alert: ParleyAlone
+        expr: sum without (direction) (parley_network_peers) == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} has no peers. Remove this rule for a node that is meant to be alone."
+      - alert: ParleyDiffers
+        expr: max without (domain) (min without (peer) (parley_sync_equal_age_seconds)) > 300
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "No peer holds the same records as {{ $labels.instance }}."
+      - alert: ParleySilentPeers
+        expr: parley_network_silent_peers > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "A peer of {{ $labels.instance }} does not answer, though it was connected again."
+      - alert: ParleyCatchingUp
+        expr: parley_network_catching_up == 1
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} has fetched messages for an hour and is not done."
+      - alert: ParleyForgedRecords
+        expr: increase(parley_sync_records_total{outcome="refused"}[15m]) > 0
+        labels: { severity: info }
+        annotations:
+          summary: "A peer of {{ $labels.instance }} sends forged records. It is banned if it goes on."
+      - alert: ParleySlowCommits
+        expr: max without (quantile) (parley_store_commit_seconds{quantile="0.99"}) > 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Records wait for a second and more until {{ $labels.instance }} has stored them."
+      - alert: ParleyClock
+        expr: increase(parley_http_refusals_total{code="stale_timestamp"}[15m]) > 100
+        labels: { severity: warning }
+        annotations:
+          summary: "Many requests to {{ $labels.instance }} have a wrong time: look at its clock."

@@ -1,0 +1,50 @@
+package dev.parley.base;
+
+/** Input from outside that is not what it should be. Cheap to throw: it has no stack trace. */
+public final class Malformed extends RuntimeException {
+
+  private static final long serialVersionUID = 1;
+
+  private static final int MAX_LENGTH = 300;
+
+  private final String field;
+
+  public Malformed(String message) {
+    this(null, message);
+  }
+
+  /**
+   * Names the field at fault.
+   *
+   * @param reason what is wrong with the field, as the end of a sentence that begins with it
+   */
+  public Malformed(String field, String reason) {
+    super(printable(reason), null, false, false);
+    this.field = field;
+  }
+
+  /** A reason may quote the input, so it is cut and kept on one line: nobody can forge a log. */
+  private static String printable(String reason) {
+    String start = reason.length() > MAX_LENGTH ? reason.substring(0, MAX_LENGTH) : reason;
+    for (int i = 0; i < start.length(); i++) {
+      if (Character.isISOControl(start.charAt(i))) {
+        return start.replaceAll("[\\p{Cntrl}\\x{80}-\\x{9f}]", "?");
+      }
+    }
+    return start;
+  }
+
+  /** The field at fault, by its name in the protocol; null if the input has no fields. */
+  public String field() {
+    return field;
+  }
+
+  public String reason() {
+    return super.getMessage();
+  }
+
+  @Override
+  public String getMessage() {
+    return field == null ? reason() : field + " " + reason();
+  }
+}

@@ -1,0 +1,27 @@
+package dev.parley.base;
+
+/** One token bucket for each key. The key unused for longest is forgotten when there are many. */
+public final class TokenBuckets<K> {
+
+  private final int perSecond;
+  private final int burst;
+  private final BoundedMap<K, TokenBucket> buckets;
+
+  public TokenBuckets(int perSecond, int burst, int maxKeys) {
+    this.perSecond = perSecond;
+    this.burst = burst;
+    this.buckets = new BoundedMap<>(maxKeys);
+  }
+
+  /** Takes a token of the key's bucket if there is one; time is in milliseconds. */
+  public boolean tryTake(K key, long now) {
+    return buckets
+        .computeIfAbsent(key, absent -> new TokenBucket(perSecond, burst, now))
+        .tryTake(now);
+  }
+
+  /** Forgets full buckets, which are as good as new ones. */
+  public void sweep(long now) {
+    buckets.values().removeIf(bucket -> bucket.isFull(now));
+  }
+}

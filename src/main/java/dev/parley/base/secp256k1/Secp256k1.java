@@ -1,0 +1,78 @@
+package dev.parley.base.secp256k1;
+
+import java.util.Arrays;
+
+/**
+ * ECDSA over secp256k1. Implementations are stateless, safe for any thread, and agree bit for bit.
+ */
+public interface Secp256k1 {
+
+  /**
+   * The system property that chooses BouncyCastle when it is {@code true}: unpacking the native
+   * library takes longer than a few signatures.
+   */
+  String PORTABLE = "parley.secp256k1.portable";
+
+  int HASH_LENGTH = 32;
+  int PRIVATE_KEY_LENGTH = 32;
+  int POINT_LENGTH = 64;
+  int SIGNATURE_LENGTH = 64;
+
+  /**
+   * Signs deterministically (RFC 6979).
+   *
+   * @return {@code r[32] || s[32]}, s low
+   * @throws IllegalArgumentException if the private key is zero, or not below the order
+   */
+  byte[] sign(byte[] hash, byte[] privateKey);
+
+  /**
+   * Whether a key signed a hash.
+   *
+   * @param publicKey in its compressed form; false if it is no point of the curve
+   * @param signature r and s, both in range and s low
+   */
+  boolean verify(byte[] publicKey, byte[] hash, byte[] signature);
+
+  /**
+   * The public key that made a signature over a hash.
+   *
+   * @param signature begins with r and s
+   * @param recoveryId 0 or 1: the parity of the point that r is taken from
+   * @return x and y, 64 bytes without the leading 0x04, or null if no key can have made it
+   */
+  byte[] recover(byte[] hash, byte[] signature, int recoveryId);
+
+  /**
+   * The public key as x and y, 64 bytes without the leading 0x04.
+   *
+   * @throws IllegalArgumentException if the private key is zero, or not below the order
+   */
+  byte[] publicPoint(byte[] privateKey);
+
+  /** What does the work, for logs. */
+  String name();
+
+  /** The public key in its compressed form of 33 bytes. */
+  default byte[] publicKey(byte[] privateKey) {
+    byte[] point = publicPoint(privateKey);
+    byte[] compressed = new byte[1 + POINT_LENGTH / 2];
+    compressed[0] = (byte) (2 | point[POINT_LENGTH - 1] & 1);
+    System.arraycopy(point, 0, compressed, 1, POINT_LENGTH / 2);
+    return compressed;
+  }
+
+  /** Like {@link #sign}, followed by the recovery id, 0 or 1. */
+  default byte[] signRecoverable(byte[] hash, byte[] privateKey) {
+    byte[] signature = Arrays.copyOf(sign(hash, privateKey), SIGNATURE_LENGTH + 1);
+    // There are only two ids, so trying one tells which it is.
+    boolean zero = Arrays.equals(publicPoint(privateKey), recover(hash, signature, 0));
+    signature[SIGNATURE_LENGTH] = (byte) (zero ? 0 : 1);
+    return signature;
+  }
+
+  /** The fastest implementation that runs on this machine. */
+  static Secp256k1 load() {
+    return FastestSecp256k1.INSTANCE;
+  }
+}

@@ -1,0 +1,63 @@
+package dev.parley.bridge.demos.signaling;
+
+import dev.parley.base.Records;
+import dev.parley.bridge.demos.SocketLimits;
+import dev.parley.bridge.demos.SocketOptions;
+
+/**
+ * Options of the signaling server. Start from {@link #DEFAULT}.
+ *
+ * @param sockets where it listens, and what one client may take
+ * @param registerMode what a registration must prove, transitional
+ * @param offlineKeys whether the last public key of an id that is away is told to who asks for it,
+ *     true: without it the common client cannot write to who is away
+ * @param offlineLimit how many letters of one sender may wait for others, 100
+ * @param bridge whether ids may be tied to Parley addresses, which then get what comes for them
+ *     while they are away, off
+ */
+public record SignalingServerOptions(
+    SocketOptions sockets,
+    RegisterMode registerMode,
+    boolean offlineKeys,
+    int offlineLimit,
+    boolean bridge) {
+
+  /** What a registration must prove. */
+  public enum RegisterMode {
+    /**
+     * A chosen id needs a signature of the public key; an id that is a key needs a signature by
+     * that key.
+     */
+    TRANSITIONAL,
+    /** Only ids that are Ed25519 keys, with a signed answer to this server's challenge. */
+    STRICT
+  }
+
+  public static final SignalingServerOptions DEFAULT =
+      new SignalingServerOptions(
+          new SocketOptions("127.0.0.1", 3005, false, SocketLimits.DEFAULT),
+          RegisterMode.TRANSITIONAL,
+          true,
+          100,
+          false);
+
+  public SignalingServerOptions withSockets(SocketOptions sockets) {
+    return Records.with(this, "sockets", sockets);
+  }
+
+  public SignalingServerOptions withRegisterMode(RegisterMode registerMode) {
+    return Records.with(this, "registerMode", registerMode);
+  }
+
+  public SignalingServerOptions withOfflineKeys(boolean offlineKeys) {
+    return Records.with(this, "offlineKeys", offlineKeys);
+  }
+
+  public SignalingServerOptions withBridge(boolean bridge) {
+    return Records.with(this, "bridge", bridge);
+  }
+
+  boolean isStrict() {
+    return registerMode == RegisterMode.STRICT;
+  }
+}

@@ -1,0 +1,81 @@
+package dev.parley.bridge.direct;
+
+import dev.parley.bridge.direct.DirectOptions.Deadlines;
+
+/**
+ * Detects a peer that stops in the middle of a frame, and a dead Parley. It has no clock: callers
+ * pass the time in nanoseconds.
+ */
+final class IdleWatchdog {
+
+  /** How often to check within the shortest timeout. */
+  static final int LOOKS = 6;
+
+  private static final int SILENCES = 3;
+
+  /** What the caller must do. */
+  enum Sight {
+    NOTHING,
+    ASK,
+    STALLED,
+    SILENT
+  }
+
+  private final long frame;
+  private final long silence;
+  private boolean marked;
+  private boolean insideFrame;
+  private long frameSince;
+  private long heardAt;
+  private long askedAt;
+
+  IdleWatchdog(Deadlines deadlines, long now) {
+    frame = deadlines.frame().toNanos();
+    silence = deadlines.silence().toNanos();
+    heardAt = now;
+    askedAt = now;
+  }
+
+  /** Starts to watch for silence; false if it already does. */
+  boolean begin() {
+    boolean first = !marked;
+    marked = true;
+    return first;
+  }
+
+  void heard(long now) {
+    heardAt = now;
+  }
+
+  /**
+   * Reports the progress of reading.
+   *
+   * @param completed whether a frame was completed
+   * @param unfinished whether another frame is incomplete
+   */
+  void read(boolean completed, boolean unfinished, long now) {
+    if (unfinished && (completed || !insideFrame)) {
+      frameSince = now;
+    }
+    insideFrame = unfinished;
+  }
+
+  /**
+   * Checks the timeouts.
+   *
+   * @param listening whether this side is reading, so that silence is the other side's
+   */
+  Sight look(boolean listening, long now) {
+    if (insideFrame && now - frameSince > frame) {
+      return Sight.STALLED;
+    } else if (!marked || !listening) {
+      return Sight.NOTHING;
+    } else if (now - heardAt > silence) {
+      return Sight.SILENT;
+    } else if (now - heardAt > silence / SILENCES && now - askedAt > silence / SILENCES) {
+      askedAt = now;
+      return Sight.ASK;
+    }
+    return Sight.NOTHING;
+  }
+}

@@ -1,0 +1,18 @@
+package dev.parley.bus;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.SignedRecord;
+
+/**
+ * A change that concerns one user: a message, a membership op, a read position or an identity.
+ *
+ * @param cursor the position in the node's order of arrival, from which a stream can be resumed
+ * @param record what has arrived
+ * @param kind the kind of the chat; null for an identity
+ * @param peer the other user of the dialog that a read position is about, null otherwise
+ * @param standing of a membership op: what the receiver is after it, null for no member
+ */
+public record Event(
+    String cursor, SignedRecord record, ChatKind kind, Address peer, Role standing) {}

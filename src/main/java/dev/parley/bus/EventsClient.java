@@ -1,0 +1,58 @@
+package dev.parley.bus;
+
+import dev.parley.protocol.Address;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.Message;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+
+/** Client of the store's event feed, for many streams. For use on one context only. */
+public final class EventsClient {
+
+  /** A page is a few small writes for the client's socket, and little memory for the node. */
+  private static final int PAGE_BYTES = 64 * 1024;
+
+  private final Vertx vertx;
+  private final String feed;
+  private final String listener;
+
+  public EventsClient(Vertx vertx, Addresses addresses) {
+    this.vertx = vertx;
+    this.feed = addresses.events();
+    // Another one after each start: the feed must not take its streams for those of before.
+    this.listener = feed + "." + UUID.randomUUID();
+  }
+
+  /**
+   * Starts to listen, before the first stream.
+   *
+   * @param events takes live events, and what to run when they are written
+   */
+  public Future<Void> listen(BiConsumer<LiveEvents, Runnable> events) {
+    return vertx
+        .eventBus()
+        .<LiveEvents>consumer(
+            listener, message -> events.accept(message.body(), () -> message.reply(null)))
+        .completion();
+  }
+
+  /** See {@link EventQuery.Read}. */
+  public Future<EventPage> read(long stream, Address user, String after) {
+    return ask(new EventQuery.Read(listener, stream, user, after, PAGE_BYTES));
+  }
+
+  /** See {@link EventQuery.Close}. */
+  public void close(long stream) {
+    vertx.eventBus().send(feed, new EventQuery.Close(listener, stream));
+  }
+
+  /** See {@link EventQuery.Check}. */
+  public Future<EventQuery.Checked> check() {
+    return ask(new EventQuery.Check(listener));
+  }
+
+  private <T> Future<T> ask(EventQuery query) {
+    return vertx.eventBus().<T>request(feed, query).map(Message::body);
+  }
+}

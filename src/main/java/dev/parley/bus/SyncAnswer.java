@@ -1,0 +1,78 @@
+package dev.parley.bus;
+
+import dev.parley.protocol.Bytes;
+import java.util.List;
+
+/**
+ * The answers that sync works with: of the store to a {@link SyncQuery}, and of one node to the
+ * request of another. What the store finds is sent to the peer as it is.
+ */
+public sealed interface SyncAnswer {
+
+  /** Messages from before this time are deleted. */
+  record Cutoff(long cutoffMs) implements SyncAnswer {}
+
+  /** Roots and counts of the trees, one for each domain, and the node's cutoff. */
+  record Roots(List<Bytes> roots, List<Long> counts, long cutoffMs) implements SyncAnswer {
+
+    public Roots {
+      roots = List.copyOf(roots);
+      counts = List.copyOf(counts);
+    }
+  }
+
+  /** Hashes of tree nodes, concatenated. */
+  record Hashes(byte[] hashes) implements SyncAnswer {}
+
+  /**
+   * @param more whether the answer was cut and the rest must be asked for
+   */
+  record Items(List<byte[]> items, boolean more) implements SyncAnswer {
+
+    public Items {
+      items = List.copyOf(items);
+    }
+  }
+
+  /**
+   * @param records in their encoding
+   * @param more whether the answer was cut and the rest must be asked for
+   */
+  record Records(List<byte[]> records, boolean more) implements SyncAnswer {
+
+    public Records {
+      records = List.copyOf(records);
+    }
+  }
+
+  record Days(List<DayDigest> days) implements SyncAnswer {
+
+    public Days {
+      days = List.copyOf(days);
+    }
+  }
+
+  /** Short keys in the order of the records. */
+  record ShortKeys(long[] shortKeys) implements SyncAnswer {}
+
+  /**
+   * @param position hlc and key of the newest record, empty if there is none
+   */
+  record Newest(Bytes position) implements SyncAnswer {}
+
+  /**
+   * Sent to peers only, like the following ones.
+   *
+   * @param edgeMs records that are stamped later are not compared
+   */
+  record Hello(Bytes nonce, long cutoffMs, long edgeMs) implements SyncAnswer {}
+
+  /** Coded symbols of a sketch. */
+  record Sketch(byte[] symbols) implements SyncAnswer {}
+
+  /** What was done with pushed records. */
+  record Push(int stored, int known, int refused) implements SyncAnswer {}
+
+  /** The request was not understood or cannot be answered now. The stream stays usable. */
+  record Error(String code, String message) implements SyncAnswer {}
+}

@@ -1,0 +1,89 @@
+package dev.parley.cli;
+
+import dev.parley.client.ClientOptions;
+import dev.parley.client.LiveEvent.NewMessage;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.e2ee.DeviceStore;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.e2ee.ReadMessage;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Address;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.net.URI;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A client for commands, which wait for each answer. */
+final class BlockingClient implements AutoCloseable {
+
+  /** Null for a client that needs none. */
+  private final Vertx vertx;
+
+  private final ParleyClient client;
+  private final EncryptedClient encrypted;
+
+  private BlockingClient(Vertx vertx, ParleyClient client, DeviceStore store) {
+    this.vertx = vertx;
+    this.client = client;
+    this.encrypted = EncryptedClient.of(client, store);
+  }
+
+  /** A client without a user, for requests without a signature. */
+  static BlockingClient anonymous(URI node) {
+    return open(ClientOptions.of(node, SigningKey.random()), DeviceStore.inMemory());
+  }
+
+  static BlockingClient open(ClientOptions options, DeviceStore store) {
+    Vertx vertx = Await.vertx();
+    return new BlockingClient(vertx, ParleyClient.create(vertx, options), store);
+  }
+
+  /** For a command that asks a few things and ends. */
+  static BlockingClient blocking(ClientOptions options, DeviceStore store) {
+    return new BlockingClient(null, ParleyClient.blocking(options), store);
+  }
+
+  Vertx vertx() {
+    return vertx;
+  }
+
+  ParleyClient client() {
+    return client;
+  }
+
+  /** The same client with encryption. */
+  EncryptedClient encrypted() {
+    return encrypted;
+  }
+
+  /** Decrypts a message that an event has brought; empty if a stranger sent it to a group. */
+  Optional<ReadMessage> open(NewMessage arrived) {
+    return await(encrypted.open(arrived.chat(), List.of(arrived.message()))).stream().findFirst();
+  }
+
+  /** The names of users, of those who have one. */
+  Map<Address, String> names(Collection<Address> users) {
+    return await(encrypted.names(users));
+  }
+
+  /** The events after a cursor, or from now on if it is null. */
+  BlockingEvents events(String after) {
+    return new BlockingEvents(client.events(after));
+  }
+
+  <T> T await(Future<T> answer) {
+    return Await.await(answer);
+  }
+
+  @Override
+  public void close() {
+    await(client.close());
+    // Not composed with the line before: its future completes on an event loop that is closed here.
+    if (vertx != null) {
+      await(vertx.close());
+    }
+  }
+}

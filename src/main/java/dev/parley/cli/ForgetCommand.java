@@ -1,0 +1,44 @@
+package dev.parley.cli;
+
+import dev.parley.client.Recipient;
+import dev.parley.client.history.LocalHistory;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/** {@code parley chat forget}: deletes what this device has kept. */
+@Command(
+    name = "forget",
+    description = {
+      "Delete what this device has kept of a chat, or of all chats.",
+      "Nodes and the others in the chat keep theirs, and reading it again keeps it again."
+    })
+final class ForgetCommand implements Runnable {
+
+  /** One of the two. */
+  static final class What {
+
+    @Parameters(paramLabel = ChatCommand.RECIPIENT)
+    private Recipient with;
+
+    @Option(names = "--all", description = "All chats.")
+    private boolean all;
+  }
+
+  @ParentCommand private ChatCommand chat;
+
+  @ArgGroup(multiplicity = "1")
+  private What what;
+
+  @Override
+  public void run() {
+    LocalHistory history = chat.history();
+    if (what.all) {
+      history.forgetAll();
+    } else {
+      history.forget(what.with);
+    }
+  }
+}

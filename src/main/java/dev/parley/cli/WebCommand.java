@@ -1,0 +1,150 @@
+package dev.parley.cli;
+
+import dev.parley.client.UnreachableException;
+import dev.parley.http.LocalMachine;
+import dev.parley.http.WebClientVerticle;
+import dev.parley.http.pages.ClientFiles;
+import dev.parley.node.FailureText;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.lang.ProcessBuilder.Redirect;
+import java.net.BindException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code parley web}: the web client of this program, for a node that somebody else runs. */
+@Command(
+    name = "web",
+    description = {
+      "Talk in your browser through a node that somebody else runs.",
+      "The page comes from this program and not from the node, which therefore can't take your"
+          + " key."
+    })
+final class WebCommand implements Callable<Integer> {
+
+  /** Below the ports that systems give to outgoing connections. */
+  private static final int FIRST_PORT = 20_000;
+
+  private static final int PORTS = 10_000;
+
+  @Spec private CommandSpec spec;
+
+  @Option(
+      names = "--node",
+      paramLabel = "URL",
+      required = true,
+      description = "The node, such as https://chat.example.org.")
+  private URI node;
+
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      description = {
+        "The page's port on this machine, by default always the same for the same node.",
+        "On another port, your browser has neither your key nor your messages."
+      })
+  private Integer port;
+
+  @Option(names = "--no-open", description = "Print the page's address, and open no browser.")
+  private boolean staysClosed;
+
+  @Override
+  public Integer call() {
+    if (ClientFiles.paths().isEmpty()) {
+      throw new Failure("this program was built without the web client");
+    }
+    try {
+      // Never closed: it runs until the process is stopped.
+      BlockingClient link = BlockingClient.anonymous(node);
+      int chosen = port == null ? usualPort(node) : port;
+      announce(serve(link, new WebClientVerticle(node, chosen), chosen), link);
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+    }
+    return NodeCommand.RUNS_ON;
+  }
+
+  /** What a browser keeps belongs to the port, so the same node has the same one each time. */
+  static int usualPort(URI node) {
+    String authority = node.getRawAuthority().toLowerCase(Locale.ROOT);
+    return FIRST_PORT + Math.floorMod(authority.hashCode(), PORTS);
+  }
+
+  private static URI serve(BlockingClient link, WebClientVerticle client, int port) {
+    try {
+      link.await(link.vertx().deployVerticle(client));
+      return client.page();
+    } catch (RuntimeException e) {
+      String reason =
+          e.getCause() instanceof BindException
+              ? "it is in use; does `parley web` run for this node already?"
+              : FailureText.of(e);
+      throw new Failure("cannot serve the page on port " + port + ": " + reason, e);
+    }
+  }
+
+  private void announce(URI page, BlockingClient link) {
+    PrintWriter out = spec.commandLine().getOut();
+    out.println(page);
+    out.flush();
+    PrintWriter err = spec.commandLine().getErr();
+    if (!"https".equals(node.getScheme()) && !LocalMachine.isHost(node.getHost())) {
+      err.println(
+          "Without https, others on the way to the node see who writes to whom and read what is"
+              + " not end-to-end encrypted.");
+    }
+    try {
+      link.await(link.client().node());
+    } catch (UnreachableException e) {
+      // The page works without a node, and sends when there is one.
+      err.println(Printable.of(e.getMessage()));
+    }
+    err.println("Your messages come while this runs. Ctrl-C ends it.");
+    err.flush();
+    if (!staysClosed) {
+      open(page);
+    }
+  }
+
+  /** Opens the user's browser. Where that is not possible, the address stands in the terminal. */
+  private void open(URI page) {
+    List<String> opening = new ArrayList<>(browser());
+    if (opening.isEmpty()) {
+      return;
+    }
+    opening.add(page.toString());
+    try {
+      new ProcessBuilder(opening)
+          .redirectOutput(Redirect.DISCARD)
+          .redirectError(Redirect.DISCARD)
+          .start();
+    } catch (IOException e) {
+      // There is no such program.
+    }
+  }
+
+  private List<String> browser() {
+    String system = System.getProperty("os.name");
+    if (system.startsWith("Windows")) {
+      return List.of("rundll32", "url.dll,FileProtocolHandler");
+    }
+    if (system.startsWith("Mac")) {
+      return List.of("open");
+    }
+    Terminal terminal = Main.terminal(spec);
+    boolean hasDesktop =
+        Stream.of("DISPLAY", "WAYLAND_DISPLAY")
+            .anyMatch(name -> terminal.environment(name).isPresent());
+    // In a session of its own, or Ctrl-C would end the browser too.
+    return hasDesktop ? List.of("setsid", "xdg-open") : List.of();
+  }
+}

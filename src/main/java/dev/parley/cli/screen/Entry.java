@@ -1,0 +1,103 @@
+package dev.parley.cli.screen;
+
+import dev.parley.client.e2ee.Attachment;
+import dev.parley.client.e2ee.KeyRequest;
+import dev.parley.client.e2ee.Protection;
+import dev.parley.client.e2ee.ReadMessage;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Message;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.Comparator;
+
+/**
+ * A message in a conversation.
+ *
+ * @param hlc its place; messages on their way are behind all others
+ * @param id null on its way
+ * @param ts when its author signed it, in Unix milliseconds
+ * @param text as its author wrote it, with whatever characters
+ * @param remark how it is protected, if not as it should be; and why it was not sent
+ * @param file what it brings, or null
+ */
+record Entry(
+    long hlc, Hash id, long ts, Address author, String text, String remark, Attachment file)
+    implements Comparable<Entry> {
+
+  private static final long FIRST_ON_THE_WAY = Long.MAX_VALUE - Integer.MAX_VALUE;
+  private static final long LAST_TIME = 253_402_300_799_999L;
+  private static final Comparator<Entry> ORDER =
+      Comparator.comparingLong(Entry::hlc)
+          .thenComparing(Entry::id, Comparator.nullsFirst(Comparator.naturalOrder()));
+
+  static Entry of(ReadMessage read) {
+    Message message = read.message();
+    boolean isReadable = !(read.protection() instanceof Protection.Unreadable);
+    return new Entry(
+        read.record().hlc(),
+        read.record().key(),
+        message.signed().originTs(),
+        message.author(),
+        isReadable ? text(read) : "",
+        remark(read),
+        Attachment.of(message).orElse(null));
+  }
+
+  private static String text(ReadMessage read) {
+    Message message = read.message();
+    if (KeyRequest.of(read).isPresent()) {
+      return "[asks for the keys of earlier messages: /give]";
+    }
+    boolean isText = message.type() == 0 || !message.text().isEmpty();
+    return isText
+        ? message.text()
+        : "[type " + message.type() + ", " + message.control().length() + " bytes]";
+  }
+
+  private static String remark(ReadMessage read) {
+    if (read.protection() instanceof Protection.Unreadable unreadable) {
+      return unreadable.reason().toString();
+    } else if (read.protection() instanceof Protection.Encrypted encrypted) {
+      if (encrypted.toReplacedKey()) {
+        return "for a key that you have replaced";
+      }
+      return encrypted.outsiders().isEmpty()
+          ? ""
+          : "also readable for " + encrypted.outsiders().size() + " who were not in the group";
+    }
+    return read.message().kind() == ChatKind.CHANNEL ? "" : "not encrypted";
+  }
+
+  static Entry onTheWay(int number, long ts, Address author, String text, Attachment file) {
+    return new Entry(FIRST_ON_THE_WAY + number, null, ts, author, text, "", file);
+  }
+
+  /** The signed time, brought into range. */
+  ZonedDateTime time(ZoneId zone) {
+    return time(ts, zone);
+  }
+
+  static ZonedDateTime time(long ms, ZoneId zone) {
+    return Instant.ofEpochMilli(Math.max(0, Math.min(ms, LAST_TIME))).atZone(zone);
+  }
+
+  boolean waitsForKey() {
+    return remark.equals(Protection.Reason.WAITING.toString());
+  }
+
+  boolean isOnTheWay() {
+    return id == null;
+  }
+
+  Entry withRemark(String other) {
+    return new Entry(hlc, id, ts, author, text, other, file);
+  }
+
+  @Override
+  public int compareTo(Entry other) {
+    return ORDER.compare(this, other);
+  }
+}

@@ -1,0 +1,244 @@
+package dev.parley.cli.screen;
+
+import dev.parley.cli.screen.Chat.Place;
+import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.MemberPage;
+import dev.parley.client.MemberPage.Member;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.Recipient;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.e2ee.Protection;
+import dev.parley.client.e2ee.ReadMessage;
+import dev.parley.client.e2ee.ReadPage;
+import dev.parley.client.history.HistoryClient;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.InboxFilter;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Fetches what the screen shows, when it is needed. */
+final class Loader {
+
+  private static final int CONVERSATIONS = 200;
+  private static final int REQUESTS = 30;
+  private static final int MESSAGES = 100;
+  private static final int MEMBERS = 500;
+
+  /** As many as the client fetches at a time. */
+  private static final int NAMES = 8;
+
+  /** A comparison of nodes leaves out the newest records, which may still be on their way. */
+  private static final long NOT_COMPARED_MS = 10_000;
+
+  private final EncryptedClient client;
+  private final HistoryClient history;
+  private final ChatModel model;
+  private final Answers answers;
+  private final boolean marksRead;
+
+  /**
+   * @param marksRead whether others learn what the user has read
+   */
+  Loader(
+      EncryptedClient client,
+      HistoryClient history,
+      ChatModel model,
+      Answers answers,
+      boolean marksRead) {
+    this.client = client;
+    this.history = history;
+    this.model = model;
+    this.answers = answers;
+    this.marksRead = marksRead;
+  }
+
+  /** Lists the conversations again. */
+  void refresh() {
+    list(InboxFilter.ACCEPTED, CONVERSATIONS);
+    list(InboxFilter.REQUESTS, REQUESTS);
+  }
+
+  private void list(InboxFilter only, int limit) {
+    answers.use(
+        history.conversations(only, limit, null),
+        answer -> {
+          List<Conversation> lines = answer.page().conversations();
+          model.chats.update(lines);
+          learnNames(
+              lines.stream().filter(line -> line.peer() != null).map(Conversation::peer).toList());
+        });
+  }
+
+  /** Opens a conversation and counts it as read. */
+  void open(Chat chat) {
+    model.chats.open(chat);
+    chat.place = null;
+    chat.wanted = null;
+    chat.firstNew = chat.unread == 0 ? null : chat.firstNew;
+    if (chat.loaded) {
+      read(chat);
+    }
+    loadNewest(chat);
+    loadMembers(chat);
+  }
+
+  /** Asks who is in a group, and what it is called now. */
+  void loadMembers(Chat chat) {
+    if (chat.recipient instanceof Recipient.Group group) {
+      answers.use(
+          client.plain().groups().members(group.chat(), MEMBERS, null),
+          page -> members(chat, page));
+    }
+  }
+
+  private void members(Chat chat, MemberPage page) {
+    chat.kind = page.kind();
+    chat.title = page.title();
+    chat.members = page.members().stream().collect(Collectors.toMap(Member::address, Member::role));
+    learnNames(chat.members.keySet());
+  }
+
+  /** Loads the newest messages of a conversation, also after some may have been missed. */
+  void loadNewest(Chat chat) {
+    answers.use(
+        history.messages(chat.recipient, MessageFilter.latest(MESSAGES)),
+        answer -> {
+          ReadPage page = answer.page();
+          boolean isJoined =
+              page.messages().stream().anyMatch(read -> chat.entries.contains(Entry.of(read)));
+          if (!isJoined) {
+            chat.entries.removeIf(entry -> !entry.isOnTheWay());
+          }
+          if (!isJoined || !chat.loaded) {
+            chat.earlier = page.next();
+          }
+          chat.loaded = true;
+          chat.peerRead = page.page().peerRead();
+          add(chat, page);
+          if (chat == model.chats.open()) {
+            read(chat);
+          }
+          goOn(chat);
+        });
+  }
+
+  /** Goes to a message, and loads the history until there. */
+  void open(Chat chat, Entry message) {
+    open(chat);
+    chat.wanted = message;
+    goOn(chat);
+  }
+
+  private void goOn(Chat chat) {
+    if (chat.wanted == null || !chat.loaded) {
+      return;
+    }
+    Entry found = chat.entries.ceiling(chat.wanted);
+    boolean isBefore = chat.entries.lower(chat.wanted) != null;
+    if (chat.earlier == null || isBefore) {
+      chat.place = found == null ? null : new Place(found, 0);
+      chat.wanted = null;
+    } else {
+      loadEarlier(chat);
+    }
+  }
+
+  /** Loads the messages before those that are there. */
+  void loadEarlier(Chat chat) {
+    if (chat.earlier == null || chat.loading) {
+      return;
+    }
+    chat.loading = true;
+    answers.use(
+        history.messages(chat.recipient, MessageFilter.latest(MESSAGES).next(chat.earlier)),
+        answer -> {
+          chat.loading = false;
+          chat.earlier = answer.page().next();
+          add(chat, answer.page());
+          goOn(chat);
+        },
+        failure -> {
+          chat.loading = false;
+          model.notice = Answers.text(failure);
+        });
+  }
+
+  private void add(Chat chat, ReadPage page) {
+    List<ReadMessage> shown = page.messages().stream().filter(read -> !read.isSilent()).toList();
+    chat.add(shown.stream().map(Entry::of).toList());
+    shown.forEach(read -> chat.noteRequest(read, model.self));
+    if (chat.encrypted == null && !shown.isEmpty()) {
+      chat.encrypted = !(shown.get(0).protection() instanceof Protection.None);
+    }
+    learnNames(shown.stream().map(read -> read.message().author()).toList());
+    int rejected = page.page().rejected().size() + page.strangers().size();
+    if (rejected > 0) {
+      model.notice = rejected + " messages are not shown: their signature or author is wrong.";
+    }
+  }
+
+  /** Counts a conversation that is opened as read, and marks what is new in it. */
+  private void read(Chat chat) {
+    if (chat.unread > 0 || chat.firstNew == null) {
+      chat.firstNew = chat.firstAfter(chat.readUpTo, model.self);
+    }
+    readOn(chat);
+  }
+
+  /** Counts all that is there as read. */
+  void readOn(Chat chat) {
+    long before = chat.readUpTo;
+    chat.readUpTo = Math.max(before, chat.newest());
+    chat.unread = 0;
+    if (marksRead && chat.readUpTo > before) {
+      answers.use(client.plain().markRead(chat.recipient, chat.readUpTo), receipt -> {});
+    }
+  }
+
+  /** Asks for names that are not known yet, a few at a time. */
+  void learnNames(Collection<Address> users) {
+    List<Address> unknown =
+        new ArrayList<>(new TreeSet<>(users))
+            .stream().filter(user -> !model.names.isAsked(user)).toList();
+    if (unknown.isEmpty()) {
+      return;
+    }
+    List<Address> now = unknown.subList(0, Math.min(NAMES, unknown.size()));
+    answers.use(
+        client.names(now),
+        found -> {
+          model.names.learn(now, found);
+          learnNames(unknown);
+        },
+        failure -> {});
+  }
+
+  /** Asks which nodes have the same messages. */
+  void askStatus() {
+    long nowMs = client.plain().nowMs();
+    answers.use(
+        client.plain().status(),
+        status -> model.equalSince = equalSince(status, nowMs),
+        failure -> {});
+  }
+
+  private static List<Long> equalSince(JsonObject status, long nowMs) {
+    return objects(status.getJsonObject("network", new JsonObject()).getJsonArray("peers"))
+        .flatMap(peer -> objects(peer.getJsonArray("sync")))
+        .filter(domain -> "message".equals(domain.getString("domain")))
+        .map(domain -> domain.getLong("equal_ms_ago"))
+        .filter(ago -> ago != null)
+        .map(ago -> nowMs - ago - NOT_COMPARED_MS)
+        .toList();
+  }
+
+  private static Stream<JsonObject> objects(JsonArray array) {
+    return array == null ? Stream.empty() : array.stream().map(JsonObject.class::cast);
+  }
+}

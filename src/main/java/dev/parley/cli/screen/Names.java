@@ -1,0 +1,82 @@
+package dev.parley.cli.screen;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.client.Recipient;
+import dev.parley.protocol.Address;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** What users and conversations are called on the screen. */
+final class Names {
+
+  private static final int MAX_NAMES = 10_000;
+
+  private final Address self;
+
+  /** Names that users gave themselves; empty for those who did not. */
+  private final Map<Address, String> known = new BoundedMap<>(MAX_NAMES);
+
+  /** Who has a name that looks like somebody else's. */
+  private Set<Address> ambiguous = Set.of();
+
+  Names(Address self) {
+    this.self = self;
+  }
+
+  boolean isAsked(Address user) {
+    return known.containsKey(user);
+  }
+
+  void learn(Collection<Address> asked, Map<Address, String> found) {
+    asked.forEach(user -> known.put(user, Cells.visible(found.getOrDefault(user, ""))));
+    ambiguous =
+        known.entrySet().stream()
+            .filter(named -> !named.getValue().isEmpty())
+            .collect(Collectors.groupingBy(named -> Lookalike.of(named.getValue())))
+            .values()
+            .stream()
+            .filter(alike -> alike.size() > 1)
+            .flatMap(alike -> alike.stream().map(Map.Entry::getKey))
+            .collect(Collectors.toSet());
+  }
+
+  void forget(Address user) {
+    known.remove(user);
+  }
+
+  /**
+   * "You", the user's name, or a shortened address. Names that look alike have the end of the
+   * address.
+   */
+  String of(Address user) {
+    if (user.equals(self)) {
+      return "You";
+    }
+    String address = user.toString();
+    String name = known.getOrDefault(user, "");
+    if (name.isEmpty()) {
+      return shortened(address);
+    }
+    return ambiguous.contains(user) ? name + " …" + end(address) : name;
+  }
+
+  String of(Chat chat) {
+    if (chat.recipient instanceof Recipient.Peer peer) {
+      return peer.address().equals(self) ? "Notes to yourself" : of(peer.address());
+    }
+    if (chat.title.isBlank()) {
+      return shortened(chat.recipient.toString());
+    }
+    return (chat.isChannel() ? "# " : "") + Cells.visible(chat.title);
+  }
+
+  static String shortened(String id) {
+    return id.substring(0, 8) + '…' + end(id);
+  }
+
+  private static String end(String id) {
+    return id.substring(id.length() - 4);
+  }
+}

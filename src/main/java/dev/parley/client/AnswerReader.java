@@ -1,0 +1,228 @@
+package dev.parley.client;
+
+import dev.parley.base.Malformed;
+import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.ConversationPage.Preview;
+import dev.parley.client.MemberPage.Member;
+import dev.parley.client.MessagePage.Rejected;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Identity;
+import dev.parley.protocol.Ids;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.NodeId;
+import dev.parley.protocol.ReadMark;
+import dev.parley.protocol.ReadPosition;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.SignedRecord;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** Parses the node's responses. */
+final class AnswerReader {
+
+  private AnswerReader() {}
+
+  /** Applies a parser, and turns its failures into {@link UntrustedAnswerException}. */
+  static <T> T read(JsonObject json, Function<JsonObject, T> parser) {
+    try {
+      return parser.apply(json);
+    } catch (Malformed | IllegalArgumentException | ClassCastException | NullPointerException e) {
+      throw new UntrustedAnswerException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  static NodeInfo node(JsonObject json) {
+    Map<String, Long> limits = new HashMap<>();
+    for (Map.Entry<String, Object> limit : json.getJsonObject("limits", new JsonObject())) {
+      if (limit.getValue() instanceof Number number) {
+        limits.put(limit.getKey(), number.longValue());
+      }
+    }
+    return new NodeInfo(
+        NodeId.parse(RecordJsonReader.text(json, "peer_id")),
+        json.getJsonArray("addresses", new JsonArray()).stream().map(String.class::cast).toList(),
+        RecordJsonReader.text(json, "protocol"),
+        json.getString("version", ""),
+        limits);
+  }
+
+  static MessagePage messages(JsonObject json, Hash chat) {
+    List<Message> messages = new ArrayList<>();
+    List<Rejected> rejected = new ArrayList<>();
+    for (JsonObject item : objects(json, "messages")) {
+      try {
+        Message message = RecordJsonReader.readMessage(item);
+        if (!message.chat().equals(chat)) {
+          throw new Malformed("chat_id", "is another chat's");
+        }
+        messages.add(message);
+      } catch (Malformed | ClassCastException e) {
+        rejected.add(new Rejected(String.valueOf(item.getValue("msg_id")), e.getMessage()));
+      }
+    }
+    return new MessagePage(messages, rejected, json.getString("next"), read(json, "peer_read"));
+  }
+
+  static ConversationPage conversations(JsonObject json, Address self) {
+    return new ConversationPage(
+        objects(json, "conversations").stream().map(item -> conversation(item, self)).toList(),
+        json.getString("next"));
+  }
+
+  private static Conversation conversation(JsonObject json, Address self) {
+    Hash chat = RecordJsonReader.hash(json, "chat_id");
+    ChatKind kind = RecordJsonReader.kind(json);
+    Address peer = kind == ChatKind.DM ? Address.parse(RecordJsonReader.text(json, "peer")) : null;
+    if (peer != null && !chat.equals(Ids.dmChat(self, peer))) {
+      throw new Malformed("chat_id", "does not derive from the two users");
+    }
+    JsonObject last = json.getJsonObject("last");
+    return new Conversation(
+        chat,
+        kind,
+        peer,
+        json.getString("title", ""),
+        json.getBoolean("accepted", false),
+        last == null ? null : preview(last),
+        RecordJsonReader.number(json, "unread").intValue(),
+        json.getBoolean("unread_capped", false),
+        Hlc.parse(json.getString("read_position", "0"), "read_position"),
+        read(json, "peer_read"));
+  }
+
+  private static ReadPosition read(JsonObject json, String field) {
+    JsonObject read = json.getJsonObject(field);
+    return read == null
+        ? null
+        : new ReadPosition(
+            Hlc.parse(RecordJsonReader.text(read, "position"), "position"),
+            RecordJsonReader.number(read, "ts").longValue());
+  }
+
+  private static Preview preview(JsonObject json) {
+    return new Preview(
+        RecordJsonReader.hash(json, "msg_id"),
+        Address.parse(RecordJsonReader.text(json, "author")),
+        RecordJsonReader.number(json, "ts").longValue(),
+        Hlc.parse(RecordJsonReader.text(json, "hlc"), "hlc"),
+        RecordJsonReader.number(json, "msg_type").intValue(),
+        RecordJsonReader.text(json, "text"),
+        RecordJsonReader.control(json),
+        json.getBoolean("control_omitted", false));
+  }
+
+  static MemberPage members(JsonObject json, Hash chat) {
+    List<Member> members =
+        objects(json, "members").stream()
+            .map(
+                item ->
+                    new Member(
+                        Address.parse(RecordJsonReader.text(item, "address")),
+                        RecordJsonReader.constant(
+                            Role.class, RecordJsonReader.text(item, "role"), "role"),
+                        Hlc.parse(RecordJsonReader.text(item, "since"), "since"),
+                        Address.parse(RecordJsonReader.text(item, "added_by")),
+                        item.getInteger("rank", 0),
+                        read(item, "read")))
+            .toList();
+    return new MemberPage(
+        chat,
+        RecordJsonReader.kind(json),
+        json.getString("title", ""),
+        RecordJsonReader.hashes(json, "heads"),
+        members,
+        json.getString("next"));
+  }
+
+  static Identity identity(JsonObject json, Address user) {
+    Identity identity = RecordJsonReader.readIdentity(json);
+    if (!identity.author().equals(user)) {
+      throw new Malformed("address", "is another user's");
+    }
+    return identity;
+  }
+
+  /**
+   * Parses the response to a write.
+   *
+   * @param id the field with the record's id, null if there is none
+   */
+  static Receipt receipt(JsonObject json, String id, SignedRecord sent) {
+    if (id != null && !RecordJsonReader.hash(json, id).equals(sent.key())) {
+      throw new Malformed(id, "is not what was sent");
+    }
+    return new Receipt(
+        sent.key(),
+        chat(sent),
+        sent.signed().originTs(),
+        Hlc.parse(json.getString("hlc", "0"), "hlc"),
+        RecordJsonReader.text(json, "status"));
+  }
+
+  /** Parses the response to a batch of ops; the receipt is that of the first. */
+  static Receipt opReceipt(JsonObject json, List<MemberOp> sent) {
+    List<JsonObject> results = objects(json, "results");
+    if (results.size() != sent.size()) {
+      throw new Malformed("results", "must be one for each op");
+    }
+    for (JsonObject result : results) {
+      if (result.getString("status", "").equals("rejected")) {
+        String code = result.getString("code", "");
+        String reason = json.getString("detail", "the node rejected the op");
+        throw new ApiException(status(code), code, reason, List.of(), null);
+      }
+    }
+    return receipt(results.get(0), "op_id", sent.get(0));
+  }
+
+  /** A page of ops; a single one that does not verify makes the answer untrusted. */
+  record OpPage(List<MemberOp> ops, List<Hash> heads, String next) {}
+
+  static OpPage ops(JsonObject json, Hash chat) {
+    return new OpPage(
+        objects(json, "ops").stream().map(op -> RecordJsonReader.readOp(op, chat)).toList(),
+        RecordJsonReader.hashes(json, "heads"),
+        json.getString("next"));
+  }
+
+  /** The HTTP status for an error code: a response with several results has one status for all. */
+  private static int status(String code) {
+    return switch (code) {
+      case "bad_signature", "stale_timestamp", "unsupported_sig_version" -> 401;
+      case "not_member", "not_admin", "user_mismatch" -> 403;
+      case "not_found" -> 404;
+      case "exists", "stale_prev" -> 409;
+      case "overloaded", "unavailable" -> 503;
+      default -> 400;
+    };
+  }
+
+  private static Hash chat(SignedRecord record) {
+    if (record instanceof Message message) {
+      return message.chat();
+    } else if (record instanceof MemberOp op) {
+      return op.chat();
+    } else if (record instanceof ReadMark mark) {
+      return mark.chat();
+    }
+    return null;
+  }
+
+  static List<JsonObject> objects(JsonObject json, String field) {
+    JsonArray array = json.getJsonArray(field);
+    if (array == null) {
+      throw new Malformed(field, "is missing");
+    }
+    return IntStream.range(0, array.size()).mapToObj(array::getJsonObject).toList();
+  }
+}

@@ -1,0 +1,93 @@
+package dev.parley.client;
+
+import dev.parley.client.HttpTransport.Answer;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpClientResponse;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+/** Requests by the JDK's own HTTP client, one at a time, on the thread of the caller. */
+final class BlockingHttp implements HttpTransport.Http {
+
+  private final ClientOptions options;
+
+  BlockingHttp(ClientOptions options) {
+    this.options = options;
+  }
+
+  @Override
+  public Future<Answer> send(
+      URI node, String method, String path, Map<String, String> headers, byte[] body) {
+    return compute(() -> exchange(node, method, path, headers, body));
+  }
+
+  @Override
+  public Future<HttpClientResponse> open(URI node, String path, Map<String, String> headers) {
+    return Future.failedFuture(new UnsupportedOperationException("events need an event loop"));
+  }
+
+  private Answer exchange(
+      URI node, String method, String path, Map<String, String> headers, byte[] body)
+      throws IOException {
+    long deadline = System.nanoTime() + options.nodeTimeout().toNanos();
+    HttpURLConnection request =
+        (HttpURLConnection) node.resolve(path).toURL().openConnection(Proxy.NO_PROXY);
+    request.setInstanceFollowRedirects(false);
+    request.setConnectTimeout((int) options.connectTimeout().toMillis());
+    request.setReadTimeout((int) options.nodeTimeout().toMillis());
+    request.setRequestMethod(method);
+    request.setRequestProperty("Accept", "application/json");
+    headers.forEach(request::setRequestProperty);
+    if (body != null) {
+      // Not in streaming mode, where the JDK drops the body of an answer with status 401.
+      request.setDoOutput(true);
+      try (OutputStream out = request.getOutputStream()) {
+        out.write(body);
+      }
+    }
+    int status = request.getResponseCode();
+    try (InputStream in = status < 400 ? request.getInputStream() : request.getErrorStream()) {
+      byte[] answer = in == null ? new byte[0] : read(in, deadline);
+      return new Answer(status, request.getHeaderField("Date"), answer);
+    }
+  }
+
+  /** The JDK's timeout is for each read, and an answer that trickles in would have none. */
+  private byte[] read(InputStream in, long deadline) throws IOException {
+    ByteArrayOutputStream answer = new ByteArrayOutputStream();
+    byte[] chunk = new byte[16 * 1024];
+    for (int length = in.read(chunk); length >= 0; length = in.read(chunk)) {
+      if (answer.size() + length > HttpTransport.MAX_ANSWER_BYTES) {
+        throw new UntrustedAnswerException("it is endless");
+      }
+      answer.write(chunk, 0, length);
+      if (System.nanoTime() - deadline > 0) {
+        throw new SocketTimeoutException("it did not answer in time");
+      }
+    }
+    return answer.toByteArray();
+  }
+
+  @Override
+  public <T> Future<T> compute(Callable<T> work) {
+    try {
+      return Future.succeededFuture(work.call());
+    } catch (Exception e) {
+      return Future.failedFuture(e);
+    }
+  }
+
+  /** The JDK closes idle connections itself. */
+  @Override
+  public Future<Void> close() {
+    return Future.succeededFuture();
+  }
+}

@@ -1,0 +1,81 @@
+package dev.parley.client;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.internal.ContextInternal;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** An open stream of events from one node. It reads a chunk only when it is asked to. */
+final class EventConnection {
+
+  /** A node sends at least a comment every 15 seconds. */
+  private static final long MAX_SILENCE_SECONDS = 45;
+
+  private final ContextInternal context = ContextInternal.current();
+  private final HttpClientResponse response;
+  private final SignedRequests requests;
+  private final LiveEventReader reader;
+  private final SseParser parser = new SseParser();
+  private Promise<Buffer> chunk = context.promise();
+  private Throwable lost;
+  private volatile String cursor;
+
+  private EventConnection(HttpClientResponse response, SignedRequests requests) {
+    this.response = response;
+    this.requests = requests;
+    this.reader = new LiveEventReader(requests.address());
+    response.exceptionHandler(this::end);
+    response.endHandler(end -> end(new IOException("the node has ended the stream")));
+    response.handler(bytes -> chunk.tryComplete(bytes));
+  }
+
+  /**
+   * Opens a stream at one of the nodes.
+   *
+   * @param after the cursor to go on from, null to begin now
+   */
+  static Future<EventConnection> open(SignedRequests requests, int node, String after) {
+    return requests
+        .open(node, after == null ? "/events" : "/events?after=" + after)
+        .map(response -> new EventConnection(response, requests));
+  }
+
+  /** Returns the events that the next chunk completes, perhaps none. Fails at the end. */
+  Future<List<LiveEvent>> read() {
+    if (lost != null) {
+      return Future.failedFuture(lost);
+    }
+    chunk = context.promise();
+    response.fetch(1);
+    return chunk
+        .future()
+        .timeout(MAX_SILENCE_SECONDS, TimeUnit.SECONDS)
+        .compose(bytes -> requests.compute(() -> parse(bytes)));
+  }
+
+  /**
+   * Where the node is after all that was read, also without an event; null before it has said so.
+   */
+  String cursor() {
+    return cursor;
+  }
+
+  private List<LiveEvent> parse(Buffer bytes) {
+    List<LiveEvent> events = reader.read(parser.parse(bytes.getBytes()));
+    cursor = LiveEventReader.isCursor(parser.lastId()) ? parser.lastId() : null;
+    return events;
+  }
+
+  private void end(Throwable reason) {
+    lost = reason;
+    chunk.tryFail(reason);
+  }
+
+  Future<Void> close() {
+    return response.request().reset();
+  }
+}

@@ -1,0 +1,89 @@
+package dev.parley.client;
+
+import dev.parley.client.LiveEvent.Checkpoint;
+import dev.parley.client.LiveEvent.Interrupted;
+import dev.parley.client.LiveEvent.Ready;
+import dev.parley.client.LiveEvent.Resync;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Passes on what the program does not know yet, whichever node tells it. */
+final class EventFilter {
+
+  private static final long CHECKPOINT_MS = Duration.ofMinutes(5).toMillis();
+
+  /** What the program knows about the stream. */
+  private enum State {
+    CATCHING_UP,
+    /** Events are missing, and it does not know. */
+    BEHIND,
+    READY,
+    INTERRUPTED
+  }
+
+  private final Progress progress;
+  private State state = State.CATCHING_UP;
+
+  /** The last cursor that the program got, null for none. */
+  private String cursor;
+
+  private long toldMs;
+
+  EventFilter(Progress progress, String cursor) {
+    this.progress = progress;
+    this.cursor = cursor;
+  }
+
+  /** A node has begun to tell events, but cannot go on from where the program is. */
+  void begunAnew() {
+    state = cursor == null ? state : State.BEHIND;
+  }
+
+  boolean isReady() {
+    return state == State.READY;
+  }
+
+  /**
+   * Filters the next events of a node.
+   *
+   * @param reached the node's cursor after them, null if it has none
+   */
+  List<LiveEvent> pass(List<LiveEvent> events, String reached, long nowMs) {
+    List<LiveEvent> news = new ArrayList<>();
+    events.forEach(event -> pass(event, news));
+    boolean isQuiet = isReady() && news.isEmpty() && nowMs - toldMs > CHECKPOINT_MS;
+    if (isQuiet && reached != null && !reached.equals(cursor)) {
+      news.add(new Checkpoint(reached));
+    }
+    if (!news.isEmpty()) {
+      cursor = news.get(news.size() - 1).cursor();
+      toldMs = nowMs;
+    }
+    return news;
+  }
+
+  private void pass(LiveEvent event, List<LiveEvent> news) {
+    if (event instanceof Ready) {
+      if (state == State.BEHIND) {
+        news.add(new Resync(event.cursor(), "another_node"));
+      }
+      if (state != State.READY) {
+        news.add(event);
+      }
+      state = State.READY;
+    } else if (progress.isNew(event)) {
+      news.add(event);
+      state = event instanceof Resync ? State.CATCHING_UP : state;
+    }
+  }
+
+  /** Tells the program once that there is no connection. */
+  List<LiveEvent> interrupted(Throwable reason) {
+    if (state == State.INTERRUPTED) {
+      return List.of();
+    }
+    state = State.INTERRUPTED;
+    return List.of(new Interrupted(cursor, reason.getMessage()));
+  }
+}

@@ -1,0 +1,164 @@
+package dev.parley.client;
+
+import dev.parley.client.LiveEvent.Resync;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+
+/**
+ * Reads the events of one user, each once, from any node that answers. When a connection is lost,
+ * it connects again and goes on where it was. For use on one context.
+ */
+final class EventSource {
+
+  private final Vertx vertx;
+  private final SignedRequests requests;
+  private final Progress progress;
+  private final EventFilter filter;
+  private final OtherNodes others;
+  private final Backoff backoff = new Backoff();
+
+  /** The program's own cursor, until a node is found that understands it; null otherwise. */
+  private String given;
+
+  /** How many nodes may still understand it, beside the current one. */
+  private int unasked;
+
+  private int node;
+  private EventConnection connection;
+
+  /** Whether anything came by this connection. */
+  private boolean useful;
+
+  private boolean closed;
+
+  /**
+   * @param after the cursor of the last event that the program has handled, null to begin now
+   */
+  EventSource(Vertx vertx, SignedRequests requests, String after) {
+    this.vertx = vertx;
+    this.requests = requests;
+    this.progress = new Progress(requests.nodes());
+    this.filter = new EventFilter(progress, after);
+    this.others = new OtherNodes(requests, progress);
+    this.given = after;
+    this.unasked = requests.nodes() - 1;
+  }
+
+  /** Returns the next events, perhaps none. Fails if the nodes refuse the user for good. */
+  Future<List<LiveEvent>> next() {
+    closed = false;
+    if (connection == null) {
+      return pause().compose(rested -> connect(requests.nodes())).recover(this::notConnected);
+    }
+    EventConnection from = connection;
+    return from.read()
+        .map(events -> accept(events, from.cursor()))
+        .recover(reason -> Future.succeededFuture(lost(reason)));
+  }
+
+  private Future<Void> pause() {
+    long delay = backoff.delayMs();
+    return delay == 0 ? Future.succeededFuture() : vertx.timer(delay).mapEmpty();
+  }
+
+  /** Connects to the node that was used last or, if it does not answer, to the next. */
+  private Future<List<LiveEvent>> connect(int untried) {
+    if (closed) {
+      return Future.succeededFuture(List.of());
+    }
+    String after = given == null ? progress.cursor(node) : given;
+    return EventConnection.open(requests, node, after)
+        .map(opened -> connected(opened, after))
+        .recover(
+            failure -> {
+              node = nextNode();
+              return untried == 1
+                  ? Future.failedFuture(failure)
+                  : connect(untried - 1)
+                      .recover(next -> Future.failedFuture(isFinal(next) ? failure : next));
+            });
+  }
+
+  private List<LiveEvent> connected(EventConnection opened, String after) {
+    connection = opened;
+    useful = false;
+    backoff.connected();
+    if (after == null) {
+      filter.begunAnew();
+    }
+    if (closed) {
+      disconnect();
+    }
+    return List.of();
+  }
+
+  private Future<List<LiveEvent>> notConnected(Throwable failure) {
+    if (isFinal(failure)) {
+      return Future.failedFuture(failure);
+    }
+    backoff.failed();
+    return Future.succeededFuture(filter.interrupted(failure));
+  }
+
+  private static boolean isFinal(Throwable failure) {
+    return failure instanceof ApiException refusal && refusal.isFinal();
+  }
+
+  private List<LiveEvent> lost(Throwable reason) {
+    disconnect();
+    backoff.lost();
+    if (useful && !(reason instanceof UntrustedAnswerException)) {
+      return List.of();
+    }
+    node = nextNode();
+    return filter.interrupted(reason);
+  }
+
+  private int nextNode() {
+    return (node + 1) % requests.nodes();
+  }
+
+  private List<LiveEvent> accept(List<LiveEvent> events, String reached) {
+    if (!events.isEmpty() && given != null) {
+      if (unasked > 0 && isUnknown(events.get(0))) {
+        unasked--;
+        disconnect();
+        node = nextNode();
+        return List.of();
+      }
+      given = null;
+    }
+    if (reached != null) {
+      useful = true;
+      progress.reach(node, reached);
+    }
+    List<LiveEvent> news = filter.pass(events, reached, requests.nowMs());
+    if (filter.isReady()) {
+      others.renew(node);
+    }
+    return news;
+  }
+
+  private static boolean isUnknown(LiveEvent event) {
+    return event instanceof Resync resync && resync.reason().equals("unknown_cursor");
+  }
+
+  /** Whether the client was closed, so that nothing will come any more. */
+  boolean isEnded() {
+    return requests.isClosed();
+  }
+
+  /** Closes the connection; {@link #next} opens another. */
+  void close() {
+    closed = true;
+    disconnect();
+  }
+
+  private void disconnect() {
+    if (connection != null) {
+      connection.close();
+      connection = null;
+    }
+  }
+}

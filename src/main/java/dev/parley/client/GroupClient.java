@@ -1,0 +1,294 @@
+package dev.parley.client;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Ids;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Signed;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Makes, changes and reads groups and channels for one user. Each change names the newest ones that
+ * the node knows; if others came in between, it is signed again.
+ */
+public final class GroupClient {
+
+  /** The type of a message that says where a group went; its control is the new chat id. */
+  public static final int MOVED = 10;
+
+  private static final int CACHED = 4_096;
+  private static final int ATTEMPTS = 3;
+  private static final Set<String> STALE = Set.of("stale_prev", "stale_timestamp");
+  private static final int OPS_A_REQUEST = 100;
+  private static final int PAGE = 500;
+
+  /** More than honest groups have; a hostile node could go on without end. */
+  private static final int MAX_OPS = 500_000;
+
+  private final SignedRequests requests;
+  private final SecureRandom random = new SecureRandom();
+
+  /** What a group is never changes, and every send to it signs it. */
+  private final Map<Hash, ChatKind> kinds = Collections.synchronizedMap(new BoundedMap<>(CACHED));
+
+  /** The user's newest op in each group: no node can lead the user back behind it. */
+  private final Map<Hash, Hash> newest = Collections.synchronizedMap(new BoundedMap<>(CACHED));
+
+  /**
+   * The removal of an admin that takes back what it did, signed and not sent yet.
+   *
+   * @param before the group as it is
+   * @param after the group as it will be
+   */
+  public record Undo(MemberOp removal, GroupState before, GroupState after) {}
+
+  /**
+   * The ops of a group.
+   *
+   * @param heads as the node names them. If they are not those of {@link GroupState#of}, the node
+   *     withholds some ops.
+   */
+  public record History(List<MemberOp> ops, List<Hash> heads) {}
+
+  private interface Content {
+    MemberOp of(ChatKind kind, List<Hash> prev, Signed signed);
+  }
+
+  GroupClient(SignedRequests requests) {
+    this.requests = requests;
+  }
+
+  /** Makes a group or channel; the receipt names its chat. The user becomes its admin. */
+  public Future<Receipt> create(ChatKind kind, String title) {
+    return create(kind, title, Map.of());
+  }
+
+  /** The same with members from the beginning. */
+  public Future<Receipt> create(ChatKind kind, String title, Map<Address, Role> members) {
+    byte[] nonce = new byte[Limits.NONCE_BYTES];
+    random.nextBytes(nonce);
+    return create(kind, Bytes.of(nonce), title, members, ATTEMPTS);
+  }
+
+  private Future<Receipt> create(
+      ChatKind kind, Bytes nonce, String title, Map<Address, Role> members, int attempts) {
+    Hash chat = Ids.groupChat(requests.address(), kind, nonce);
+    kinds.put(chat, kind);
+    return new FoundingOps(requests)
+        .sign(signed -> MemberOp.create(kind, nonce, title, signed), members)
+        .compose(ops -> postAll(chat, ops, 0))
+        .recover(
+            failure ->
+                again(failure, attempts, () -> create(kind, nonce, title, members, attempts - 1)));
+  }
+
+  /** Sends ops that name each other in order; the receipt is that of the first. */
+  private Future<Receipt> postAll(Hash chat, List<MemberOp> ops, int from) {
+    int to = Math.min(ops.size(), from + OPS_A_REQUEST);
+    return post(chat, ops.subList(from, to), false)
+        .compose(
+            first ->
+                to == ops.size()
+                    ? Future.succeededFuture(first)
+                    : postAll(chat, ops, to).map(first));
+  }
+
+  /** Adds a member, or gives one another role. */
+  public Future<Receipt> add(Hash chat, Address target, Role role) {
+    return change(chat, op(chat, target, OpType.ADD, role, ""), ATTEMPTS);
+  }
+
+  public Future<Receipt> remove(Hash chat, Address target) {
+    return change(chat, op(chat, target, OpType.REMOVE, Role.MEMBER, ""), ATTEMPTS);
+  }
+
+  public Future<Receipt> setTitle(Hash chat, String title) {
+    return change(
+        chat, op(chat, requests.address(), OpType.SET_TITLE, Role.MEMBER, title), ATTEMPTS);
+  }
+
+  /** Removes the user from the group. */
+  public Future<Receipt> leave(Hash chat) {
+    return remove(chat, requests.address());
+  }
+
+  private static Content op(Hash chat, Address target, OpType type, Role role, String title) {
+    return (kind, prev, signed) ->
+        MemberOp.of(chat, target, type, role, kind, Bytes.EMPTY, title, prev, signed);
+  }
+
+  private Future<Receipt> change(Hash chat, Content content, int attempts) {
+    return sign(chat, content)
+        .compose(op -> post(chat, List.of(op), false))
+        .recover(failure -> again(failure, attempts, () -> change(chat, content, attempts - 1)));
+  }
+
+  /**
+   * Signs again what was refused, and so not stored: the group may have changed since the heads
+   * were read, and the time may have been wrong.
+   */
+  private static Future<Receipt> again(
+      Throwable failure, int attempts, Supplier<Future<Receipt>> next) {
+    boolean stale = failure instanceof ApiException refusal && STALE.contains(refusal.code());
+    return stale && attempts > 1 ? next.get() : Future.failedFuture(failure);
+  }
+
+  private Future<MemberOp> sign(Hash chat, Content content) {
+    return members(chat, 1, null)
+        .compose(
+            group -> {
+              List<Hash> prev = prev(group);
+              return requests.sign(signed -> content.of(group.kind(), prev, signed));
+            });
+  }
+
+  private List<Hash> prev(MemberPage group) {
+    Set<Hash> prev = new TreeSet<>(group.heads());
+    Hash own = newest.get(group.chat());
+    if (own != null && prev.size() < Limits.PREV_OPS) {
+      prev.add(own);
+    }
+    return List.copyOf(prev);
+  }
+
+  private Future<Receipt> post(Hash chat, List<MemberOp> ops, boolean undo) {
+    return requests
+        .post(
+            "/groups/" + chat + "/ops",
+            ops.get(0).key(),
+            author -> {
+              JsonArray signed = new JsonArray();
+              ops.forEach(op -> signed.add(RecordJsonReader.op(signedBy(author, op))));
+              JsonObject body = new JsonObject().put("ops", signed);
+              return undo ? body.put("undo", true) : body;
+            },
+            json -> AnswerReader.opReceipt(json, ops))
+        .onSuccess(first -> newest.put(chat, ops.get(ops.size() - 1).key()));
+  }
+
+  /** The same op with the same id, signed for the node that gets it. */
+  private static MemberOp signedBy(Author author, MemberOp op) {
+    return op.signed().origin().equals(author.node())
+        ? op
+        : author.record(op.signed().originTs(), op::signed);
+  }
+
+  /**
+   * A page of a group's members, as the node says.
+   *
+   * @param after the {@code next} of the page before, null for the first
+   */
+  public Future<MemberPage> members(Hash chat, int limit, String after) {
+    return requests
+        .get(
+            "/groups/" + chat + "/members" + SignedRequests.page(limit, after),
+            json -> AnswerReader.members(json, chat))
+        .onSuccess(page -> learn(chat, page.kind()));
+  }
+
+  /** All ops that decide who is in a group, each verified: {@link GroupState#of} resolves them. */
+  public Future<List<MemberOp>> ops(Hash chat) {
+    return history(chat).map(History::ops);
+  }
+
+  /** The same, with what the node says they lead to. */
+  public Future<History> history(Hash chat) {
+    return history(chat, new ArrayList<>(), null)
+        .onSuccess(
+            history ->
+                history.ops().stream()
+                    .filter(op -> op.type() == OpType.CREATE)
+                    .findFirst()
+                    .ifPresent(create -> kinds.put(chat, create.kind())));
+  }
+
+  private Future<History> history(Hash chat, List<MemberOp> read, String after) {
+    return requests
+        .get(
+            "/groups/" + chat + "/ops" + SignedRequests.page(PAGE, after),
+            json -> AnswerReader.ops(json, chat))
+        .compose(
+            page -> {
+              read.addAll(page.ops());
+              if (read.size() > MAX_OPS) {
+                throw new UntrustedAnswerException("it has no end of ops");
+              }
+              return page.next() == null
+                  ? Future.succeededFuture(new History(read, page.heads()))
+                  : history(chat, read, page.next());
+            });
+  }
+
+  /**
+   * Prepares the removal of an admin together with all that it did: whom it threw out is in again,
+   * whom it added is not. What others did stays.
+   */
+  public Future<Undo> prepareUndo(Hash chat, Address admin) {
+    return ops(chat).compose(ops -> new UndoPlan(requests, admin, ops).sign());
+  }
+
+  /** Does what was prepared. */
+  public Future<Receipt> send(Undo undo) {
+    return post(undo.removal().chat(), List.of(undo.removal()), true);
+  }
+
+  /**
+   * Founds a group again with the same title, people and roles, as its own creator. That is the
+   * only way to get rid of a creator whose key was stolen.
+   *
+   * @param without who does not come along
+   */
+  public Future<Receipt> renew(Hash chat, Set<Address> without) {
+    return ops(chat)
+        .compose(
+            ops -> {
+              GroupState state = GroupState.of(ops);
+              Map<Address, Role> members =
+                  state.users().entrySet().stream()
+                      .filter(user -> user.getValue().isMember())
+                      .filter(user -> !user.getKey().equals(requests.address()))
+                      .filter(user -> !without.contains(user.getKey()))
+                      .collect(Collectors.toMap(Map.Entry::getKey, user -> user.getValue().role()));
+              return create(state.group().kind(), state.group().title(), members);
+            });
+  }
+
+  /** Where a message says that its group went, empty if it says nothing of that. */
+  public static Optional<Hash> movedTo(Message message) {
+    boolean moved = message.type() == MOVED && message.control().length() == Hash.LENGTH;
+    return moved ? Optional.of(Hash.of(message.control().toArray())) : Optional.empty();
+  }
+
+  /** Whether a chat is a group or a channel. */
+  Future<ChatKind> kindOf(Hash chat) {
+    ChatKind kind = kinds.get(chat);
+    return kind != null
+        ? Future.succeededFuture(kind)
+        : members(chat, 1, null).map(MemberPage::kind);
+  }
+
+  /** Notes what the node says. What the ops of a group prove is not replaced by it. */
+  void learn(Hash chat, ChatKind kind) {
+    kinds.putIfAbsent(chat, kind);
+  }
+}

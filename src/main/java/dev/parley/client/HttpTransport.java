@@ -1,0 +1,177 @@
+package dev.parley.client;
+
+import dev.parley.client.ApiException.FieldError;
+import dev.parley.protocol.Signed;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.jackson.JacksonCodec;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+
+/** Sends HTTP requests with signature headers, and returns the JSON of the responses. */
+final class HttpTransport {
+
+  /** About 500 messages of the largest size. */
+  static final int MAX_ANSWER_BYTES = 128 * 1024 * 1024;
+
+  private static final String EVENTS = "text/event-stream";
+
+  /** Vert.x's default codec starts with the whole of Jackson, which no command needs. */
+  static final JacksonCodec JSON = new JacksonCodec();
+
+  /** Sends requests, and runs work that would block an event loop. */
+  interface Http {
+    Future<Answer> send(
+        URI node, String method, String path, Map<String, String> headers, byte[] body);
+
+    /** Sends a GET whose response has no end; it is paused. */
+    Future<HttpClientResponse> open(URI node, String path, Map<String, String> headers);
+
+    <T> Future<T> compute(Callable<T> work);
+
+    Future<Void> close();
+  }
+
+  /**
+   * A response of the node.
+   *
+   * @param date the header, null if there was none
+   */
+  record Answer(int status, String date, byte[] body) {}
+
+  private final Http http;
+  private final ClientOptions options;
+
+  HttpTransport(Http http, ClientOptions options) {
+    this.http = http;
+    this.options = options;
+  }
+
+  /**
+   * Sends a request to a node.
+   *
+   * @param signed the values of the signature headers, null for none
+   * @param body null for none
+   */
+  Future<JsonObject> send(
+      URI node, String method, String pathAndQuery, Signed signed, byte[] body) {
+    return http.send(node, method, pathAndQuery, headers(signed, body), body)
+        .recover(failure -> unreachable(node, failure))
+        .map(this::interpret);
+  }
+
+  /** Opens a stream of events; the response is paused. */
+  Future<HttpClientResponse> open(URI node, String pathAndQuery, Signed signed) {
+    Map<String, String> headers = headers(signed, null);
+    headers.put("Accept", EVENTS);
+    return http.open(node, pathAndQuery, headers)
+        .compose(
+            response ->
+                isStream(response)
+                    ? Future.succeededFuture(response)
+                    : VertxHttp.collect(response)
+                        .timeout(options.nodeTimeout().toMillis(), TimeUnit.MILLISECONDS)
+                        .eventually(() -> response.request().reset())
+                        .map(this::notStream))
+        .recover(failure -> unreachable(node, failure));
+  }
+
+  private static boolean isStream(HttpClientResponse response) {
+    String type = response.getHeader("Content-Type");
+    return response.statusCode() == 200 && type != null && type.startsWith(EVENTS);
+  }
+
+  private HttpClientResponse notStream(Answer answer) {
+    interpret(answer);
+    throw new UntrustedAnswerException("it is not a stream of events");
+  }
+
+  private static <T> Future<T> unreachable(URI node, Throwable failure) {
+    boolean answered =
+        failure instanceof UntrustedAnswerException || failure instanceof ApiException;
+    return Future.failedFuture(answered ? failure : new UnreachableException(node, failure));
+  }
+
+  <T> Future<T> compute(Callable<T> work) {
+    return http.compute(work);
+  }
+
+  Future<Void> close() {
+    return http.close();
+  }
+
+  private static Map<String, String> headers(Signed signed, byte[] body) {
+    Map<String, String> headers = new LinkedHashMap<>();
+    if (signed != null) {
+      headers.put("X-User", signed.author().toString());
+      headers.put("X-Ts", Long.toString(signed.originTs()));
+      headers.put("X-Node", signed.origin().toString());
+      headers.put("X-Sig", signed.signature().toHex());
+      headers.put("X-Sig-Version", Integer.toString(signed.version()));
+    }
+    if (body != null) {
+      headers.put("Content-Type", "application/json");
+    }
+    return headers;
+  }
+
+  private JsonObject interpret(Answer answer) {
+    boolean success = answer.status() / 100 == 2;
+    JsonObject json;
+    try {
+      json = (JsonObject) JSON.fromString(new String(answer.body(), StandardCharsets.UTF_8));
+    } catch (DecodeException | ClassCastException e) {
+      if (success) {
+        throw new UntrustedAnswerException("it is not JSON");
+      }
+      json = new JsonObject();
+    }
+    // A batch of refused ops has the status of an error, but also results.
+    if (success || json.containsKey("results")) {
+      return json;
+    }
+    throw error(answer, json);
+  }
+
+  private ApiException error(Answer answer, JsonObject problem) {
+    try {
+      List<FieldError> errors =
+          problem.containsKey("errors")
+              ? AnswerReader.objects(problem, "errors").stream()
+                  .map(e -> new FieldError(e.getString("field", ""), e.getString("message", "")))
+                  .toList()
+              : List.of();
+      String code = problem.getString("code", "");
+      String detail = problem.getString("detail", problem.getString("title", ""));
+      Duration skew = code.equals("stale_timestamp") ? skew(answer.date()) : null;
+      return new ApiException(answer.status(), code, detail, errors, skew);
+    } catch (ClassCastException e) {
+      return new ApiException(answer.status(), "", "", List.of(), null);
+    }
+  }
+
+  private Duration skew(String date) {
+    if (date == null) {
+      return null;
+    }
+    try {
+      Instant nodeTime =
+          ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant();
+      return Duration.between(options.clock().instant(), nodeTime);
+    } catch (DateTimeParseException e) {
+      return null;
+    }
+  }
+}

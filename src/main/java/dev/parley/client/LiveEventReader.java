@@ -1,0 +1,114 @@
+package dev.parley.client;
+
+import dev.parley.base.Malformed;
+import dev.parley.client.LiveEvent.GroupChange;
+import dev.parley.client.LiveEvent.NewIdentity;
+import dev.parley.client.LiveEvent.NewMessage;
+import dev.parley.client.LiveEvent.ReadPosition;
+import dev.parley.client.LiveEvent.Ready;
+import dev.parley.client.LiveEvent.Rejected;
+import dev.parley.client.LiveEvent.Resync;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.Role;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/** Converts events of a node for one user, and verifies the records in them. */
+final class LiveEventReader {
+
+  private static final Pattern CURSOR = Pattern.compile("[A-Za-z0-9._-]{1,64}");
+
+  private final Address self;
+
+  LiveEventReader(Address self) {
+    this.self = self;
+  }
+
+  /** Whether a node may have made this cursor, so that it can be part of a query. */
+  static boolean isCursor(String text) {
+    return CURSOR.matcher(text).matches();
+  }
+
+  /** Leaves out events of unknown types. */
+  List<LiveEvent> read(List<SseParser.Event> events) {
+    return events.stream().map(this::read).filter(Objects::nonNull).toList();
+  }
+
+  private LiveEvent read(SseParser.Event event) {
+    try {
+      JsonObject data = (JsonObject) HttpTransport.JSON.fromString(event.data());
+      return switch (event.type()) {
+        case "message" -> message(cursor(event), RecordJsonReader.readMessage(data));
+        case "member" -> groupChange(cursor(event), data);
+        case "read" -> readPosition(cursor(event), data);
+        case "identity" -> new NewIdentity(cursor(event), RecordJsonReader.readIdentity(data));
+        case "ready" -> new Ready(cursor(event));
+        case "resync" -> new Resync(cursor(event), data.getString("reason", ""));
+        default -> null;
+      };
+    } catch (Malformed
+        | IllegalArgumentException
+        | ClassCastException
+        | NullPointerException
+        | DecodeException e) {
+      return new Rejected(cursor(event), event.type(), String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static String cursor(SseParser.Event event) {
+    if (!isCursor(event.id())) {
+      throw new UntrustedAnswerException("an event has no valid id");
+    }
+    return event.id();
+  }
+
+  private NewMessage message(String cursor, Message message) {
+    Recipient chat =
+        message.kind() == ChatKind.DM
+            ? partner(message.author(), message.peer())
+            : new Recipient.Group(message.chat());
+    return new NewMessage(cursor, chat, message.author().equals(self), message);
+  }
+
+  /**
+   * With whom this user has a dialog.
+   *
+   * @param peer with whom the author has it
+   */
+  private Recipient partner(Address author, Address peer) {
+    if (!author.equals(self) && !peer.equals(self)) {
+      throw new Malformed("chat_id", "is that of others");
+    }
+    return new Recipient.Peer(author.equals(self) ? peer : author);
+  }
+
+  private static GroupChange groupChange(String cursor, JsonObject data) {
+    MemberOp op = RecordJsonReader.readOp(data, RecordJsonReader.hash(data, "chat_id"));
+    String standing = data.getString("standing");
+    Role role =
+        standing == null ? null : RecordJsonReader.constant(Role.class, standing, "standing");
+    return new GroupChange(cursor, op, role);
+  }
+
+  private ReadPosition readPosition(String cursor, JsonObject data) {
+    Hash id = RecordJsonReader.hash(data, "chat_id");
+    Address reader = Address.parse(RecordJsonReader.text(data, "author"));
+    Recipient chat =
+        RecordJsonReader.kind(data) == ChatKind.DM
+            ? partner(reader, Address.parse(RecordJsonReader.text(data, "peer")))
+            : new Recipient.Group(id);
+    if (!chat.chat(self).equals(id)) {
+      throw new Malformed("chat_id", "does not derive from the two users");
+    }
+    long position = Hlc.parse(RecordJsonReader.text(data, "position"), "position");
+    return new ReadPosition(cursor, chat, reader, position);
+  }
+}

@@ -1,0 +1,119 @@
+package dev.parley.client;
+
+import dev.parley.client.HttpTransport.Answer;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
+import java.net.URI;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+
+/** Requests by Vert.x, many at once. */
+final class VertxHttp implements HttpTransport.Http {
+
+  private static final int MAX_CONNECTIONS = 4;
+  private static final int MAX_WAITING = 4_096;
+  private static final int MAX_STREAMS = 64;
+
+  private final Vertx vertx;
+  private final HttpClient http;
+
+  /** Apart from the others, since a stream keeps its connection for itself. */
+  private final HttpClient streams;
+
+  private final ClientOptions options;
+
+  VertxHttp(Vertx vertx, ClientOptions options) {
+    this.vertx = vertx;
+    this.options = options;
+    HttpClientOptions settings =
+        new HttpClientOptions()
+            .setConnectTimeout((int) options.connectTimeout().toMillis())
+            .setTcpNoDelay(true);
+    PoolOptions pool =
+        new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS).setMaxWaitQueueSize(MAX_WAITING);
+    http = vertx.createHttpClient(settings, pool);
+    streams = vertx.createHttpClient(settings, new PoolOptions().setHttp1MaxSize(MAX_STREAMS));
+  }
+
+  @Override
+  public Future<Answer> send(
+      URI node, String method, String path, Map<String, String> headers, byte[] body) {
+    long timeout = options.nodeTimeout().toMillis();
+    return http.request(target(node, method, path).setIdleTimeout(timeout))
+        .compose(request -> send(request, headers, body).compose(VertxHttp::collect))
+        .timeout(timeout, TimeUnit.MILLISECONDS);
+  }
+
+  @Override
+  public Future<HttpClientResponse> open(URI node, String path, Map<String, String> headers) {
+    long timeout = options.nodeTimeout().toMillis();
+    RequestOptions target = target(node, "GET", path);
+    target.setConnectTimeout(timeout);
+    return streams
+        .request(target)
+        .compose(
+            request ->
+                send(request, headers, null)
+                    .map(HttpClientResponse::pause)
+                    .timeout(timeout, TimeUnit.MILLISECONDS)
+                    .onFailure(failure -> request.reset()));
+  }
+
+  private static RequestOptions target(URI node, String method, String path) {
+    boolean https = "https".equals(node.getScheme());
+    int port = node.getPort();
+    return new RequestOptions()
+        .setMethod(HttpMethod.valueOf(method))
+        .setSsl(https)
+        .setHost(node.getHost())
+        .setPort(port >= 0 ? port : https ? 443 : 80)
+        .setURI(path);
+  }
+
+  private static Future<HttpClientResponse> send(
+      HttpClientRequest request, Map<String, String> headers, byte[] body) {
+    headers.forEach(request::putHeader);
+    return body == null ? request.send() : request.send(Buffer.buffer(body));
+  }
+
+  static Future<Answer> collect(HttpClientResponse response) {
+    Promise<Answer> answer = Promise.promise();
+    Buffer body = Buffer.buffer();
+    response.exceptionHandler(answer::tryFail);
+    response.handler(
+        chunk -> {
+          if (body.length() + chunk.length() > HttpTransport.MAX_ANSWER_BYTES) {
+            answer.tryFail(new UntrustedAnswerException("it is endless"));
+            response.request().reset();
+          } else {
+            body.appendBuffer(chunk);
+          }
+        });
+    response.endHandler(
+        end ->
+            answer.tryComplete(
+                new Answer(response.statusCode(), response.getHeader("Date"), body.getBytes())));
+    response.resume();
+    return answer.future();
+  }
+
+  @Override
+  public <T> Future<T> compute(Callable<T> work) {
+    return vertx.executeBlocking(work, false);
+  }
+
+  @Override
+  public Future<Void> close() {
+    return http.close().eventually(streams::close);
+  }
+}

@@ -1,0 +1,66 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.client.IdentityBlob;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Identity;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * What a device knows of a user.
+ *
+ * @param blob of the newest identity that it has seen, empty if it has seen none
+ * @param ts the signed time of that identity. An older one never replaces it, whoever shows it.
+ * @param checkedMs when a node was asked for it last, 0 if never
+ * @param hasKey whether that identity has a key to which others can encrypt
+ * @param hadKey whether any identity of the user that it has seen had one
+ * @param plainAllowed whether this device's user agreed to write to him without encryption
+ */
+record Contact(
+    Bytes blob, long ts, long checkedMs, boolean hasKey, boolean hadKey, boolean plainAllowed) {
+
+  static final Contact UNKNOWN = new Contact(Bytes.EMPTY, 0, 0, false, false, false);
+
+  private static final long FRESH_MS = Duration.ofDays(1).toMillis();
+  private static final long FRESH_NAME_MS = Duration.ofDays(7).toMillis();
+
+  /** How far an identity may be in the future, since clocks differ. */
+  private static final long AHEAD_MS = Duration.ofMinutes(1).toMillis();
+
+  /** The identity with a key to which others can encrypt; empty if there is none. */
+  Optional<IdentityBlob> key() {
+    return hasKey ? IdentityBlob.parse(blob) : Optional.empty();
+  }
+
+  boolean isFresh(long nowMs) {
+    return Math.abs(nowMs - checkedMs) < FRESH_MS;
+  }
+
+  /** Whether the name is as good as new: people change it less often than their keys. */
+  boolean hasFreshName(long nowMs) {
+    return Math.abs(nowMs - checkedMs) < FRESH_NAME_MS;
+  }
+
+  Contact learn(Identity identity, long nowMs) {
+    boolean counts =
+        identity.signed().originTs() > ts && identity.signed().originTs() <= nowMs + AHEAD_MS;
+    return counts ? learn(identity.blob(), identity.signed().originTs()) : this;
+  }
+
+  /** Replaces the identity by a newer one. */
+  Contact learn(Bytes newBlob, long newTs) {
+    boolean isUsable =
+        IdentityBlob.parse(newBlob)
+            .filter(identity -> identity.epoch() > 0 && InboxKey.isUsable(identity.key()))
+            .isPresent();
+    return new Contact(newBlob, newTs, checkedMs, isUsable, hadKey || isUsable, plainAllowed);
+  }
+
+  Contact checked(long nowMs) {
+    return new Contact(blob, ts, nowMs, hasKey, hadKey, plainAllowed);
+  }
+
+  Contact allowPlain() {
+    return new Contact(blob, ts, checkedMs, hasKey, hadKey, true);
+  }
+}

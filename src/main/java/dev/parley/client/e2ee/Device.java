@@ -1,0 +1,35 @@
+package dev.parley.client.e2ee;
+
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
+
+/** The state of a device in memory and in its store. Its methods may block. */
+final class Device {
+
+  private final DeviceStore store;
+  private DeviceState state;
+
+  Device(DeviceStore store) {
+    this.store = store;
+  }
+
+  synchronized DeviceState state() {
+    if (state == null) {
+      state = DeviceStateJson.read(store.read());
+    }
+    return state;
+  }
+
+  /** Changes the newest state, which another process may have written. */
+  synchronized DeviceState update(UnaryOperator<DeviceState> change) {
+    AtomicReference<DeviceState> changed = new AtomicReference<>();
+    store.update(
+        stored -> {
+          DeviceState before = DeviceStateJson.read(stored);
+          changed.set(change.apply(before));
+          return changed.get().equals(before) ? stored : DeviceStateJson.write(changed.get());
+        });
+    state = changed.get();
+    return state;
+  }
+}

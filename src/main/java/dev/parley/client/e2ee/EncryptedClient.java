@@ -1,0 +1,225 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.base.Malformed;
+import dev.parley.client.ConversationPage;
+import dev.parley.client.Draft;
+import dev.parley.client.LiveEvent;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Receipt;
+import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Identity;
+import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.Message;
+import io.vertx.core.Future;
+import java.security.SecureRandom;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A client that encrypts what it sends end to end and decrypts what it reads, on top of a {@link
+ * ParleyClient}. Thread-safe.
+ *
+ * <p>Channels and groups of more than {@link #MAX_MEMBERS} are not encrypted. To anybody else it
+ * sends plain text only if the user agrees.
+ */
+public final class EncryptedClient {
+
+  /** Larger groups are not encrypted. Ask the user before a group grows beyond that. */
+  public static final int MAX_MEMBERS = KeySource.Slots.MAX;
+
+  private final ParleyClient client;
+  private final Device device;
+  private final OwnKeys keys;
+  private final Contacts contacts;
+  private final VerifiedGroups groups;
+  private final MessageReader reader;
+  private final MessageSender sender;
+  private final Previews previews;
+  private final OldKeys oldKeys;
+  private final FileClient files;
+
+  private EncryptedClient(ParleyClient client, DeviceStore store, SecureRandom random) {
+    this.client = client;
+    device = new Device(store);
+    keys = new OwnKeys(client, device, random);
+    contacts = new Contacts(client, device);
+    groups = new VerifiedGroups(client);
+    Opener opener = new Opener(client.address(), device);
+    reader = new MessageReader(client, device, keys, groups, opener);
+    sender = new MessageSender(client, device, contacts, groups, random);
+    previews = new Previews(client, opener, reader);
+    oldKeys = new OldKeys(client, opener, reader, sender);
+    files = new FileClient(client, sender);
+  }
+
+  /** Creates a client for one device. */
+  public static EncryptedClient of(ParleyClient client, DeviceStore store) {
+    return new EncryptedClient(client, store, new SecureRandom());
+  }
+
+  /** What is sent when a message cannot be encrypted for all its readers. */
+  public enum Fallback {
+    /** Nothing to one user; to a group the encrypted message, which some members cannot read. */
+    NONE,
+    /** Plain text. In a dialog with somebody who never had a key, this counts from then on. */
+    PLAIN_TEXT
+  }
+
+  /**
+   * A message that was sent.
+   *
+   * @param isEncrypted whether it was encrypted
+   * @param excluded members who cannot read it, because they have no key
+   * @param isComplete false if the node withholds changes to the group
+   */
+  public record Sent(
+      Receipt receipt, boolean isEncrypted, List<Address> excluded, boolean isComplete) {}
+
+  /** The client that this one uses, for everything that is not encrypted. */
+  public ParleyClient plain() {
+    return client;
+  }
+
+  /** The user's own keys. */
+  public OwnKeys keys() {
+    return keys;
+  }
+
+  /**
+   * Sends a message.
+   *
+   * @return fails with {@link NoEncryptionException} if the user has to agree to plain text, and
+   *     with {@link MissingKeysException} if this device lacks the user's keys
+   */
+  public Future<Sent> send(Recipient to, Draft draft, WriteConcern concern, Fallback fallback) {
+    return keys.status().compose(status -> sender.send(to, draft, concern, fallback));
+  }
+
+  /**
+   * Sends a file, and then a message that brings it. After a failure, the same upload goes on where
+   * it was.
+   *
+   * @param text what the message says, may be empty
+   * @return fails as the other {@link #send(Recipient, Draft, WriteConcern, Fallback)} does
+   */
+  public Future<Sent> send(
+      Recipient to, FileUpload file, String text, WriteConcern concern, Fallback fallback) {
+    return keys.status().compose(status -> files.send(to, file, text, concern, fallback));
+  }
+
+  /**
+   * Fetches the file that a message brings.
+   *
+   * @param author of the message
+   * @param sentMs the signed time of the message
+   * @param file see {@link Attachment#of}
+   * @return fails with {@link IncompleteFileException} if the node lacks some of it, and with
+   *     {@link dev.parley.base.Malformed} if it is another one than the message says
+   */
+  public Future<byte[]> file(Recipient chat, Address author, long sentMs, Attachment file) {
+    return files.fetch(chat, author, sentMs, file);
+  }
+
+  /** Lists and decrypts messages of a chat. */
+  public Future<ReadPage> messages(Recipient with, MessageFilter filter) {
+    return keys.status()
+        .compose(status -> client.messages(with, filter))
+        .compose(
+            page ->
+                reader
+                    .read(with, page.messages())
+                    .map(
+                        opened ->
+                            new ReadPage(
+                                page, opened.messages(), opened.strangers(), opened.isComplete())));
+  }
+
+  /**
+   * Decrypts messages of a chat that came in another way, as live events for instance. Those that
+   * wait for a key can be tried again when others have come. Messages to a group by strangers are
+   * left out.
+   */
+  public Future<List<ReadMessage>> open(Recipient with, List<Message> messages) {
+    return keys.status()
+        .transform(status -> reader.read(with, messages))
+        .map(MessageReader.Opened::messages);
+  }
+
+  /**
+   * Lists conversations as {@link ParleyClient#conversations} does, with decrypted previews. One
+   * that cannot be decrypted stays as it is: without text, and with control.
+   */
+  public Future<ConversationPage> conversations(InboxFilter only, int limit, String after) {
+    return keys.status()
+        .compose(status -> client.conversations(only, limit, after))
+        .compose(
+            page ->
+                previews
+                    .open(page.conversations())
+                    .map(all -> new ConversationPage(all, page.next())));
+  }
+
+  /**
+   * Notes what an event says of keys and groups. Pass all {@link ParleyClient#events} to this
+   * method before the messages among them to {@link #open}.
+   */
+  public Future<Void> note(LiveEvent event) {
+    if (event instanceof LiveEvent.GroupChange change) {
+      groups.forget(change.op().chat());
+    } else if (event instanceof LiveEvent.NewIdentity changed) {
+      Identity identity = changed.identity();
+      return identity.author().equals(client.address())
+          ? keys.check().mapEmpty()
+          : contacts.learn(identity).mapEmpty();
+    }
+    return Future.succeededFuture();
+  }
+
+  /**
+   * Gives the user a name that everybody can see, of at most 64 bytes; an empty one removes it.
+   *
+   * @return fails with {@link Malformed} if it has characters that deceive
+   */
+  public Future<Void> setName(String name) {
+    return keys.publishName(name).mapEmpty();
+  }
+
+  /**
+   * The names that users gave themselves, of those who did. Some may be missing at first, since it
+   * asks the node for a few at a time. A name proves nothing: show a part of the address with it.
+   */
+  public Future<Map<Address, String>> names(Collection<Address> users) {
+    return contacts.names(users);
+  }
+
+  /**
+   * Prepares to give the keys of a chat's old messages to somebody who lost his, or who is new in a
+   * group. Ask the user before it is sent: the receiver can read all these messages then.
+   */
+  public Future<KeyOffer> offerKeys(Recipient chat, Address receiver) {
+    return offerKeys(chat, KeyRequest.ofAll(receiver));
+  }
+
+  /** Prepares to give only those keys that somebody asks for. */
+  public Future<KeyOffer> offerKeys(Recipient chat, KeyRequest request) {
+    return keys.status().compose(status -> oldKeys.offer(chat, request));
+  }
+
+  /**
+   * Asks somebody for the keys of what this device cannot decrypt in a chat.
+   *
+   * @return how many texts that are; if there are none, nobody is asked
+   */
+  public Future<Integer> askForKeys(Recipient chat, Address whom) {
+    return keys.status().compose(status -> oldKeys.ask(chat, whom));
+  }
+
+  /** Gives the keys. Fails with {@link Malformed} if the receiver is not in the chat any more. */
+  public Future<Void> send(KeyOffer offer) {
+    return keys.status().compose(status -> oldKeys.give(offer));
+  }
+}

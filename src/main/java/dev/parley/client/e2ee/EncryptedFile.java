@@ -1,0 +1,121 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.base.Malformed;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Bytes;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.function.UnaryOperator;
+
+/**
+ * A {@link DeviceStore} in a file that only the user's signing key opens. That key is itself
+ * encrypted with a passphrase, so without it a stolen file tells nothing but its length, which is
+ * rounded up. Several processes may use the file at the same time.
+ */
+public final class EncryptedFile implements DeviceStore {
+
+  private static final int NONCE_BYTES = 16;
+  private static final int SMALLEST = 4 * 1024;
+  private static final int MAX_BYTES = 16 * 1024 * 1024;
+
+  private final Path file;
+  private final SigningKey key;
+  private final SecureRandom random = new SecureRandom();
+
+  public EncryptedFile(Path file, SigningKey key) {
+    this.file = file.toAbsolutePath();
+    this.key = key;
+  }
+
+  @Override
+  public Bytes read() {
+    try (InputStream in = Files.newInputStream(file)) {
+      return decrypt(in.readNBytes(MAX_BYTES));
+    } catch (NoSuchFileException e) {
+      return Bytes.EMPTY;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public Bytes update(UnaryOperator<Bytes> change) {
+    // The system's lock is for other processes only.
+    synchronized (EncryptedFile.class) {
+      return updateLocked(change);
+    }
+  }
+
+  private Bytes updateLocked(UnaryOperator<Bytes> change) {
+    try {
+      Files.createDirectories(file.getParent());
+      Path lock = file.resolveSibling(file.getFileName() + ".lock");
+      try (FileChannel channel =
+          FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        // Closing the channel releases the lock.
+        channel.lock();
+        Bytes before = read();
+        Bytes after = change.apply(before);
+        if (after != before) {
+          replace(encrypt(after));
+        }
+        return after;
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void replace(byte[] content) throws IOException {
+    // A temporary file is its owner's alone.
+    Path next = Files.createTempFile(file.getParent(), "." + file.getFileName(), ".new");
+    try {
+      try (FileChannel channel = FileChannel.open(next, StandardOpenOption.WRITE)) {
+        ByteBuffer remaining = ByteBuffer.wrap(content);
+        while (remaining.hasRemaining()) {
+          channel.write(remaining);
+        }
+        channel.force(true);
+      }
+      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    } finally {
+      Files.deleteIfExists(next);
+    }
+  }
+
+  /** The length of the content, the content, and zeros up to the next power of two. */
+  private byte[] encrypt(Bytes content) {
+    int length = Integer.BYTES + content.length();
+    int padded = Math.max(SMALLEST, Integer.highestOneBit(length - 1) << 1);
+    byte[] text = ByteBuffer.allocate(padded).putInt(content.length()).put(content.view()).array();
+    byte[] nonce = new byte[NONCE_BYTES];
+    random.nextBytes(nonce);
+    byte[] sealed = OneTimeCipher.seal(fileKey(nonce), nonce, text);
+    return ByteBuffer.allocate(NONCE_BYTES + sealed.length).put(nonce).put(sealed).array();
+  }
+
+  private Bytes decrypt(byte[] content) {
+    try {
+      byte[] nonce = Arrays.copyOf(content, NONCE_BYTES);
+      byte[] sealed =
+          Arrays.copyOfRange(content, NONCE_BYTES, Math.max(NONCE_BYTES, content.length));
+      return new ByteReader(Bytes.of(OneTimeCipher.open(fileKey(nonce), nonce, sealed))).sized();
+    } catch (Malformed e) {
+      throw new Malformed(file + " is damaged, or belongs to another key");
+    }
+  }
+
+  private byte[] fileKey(byte[] nonce) {
+    return Hkdf.derive(nonce, key.privateKey(), "file", OneTimeCipher.KEY_BYTES);
+  }
+}

@@ -1,0 +1,35 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.protocol.Bytes;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import org.bouncycastle.crypto.digests.SHA256Digest;
+import org.bouncycastle.crypto.generators.HKDFBytesGenerator;
+import org.bouncycastle.crypto.params.HKDFParameters;
+
+/** Derives keys by HKDF with SHA-256 (RFC 5869). Keys for different purposes are unrelated. */
+final class Hkdf {
+
+  private static final String PROFILE = "parley-e2ee-1 ";
+
+  private Hkdf() {}
+
+  /**
+   * Derives {@code length} bytes.
+   *
+   * @param salt null for none
+   * @param parts what the key is bound to, besides its purpose
+   */
+  static byte[] derive(byte[] salt, byte[] secret, String purpose, int length, Bytes... parts) {
+    ByteArrayOutputStream info = new ByteArrayOutputStream();
+    info.writeBytes((PROFILE + purpose + '\0').getBytes(StandardCharsets.US_ASCII));
+    for (Bytes part : parts) {
+      info.writeBytes(part.view());
+    }
+    HKDFBytesGenerator generator = new HKDFBytesGenerator(new SHA256Digest());
+    generator.init(new HKDFParameters(secret, salt, info.toByteArray()));
+    byte[] derived = new byte[length];
+    generator.generateBytes(derived, 0, length);
+    return derived;
+  }
+}

@@ -1,0 +1,185 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.client.IdentityBlob;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The secrets of its user that a device holds. There is one line of epochs, and after a new
+ * beginning also the one before, which opens old messages.
+ *
+ * @param lines the newest last
+ */
+record Keyring(List<Line> lines) {
+
+  static final Keyring EMPTY = new Keyring(List.of());
+
+  /** Messages are kept for 30 days and the rest of a day; a sender may be cut off for a week. */
+  static final long NEEDED_MS = Duration.ofDays(30 + 1 + 7).toMillis();
+
+  private static final int MAX_STEPS = 1_000;
+
+  /**
+   * Consecutive epochs. Only the oldest secret is kept, since the later ones derive from it.
+   *
+   * @param latest the newest epoch that was announced
+   * @param replaced when epochs were replaced: the entry of the last of them holds the time for all
+   *     since the entry before
+   * @param endedMs when another line replaced this one, 0 while it is in use
+   */
+  record Line(UserSecret oldest, long latest, NavigableMap<Long, Long> replaced, long endedMs) {
+
+    static Line of(UserSecret secret, long latest) {
+      return new Line(secret, latest, new TreeMap<>(), 0);
+    }
+
+    /** The secret of an epoch, empty if it was deleted or is too far in the future. */
+    Optional<UserSecret> secret(long epoch) {
+      if (epoch < oldest.epoch() || epoch > oldest.epoch() + MAX_STEPS) {
+        return Optional.empty();
+      }
+      UserSecret secret = oldest;
+      while (secret.epoch() < epoch) {
+        secret = secret.next();
+      }
+      return Optional.of(secret);
+    }
+
+    private Optional<UserSecret> secret(IdentityBlob announced) {
+      return secret(announced.epoch())
+          .filter(secret -> secret.inboxKey().publicKey().equals(announced.key()));
+    }
+
+    /** An identity with one of its epochs was announced: it has replaced all epochs before. */
+    private Line announced(long epoch, long ts) {
+      NavigableMap<Long, Long> times = new TreeMap<>(replaced.headMap(epoch, false));
+      if (epoch > oldest.epoch()) {
+        times.putIfAbsent(epoch - 1, ts);
+      }
+      return new Line(oldest, epoch, times, 0);
+    }
+
+    private Line ended(long ts) {
+      return endedMs == 0 ? new Line(oldest, latest, replaced, ts) : this;
+    }
+
+    private Line withoutOld(long nowMs) {
+      NavigableMap<Long, Long> times = new TreeMap<>(replaced);
+      UserSecret needed = oldest;
+      while (!times.isEmpty() && times.firstEntry().getValue() + NEEDED_MS < nowMs) {
+        needed = secret(times.pollFirstEntry().getKey() + 1).orElse(needed);
+      }
+      return new Line(needed, latest, times, endedMs);
+    }
+  }
+
+  /**
+   * The key of an epoch.
+   *
+   * @param endedMs when a new beginning replaced its line, 0 if none did
+   */
+  record OwnKey(InboxKey key, long endedMs) {}
+
+  Keyring {
+    lines = List.copyOf(lines);
+  }
+
+  /** Adds a new line, which nobody knows of yet. */
+  Keyring with(UserSecret secret) {
+    return new Keyring(
+        Stream.concat(lines.stream(), Stream.of(Line.of(secret, secret.epoch()))).toList());
+  }
+
+  /** The oldest secret of the newest line, empty if the device has none. */
+  Optional<UserSecret> newest() {
+    return lines.isEmpty() ? Optional.empty() : Optional.of(lines.get(lines.size() - 1).oldest);
+  }
+
+  /** The line to which an identity belongs, empty if this device does not have it. */
+  Optional<Line> line(IdentityBlob announced) {
+    return lines.stream().filter(line -> line.secret(announced).isPresent()).findFirst();
+  }
+
+  /** The secret to which an identity belongs, empty if this device does not have it. */
+  Optional<UserSecret> secret(IdentityBlob announced) {
+    return lines.stream().flatMap(line -> line.secret(announced).stream()).findFirst();
+  }
+
+  /**
+   * Notes what the user's identity has become.
+   *
+   * @param ts its signed time
+   */
+  Keyring announced(IdentityBlob identity, long ts) {
+    List<Line> changed = new ArrayList<>();
+    Line current = null;
+    for (Line line : lines) {
+      if (current == null && line.secret(identity).isPresent()) {
+        current = line.announced(identity.epoch(), ts);
+      } else {
+        changed.add(line.ended(ts));
+      }
+    }
+    if (current != null) {
+      changed.add(current);
+    }
+    return new Keyring(changed);
+  }
+
+  /** Deletes the secrets that open nothing any more. The clock must be right. */
+  Keyring withoutOld(long nowMs) {
+    return new Keyring(
+        lines.stream()
+            .filter(line -> line.endedMs == 0 || line.endedMs + NEEDED_MS >= nowMs)
+            .map(line -> line.withoutOld(nowMs))
+            .toList());
+  }
+
+  /**
+   * Adds the secret that another device has shown, if the announced key derives from it.
+   *
+   * @param words the secret, of an unknown epoch
+   */
+  Optional<Keyring> join(byte[] words, IdentityBlob announced) {
+    UserSecret secret = UserSecret.of(0, words);
+    for (int steps = 0; steps <= MAX_STEPS && steps < announced.epoch(); steps++) {
+      if (secret.inboxKey().publicKey().equals(announced.key())) {
+        UserSecret oldest = UserSecret.of(announced.epoch() - steps, words);
+        return Optional.of(replaceCurrent(Line.of(oldest, announced.epoch()), announced));
+      }
+      secret = secret.next();
+    }
+    return Optional.empty();
+  }
+
+  /** The device may have the same line from a later or an earlier epoch on. */
+  private Keyring replaceCurrent(Line line, IdentityBlob announced) {
+    List<Line> others = new ArrayList<>();
+    Line longest = line;
+    for (Line old : lines) {
+      if (old.secret(announced).isEmpty()) {
+        others.add(old);
+      } else if (old.oldest.epoch() <= longest.oldest.epoch()) {
+        longest = old;
+      }
+    }
+    others.add(longest);
+    return new Keyring(others);
+  }
+
+  /** The keys to which somebody may have encrypted a message. */
+  List<OwnKey> ownKeys() {
+    List<OwnKey> keys = new ArrayList<>();
+    for (Line line : lines) {
+      for (UserSecret s = line.oldest; s.epoch() <= line.latest; s = s.next()) {
+        keys.add(new OwnKey(s.inboxKey(), line.endedMs));
+      }
+    }
+    return keys;
+  }
+}

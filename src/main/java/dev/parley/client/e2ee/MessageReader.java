@@ -1,0 +1,184 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.client.MessageFilter;
+import dev.parley.client.MessagePage.Rejected;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import dev.parley.client.e2ee.KeySource.Earlier;
+import dev.parley.client.e2ee.Protection.Reason;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.Message;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads and decrypts messages. Looks for the keys that are in other messages. */
+final class MessageReader {
+
+  private static final int PAGE = 100;
+
+  /** For one page of messages: who signed a lot of them must not cause many requests. */
+  private static final int MAX_LOOKUPS = 32;
+
+  private static final long USUAL_DELAY_MS = 2_000;
+
+  private final ParleyClient client;
+  private final Device device;
+  private final OwnKeys keys;
+  private final VerifiedGroups groups;
+  private final Opener opener;
+
+  MessageReader(
+      ParleyClient client, Device device, OwnKeys keys, VerifiedGroups groups, Opener opener) {
+    this.client = client;
+    this.device = device;
+    this.keys = keys;
+    this.groups = groups;
+    this.opener = opener;
+  }
+
+  /**
+   * Decrypted messages.
+   *
+   * @param strangers see {@link ReadPage}
+   * @param isComplete see {@link ReadPage}
+   */
+  record Opened(List<ReadMessage> messages, List<Rejected> strangers, boolean isComplete) {}
+
+  Future<Opened> read(Recipient with, List<Message> messages) {
+    return with instanceof Recipient.Group group && !messages.isEmpty()
+        ? groupOf(group.chat(), messages).compose(verified -> read(with, messages, verified))
+        : open(with, messages, null).map(all -> new Opened(all, List.of(), true));
+  }
+
+  private Future<Opened> read(Recipient with, List<Message> messages, VerifiedGroup group) {
+    List<Rejected> strangers =
+        messages.stream()
+            .filter(message -> !group.mayHaveWritten(message.author()))
+            .map(MessageReader::reject)
+            .toList();
+    List<Message> others =
+        messages.stream().filter(message -> group.mayHaveWritten(message.author())).toList();
+    return open(with, others, group).map(all -> new Opened(all, strangers, group.isComplete()));
+  }
+
+  private static Rejected reject(Message message) {
+    return new Rejected(
+        message.key().toHex(), "its author " + message.author() + " was never in the group");
+  }
+
+  /** Reads the group again if somebody wrote who was not in it before. */
+  private Future<VerifiedGroup> groupOf(Hash chat, List<Message> messages) {
+    return groups
+        .find(chat)
+        .compose(
+            known ->
+                messages.stream().allMatch(message -> known.mayHaveWritten(message.author()))
+                    ? Future.succeededFuture(known)
+                    : groups.read(chat));
+  }
+
+  private Future<List<ReadMessage>> open(
+      Recipient with, List<Message> messages, VerifiedGroup group) {
+    return openAll(messages, group)
+        .compose(all -> useGivenKeys(all, group))
+        .compose(all -> renewOwnKeys(all, group))
+        .compose(all -> lookUpKeys(with, all, group, USUAL_DELAY_MS))
+        .compose(all -> lookUpKeys(with, all, group, Limits.MAX_STAMP_DISTANCE_MS));
+  }
+
+  /** In the order of their time, as the first messages may hold the keys of later ones. */
+  private Future<List<ReadMessage>> openAll(List<Message> messages, VerifiedGroup group) {
+    return client.compute(
+        () -> {
+          List<Message> chronological = new ArrayList<>(messages);
+          chronological.sort(Comparator.comparingLong(Message::hlc));
+          Map<Hash, ReadMessage> opened = new HashMap<>();
+          chronological.forEach(message -> opened.put(message.key(), opener.open(message, group)));
+          return messages.stream().map(message -> opened.get(message.key())).toList();
+        });
+  }
+
+  private Future<List<ReadMessage>> openAgain(List<ReadMessage> all, VerifiedGroup group) {
+    return openAll(all.stream().map(ReadMessage::record).toList(), group);
+  }
+
+  /** Somebody may have given keys for messages that are older. */
+  private Future<List<ReadMessage>> useGivenKeys(List<ReadMessage> all, VerifiedGroup group) {
+    boolean isUseful =
+        all.stream().anyMatch(read -> read.message().type() == Opener.KEYS)
+            && all.stream().anyMatch(read -> read.isUnreadable(Reason.NO_KEY));
+    return isUseful ? openAgain(all, group) : Future.succeededFuture(all);
+  }
+
+  /** Another device may have renewed the user's keys since this one has asked for them. */
+  private Future<List<ReadMessage>> renewOwnKeys(List<ReadMessage> all, VerifiedGroup group) {
+    return client
+        .compute(() -> device.state().own().checkedMs())
+        .compose(
+            checkedMs ->
+                all.stream()
+                        .filter(read -> read.isUnreadable(Reason.NO_KEY))
+                        .anyMatch(read -> read.record().signed().originTs() > checkedMs)
+                    ? keys.check().compose(status -> openAgain(all, group))
+                    : Future.succeededFuture(all));
+  }
+
+  /**
+   * Looks for the messages that hold missing keys.
+   *
+   * @param distanceMs how far their stamps may be from their signed time
+   */
+  private Future<List<ReadMessage>> lookUpKeys(
+      Recipient with, List<ReadMessage> all, VerifiedGroup group, long distanceMs) {
+    List<KeyPlace> places =
+        all.stream()
+            .filter(read -> read.isUnreadable(Reason.WAITING))
+            .flatMap(read -> KeyPlace.of(read.record()).stream())
+            .distinct()
+            .limit(MAX_LOOKUPS)
+            .toList();
+    Future<List<ReadMessage>> found = Future.succeededFuture(List.of());
+    for (KeyPlace place : places) {
+      found = found.compose(before -> open(with, place, group, distanceMs));
+    }
+    return places.isEmpty()
+        ? Future.succeededFuture(all)
+        : found.compose(last -> openAgain(all, group));
+  }
+
+  private Future<List<ReadMessage>> open(
+      Recipient with, KeyPlace place, VerifiedGroup group, long distanceMs) {
+    MessageFilter around =
+        new MessageFilter(PAGE, null, place.ts - distanceMs, place.ts + distanceMs, true);
+    return client
+        .messages(with, around)
+        .compose(
+            page -> openAll(page.messages().stream().filter(place::isPlaceOf).toList(), group));
+  }
+
+  /** The author and signed time of a message that holds a key. */
+  private record KeyPlace(Address author, long ts) {
+
+    /** Empty if the message was not written on the same day: then it does not hold the key. */
+    private static Optional<KeyPlace> of(Message message) {
+      SealedControl sealed = SealedControl.parse(message.control(), MessageContext.of(message));
+      long ts = ((Earlier) sealed.source()).ts();
+      long sentMs = message.signed().originTs();
+      return ts <= sentMs && ts > sentMs - 2 * Hlc.DAY_MS
+          ? Optional.of(new KeyPlace(message.author(), ts))
+          : Optional.empty();
+    }
+
+    private boolean isPlaceOf(Message message) {
+      return message.author().equals(author) && message.signed().originTs() == ts;
+    }
+  }
+}

@@ -1,0 +1,174 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.base.Malformed;
+import dev.parley.client.Draft;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Receipt;
+import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
+import dev.parley.client.e2ee.EncryptedClient.Fallback;
+import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import io.vertx.core.Future;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+
+/** Sends messages: encrypted wherever that is possible, otherwise only if the user agrees. */
+final class MessageSender {
+
+  private static final Set<String> STORED = Set.of("accepted", "committed");
+
+  private final ParleyClient client;
+  private final Device device;
+  private final Contacts contacts;
+  private final VerifiedGroups groups;
+  private final Sealer sealer;
+
+  MessageSender(
+      ParleyClient client,
+      Device device,
+      Contacts contacts,
+      VerifiedGroups groups,
+      SecureRandom random) {
+    this.client = client;
+    this.device = device;
+    this.contacts = contacts;
+    this.groups = groups;
+    this.sealer = new Sealer(client.address(), random);
+  }
+
+  Future<Sent> send(Recipient to, Draft draft, WriteConcern concern, Fallback fallback) {
+    if (to instanceof Recipient.Peer peer) {
+      return contacts
+          .refresh(List.of(peer.address()))
+          .compose(state -> client.compute(() -> toPeer(state, peer.address(), draft, fallback)))
+          .compose(
+              encrypted ->
+                  client
+                      .send(to, encrypted.orElse(draft), concern)
+                      .map(receipt -> new Sent(receipt, encrypted.isPresent(), List.of(), true)));
+    }
+    Hash chat = ((Recipient.Group) to).chat();
+    return groups
+        .find(chat)
+        .compose(
+            group ->
+                group.isEncrypted()
+                    ? contacts
+                        .refresh(group.members())
+                        .compose(state -> toMembers(chat, group, draft, concern, fallback))
+                    : sendPlain(to, group, draft, concern));
+  }
+
+  /** Fails as {@link #send} does if the user has to agree to plain text first. */
+  Future<Void> check(Recipient to, Fallback fallback) {
+    return to instanceof Recipient.Peer peer
+        ? contacts
+            .refresh(List.of(peer.address()))
+            .compose(
+                state ->
+                    client.compute(() -> toPeer(state, peer.address(), Draft.text("?"), fallback)))
+            .mapEmpty()
+        : Future.succeededFuture();
+  }
+
+  /** The encrypted message; empty if the user agreed to plain text and there is no other way. */
+  private Optional<Draft> toPeer(DeviceState state, Address peer, Draft draft, Fallback fallback) {
+    Contact contact = state.contact(peer);
+    if (contact.hasKey() || peer.equals(client.address())) {
+      return Optional.of(sealer.toPeer(state, peer, draft));
+    }
+    if (fallback == Fallback.NONE && (contact.hadKey() || !contact.plainAllowed())) {
+      throw new NoEncryptionException(List.of(peer), contact.hadKey());
+    }
+    if (!contact.plainAllowed()) {
+      device.update(newest -> newest.withContact(peer, newest.contact(peer).allowPlain()));
+    }
+    return Optional.empty();
+  }
+
+  private Future<Sent> sendPlain(
+      Recipient to, VerifiedGroup group, Draft draft, WriteConcern concern) {
+    return client
+        .send(to, draft, concern)
+        .map(receipt -> new Sent(receipt, false, List.of(), group.isComplete()));
+  }
+
+  private Future<Sent> toMembers(
+      Hash chat, VerifiedGroup group, Draft draft, WriteConcern concern, Fallback fallback) {
+    Recipient to = new Recipient.Group(chat);
+    return client
+        .compute(() -> sealer.readers(device.state(), group.members()))
+        .compose(
+            readers -> {
+              List<Address> excluded =
+                  group.members().stream().filter(user -> !readers.containsKey(user)).toList();
+              return excluded.isEmpty() || fallback == Fallback.NONE
+                  ? send(chat, group, readers, draft, concern)
+                      .map(receipt -> new Sent(receipt, true, excluded, group.isComplete()))
+                  : sendPlain(to, group, draft, concern);
+            });
+  }
+
+  private Future<Receipt> send(
+      Hash chat,
+      VerifiedGroup group,
+      SortedMap<Address, Bytes> readers,
+      Draft draft,
+      WriteConcern concern) {
+    return client
+        .compute(
+            () ->
+                sealer.toGroup(device.state(), chat, group.heads(), readers, draft, client.nowMs()))
+        .compose(
+            toGroup ->
+                client
+                    .send(new Recipient.Group(chat), toGroup.draft(), concern)
+                    .compose(
+                        receipt -> client.compute(() -> remember(chat, toGroup.key(), receipt))));
+  }
+
+  /** Later messages refer to the key only if the node has the message that holds it. */
+  private Receipt remember(Hash chat, SentKey key, Receipt receipt) {
+    if (STORED.contains(receipt.status())) {
+      device.update(state -> state.withSentKey(chat, key.sentAt(receipt.ts())));
+    }
+    return receipt;
+  }
+
+  /** Sends a message that only one of those who are in the chat now can read, besides the user. */
+  Future<Void> sendTo(Recipient chat, Address reader, Draft draft) {
+    return requireInChat(chat, reader)
+        // Who lost his keys has new ones since a moment ago.
+        .compose(isThere -> contacts.fetch(List.of(reader)))
+        .compose(state -> client.compute(() -> sealTo(state, chat, reader, draft)))
+        .compose(encrypted -> client.send(chat, encrypted, WriteConcern.COMMITTED))
+        .mapEmpty();
+  }
+
+  private Future<Void> requireInChat(Recipient chat, Address user) {
+    Future<Boolean> isThere =
+        chat instanceof Recipient.Group group
+            ? groups.read(group.chat()).map(found -> found.members().contains(user))
+            : Future.succeededFuture(chat.equals(new Recipient.Peer(user)));
+    return isThere.compose(
+        there ->
+            there
+                ? Future.succeededFuture()
+                : Future.failedFuture(new Malformed(user + " is not in this chat")));
+  }
+
+  private Draft sealTo(DeviceState state, Recipient chat, Address reader, Draft draft) {
+    if (!state.contact(reader).hasKey()) {
+      throw new NoEncryptionException(List.of(reader), state.contact(reader).hadKey());
+    }
+    return chat instanceof Recipient.Group group
+        ? sealer.toMember(state, group.chat(), reader, draft)
+        : sealer.toPeer(state, reader, draft);
+  }
+}

@@ -1,0 +1,25 @@
+package dev.parley.client.e2ee;
+
+/** This device cannot encrypt, because it does not have the user's keys. */
+public final class MissingKeysException extends RuntimeException {
+
+  private static final long serialVersionUID = 1;
+
+  private final transient KeyStatus status;
+
+  MissingKeysException(KeyStatus status) {
+    super(reason(status));
+    this.status = status;
+  }
+
+  public KeyStatus status() {
+    return status;
+  }
+
+  private static String reason(KeyStatus status) {
+    return status instanceof KeyStatus.Elsewhere elsewhere
+        ? "your keys for encrypted messages were made or replaced on another device, at "
+            + elsewhere.since()
+        : "this device has no keys for encrypted messages";
+  }
+}

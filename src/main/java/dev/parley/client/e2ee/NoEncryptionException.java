@@ -1,0 +1,35 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.protocol.Address;
+import java.util.List;
+
+/**
+ * A message was not sent, because not all of its readers have a key for encrypted messages, and the
+ * user did not agree to plain text.
+ */
+public final class NoEncryptionException extends RuntimeException {
+
+  private static final long serialVersionUID = 1;
+
+  private final transient List<Address> users;
+  private final boolean hadKey;
+
+  NoEncryptionException(List<Address> users, boolean hadKey) {
+    super(
+        hadKey
+            ? users.get(0) + " has no key for encrypted messages any more, or the node hides it"
+            : users.get(0) + " has no key for encrypted messages");
+    this.users = List.copyOf(users);
+    this.hadKey = hadKey;
+  }
+
+  /** Who could not read the message if it was encrypted. */
+  public List<Address> users() {
+    return users;
+  }
+
+  /** Whether there was a key before. Then a node may hide it, and the user is asked each time. */
+  public boolean hadKey() {
+    return hadKey;
+  }
+}

@@ -1,0 +1,190 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.base.Malformed;
+import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.ConversationPage.Preview;
+import dev.parley.client.Draft;
+import dev.parley.client.e2ee.DeviceState.GivenKeys;
+import dev.parley.client.e2ee.KeySource.Earlier;
+import dev.parley.client.e2ee.KeySource.Slots;
+import dev.parley.client.e2ee.Keyring.OwnKey;
+import dev.parley.client.e2ee.Protection.Reason;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.Utf8;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Decrypts messages for one user, and remembers their keys while the program runs. */
+final class Opener {
+
+  /** The type of a message that gives keys of older ones. */
+  static final int KEYS = 2;
+
+  private static final int MAX_KEYS = 8_192;
+  private static final long DAY_MS = Duration.ofDays(1).toMillis();
+
+  private final Address self;
+  private final Device device;
+  private final Map<KeyOfChat, MessageKey> known =
+      Collections.synchronizedMap(new BoundedMap<>(MAX_KEYS));
+
+  /** Keys that were seen to be for others. */
+  private final Map<KeyOfChat, Boolean> forOthers =
+      Collections.synchronizedMap(new BoundedMap<>(MAX_KEYS));
+
+  private volatile OwnKeysOf ownKeys;
+
+  private record OwnKeysOf(Keyring keyring, List<OwnKey> keys) {}
+
+  /** A key counts in its chat alone: anybody can copy its id into another one. */
+  private record KeyOfChat(Hash chat, Hash id) {}
+
+  Opener(Address self, Device device) {
+    this.self = self;
+    this.device = device;
+  }
+
+  /**
+   * Opens a message.
+   *
+   * @param group null in a dialog
+   */
+  ReadMessage open(Message message, VerifiedGroup group) {
+    if (!SealedControl.isIn(message)) {
+      return new ReadMessage(message, message, new Protection.None());
+    }
+    if (SealedControl.isNewer(message.control())) {
+      return unreadable(message, Reason.NEWER);
+    }
+    DeviceState state = device.state();
+    try {
+      MessageContext context = MessageContext.of(message);
+      SealedControl sealed = SealedControl.parse(message.control(), context);
+      Optional<MessageKey> key = findKey(state, sealed, context);
+      if (key.isEmpty()) {
+        return unreadable(message, reason(sealed, new KeyOfChat(message.chat(), sealed.keyId())));
+      }
+      Draft content = sealed.open(key.get(), context);
+      known.put(new KeyOfChat(message.chat(), sealed.keyId()), key.get());
+      learnKeys(message, content);
+      Protection protection = protection(message, content, sealed, group);
+      return new ReadMessage(clear(message, content), message, protection);
+    } catch (Malformed e) {
+      return unreadable(message, Reason.DAMAGED);
+    }
+  }
+
+  /** Opens the beginning of a conversation's newest message, if its key is at hand. */
+  Optional<Draft> open(Conversation conversation) {
+    DeviceState state = device.state();
+    Preview last = conversation.last();
+    MessageContext context =
+        new MessageContext(conversation.chat(), last.author(), conversation.kind() == ChatKind.DM);
+    try {
+      SealedControl sealed = SealedControl.parse(last.control(), context);
+      return findKey(state, sealed, context).map(key -> sealed.open(key, context));
+    } catch (Malformed e) {
+      return Optional.empty();
+    }
+  }
+
+  /** The key with which a message was opened. */
+  Optional<MessageKey> keyOf(Message record) {
+    SealedControl sealed = SealedControl.parse(record.control(), MessageContext.of(record));
+    return Optional.ofNullable(known.get(new KeyOfChat(record.chat(), sealed.keyId())));
+  }
+
+  private static ReadMessage unreadable(Message message, Reason reason) {
+    return new ReadMessage(message, message, new Protection.Unreadable(reason));
+  }
+
+  /** The key of a message may come with another one, unless that was not for this user. */
+  private Reason reason(SealedControl sealed, KeyOfChat key) {
+    if (sealed.source() instanceof Earlier && !forOthers.containsKey(key)) {
+      return Reason.WAITING;
+    }
+    forOthers.put(key, true);
+    return Reason.NO_KEY;
+  }
+
+  private Optional<MessageKey> findKey(
+      DeviceState state, SealedControl sealed, MessageContext context) {
+    return knownKey(state, context.chat(), sealed.keyId())
+        .or(
+            () ->
+                sealed.findKey(
+                    context, self, ownKeys(state.keyring()).stream().map(OwnKey::key).toList()));
+  }
+
+  private List<OwnKey> ownKeys(Keyring keyring) {
+    OwnKeysOf cached = ownKeys;
+    if (cached == null || cached.keyring != keyring) {
+      cached = new OwnKeysOf(keyring, keyring.ownKeys());
+      ownKeys = cached;
+      // Now they may be for this user.
+      forOthers.clear();
+    }
+    return cached.keys;
+  }
+
+  private Optional<MessageKey> knownKey(DeviceState state, Hash chat, Hash id) {
+    GivenKeys given = state.givenKeys().get(chat);
+    return Optional.ofNullable(known.get(new KeyOfChat(chat, id)))
+        .or(
+            () ->
+                given == null
+                    ? Optional.empty()
+                    : given.keys().stream().filter(key -> key.id().equals(id)).findFirst());
+  }
+
+  private void learnKeys(Message message, Draft content) {
+    if (content.type() == KEYS) {
+      List<MessageKey> keys = MessageKey.all(content.control());
+      long ts = message.signed().originTs();
+      device.update(state -> state.withGivenKeys(message.chat(), keys, ts));
+    }
+  }
+
+  private static Message clear(Message message, Draft content) {
+    return Message.stored(
+        message.key(),
+        message.chat(),
+        message.kind(),
+        message.peer(),
+        content.type(),
+        Utf8.encode(content.text(), "text"),
+        content.control(),
+        message.signed());
+  }
+
+  private Protection protection(
+      Message message, Draft content, SealedControl sealed, VerifiedGroup group) {
+    Set<Address> outsiders = new TreeSet<>();
+    Set<Address> excluded = new TreeSet<>();
+    if (sealed.source() instanceof Slots slots && content.type() != KEYS && group != null) {
+      Set<Address> members = group.membersAt(message.hlc());
+      outsiders.addAll(slots.readers());
+      outsiders.removeAll(members);
+      excluded.addAll(members);
+      excluded.removeAll(slots.readers());
+    }
+    return new Protection.Encrypted(outsiders, excluded, isToReplacedKey(message, sealed));
+  }
+
+  private boolean isToReplacedKey(Message message, SealedControl sealed) {
+    long sentMs = message.signed().originTs();
+    return !message.author().equals(self)
+        && ownKeys(device.state().keyring()).stream()
+            .filter(own -> own.endedMs() > 0 && own.endedMs() + DAY_MS < sentMs)
+            .anyMatch(own -> sealed.source().isFor(self, own.key().publicKey()));
+  }
+}

@@ -1,0 +1,245 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.base.Malformed;
+import dev.parley.client.IdentityBlob;
+import dev.parley.client.ParleyClient;
+import dev.parley.crypto.Mnemonic;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Identity;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+
+/**
+ * The user's own keys for encrypted messages, which all his devices share. They are published in
+ * his identity and renewed every week.
+ */
+public final class OwnKeys {
+
+  private static final long RENEWED_AFTER_MS = Duration.ofDays(7).toMillis();
+
+  private final ParleyClient client;
+  private final Device device;
+  private final SecureRandom random;
+
+  OwnKeys(ParleyClient client, Device device, SecureRandom random) {
+    this.client = client;
+    this.device = device;
+    this.random = random;
+  }
+
+  /**
+   * Makes the first keys of a user whose signing key was just made. They are published without a
+   * question, since no other device can have any.
+   */
+  public static void create(DeviceStore store, SecureRandom random) {
+    new Device(store)
+        .update(
+            state ->
+                state.keyring().lines().isEmpty()
+                    ? state.withKeyring(state.keyring().with(UserSecret.random(1, random)))
+                    : state);
+  }
+
+  /** The status, as of a day ago at most. */
+  public Future<KeyStatus> status() {
+    return client
+        .compute(device::state)
+        .compose(
+            state ->
+                state.own().isFresh(client.nowMs())
+                    ? client.compute(() -> status(state))
+                    : check());
+  }
+
+  /**
+   * Asks the node for the user's identity. Publishes the first keys, or the next ones when it is
+   * time; never replaces keys that were made elsewhere.
+   */
+  public Future<KeyStatus> check() {
+    return client
+        .identity(client.address())
+        .compose(
+            found ->
+                found.isPresent() ? note(found.get()) : client.status().compose(this::noteAbsence));
+  }
+
+  private Future<KeyStatus> note(Identity identity) {
+    long nowMs = client.nowMs();
+    return client
+        .compute(
+            () ->
+                device.update(
+                    state -> noted(state, state.own().learn(identity, nowMs)).withoutOld(nowMs)))
+        .compose(this::publishIfDue);
+  }
+
+  private DeviceState noted(DeviceState state, Contact own) {
+    Keyring keyring =
+        own.key().map(key -> state.keyring().announced(key, own.ts())).orElse(state.keyring());
+    return state.withOwn(own.checked(client.nowMs())).withKeyring(keyring);
+  }
+
+  private Future<KeyStatus> noteAbsence(JsonObject node) {
+    if (node.getJsonObject("network", new JsonObject()).getBoolean("catching_up", false)) {
+      return Future.succeededFuture(new KeyStatus.Unknown());
+    }
+    return client
+        .compute(device::state)
+        .compose(
+            state ->
+                state.own().ts() == 0
+                    ? publishIfDue(state)
+                    : Future.succeededFuture(new KeyStatus.Unpublished(true)));
+  }
+
+  private Future<KeyStatus> publishIfDue(DeviceState state) {
+    return client
+        .compute(() -> due(state))
+        .compose(due -> due.isPresent() ? publish(due.get()) : client.compute(() -> status(state)));
+  }
+
+  /** The secret whose key is to be published now without asking. */
+  private Optional<UserSecret> due(DeviceState state) {
+    Contact own = state.own();
+    if (own.key().isEmpty()) {
+      // A blob of another format was published on purpose.
+      boolean isFree = own.blob().isEmpty() || IdentityBlob.parse(own.blob()).isPresent();
+      return own.hadKey() || !isFree ? Optional.empty() : state.keyring().newest();
+    }
+    return own.ts() + RENEWED_AFTER_MS < client.nowMs()
+        ? state.keyring().secret(own.key().get()).map(UserSecret::next)
+        : Optional.empty();
+  }
+
+  static KeyStatus status(DeviceState state) {
+    Contact own = state.own();
+    if (own.key().isEmpty()) {
+      return new KeyStatus.Unpublished(own.hadKey());
+    }
+    Instant since = Instant.ofEpochMilli(own.ts());
+    return state.keyring().secret(own.key().get()).isPresent()
+        ? new KeyStatus.Ready(own.key().get().epoch(), since)
+        : new KeyStatus.Elsewhere(since);
+  }
+
+  private Future<KeyStatus> publish(UserSecret secret) {
+    return publish(
+        () ->
+            IdentityBlob.parse(device.state().own().blob())
+                .orElse(IdentityBlob.EMPTY)
+                .withKey(secret.epoch(), secret.inboxKey().publicKey()));
+  }
+
+  private Future<KeyStatus> publish(Callable<IdentityBlob> identity) {
+    return client
+        .compute(() -> identity.call().encode())
+        .compose(
+            blob ->
+                client
+                    .putIdentity(blob)
+                    .compose(receipt -> client.compute(() -> published(blob, receipt.ts()))));
+  }
+
+  /** Publishes a name beside the keys. */
+  Future<KeyStatus> publishName(String name) {
+    return check().compose(status -> publish(() -> named(status, name)));
+  }
+
+  private IdentityBlob named(KeyStatus status, String name) {
+    Bytes blob = device.state().own().blob();
+    if (status instanceof KeyStatus.Unknown && blob.isEmpty()) {
+      throw new IllegalStateException(
+          "the node is still fetching records, and your identity may be among them; try again later");
+    }
+    return IdentityBlob.parse(blob)
+        .or(() -> blob.isEmpty() ? Optional.of(IdentityBlob.EMPTY) : Optional.empty())
+        .orElseThrow(() -> new Malformed("identity", "has a format that this client doesn't know"))
+        .withName(name);
+  }
+
+  private KeyStatus published(Bytes blob, long ts) {
+    return status(device.update(state -> noted(state, state.own().learn(blob, ts))));
+  }
+
+  /**
+   * Publishes this device's keys, or new ones if it has none. For {@link KeyStatus.Unpublished}:
+   * the user says that no other device has any.
+   */
+  public Future<KeyStatus> publish() {
+    return client
+        .compute(
+            () -> {
+              DeviceState state = device.state();
+              return state.own().key().isEmpty()
+                  ? state.keyring().newest().orElseGet(() -> begin(state))
+                  : state.keyring().secret(state.own().key().get()).orElseGet(() -> begin(state));
+            })
+        .compose(this::publish);
+  }
+
+  /**
+   * Replaces the user's keys by random ones. His other devices need the new words; nobody can read
+   * old messages with them.
+   */
+  public Future<KeyStatus> beginAnew() {
+    return check()
+        .compose(before -> client.compute(() -> begin(device.state())))
+        .compose(this::publish);
+  }
+
+  /** Stores the secret before anybody can encrypt to it. */
+  private UserSecret begin(DeviceState before) {
+    long epoch = before.own().key().map(IdentityBlob::epoch).orElse(0L);
+    UserSecret secret = UserSecret.random(epoch + 1, random);
+    device.update(state -> state.withKeyring(state.keyring().with(secret)));
+    return secret;
+  }
+
+  /** 24 words with which another device gets the keys, and reads what this one can. */
+  public Future<Mnemonic> words() {
+    return status()
+        .compose(
+            status ->
+                client.compute(
+                    () -> {
+                      DeviceState state = device.state();
+                      return state
+                          .own()
+                          .key()
+                          .flatMap(key -> state.keyring().line(key))
+                          .map(line -> line.oldest().words())
+                          .orElseThrow(() -> new MissingKeysException(status));
+                    }));
+  }
+
+  /**
+   * Takes the keys that another device shows as words.
+   *
+   * @return fails with {@link Malformed} if they do not lead to the keys that the user has now
+   */
+  public Future<KeyStatus> enterWords(Mnemonic words) {
+    return check()
+        .compose(
+            status ->
+                client.compute(
+                    () ->
+                        status(
+                            device.update(
+                                state ->
+                                    state
+                                        .own()
+                                        .key()
+                                        .flatMap(key -> state.keyring().join(words.entropy(), key))
+                                        .map(state::withKeyring)
+                                        .orElseThrow(
+                                            () ->
+                                                new Malformed(
+                                                    "words",
+                                                    "do not lead to your present keys"))))));
+  }
+}

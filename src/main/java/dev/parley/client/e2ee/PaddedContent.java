@@ -1,0 +1,54 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.base.Malformed;
+import dev.parley.client.Draft;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Utf8;
+import java.nio.ByteBuffer;
+
+/** The form in which a message is encrypted: filled with zeros, so that its length says little. */
+final class PaddedContent {
+
+  /** With the slots of the largest group, this still fits into a record. */
+  static final int MAX_BYTES = 44 * 1024;
+
+  private static final int HEAD = 1 + 4 + 4;
+  private static final int SMALLEST = 64;
+  private static final int STEP = 1024;
+
+  private PaddedContent() {}
+
+  static byte[] encode(Draft content) {
+    byte[] text = Utf8.encode(content.text(), "text");
+    int length = HEAD + text.length + content.control().length();
+    if (length > MAX_BYTES) {
+      throw new Malformed(
+          "text", "must be at most " + (MAX_BYTES - HEAD) + " bytes to be encrypted");
+    }
+    ByteBuffer out = ByteBuffer.allocate(padded(length)).put((byte) content.type());
+    out.putInt(text.length).put(text);
+    out.putInt(content.control().length()).put(content.control().view());
+    return out.array();
+  }
+
+  /** The next power of two, above a kilobyte the next whole kilobyte. */
+  static int padded(int length) {
+    if (length > STEP) {
+      return (length + STEP - 1) / STEP * STEP;
+    }
+    return Math.max(SMALLEST, Integer.highestOneBit(length - 1) << 1);
+  }
+
+  static Draft decode(Bytes padded) {
+    ByteReader in = new ByteReader(padded);
+    int type = in.u8();
+    Bytes text = in.sized();
+    Bytes control = in.sized();
+    for (byte filling : in.rest().view()) {
+      if (filling != 0) {
+        throw new Malformed("content", "must end with zeros");
+      }
+    }
+    return new Draft(Utf8.decode(text.view(), 0, text.length(), "text"), type, control);
+  }
+}

@@ -1,0 +1,32 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.client.MessagePage;
+import dev.parley.client.MessagePage.Rejected;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A page of decrypted messages.
+ *
+ * @param page as the node answered; its messages may be encrypted
+ * @param strangers messages of a group whose authors were never in it; do not show them to users
+ * @param isComplete false if the node withholds changes to the group
+ */
+public record ReadPage(
+    MessagePage page, List<ReadMessage> messages, List<Rejected> strangers, boolean isComplete) {
+
+  public ReadPage {
+    messages = List.copyOf(messages);
+    strangers = List.copyOf(strangers);
+  }
+
+  /** All messages that users should not see. */
+  public List<Rejected> rejected() {
+    return Stream.concat(page.rejected().stream(), strangers.stream()).toList();
+  }
+
+  /** The cursor of the next page, null at the end. */
+  public String next() {
+    return page.next();
+  }
+}

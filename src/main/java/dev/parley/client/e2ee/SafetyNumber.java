@@ -1,0 +1,35 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.protocol.Address;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.StringJoiner;
+
+/**
+ * The number that two people compare to know that nobody stands between them. It is about their
+ * addresses, whose keys sign all others: so it never changes.
+ */
+public final class SafetyNumber {
+
+  private static final int GROUPS = 6;
+  private static final int GROUP_BYTES = 5;
+  private static final int FIVE_DIGITS = 100_000;
+
+  private SafetyNumber() {}
+
+  /** 30 digits for each address, in groups of five; the order of the addresses doesn't matter. */
+  public static String of(Address... people) {
+    Address[] sorted = people.clone();
+    Arrays.sort(sorted);
+    StringJoiner digits = new StringJoiner(" ");
+    for (Address person : sorted) {
+      byte[] hash = Hkdf.derive(null, person.view(), "safety", GROUPS * GROUP_BYTES);
+      for (int i = 0; i < hash.length; i += GROUP_BYTES) {
+        byte[] number = new byte[Long.BYTES];
+        System.arraycopy(hash, i, number, Long.BYTES - GROUP_BYTES, GROUP_BYTES);
+        digits.add("%05d".formatted(ByteBuffer.wrap(number).getLong() % FIVE_DIGITS));
+      }
+    }
+    return digits.toString();
+  }
+}

@@ -1,0 +1,82 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.base.Malformed;
+import dev.parley.client.IdentityBlob;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Bytes;
+import io.vertx.core.json.JsonObject;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/**
+ * A copy of the user's secret in a key file, beside the signing key that decrypts it. A device that
+ * gets such a file needs no words.
+ */
+public final class SecretCopy {
+
+  /** The name of the copy among the members of a key file. */
+  public static final String MEMBER = "parley";
+
+  private static final int SALT_BYTES = 16;
+
+  private SecretCopy() {}
+
+  /** The copy of a device's present secret, empty if it has none. */
+  public static Optional<JsonObject> of(DeviceStore store, SigningKey key, SecureRandom random) {
+    DeviceState state = new Device(store).state();
+    Optional<IdentityBlob> announced = state.own().key();
+    return (announced.isEmpty()
+            ? state.keyring().newest()
+            : state.keyring().line(announced.get()).map(Keyring.Line::oldest))
+        .map(
+            secret -> {
+              byte[] salt = new byte[SALT_BYTES];
+              random.nextBytes(salt);
+              return write(secret, key, salt);
+            });
+  }
+
+  static JsonObject write(UserSecret secret, SigningKey key, byte[] salt) {
+    byte[] box = OneTimeCipher.seal(key(key, salt), header(key, secret.epoch()), secret.bytes());
+    byte[] sealed = ByteBuffer.allocate(salt.length + box.length).put(salt).put(box).array();
+    return new JsonObject()
+        .put("epoch", secret.epoch())
+        .put("secret", HexFormat.of().formatHex(sealed));
+  }
+
+  /** Gives the secret to a device that has none; throws {@link Malformed} if it is damaged. */
+  public static void restore(JsonObject copy, SigningKey key, DeviceStore store) {
+    UserSecret secret = read(copy, key);
+    new Device(store)
+        .update(
+            state ->
+                state.keyring().lines().isEmpty()
+                    ? state.withKeyring(state.keyring().with(secret))
+                    : state);
+  }
+
+  static UserSecret read(JsonObject copy, SigningKey key) {
+    try {
+      long epoch = copy.getLong("epoch");
+      ByteReader in = new ByteReader(Bytes.of(HexFormat.of().parseHex(copy.getString("secret"))));
+      byte[] salt = in.bytes(SALT_BYTES).view();
+      return UserSecret.of(
+          epoch, OneTimeCipher.open(key(key, salt), header(key, epoch), in.rest().view()));
+    } catch (ClassCastException | IllegalArgumentException | NullPointerException | Malformed e) {
+      throw new Malformed("the key file's copy of the secret for encrypted messages is damaged");
+    }
+  }
+
+  private static byte[] key(SigningKey key, byte[] salt) {
+    return Hkdf.derive(salt, key.privateKey(), "copy", OneTimeCipher.KEY_BYTES);
+  }
+
+  private static byte[] header(SigningKey key, long epoch) {
+    return ByteBuffer.allocate(key.address().length() + 4)
+        .put(key.address().view())
+        .putInt((int) epoch)
+        .array();
+  }
+}

@@ -1,0 +1,81 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.base.Malformed;
+import dev.parley.crypto.Mnemonic;
+import java.security.SecureRandom;
+import java.util.Arrays;
+
+/**
+ * The secret that all devices of a user hold, for one epoch. Each epoch's secret derives from the
+ * one before, and nobody can compute it backwards. So a device that deletes the secrets of past
+ * epochs can no longer read what was sent in them, nor can who steals it.
+ */
+final class UserSecret {
+
+  static final int BYTES = 32;
+
+  private final long epoch;
+  private final byte[] secret;
+
+  private UserSecret(long epoch, byte[] secret) {
+    this.epoch = epoch;
+    this.secret = secret;
+  }
+
+  /**
+   * The secret of an epoch.
+   *
+   * @param epoch from 1
+   */
+  static UserSecret of(long epoch, byte[] secret) {
+    if (secret.length != BYTES) {
+      throw new Malformed("secret", "must be " + BYTES + " bytes");
+    }
+    return new UserSecret(epoch, secret.clone());
+  }
+
+  static UserSecret random(long epoch, SecureRandom random) {
+    byte[] secret = new byte[BYTES];
+    random.nextBytes(secret);
+    return new UserSecret(epoch, secret);
+  }
+
+  long epoch() {
+    return epoch;
+  }
+
+  byte[] bytes() {
+    return secret.clone();
+  }
+
+  UserSecret next() {
+    return new UserSecret(epoch + 1, Hkdf.derive(null, secret, "next", BYTES));
+  }
+
+  InboxKey inboxKey() {
+    return InboxKey.of(Hkdf.derive(null, secret, "inbox", InboxKey.BYTES));
+  }
+
+  /** 24 words that another device can be given. */
+  Mnemonic words() {
+    return Mnemonic.of(secret);
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof UserSecret that
+        && epoch == that.epoch
+        && Arrays.equals(secret, that.secret);
+  }
+
+  @Override
+  public int hashCode() {
+    return Arrays.hashCode(secret);
+  }
+
+  /** Hides the secret, so that a log never contains it. */
+  @Override
+  public String toString() {
+    return "UserSecret[" + epoch + "]";
+  }
+}

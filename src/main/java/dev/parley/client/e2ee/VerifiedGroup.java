@@ -1,0 +1,81 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.client.GroupClient.History;
+import dev.parley.client.UntrustedAnswerException;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.Membership;
+import dev.parley.protocol.Membership.Standing;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * A group as it follows from what its members signed, whatever the node says.
+ *
+ * @param isComplete whether the node showed all ops that lead to the heads that it names
+ */
+record VerifiedGroup(GroupState state, boolean isComplete) {
+
+  static VerifiedGroup of(History history) {
+    GroupState state = GroupState.of(history.ops());
+    if (state.group() == null) {
+      throw new UntrustedAnswerException("it lacks the op that created the group");
+    }
+    // Of very many heads a node names some.
+    boolean isComplete =
+        state.heads().size() > Limits.PREV_OPS
+            ? state.heads().containsAll(history.heads())
+            : state.heads().equals(history.heads());
+    return new VerifiedGroup(state, isComplete);
+  }
+
+  ChatKind kind() {
+    return state.group().kind();
+  }
+
+  /** Whether its messages are encrypted: it is no channel, and not too large. */
+  boolean isEncrypted() {
+    return kind() == ChatKind.GROUP && members().size() <= EncryptedClient.MAX_MEMBERS;
+  }
+
+  List<Hash> heads() {
+    return state.heads();
+  }
+
+  SortedSet<Address> members() {
+    SortedSet<Address> members = new TreeSet<>();
+    state.users().forEach((user, membership) -> addIf(membership.isMember(), user, members));
+    return members;
+  }
+
+  /** Who was a member at the time of a stamp. */
+  SortedSet<Address> membersAt(long hlc) {
+    SortedSet<Address> members = new TreeSet<>();
+    state.users().forEach((user, membership) -> addIf(wasMember(membership, hlc), user, members));
+    return members;
+  }
+
+  private static void addIf(boolean condition, Address user, SortedSet<Address> members) {
+    if (condition) {
+      members.add(user);
+    }
+  }
+
+  private static boolean wasMember(Membership membership, long hlc) {
+    boolean member = false;
+    for (Standing standing : membership.standings()) {
+      member = standing.from() <= hlc ? standing.role() != null : member;
+    }
+    return member;
+  }
+
+  /** Whether a user is or ever was somebody whose messages this group shows. */
+  boolean mayHaveWritten(Address user) {
+    return state.membership(user).grants().stream()
+        .anyMatch(grant -> grant.isAdmin() || kind() == ChatKind.GROUP);
+  }
+}

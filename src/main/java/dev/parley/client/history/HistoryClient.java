@@ -1,0 +1,141 @@
+package dev.parley.client.history;
+
+import dev.parley.client.ConversationPage;
+import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.MessagePage;
+import dev.parley.client.Recipient;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.e2ee.ReadMessage;
+import dev.parley.client.e2ee.ReadPage;
+import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.Message;
+import io.vertx.core.Future;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * A client that keeps what it reads in a {@link LocalHistory}. It goes on there where the node has
+ * deleted older messages, and lists what is there if no node answers. Thread-safe.
+ */
+public final class HistoryClient {
+
+  private final EncryptedClient client;
+  private final LocalHistory history;
+
+  private HistoryClient(EncryptedClient client, LocalHistory history) {
+    this.client = client;
+    this.history = history;
+  }
+
+  public static HistoryClient of(EncryptedClient client, LocalHistory history) {
+    return new HistoryClient(client, history);
+  }
+
+  /** The history, to search it and to add messages that events brought. */
+  public LocalHistory history() {
+    return history;
+  }
+
+  /**
+   * Lists messages of a chat. Fails if the node does and nothing is stored.
+   *
+   * @param filter with the oldest messages first, a page has only what the node has
+   */
+  public Future<Answer<ReadPage>> messages(Recipient with, MessageFilter filter) {
+    return answer(
+        client.messages(with, filter),
+        page -> {
+          history.add(page.messages());
+          return withOlder(with, filter, page);
+        },
+        () -> Optional.of(history.messages(with, filter)).filter(it -> !it.messages().isEmpty()));
+  }
+
+  /**
+   * Lists conversations, the latest activity first. Without a node there is one page only, and it
+   * fails if nothing is stored.
+   */
+  public Future<Answer<ConversationPage>> conversations(InboxFilter only, int limit, String after) {
+    return answer(
+        client.conversations(only, limit, after),
+        page -> {
+          history.addConversations(page.conversations());
+          return page;
+        },
+        () -> after == null ? stored(only, limit) : Optional.empty());
+  }
+
+  private Optional<ConversationPage> stored(InboxFilter only, int limit) {
+    List<Conversation> all = history.conversations();
+    List<Conversation> selected =
+        all.stream()
+            .filter(
+                it -> only == InboxFilter.ALL || it.accepted() == (only == InboxFilter.ACCEPTED))
+            .limit(limit)
+            .toList();
+    return all.isEmpty() ? Optional.empty() : Optional.of(new ConversationPage(selected, null));
+  }
+
+  private <T> Future<Answer<T>> answer(
+      Future<T> asked, UnaryOperator<T> keep, Supplier<Optional<T>> stored) {
+    return asked.transform(
+        answer ->
+            client
+                .plain()
+                .compute(
+                    () ->
+                        answer.succeeded()
+                            ? keep(answer.result(), keep)
+                            : stored(answer.cause(), stored.get())));
+  }
+
+  /** A full disk must not keep the user from reading. */
+  private static <T> Answer<T> keep(T page, UnaryOperator<T> keep) {
+    try {
+      return new Answer<>(keep.apply(page), false, null);
+    } catch (UncheckedIOException e) {
+      return new Answer<>(page, false, e);
+    }
+  }
+
+  private static <T> Answer<T> stored(Throwable failure, Optional<T> page) throws Exception {
+    if (page.isPresent()) {
+      return new Answer<>(page.get(), true, failure);
+    }
+    throw failure instanceof Exception known ? known : new IllegalStateException(failure);
+  }
+
+  /** Adds to the node's last page what was read before it deleted that. */
+  private ReadPage withOlder(Recipient with, MessageFilter filter, ReadPage page) {
+    if (page.next() != null || filter.oldestFirst()) {
+      return page;
+    }
+    List<Message> listed = page.page().messages();
+    String end =
+        listed.isEmpty() ? filter.after() : Cursor.of(listed.get(listed.size() - 1)).toString();
+    int room = filter.limit() - listed.size();
+    MessageFilter before =
+        new MessageFilter(Math.max(1, room), end, filter.fromMs(), filter.toMs(), false);
+    ReadPage older = history.messages(with, before);
+    if (older.messages().isEmpty()) {
+      return page;
+    }
+    return room > 0 ? join(page, older.messages(), older.next()) : join(page, List.of(), end);
+  }
+
+  private static ReadPage join(ReadPage page, List<ReadMessage> older, String next) {
+    MessagePage listed = page.page();
+    List<Message> records =
+        Stream.concat(listed.messages().stream(), older.stream().map(ReadMessage::record)).toList();
+    return new ReadPage(
+        new MessagePage(records, listed.rejected(), next, listed.peerRead()),
+        Stream.concat(page.messages().stream(), older.stream()).toList(),
+        page.strangers(),
+        page.isComplete());
+  }
+}

@@ -1,0 +1,185 @@
+package dev.parley.client.history;
+
+import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.ConversationPage.Preview;
+import dev.parley.client.Recipient;
+import dev.parley.client.e2ee.Attachment;
+import dev.parley.client.e2ee.DeviceStore;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.CborReader;
+import dev.parley.protocol.CborWriter;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.ReadPosition;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The conversations of a user as a node listed them last, up to 10 000. */
+final class StoredChats {
+
+  private static final int MAX_CHATS = 10_000;
+  private static final int MAX_TEXT = 140;
+
+  private final DeviceStore store;
+
+  StoredChats(DeviceStore store) {
+    this.store = store;
+  }
+
+  Map<Hash, Conversation> read() {
+    return decode(store.read());
+  }
+
+  /** Adds or replaces conversations. When there are too many, the least active ones go. */
+  void add(Collection<Conversation> conversations) {
+    store.update(
+        stored -> {
+          Map<Hash, Conversation> all = decode(stored);
+          conversations.forEach(added -> all.put(added.chat(), added));
+          return changed(stored, all);
+        });
+  }
+
+  void remove(Hash chat) {
+    store.update(
+        stored -> {
+          Map<Hash, Conversation> all = decode(stored);
+          all.remove(chat);
+          return changed(stored, all);
+        });
+  }
+
+  void clear() {
+    store.update(stored -> Bytes.EMPTY);
+  }
+
+  static List<Conversation> latestFirst(Collection<Conversation> conversations) {
+    return conversations.stream()
+        .sorted(
+            Comparator.comparingLong(StoredChats::activity)
+                .reversed()
+                .thenComparing(Conversation::chat))
+        .toList();
+  }
+
+  private static long activity(Conversation conversation) {
+    return conversation.last() == null ? 0 : conversation.last().hlc();
+  }
+
+  /**
+   * A conversation with its newest message.
+   *
+   * @param noted null if it was never listed
+   */
+  static Conversation with(Conversation noted, Recipient chat, Message message) {
+    if (noted != null && activity(noted) >= message.hlc()) {
+      return noted;
+    }
+    Preview last =
+        new Preview(
+            message.key(),
+            message.author(),
+            message.signed().originTs(),
+            message.hlc(),
+            message.type(),
+            beginning(Attachment.summary(message.text(), message.control())),
+            Bytes.EMPTY,
+            !message.control().isEmpty());
+    if (noted != null) {
+      return noted.withLast(last);
+    }
+    Address peer = chat instanceof Recipient.Peer user ? user.address() : null;
+    return new Conversation(
+        message.chat(), message.kind(), peer, "", true, last, 0, false, 0, null);
+  }
+
+  private static String beginning(String text) {
+    return text.codePointCount(0, text.length()) <= MAX_TEXT
+        ? text
+        : text.substring(0, text.offsetByCodePoints(0, MAX_TEXT));
+  }
+
+  /** The same object if nothing has changed, so that nothing is written. */
+  private static Bytes changed(Bytes stored, Map<Hash, Conversation> all) {
+    CborWriter out = new CborWriter(512);
+    latestFirst(all.values()).stream().limit(MAX_CHATS).forEach(one -> write(out, one));
+    Bytes encoded = Bytes.of(out.toArray());
+    return encoded.equals(stored) ? stored : encoded;
+  }
+
+  private static Map<Hash, Conversation> decode(Bytes stored) {
+    Map<Hash, Conversation> all = new HashMap<>();
+    CborReader in = new CborReader(stored.view());
+    while (!in.atEnd()) {
+      Conversation one = read(in);
+      all.put(one.chat(), one);
+    }
+    return all;
+  }
+
+  private static void write(CborWriter out, Conversation one) {
+    out.array(10).bytes(one.chat()).uint(one.kind().ordinal());
+    out.bytes(one.peer() == null ? Bytes.EMPTY : one.peer()).text(one.title());
+    out.bool(one.accepted());
+    if (one.last() == null) {
+      out.nil();
+    } else {
+      write(out, one.last());
+    }
+    out.uint(one.unread()).bool(one.unreadCapped()).uint(one.readPosition());
+    if (one.peerRead() == null) {
+      out.nil();
+    } else {
+      out.array(2).uint(one.peerRead().position()).uint(one.peerRead().ts());
+    }
+  }
+
+  private static Conversation read(CborReader in) {
+    in.array();
+    Hash chat = Hash.of(in.bytes(Hash.LENGTH));
+    ChatKind kind = ChatKind.of(in.uint(255));
+    byte[] peer = in.bytes(Address.LENGTH);
+    return new Conversation(
+        chat,
+        kind,
+        peer.length == 0 ? null : Address.of(peer),
+        in.text(Limits.TITLE_BYTES),
+        in.bool(),
+        in.nil() ? null : preview(in),
+        in.uint(Integer.MAX_VALUE),
+        in.bool(),
+        in.uint(),
+        in.nil() ? null : peerRead(in));
+  }
+
+  private static ReadPosition peerRead(CborReader in) {
+    in.array();
+    return new ReadPosition(in.uint(), in.uint());
+  }
+
+  /** Its control is left out: it may be long, and nothing shows it. */
+  private static void write(CborWriter out, Preview last) {
+    out.array(7).bytes(last.id()).bytes(last.author()).uint(last.ts()).uint(last.hlc());
+    out.uint(last.type()).text(beginning(Attachment.summary(last.text(), last.control())));
+    out.bool(last.controlOmitted() || !last.control().isEmpty());
+  }
+
+  private static Preview preview(CborReader in) {
+    in.array();
+    return new Preview(
+        Hash.of(in.bytes(Hash.LENGTH)),
+        Address.of(in.bytes(Address.LENGTH)),
+        in.uint(),
+        in.uint(),
+        in.uint(255),
+        in.text(Limits.TEXT_BYTES),
+        Bytes.EMPTY,
+        in.bool());
+  }
+}

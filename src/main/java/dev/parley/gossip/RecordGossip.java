@@ -1,0 +1,88 @@
+package dev.parley.gossip;
+
+import dev.parley.bus.NetworkState;
+import dev.parley.bus.Outcomes;
+import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.PubSub;
+import dev.parley.libp2p.PubSubMessage;
+import dev.parley.libp2p.Topic;
+import dev.parley.libp2p.TopicOptions;
+import dev.parley.protocol.Blake3;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.NodeId;
+import dev.parley.protocol.SignedRecord;
+import dev.parley.replica.RecordVerifier;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Publishes the records of this node to the mesh and takes those of others. For its loop only. */
+public final class RecordGossip {
+
+  /** The topic of records and queries. */
+  public static final String COMMANDS = "p2p-mes/commands";
+
+  /** The topic of answers to queries. */
+  public static final String RESPONSES = "p2p-mes/responses";
+
+  private static final TopicOptions TOPIC =
+      TopicOptions.DEFAULT.withMaxMessageSize(GossipCodec.MAX_BYTES);
+
+  private final PubSub pubsub;
+  private final Topic commands;
+  private final Topic responses;
+  private final Announcer announcer;
+  private final MeshQueries queries;
+  private final GossipCounters counters;
+
+  /**
+   * Joins the topics.
+   *
+   * @param node this node, whose records are published
+   */
+  public RecordGossip(Loop loop, PubSub pubsub, RecordVerifier verifier, NodeId node) {
+    this.pubsub = pubsub;
+    commands = pubsub.join(COMMANDS, TOPIC);
+    responses = pubsub.join(RESPONSES, TOPIC);
+    counters = new GossipCounters(loop);
+    announcer = new Announcer(loop, commands, node, verifier::nowMs, counters);
+    queries = new MeshQueries(loop, commands, responses, verifier);
+    RecordValidator validator = new RecordValidator(verifier, queries, counters);
+    commands.validator(validator::command);
+    responses.validator(validator::response);
+  }
+
+  /** The id by which pubsub recognises duplicates: a hash of the data. */
+  public static byte[] messageId(PubSubMessage message) {
+    return Blake3.hash(message.data().getBytes());
+  }
+
+  /** Publishes those of the committed records that clients of this node wrote. */
+  public void committed(List<SignedRecord> records) {
+    announcer.committed(records);
+  }
+
+  /** Asks the mesh for records and stores those that arrive. */
+  public Future<Outcomes> ask(Domain domain, List<Hash> keys) {
+    return queries.ask(domain, keys);
+  }
+
+  /** The names of the topics in whose mesh a peer is. */
+  public List<String> meshesWith(PeerId peer) {
+    return Stream.of(commands, responses)
+        .filter(topic -> topic.meshPeers().contains(peer))
+        .map(Topic::name)
+        .toList();
+  }
+
+  public NetworkState.Gossip state() {
+    return counters.state(pubsub.stats().reconnects());
+  }
+
+  /** Leaves the topics. */
+  public Future<Void> close() {
+    return pubsub.close();
+  }
+}

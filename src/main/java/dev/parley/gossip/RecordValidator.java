@@ -1,0 +1,141 @@
+package dev.parley.gossip;
+
+import dev.parley.base.Malformed;
+import dev.parley.bus.Outcome;
+import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.PubSubMessage;
+import dev.parley.libp2p.Validation;
+import dev.parley.protocol.Hlc;
+import dev.parley.replica.RecordVerifier;
+import dev.parley.replica.RecordVerifier.Verdict;
+import dev.parley.replica.RecordVerifier.Verified;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decides which messages of the mesh are passed on, and stores the valid records in them. */
+final class RecordValidator {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RecordValidator.class);
+
+  /** Nodes publish what they stamped within the last minute, and clocks differ by seconds. */
+  private static final long FRESH_MILLIS = 120_000;
+
+  private final RecordVerifier verifier;
+  private final MeshQueries queries;
+  private final GossipCounters counters;
+
+  RecordValidator(RecordVerifier verifier, MeshQueries queries, GossipCounters counters) {
+    this.verifier = verifier;
+    this.queries = queries;
+    this.counters = counters;
+  }
+
+  /** Decodes a message on a worker, and returns what remains to be done on the loop. */
+  private interface Decoder {
+    Supplier<Future<Validation>> decode(byte[] data);
+  }
+
+  Future<Validation> command(PubSubMessage message) {
+    long arrivedNanos = System.nanoTime();
+    return validate(message, data -> command(data, message.receivedFrom(), arrivedNanos));
+  }
+
+  Future<Validation> response(PubSubMessage message) {
+    return validate(message, this::response);
+  }
+
+  private Future<Validation> validate(PubSubMessage message, Decoder decoder) {
+    counters.received++;
+    byte[] data = message.data().getBytes();
+    return verifier
+        .workers()
+        .run(() -> decoder.decode(data))
+        .compose(Supplier::get)
+        .recover(
+            failure -> {
+              if (failure instanceof Malformed) {
+                return Future.succeededFuture(Validation.REJECT);
+              }
+              LOG.debug("a message was not validated: {}", failure.toString());
+              return Future.succeededFuture(Validation.IGNORE);
+            })
+        .onSuccess(this::count);
+  }
+
+  private void count(Validation validation) {
+    switch (validation) {
+      case REJECT -> counters.rejected++;
+      case IGNORE -> counters.ignored++;
+      case ACCEPT -> {}
+    }
+  }
+
+  /** Decodes and verifies in one task, so that a record visits a worker once. */
+  private Supplier<Future<Validation>> command(byte[] data, PeerId from, long arrivedNanos) {
+    GossipMessage message = GossipCodec.decode(data);
+    if (message instanceof GossipMessage.Records found) {
+      List<Verified> verified = verifier.verify(found.records());
+      return () -> Future.succeededFuture(store(verified, arrivedNanos));
+    } else if (message instanceof GossipMessage.Query query) {
+      return () -> Future.succeededFuture(queries.asked(query, from));
+    }
+    return () -> misplaced(message);
+  }
+
+  /** Answers are verified later, if this node or a neighbour asked for them. */
+  private Supplier<Future<Validation>> response(byte[] data) {
+    GossipMessage message = GossipCodec.decode(data);
+    return message instanceof GossipMessage.QueryResponse response
+        ? () -> queries.answered(response)
+        : () -> misplaced(message);
+  }
+
+  /** Unknown variants may come from later versions, so they are nobody's fault. */
+  private static Future<Validation> misplaced(GossipMessage message) {
+    return Future.succeededFuture(
+        message instanceof GossipMessage.Ignored ? Validation.IGNORE : Validation.REJECT);
+  }
+
+  /** One forged record rejects the whole message; one untimely record only stops its way. */
+  private Validation store(List<Verified> records, long arrivedNanos) {
+    if (records.stream().anyMatch(one -> one.verdict() == Verdict.FORGED)) {
+      return Validation.REJECT;
+    }
+    verifier
+        .store(records)
+        .onSuccess(outcomes -> stored(outcomes, arrivedNanos))
+        .onFailure(
+            failure -> {
+              counters.dropped += records.size();
+              LOG.debug("{} records were not stored: {}", records.size(), failure.getMessage());
+            });
+    return isNews(records) ? Validation.ACCEPT : Validation.IGNORE;
+  }
+
+  /**
+   * Whether to pass a message on: all its records are fresh, and at least half of them new. Else an
+   * attacker without any key could send old records through the whole mesh again and again, with
+   * other stamps or in other batches. A node that misses such a record gets it by sync.
+   */
+  private boolean isNews(List<Verified> records) {
+    long fresh = Hlc.of(Math.max(0, verifier.nowMs() - FRESH_MILLIS), 0);
+    int news = 0;
+    for (Verified one : records) {
+      if (one.verdict() != Verdict.VALID || one.record().hlc() < fresh) {
+        return false;
+      }
+      news += one.isNew() ? 1 : 0;
+    }
+    return 2 * news >= records.size();
+  }
+
+  private void stored(List<Outcome> outcomes, long arrivedNanos) {
+    if (!outcomes.isEmpty()) {
+      counters.records += outcomes.size();
+      counters.committedAfter(System.nanoTime() - arrivedNanos);
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package dev.parley.http;
+
+import dev.parley.crypto.Signatures;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.SigningString;
+
+/** Verifies signatures, then applies the rate limit of the user. */
+final class Authenticator {
+
+  private final Signatures signatures;
+  private final RateLimiter perAddress;
+
+  Authenticator(Signatures signatures, RateLimiter perAddress) {
+    this.signatures = signatures;
+    this.perAddress = perAddress;
+  }
+
+  /** Throws unless the user signed the request. Returns what he signed. */
+  byte[] requireRequest(HttpCall call) {
+    Credentials claimed = call.credentials();
+    byte[] text =
+        SigningString.ofRequest(
+            call.request().method().name(),
+            call.request().uri(),
+            claimed.user(),
+            claimed.ts(),
+            claimed.node().toString(),
+            call.body());
+    if (!signatures.signedBy(claimed.user(), claimed.version(), text, claimed.signature())) {
+      throw HttpError.because(
+          ErrorCode.BAD_SIGNATURE, "X-Sig does not sign this request by X-User");
+    }
+    charge(call, 1);
+    return text;
+  }
+
+  /** Throws unless the record's author signed it. */
+  void requireRecord(HttpCall call, SignedRecord record) {
+    if (!isSigned(record)) {
+      throw notSigned(call);
+    }
+    chargeWrite(call);
+  }
+
+  /** The error for a wrong signature, which may also be due to a wrong clock. */
+  static HttpError notSigned(HttpCall call) {
+    return call.credentials().isFresh()
+        ? HttpError.because(ErrorCode.BAD_SIGNATURE, "X-Sig does not sign this record by X-User")
+        : call.credentials().stale();
+  }
+
+  /**
+   * Takes a token for a verified record. An old one is free: others can send it again, and would
+   * use up the tokens of its author.
+   */
+  void chargeWrite(HttpCall call) {
+    if (call.credentials().isFresh()) {
+      charge(call, 1);
+    }
+  }
+
+  /** Takes tokens of the verified user. The response says how many are left. */
+  void charge(HttpCall call, int tokens) {
+    Address user = call.credentials().user();
+    long wait = perAddress.take(user, tokens);
+    perAddress.tell(user, call.response());
+    if (wait > 0) {
+      throw HttpError.rateLimited("address", wait);
+    }
+  }
+
+  boolean isSigned(SignedRecord record) {
+    return signatures.verify(record);
+  }
+}

@@ -1,0 +1,74 @@
+package dev.parley.http;
+
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPipeline;
+import io.netty.handler.timeout.IdleStateHandler;
+import io.netty.util.ReferenceCountUtil;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.net.impl.ConnectionBase;
+
+/** Settings of every connection that Vert.x has no options for. */
+final class ConnectionSettings {
+
+  private static final int READ_BYTES = 16 * 1024;
+
+  private ConnectionSettings() {}
+
+  /** Call this when a connection is opened. */
+  static RequestTimeoutHandler apply(
+      HttpConnection connection, HttpLimits limits, HttpMetrics metrics) {
+    Channel channel = ((ConnectionBase) connection).channel();
+    AcceptGate.install(channel);
+    // By default Netty reads up to a megabyte from one connection before the next one has a turn.
+    channel
+        .config()
+        .setRecvByteBufAllocator(
+            new AdaptiveRecvByteBufAllocator(64, 2_048, READ_BYTES).maxMessagesPerRead(1));
+    channel.pipeline().addBefore("handler", null, new StrictHead());
+    return RequestTimeoutHandler.watch(
+        channel.pipeline(),
+        limits.request().toNanos(),
+        () -> metrics.refused(ErrorCode.REQUEST_TIMEOUT));
+  }
+
+  /**
+   * Prepares for a response that goes on for long: the connection may be silent, and what the
+   * client still sends is dropped. Afterwards it must be closed.
+   */
+  static void onlyWrite(HttpConnection connection) {
+    ChannelPipeline pipeline = ((ConnectionBase) connection).channel().pipeline();
+    if (pipeline.get(IdleStateHandler.class) != null) {
+      pipeline.remove(IdleStateHandler.class);
+    }
+    pipeline.addFirst(Dropping.INPUT);
+  }
+
+  /** Closes a connection at once. {@link HttpConnection#close} waits until all is sent. */
+  static void abort(HttpConnection connection) {
+    ((ConnectionBase) connection).channel().pipeline().context("handler").close();
+  }
+
+  /** Drops everything that a client sends. */
+  @ChannelHandler.Sharable
+  private static final class Dropping extends ChannelInboundHandlerAdapter {
+
+    static final Dropping INPUT = new Dropping();
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+      ReferenceCountUtil.release(message);
+    }
+  }
+
+  /**
+   * Stops or resumes reading from a client. To pause the request is not enough: some of what
+   * follows it would still be read into memory.
+   */
+  static void read(HttpConnection connection, boolean enabled) {
+    ((ConnectionBase) connection).channel().config().setAutoRead(enabled);
+  }
+}

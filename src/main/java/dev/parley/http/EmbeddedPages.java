@@ -1,0 +1,36 @@
+package dev.parley.http;
+
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
+
+/**
+ * Puts the pages of an embedding program into a sandbox: they share an address with the web client,
+ * whose keys they must not read.
+ */
+final class EmbeddedPages {
+
+  private static final String POLICY =
+      "sandbox allow-scripts allow-forms allow-modals allow-popups"
+          + " allow-popups-to-escape-sandbox allow-downloads";
+
+  private static final String OWN = EmbeddedPages.class.getName();
+
+  private EmbeddedPages() {}
+
+  /** Adds the policy to what the program's routes answer, beside any that they have. */
+  static void confine(RoutingContext context) {
+    context.addHeadersEndHandler(
+        sending -> {
+          if (context.get(OWN) == null) {
+            context.response().headers().add("content-security-policy", POLICY);
+          }
+        });
+    context.next();
+  }
+
+  /** The request, for the node itself. */
+  static HttpServerRequest release(RoutingContext context) {
+    context.put(OWN, true);
+    return context.request();
+  }
+}

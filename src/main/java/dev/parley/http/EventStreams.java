@@ -1,0 +1,276 @@
+package dev.parley.http;
+
+import dev.parley.bus.EventPage;
+import dev.parley.bus.EventQuery;
+import dev.parley.bus.EventsClient;
+import dev.parley.bus.LiveEvents;
+import dev.parley.http.StreamMetrics.End;
+import dev.parley.protocol.Address;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** The event streams of one event loop, which share a listener at the store's event feed. */
+final class EventStreams {
+
+  /** Pages that are asked for at once. Writing them must not delay other clients. */
+  private static final int MAX_READS = 16;
+
+  /** Waiting streams that are tried at once when memory may be free. */
+  private static final int MAX_TRIED = 32;
+
+  /** Ticks in the longest silence of a stream. */
+  private static final int HEARTBEAT_TICKS = 15;
+
+  /** Heartbeats are spread over so many ticks. */
+  private static final int SPREAD_TICKS = 4;
+
+  private final Vertx vertx;
+  private final Context context;
+  private final EventsClient feed;
+  private final StreamQuota quota;
+  private final StreamMetrics metrics;
+  private final Consumer<Address> visits;
+  private final long maxUnsent;
+  private final long tickMs;
+  private final int stallTicks;
+
+  /** How long a client may take for the last word. */
+  private final long lastWordMs;
+
+  private final Map<Long, EventStream> open = new HashMap<>();
+  private final FanOut fanOut;
+
+  /** Streams that want a page. */
+  private final Deque<EventStream> waiting = new ArrayDeque<>();
+
+  /** Streams for which the feed had no answer. They wait for the next tick. */
+  private final List<EventStream> failed = new ArrayList<>();
+
+  private long lastNumber;
+  private int reads;
+  private boolean resting;
+  private long unsent;
+  private long session;
+
+  /** The number of the last {@link LiveEvents}. */
+  private long received;
+
+  /** The number that {@link #received} must have reached at the next check. */
+  private long expected;
+
+  private boolean stopped;
+
+  EventStreams(Vertx vertx, HttpShared shared) {
+    HttpOptions options = shared.services().options();
+    StreamLimits limits = options.streams();
+    this.vertx = vertx;
+    this.context = vertx.getOrCreateContext();
+    this.feed = new EventsClient(vertx, shared.services().addresses());
+    this.quota = shared.streams();
+    this.metrics = shared.streamMetrics();
+    this.visits =
+        user -> shared.push().subscriptions().seen(user, shared.services().clock().millis());
+    this.fanOut = new FanOut(vertx, open);
+    this.maxUnsent = options.limits().memoryBytes() / options.instances() / 4;
+    this.tickMs = Math.max(1, limits.heartbeat().toMillis() / HEARTBEAT_TICKS);
+    this.lastWordMs = Math.max(1, limits.stall().toMillis() / 30);
+    this.stallTicks = (int) Math.max(1, limits.stall().toMillis() / tickMs);
+  }
+
+  /** Starts to listen to the feed. */
+  Future<Void> start() {
+    vertx.setPeriodic(tickMs, timer -> tick());
+    vertx.setPeriodic(Math.min(EventQuery.CHECK_MS, HEARTBEAT_TICKS * tickMs), timer -> check());
+    return feed.listen(this::live);
+  }
+
+  /** Ends all streams, and takes no more. */
+  void stop() {
+    stopped = true;
+    all().forEach(stream -> stream.end(End.STOPPING));
+  }
+
+  /**
+   * Opens a stream. Throws if there are too many.
+   *
+   * @param cursor where the client was, null to begin with the next event
+   */
+  void open(HttpExchange exchange, Object ip, Address user, String cursor) {
+    EventStream stream = new EventStream(this, exchange, user, cursor);
+    stream.place(quota.take(ip, user, () -> context.runOnContext(lost -> stream.end(End.LIMIT))));
+    visits.accept(user);
+    // When thousands return at once, they wait for their turn and not for an error.
+    exchange.free();
+    exchange.response().closeHandler(gone -> stream.closed());
+    add(stream);
+    if (stopped) {
+      stream.end(End.STOPPING);
+    } else {
+      read(stream);
+    }
+  }
+
+  StreamMetrics metrics() {
+    return metrics;
+  }
+
+  /** Whether slow clients take so much memory that only pages may be written. */
+  boolean isFull() {
+    return unsent > maxUnsent;
+  }
+
+  void addUnsent(long bytes) {
+    unsent += bytes;
+  }
+
+  /** Asks for the next page of a stream when it is its turn. */
+  void read(EventStream stream) {
+    waiting.add(stream);
+    serve();
+  }
+
+  /** Lets the feed forget a stream, and gives it another number. */
+  void renumber(EventStream stream) {
+    feed.close(stream.number());
+    open.remove(stream.number());
+    add(stream);
+  }
+
+  void remove(EventStream stream, StreamQuota.Place place) {
+    feed.close(stream.number());
+    open.remove(stream.number());
+    quota.free(place);
+  }
+
+  /** Ends a response with last words, if the client takes them soon. */
+  void end(LongResponse response, Buffer last) {
+    response.end(last, vertx, lastWordMs);
+  }
+
+  private void add(EventStream stream) {
+    stream.number(++lastNumber);
+    open.put(lastNumber, stream);
+  }
+
+  private List<EventStream> all() {
+    return List.copyOf(open.values());
+  }
+
+  private void serve() {
+    for (int left = Math.min(MAX_TRIED, waiting.size()); left > 0 && reads < MAX_READS; left--) {
+      EventStream stream = waiting.poll();
+      if (stream.isReading()) {
+        if (stream.takeMemory()) {
+          ask(stream);
+        } else {
+          waiting.add(stream);
+        }
+      }
+    }
+  }
+
+  private void ask(EventStream stream) {
+    reads++;
+    long number = stream.number();
+    feed.read(number, stream.user(), stream.cursor())
+        .onComplete(
+            answer -> {
+              reads--;
+              answered(stream, number, answer);
+              rest();
+            });
+  }
+
+  /**
+   * Asks for more pages after a moment. An event loop handles messages of the event bus as long as
+   * there are any, and only then what clients send.
+   */
+  private void rest() {
+    if (!resting) {
+      resting = true;
+      vertx.setTimer(
+          1,
+          timer -> {
+            resting = false;
+            serve();
+          });
+    }
+  }
+
+  private void answered(EventStream stream, long number, AsyncResult<EventPage> answer) {
+    if (answer.succeeded()) {
+      checkSession(answer.result().session());
+    }
+    if (!stream.isReading()) {
+      // The client left while the feed was reading.
+      feed.close(number);
+    } else if (answer.succeeded()) {
+      stream.page(answer.result());
+    } else {
+      stream.failed(answer.cause());
+      failed.add(stream);
+    }
+  }
+
+  private void live(LiveEvents events, Runnable onWritten) {
+    if (events.number() != received + 1) {
+      readAllAgain();
+    }
+    received = events.number();
+    fanOut.write(events, onWritten);
+  }
+
+  private void tick() {
+    waiting.addAll(failed);
+    failed.clear();
+    for (EventStream stream : all()) {
+      int spread = (int) (stream.number() % SPREAD_TICKS);
+      stream.tick(HEARTBEAT_TICKS - 1 - spread, stallTicks);
+    }
+    serve();
+  }
+
+  private void check() {
+    if (!open.isEmpty()) {
+      feed.check().onSuccess(this::checked);
+    }
+  }
+
+  private void checked(EventQuery.Checked answer) {
+    checkSession(answer.session());
+    if (received < expected) {
+      // Lost on the way. Others may come yet.
+      readAllAgain();
+      received = expected;
+    } else if (received == answer.sent() && fanOut.isDone()) {
+      open.values().stream()
+          .filter(EventStream::isLive)
+          .forEach(stream -> stream.reached(answer.cursor()));
+    }
+    expected = answer.sent();
+  }
+
+  /** Reads all streams again if the feed has forgotten them. */
+  private void checkSession(long current) {
+    if (current != session) {
+      session = current;
+      received = 0;
+      expected = 0;
+      readAllAgain();
+    }
+  }
+
+  private void readAllAgain() {
+    all().stream().filter(EventStream::isLive).forEach(EventStream::readAgain);
+  }
+}

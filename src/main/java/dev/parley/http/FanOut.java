@@ -1,0 +1,80 @@
+package dev.parley.http;
+
+import dev.parley.bus.Event;
+import dev.parley.bus.LiveEvents;
+import dev.parley.bus.LiveEvents.Delivery;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Writes live events to their streams, in order. A message to thousands of members is written in
+ * several turns, so that the event loop serves other clients in between.
+ */
+final class FanOut {
+
+  /** Writes of one turn: a few milliseconds. */
+  private static final int MAX_WRITES = 250;
+
+  private final Vertx vertx;
+  private final Map<Long, EventStream> streams;
+  private final Deque<Batch> waiting = new ArrayDeque<>();
+  private Event event;
+  private Buffer text;
+  private Iterator<Long> receivers = List.<Long>of().iterator();
+
+  private record Batch(Iterator<Delivery> deliveries, Runnable onWritten) {}
+
+  /**
+   * @param streams all open streams by number
+   */
+  FanOut(Vertx vertx, Map<Long, EventStream> streams) {
+    this.vertx = vertx;
+    this.streams = streams;
+  }
+
+  /** Writes events, behind those that came before. */
+  void write(LiveEvents events, Runnable onWritten) {
+    waiting.add(new Batch(events.deliveries().iterator(), onWritten));
+    if (waiting.size() == 1) {
+      run();
+    }
+  }
+
+  /** Whether every event was written. */
+  boolean isDone() {
+    return waiting.isEmpty();
+  }
+
+  private void run() {
+    int writes = 0;
+    while (!waiting.isEmpty()) {
+      if (receivers.hasNext()) {
+        if (writes++ == MAX_WRITES) {
+          vertx.setTimer(1, timer -> run());
+          return;
+        }
+        write(streams.get(receivers.next()));
+      } else if (waiting.peek().deliveries().hasNext()) {
+        Delivery next = waiting.peek().deliveries().next();
+        event = next.event();
+        text = null;
+        receivers = next.streams().iterator();
+      } else {
+        waiting.remove().onWritten().run();
+      }
+    }
+  }
+
+  private void write(EventStream stream) {
+    // It may have left, or have gone back to pages and got another number.
+    if (stream != null && stream.isLive()) {
+      text = text == null ? new EventWriter().event(event).toBuffer() : text;
+      stream.live(event.cursor(), text);
+    }
+  }
+}

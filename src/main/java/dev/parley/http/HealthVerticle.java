@@ -1,0 +1,116 @@
+package dev.parley.http;
+
+import dev.parley.bus.NetworkClient;
+import dev.parley.bus.NetworkState;
+import dev.parley.bus.ReaderClient;
+import dev.parley.bus.StoreCondition;
+import dev.parley.bus.StoreStats;
+import dev.parley.http.health.HealthMonitor;
+import dev.parley.http.health.Observation;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.Message;
+import java.util.concurrent.TimeUnit;
+
+/** Observes the node every ten seconds, and tells operators what is wrong since when. */
+final class HealthVerticle extends VerticleBase {
+
+  /** Asks for the state as JSON. */
+  static final String OVERVIEW = "overview";
+
+  /** Asks for the report that belongs to a bug report. */
+  static final String REPORT = "report";
+
+  static final DeliveryOptions LOCAL = new DeliveryOptions().setLocalOnly(true);
+
+  private static final long PERIOD_MS = 10_000;
+  private static final long FRESH_MS = 1_000;
+  private static final long TIMEOUT_MS = 2_000;
+  private static final int MAX_QUERIES = 10;
+
+  private final HttpShared shared;
+  private final HealthMonitor monitor = new HealthMonitor();
+  private final long startedMs;
+  private ReaderClient reader;
+  private NetworkClient network;
+  private Future<HealthMonitor> looking = Future.succeededFuture();
+
+  HealthVerticle(HttpShared shared) {
+    this.shared = shared;
+    this.startedMs = shared.services().clock().millis();
+  }
+
+  @Override
+  public Future<?> start() {
+    reader = new ReaderClient(vertx, shared.services().addresses(), MAX_QUERIES);
+    network = new NetworkClient(vertx, shared.services().addresses(), System::nanoTime);
+    vertx.setPeriodic(PERIOD_MS, timer -> look());
+    return vertx
+        .eventBus()
+        .<String>localConsumer(shared.services().addresses().health())
+        .handler(this::tell)
+        .completion();
+  }
+
+  private void tell(Message<String> question) {
+    latest()
+        .compose(seen -> question.body().equals(REPORT) ? report(seen) : overview(seen))
+        .onComplete(question::reply, failure -> question.fail(0, failure.getMessage()));
+  }
+
+  private Future<Buffer> overview(HealthMonitor seen) {
+    byte[] json = new OperatorJson(shared, seen, startedMs).write().toBytes();
+    return Future.succeededFuture(Buffer.buffer(json));
+  }
+
+  private Future<Buffer> report(HealthMonitor seen) {
+    OperatorReport report = new OperatorReport(shared, seen, startedMs);
+    Observation now = seen.now();
+    return vertx.executeBlocking(
+        () -> {
+          shared
+              .metrics()
+              .store(now.store() == null ? HttpMetrics.NO_STORE : now.store(), now.condition());
+          shared.network().update(now.network());
+          return Buffer.buffer(report.with(shared.services().meters().scrape()));
+        });
+  }
+
+  /** What was seen within the last second. */
+  private Future<HealthMonitor> latest() {
+    boolean fresh =
+        monitor.now() != null
+            && shared.services().clock().millis() - monitor.now().nowMs() < FRESH_MS;
+    return fresh ? Future.succeededFuture(monitor) : look();
+  }
+
+  private Future<HealthMonitor> look() {
+    if (!looking.isComplete()) {
+      return looking;
+    }
+    Future<NetworkState> peers = network.state();
+    Future<StoreStats> stats =
+        reader.stats().timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS).otherwise((StoreStats) null);
+    Future<StoreCondition> condition =
+        reader
+            .condition()
+            .timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
+            .otherwise(StoreCondition.UNKNOWN);
+    looking =
+        Future.all(peers, stats, condition)
+            .map(
+                all -> {
+                  monitor.observe(
+                      new Observation(
+                          shared.services().clock().millis(),
+                          stats.result(),
+                          condition.result(),
+                          peers.result(),
+                          shared.metrics().incidents()));
+                  return monitor;
+                });
+    return looking;
+  }
+}

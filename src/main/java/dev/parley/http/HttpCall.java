@@ -1,0 +1,107 @@
+package dev.parley.http;
+
+import dev.parley.base.Malformed;
+import dev.parley.bus.Refusal;
+import dev.parley.http.pages.Gzip;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.JsonWriter;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * A request that {@link RequestPipeline} has admitted, with its whole body. Immutable.
+ *
+ * @param parameter the decoded parameter of the path, null if it has none
+ * @param credentials what the client claims, not yet verified; null if the endpoint needs none
+ */
+record HttpCall(
+    HttpExchange exchange,
+    Endpoint endpoint,
+    String parameter,
+    Credentials credentials,
+    byte[] body) {
+
+  private static final CharSequence JSON = HttpHeaders.createOptimized("application/json");
+
+  /** Shorter responses fit into a few packets anyway. */
+  private static final int MIN_GZIP_BYTES = 4_096;
+
+  HttpServerRequest request() {
+    return exchange.request();
+  }
+
+  HttpServerResponse response() {
+    return exchange.response();
+  }
+
+  Address addressParameter(String field) {
+    return parameter(field, Address::parse);
+  }
+
+  Hash chatParameter() {
+    return hashParameter("chat_id");
+  }
+
+  Hash hashParameter(String field) {
+    return parameter(field, Hash::parse);
+  }
+
+  private <T> T parameter(String field, Function<String, T> parser) {
+    try {
+      return parser.apply(parameter);
+    } catch (Malformed malformed) {
+      throw HttpError.invalid(field, malformed.reason());
+    }
+  }
+
+  QueryParameters query() {
+    return new QueryParameters(request().query(), endpoint.query());
+  }
+
+  /** Runs a later step of the work, and responds with an error if it throws. */
+  void run(Runnable step) {
+    exchange.run(step);
+  }
+
+  /** Continues with the result of a future, or responds with its failure. */
+  <T> void then(Future<T> future, Consumer<T> next) {
+    future.onComplete(
+        result -> {
+          if (result.succeeded()) {
+            run(() -> next.accept(result.result()));
+          } else {
+            exchange.fail(HttpError.by(Refusal.of(result.cause())));
+          }
+        });
+  }
+
+  /** Responds with JSON that no other call uses. */
+  void answer(int status, JsonWriter json) {
+    response().putHeader(HttpHeaders.CONTENT_TYPE, JSON);
+    response().putHeader(HttpHeaders.CACHE_CONTROL, HttpExchange.NO_STORE);
+    Buffer content = Buffer.buffer(json.toBytes());
+    if (content.length() > MIN_GZIP_BYTES
+        && !endpoint.mixesSecrets()
+        && Gzip.isAccepted(request())) {
+      response().putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
+      content = Gzip.compressQuickly(content);
+    }
+    end(status, content);
+  }
+
+  /** Responds with an error whose JSON has more members than usual. */
+  void refuse(HttpError error, JsonWriter problem) {
+    exchange.fail(error, problem);
+  }
+
+  /** Responds with a body that the headers describe already, null for none. */
+  void end(int status, Buffer content) {
+    exchange.end(status, content);
+  }
+}

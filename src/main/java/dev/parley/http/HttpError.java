@@ -1,0 +1,113 @@
+package dev.parley.http;
+
+import dev.parley.base.Malformed;
+import dev.parley.bus.Refusal;
+import dev.parley.protocol.JsonWriter;
+
+/** An error response. It has no stack trace, so it is cheap to throw. */
+final class HttpError extends RuntimeException {
+
+  private static final long serialVersionUID = 1;
+
+  private final ErrorCode code;
+  private final String field;
+  private final int retryAfterSeconds;
+
+  private HttpError(ErrorCode code, String field, String detail, int retryAfterSeconds) {
+    super(detail, null, false, false);
+    this.code = code;
+    this.field = field;
+    this.retryAfterSeconds = retryAfterSeconds;
+  }
+
+  static HttpError because(ErrorCode code, String detail) {
+    int retryAfterSeconds =
+        switch (code) {
+          case OVERLOADED -> 1;
+          case UNAVAILABLE -> 5;
+          default -> 0;
+        };
+    return new HttpError(code, null, detail, retryAfterSeconds);
+  }
+
+  /**
+   * @param message continues a sentence that begins with the name of the invalid field
+   */
+  static HttpError invalid(String field, String message) {
+    return new HttpError(ErrorCode.VALIDATION, field, message, 0);
+  }
+
+  static HttpError invalid(Malformed malformed) {
+    return invalid(malformed.field(), malformed.reason());
+  }
+
+  static HttpError rateLimited(String whose, long waitNanos) {
+    int seconds = (int) Math.min(3_600, 1 + waitNanos / 1_000_000_000L);
+    return new HttpError(
+        ErrorCode.RATE_LIMITED, null, "too many requests by this " + whose, seconds);
+  }
+
+  static HttpError tooManyStreams(String whose) {
+    return new HttpError(
+        ErrorCode.RATE_LIMITED, null, "too many event streams " + whose + " are open", 30);
+  }
+
+  static HttpError tooManySubscriptions(String detail) {
+    return new HttpError(ErrorCode.RATE_LIMITED, null, detail, 3_600);
+  }
+
+  /** The error for a refusal by the store. */
+  static HttpError by(Refusal refusal) {
+    return switch (refusal) {
+      case INVALID -> invalid("body", "asks for a change that is never valid, whoever signs it");
+      case EXISTS -> because(ErrorCode.EXISTS, "you have created this group already");
+      case STALE_PREV ->
+          because(
+              ErrorCode.STALE_PREV,
+              "prev must name all heads of the group, and nothing that this node lacks: ask for the"
+                  + " heads again");
+      case NOT_MEMBER -> because(ErrorCode.NOT_MEMBER, "you are not a member of this group");
+      case NOT_ADMIN ->
+          because(ErrorCode.NOT_ADMIN, "you are not an admin of this group, or not senior enough");
+      case NOT_FOUND -> because(ErrorCode.NOT_FOUND, "it does not exist");
+      case STALE ->
+          because(
+              ErrorCode.STALE_TIMESTAMP,
+              "X-Ts was too old when this node came to store the record: sign it again");
+      case NOT_YET_READ ->
+          invalid("position", "is in the future: send the hlc of a message that you have read");
+      case OVERLOADED -> because(ErrorCode.OVERLOADED, "the store's queue is full: try again");
+      case UNAVAILABLE ->
+          because(
+              ErrorCode.UNAVAILABLE,
+              "the disk is full or failing, or the node is stopping; its log says which");
+    };
+  }
+
+  ErrorCode code() {
+    return code;
+  }
+
+  /** Seconds to wait before another attempt, 0 if that would not help. */
+  int retryAfterSeconds() {
+    return retryAfterSeconds;
+  }
+
+  /** The error as {@code application/problem+json} (RFC 9457). */
+  JsonWriter toJson() {
+    return open().end();
+  }
+
+  /** The same, without the end of the object, so that a caller can add members. */
+  JsonWriter open() {
+    JsonWriter json = new JsonWriter(256).object();
+    json.field("type", "urn:parley:error:" + code).field("title", code.title());
+    json.field("status", code.status()).field("code", code.toString());
+    json.field("detail", field == null ? getMessage() : field + " " + getMessage());
+    if (field != null) {
+      json.name("errors").array().object().field("field", field).field("message", getMessage());
+      json.end().endArray();
+    }
+    return json;
+  }
+}

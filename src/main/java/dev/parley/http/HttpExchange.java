@@ -1,0 +1,162 @@
+package dev.parley.http;
+
+import dev.parley.base.Malformed;
+import dev.parley.protocol.JsonWriter;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A request and its response, which is sent once. For use on one event loop. */
+final class HttpExchange {
+
+  private static final Logger LOG = LoggerFactory.getLogger(HttpExchange.class);
+
+  private static final CharSequence PROBLEM =
+      HttpHeaders.createOptimized("application/problem+json");
+
+  /** The authentication scheme, which RFC 9110 requires in a 401. */
+  private static final CharSequence SCHEME = HttpHeaders.createOptimized("Parley");
+
+  static final CharSequence NO_STORE = HttpHeaders.createOptimized("no-store");
+
+  private final HttpServerRequest request;
+  private final ResponseWriter writer;
+  private final HttpMetrics metrics;
+  private final long startedNanos = System.nanoTime();
+  private String id;
+  private Endpoint endpoint;
+  private MemoryBudget.Lease memory;
+  private Runnable onEnd;
+  private boolean ended;
+
+  HttpExchange(HttpServerRequest request, ResponseWriter writer, HttpMetrics metrics) {
+    this.request = request;
+    this.writer = writer;
+    this.metrics = metrics;
+  }
+
+  HttpServerRequest request() {
+    return request;
+  }
+
+  HttpServerResponse response() {
+    return request.response();
+  }
+
+  /** Sets the endpoint under which the exchange is counted and logged. */
+  void endpoint(Endpoint matched) {
+    this.endpoint = matched;
+  }
+
+  /** Sets the memory that is released when the client has taken the response. */
+  void memory(MemoryBudget.Lease lease) {
+    this.memory = lease;
+  }
+
+  MemoryBudget.Lease memory() {
+    return memory;
+  }
+
+  /** Sets what is run just before the response is sent. */
+  void onEnd(Runnable action) {
+    this.onEnd = action;
+  }
+
+  /** Frees the memory and the place of a request that may wait for long. */
+  void free() {
+    memory.release();
+    onEnd.run();
+    onEnd = null;
+  }
+
+  boolean hasEnded() {
+    return ended;
+  }
+
+  /** Runs a step, and responds with an error if it throws. */
+  void run(Runnable step) {
+    try {
+      step.run();
+    } catch (HttpError error) {
+      fail(error);
+    } catch (Malformed malformed) {
+      fail(HttpError.invalid(malformed));
+    } catch (RuntimeException unexpected) {
+      failUnexpectedly(unexpected);
+    }
+  }
+
+  void fail(HttpError error) {
+    fail(error, error.toJson());
+  }
+
+  /** Responds with an error whose JSON has more members than usual. */
+  void fail(HttpError error, JsonWriter problem) {
+    if (ended) {
+      return;
+    }
+    ErrorCode code = error.code();
+    metrics.refused(code);
+    if (code.status() == 401) {
+      response().putHeader("www-authenticate", SCHEME);
+    }
+    if (error.retryAfterSeconds() > 0) {
+      response().putHeader(HttpHeaders.RETRY_AFTER, Integer.toString(error.retryAfterSeconds()));
+    }
+    response().putHeader(HttpHeaders.CONTENT_TYPE, PROBLEM);
+    response().putHeader(HttpHeaders.CACHE_CONTROL, NO_STORE);
+    end(code.status(), Buffer.buffer(problem.toBytes()));
+  }
+
+  private void failUnexpectedly(RuntimeException unexpected) {
+    if (id == null) {
+      id = RequestId.of(request);
+    }
+    // The endpoint and not the path: paths name users.
+    Object what = endpoint == null ? request.method() : endpoint;
+    LOG.error("request {} ({}) failed unexpectedly", id, what, unexpected);
+    fail(HttpError.because(ErrorCode.INTERNAL, "the node's log says why, at request " + id));
+  }
+
+  /**
+   * Sends the response, unless one was sent.
+   *
+   * @param content null for none
+   */
+  void end(int status, Buffer content) {
+    if (!ended) {
+      settle(status);
+      writer.write(request, status, content, memory);
+    }
+  }
+
+  /**
+   * Begins a response that is written bit by bit. The first write sends its head. The memory is the
+   * caller's to release.
+   */
+  void begin(int status) {
+    settle(status);
+    writer.begin(request, status);
+  }
+
+  private void settle(int status) {
+    ended = true;
+    response().putHeader(RequestId.HEADER, id == null ? RequestId.of(request) : id);
+    // Before sending: a client that has the response finds it counted, and its place free.
+    metrics.answered(endpoint, status, System.nanoTime() - startedNanos);
+    if (onEnd != null) {
+      onEnd.run();
+    }
+  }
+
+  /** Ends without a response: the client went away before its request was complete. */
+  void abandon() {
+    ended = true;
+    if (memory != null) {
+      memory.release();
+    }
+  }
+}

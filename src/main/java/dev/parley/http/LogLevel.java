@@ -1,0 +1,51 @@
+package dev.parley.http;
+
+import io.vertx.core.Vertx;
+
+/** Changes the log level for a time. Thread-safe. */
+final class LogLevel {
+
+  private final Vertx vertx;
+  private final LogControl control;
+  private final String usual;
+  private long timer = -1;
+  private long untilMs;
+
+  /**
+   * @param control null if the level cannot be changed
+   */
+  LogLevel(Vertx vertx, LogControl control) {
+    this.vertx = vertx;
+    this.control = control;
+    this.usual = control == null ? null : control.level();
+  }
+
+  /** The level now; null if it cannot be changed. */
+  String level() {
+    return control == null ? null : control.level();
+  }
+
+  /** When the usual level returns; 0 if there is no other now. */
+  synchronized long untilMs() {
+    return untilMs;
+  }
+
+  synchronized void change(String level, long nowMs, long durationMs) {
+    if (timer >= 0) {
+      vertx.cancelTimer(timer);
+    }
+    control.level(level);
+    untilMs = nowMs + durationMs;
+    timer = vertx.setTimer(durationMs, done -> restore());
+  }
+
+  /** Returns to the usual level, also when the node stops. */
+  synchronized void restore() {
+    if (timer >= 0) {
+      vertx.cancelTimer(timer);
+      control.level(usual);
+      timer = -1;
+      untilMs = 0;
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package dev.parley.http;
+
+import dev.parley.bus.NetworkClient;
+import dev.parley.bus.NetworkState;
+import dev.parley.bus.ReaderClient;
+import dev.parley.bus.StoreCondition;
+import dev.parley.bus.StoreStats;
+import dev.parley.bus.Warning;
+import dev.parley.protocol.JsonWriter;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Endpoints for monitoring: health and metrics. */
+final class OperationsApi {
+
+  private static final String PROMETHEUS_TEXT = "text/plain; version=0.0.4; charset=utf-8";
+
+  private final Vertx vertx;
+  private final HttpShared shared;
+  private final ReaderClient reader;
+  private final NetworkClient network;
+
+  OperationsApi(Vertx vertx, HttpShared shared, ReaderClient reader, NetworkClient network) {
+    this.vertx = vertx;
+    this.shared = shared;
+    this.reader = reader;
+    this.network = network;
+  }
+
+  void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
+    actions.put(Endpoint.LIVE, call -> call.answer(200, status(true).end()));
+    actions.put(Endpoint.READY, this::ready);
+    actions.put(Endpoint.METRICS, this::metrics);
+  }
+
+  /** A node that is catching up is ready: it accepts writes, and reads what it has. */
+  private void ready(HttpCall call) {
+    Future<NetworkState> networkState = network.state();
+    reader
+        .stats()
+        .onComplete(
+            answer -> {
+              boolean up = answer.succeeded() && answer.result().writable();
+              List<Warning> warnings = answer.succeeded() ? answer.result().warnings() : List.of();
+              call.then(
+                  networkState, state -> call.answer(up ? 200 : 503, ready(up, warnings, state)));
+            });
+  }
+
+  private JsonWriter ready(boolean up, List<Warning> warnings, NetworkState state) {
+    JsonWriter ready = status(up).field("catching_up", state.catchingUp());
+    StoreWarnings.write(
+        ready.name("warnings"), warnings, state, shared.services().options().showPeersInMetrics());
+    Map<String, Integer> listening = shared.services().listening();
+    if (!listening.isEmpty()) {
+      ready.name("listening").object();
+      listening.forEach((server, port) -> ready.name(server).number(port));
+      ready.end();
+    }
+    return ready.end();
+  }
+
+  private static JsonWriter status(boolean up) {
+    return new JsonWriter(64).object().field("status", up ? "UP" : "DOWN");
+  }
+
+  private void metrics(HttpCall call) {
+    Future<NetworkState> networkState = network.state();
+    Future<StoreStats> stats = reader.stats().otherwise(HttpMetrics.NO_STORE);
+    Future<StoreCondition> condition = reader.condition().otherwise(StoreCondition.UNKNOWN);
+    Future.all(stats, condition)
+        .onComplete(
+            known -> {
+              shared.metrics().store(stats.result(), condition.result());
+              call.then(networkState.compose(this::scrape), text -> send(call, text));
+            });
+  }
+
+  private Future<String> scrape(NetworkState state) {
+    return vertx.executeBlocking(
+        () -> {
+          shared.network().update(state);
+          shared.metrics().network(state.discovery().warnings());
+          return shared.services().meters().scrape(PROMETHEUS_TEXT);
+        });
+  }
+
+  private static void send(HttpCall call, String text) {
+    call.response().putHeader(HttpHeaders.CONTENT_TYPE, PROMETHEUS_TEXT);
+    call.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+    Cors.forbid(call.response());
+    call.end(200, Buffer.buffer(text));
+  }
+}

@@ -1,0 +1,54 @@
+package dev.parley.http;
+
+import dev.parley.protocol.JsonWriter;
+import java.time.InstantSource;
+
+/** Lets only operators in. */
+final class OperatorAccess {
+
+  private final Authenticator authenticator;
+  private final Operators operators;
+  private final RepeatGuard repeats;
+  private final InstantSource clock;
+
+  OperatorAccess(
+      Authenticator authenticator, Operators operators, RepeatGuard repeats, InstantSource clock) {
+    this.authenticator = authenticator;
+    this.operators = operators;
+    this.repeats = repeats;
+    this.clock = clock;
+  }
+
+  /** Whether an operator signed the request; otherwise responds with the error. */
+  boolean admits(HttpCall call) {
+    authenticator.requireRequest(call);
+    return isOperator(call);
+  }
+
+  /** The same for a request that changes something, which is taken once. */
+  boolean admitsOnce(HttpCall call) {
+    byte[] signed = authenticator.requireRequest(call);
+    if (!isOperator(call)) {
+      return false;
+    }
+    repeats.take(signed, call.credentials().ts(), clock.millis());
+    return true;
+  }
+
+  private boolean isOperator(HttpCall call) {
+    call.query();
+    if (operators.contains(call.credentials().user())) {
+      return true;
+    }
+    boolean open = operators.isOpen();
+    HttpError error =
+        HttpError.because(
+            ErrorCode.NOT_OPERATOR,
+            open
+                ? "enter the code that the node printed when it started"
+                : "ask for your address in the node's setting `operators`");
+    JsonWriter json = error.open().field("claimable", open).end();
+    call.refuse(error, json);
+    return false;
+  }
+}

@@ -1,0 +1,110 @@
+package dev.parley.http;
+
+import dev.parley.bus.CheckTables;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.JsonWriter;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Endpoints for operators: the state of the node, the one-time code, store and log. */
+final class OperatorApi {
+
+  private final Vertx vertx;
+  private final HttpShared shared;
+  private final Authenticator authenticator;
+  private final OperatorAccess access;
+  private final ClientIp clientIp;
+
+  OperatorApi(Vertx vertx, HttpShared shared, Authenticator authenticator, OperatorAccess access) {
+    this.vertx = vertx;
+    this.shared = shared;
+    this.authenticator = authenticator;
+    this.access = access;
+    this.clientIp = new ClientIp(shared.services().options().trustForwardedFor());
+  }
+
+  void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
+    actions.put(Endpoint.OPERATOR, call -> tell(call, HealthVerticle.OVERVIEW, "application/json"));
+    actions.put(
+        Endpoint.OPERATOR_REPORT,
+        call -> tell(call, HealthVerticle.REPORT, "text/plain; charset=utf-8"));
+    actions.put(Endpoint.OPERATOR_CODE, this::enterCode);
+    actions.put(Endpoint.CHECK_STORE, this::checkStore);
+    actions.put(Endpoint.LOG_LEVEL, this::changeLogLevel);
+  }
+
+  private void tell(HttpCall call, String what, String type) {
+    if (!access.admits(call)) {
+      return;
+    }
+    call.then(
+        vertx
+            .eventBus()
+            .<Buffer>request(shared.services().addresses().health(), what, HealthVerticle.LOCAL),
+        answer -> {
+          call.response().putHeader(HttpHeaders.CONTENT_TYPE, type);
+          call.response().putHeader(HttpHeaders.CACHE_CONTROL, HttpExchange.NO_STORE);
+          call.end(200, answer.body());
+        });
+  }
+
+  private void enterCode(HttpCall call) {
+    authenticator.requireRequest(call);
+    call.query();
+    String entered = OperatorBody.text(call, "code");
+    Operators operators = shared.operators();
+    Address user = call.credentials().user();
+    OneTimeCode code = operators.redeem(entered, clientIp.of(call.request()));
+    vertx
+        .executeBlocking(
+            () -> {
+              operators.save(user);
+              return new JsonWriter(32).object().field("operator", true).end();
+            })
+        .onComplete(
+            done -> call.run(() -> call.answer(200, done)),
+            failure -> {
+              operators.giveBack(code);
+              call.run(
+                  () -> {
+                    throw HttpError.because(
+                        ErrorCode.UNAVAILABLE,
+                        "the operator cannot be saved in the data directory; use the setting"
+                            + " `operators`: "
+                            + failure.getMessage());
+                  });
+            });
+  }
+
+  private void checkStore(HttpCall call) {
+    if (!access.admitsOnce(call)) {
+      return;
+    }
+    OperatorBody.empty(call);
+    call.then(
+        vertx.eventBus().request(shared.services().addresses().integrity(), new CheckTables()),
+        begun -> call.answer(202, new JsonWriter(32).object().field("running", true).end()));
+  }
+
+  private void changeLogLevel(HttpCall call) {
+    if (!access.admitsOnce(call)) {
+      return;
+    }
+    OperatorBody.Logging wanted = OperatorBody.Logging.of(call);
+    LogLevel log = shared.logLevel();
+    if (log.level() == null) {
+      throw HttpError.because(
+          ErrorCode.IN_SETTINGS, "this node is a part of another program, which decides it");
+    }
+    log.change(
+        wanted.level(),
+        shared.services().clock().millis(),
+        TimeUnit.MINUTES.toMillis(wanted.minutes()));
+    JsonWriter json = new JsonWriter(64).object().field("level", log.level());
+    call.answer(200, json.field("until", log.untilMs()).end());
+  }
+}

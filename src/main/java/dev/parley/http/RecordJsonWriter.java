@@ -1,0 +1,153 @@
+package dev.parley.http;
+
+import dev.parley.bus.Conversation;
+import dev.parley.bus.MembersPage.Member;
+import dev.parley.bus.Preview;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Identity;
+import dev.parley.protocol.JsonWriter;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.ReadMark;
+import dev.parley.protocol.ReadPosition;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Signed;
+import java.util.List;
+
+/** Writes records, conversations and members as JSON. */
+final class RecordJsonWriter {
+
+  private RecordJsonWriter() {}
+
+  static void message(JsonWriter json, Message message) {
+    Signed signed = message.signed();
+    json.object().field("msg_id", message.key()).field("chat_id", message.chat());
+    json.field("kind", message.kind().toString()).field("author", signed.author());
+    if (message.peer() != null) {
+      json.field("peer", message.peer());
+    }
+    json.field("ts", signed.originTs()).name("hlc").decimal(signed.hlc());
+    json.field("msg_type", message.type()).name("text").utf8(message.textUtf8());
+    if (!message.control().isEmpty()) {
+      json.name("control").base64(message.control());
+    }
+    proof(json, signed).end();
+  }
+
+  static void identity(JsonWriter json, Identity identity) {
+    Signed signed = identity.signed();
+    json.object().field("address", signed.author()).name("blob").base64(identity.blob());
+    json.field("ts", signed.originTs()).name("hlc").decimal(signed.hlc());
+    proof(json, signed).end();
+  }
+
+  static void conversation(JsonWriter json, Conversation conversation) {
+    json.object().field("chat_id", conversation.chat());
+    json.field("kind", conversation.kind().toString());
+    if (conversation.peer() != null) {
+      json.field("peer", conversation.peer());
+    } else {
+      json.field("title", conversation.title());
+    }
+    json.field("accepted", conversation.accepted());
+    if (conversation.last() != null) {
+      preview(json.name("last"), conversation.last());
+    }
+    json.field("unread", conversation.unread());
+    json.field("unread_capped", conversation.unreadCapped());
+    json.name("read_position").decimal(conversation.readPosition());
+    read(json, "peer_read", conversation.peerRead());
+    json.end();
+  }
+
+  /** How far somebody has read; nothing if that is unknown. */
+  static void read(JsonWriter json, String name, ReadPosition read) {
+    if (read != null) {
+      json.name(name).object().name("position").decimal(read.position());
+      json.field("ts", read.ts()).end();
+    }
+  }
+
+  static void op(JsonWriter json, MemberOp op) {
+    opFields(json.object(), op).end();
+  }
+
+  /**
+   * An op as an event.
+   *
+   * @param standing what the receiver is in the group after it, null for no member
+   */
+  static void op(JsonWriter json, MemberOp op, Role standing) {
+    opFields(json.object().field("chat_id", op.chat()), op).name("standing");
+    (standing == null ? json.nothing() : json.string(standing.toString())).end();
+  }
+
+  private static JsonWriter opFields(JsonWriter json, MemberOp op) {
+    Signed signed = op.signed();
+    json.field("op_id", op.key()).field("op", op.type().toString());
+    json.field("target", op.target()).field("role", op.role().toString());
+    json.field("kind", op.kind().toString());
+    if (!op.nonce().isEmpty()) {
+      json.field("nonce", op.nonce());
+    }
+    if (!op.title().isEmpty()) {
+      json.field("title", op.title());
+    }
+    if (!op.prev().isEmpty()) {
+      hashes(json, "prev", op.prev());
+    }
+    json.field("author", signed.author()).name("ts").number(signed.originTs());
+    json.name("hlc").decimal(signed.hlc());
+    return proof(json, signed);
+  }
+
+  /**
+   * A read position.
+   *
+   * @param peer the other user of the dialog, null in a group
+   */
+  static void read(JsonWriter json, ReadMark mark, ChatKind kind, Address peer) {
+    json.object().field("chat_id", mark.chat()).field("kind", kind.toString());
+    if (peer != null) {
+      json.field("peer", peer);
+    }
+    json.field("author", mark.signed().author()).name("position").decimal(mark.position());
+    json.name("hlc").decimal(mark.signed().hlc()).end();
+  }
+
+  static void hashes(JsonWriter json, String name, List<Hash> hashes) {
+    json.name(name).array();
+    hashes.forEach(json::hex);
+    json.endArray();
+  }
+
+  static void member(JsonWriter json, Member member) {
+    json.object().field("address", member.address()).field("role", member.role().toString());
+    if (member.rank() > 0) {
+      json.name("rank").number(member.rank());
+    }
+    json.field("added_by", member.by());
+    json.name("since").decimal(member.since());
+    json.field("since_ts", Hlc.physicalMs(member.since()));
+    read(json, "read", member.read());
+    json.end();
+  }
+
+  private static JsonWriter proof(JsonWriter json, Signed signed) {
+    json.field("origin", signed.origin().toString()).field("sig", signed.signature());
+    return json.field("sig_version", signed.version());
+  }
+
+  private static void preview(JsonWriter json, Preview message) {
+    json.object().field("msg_id", message.id()).field("author", message.author());
+    json.field("ts", message.ts()).name("hlc").decimal(message.hlc());
+    json.field("msg_type", message.type()).field("text", message.text());
+    if (!message.control().isEmpty()) {
+      json.name("control").base64(message.control());
+    }
+    json.field("control_omitted", message.controlOmitted()).end();
+  }
+}

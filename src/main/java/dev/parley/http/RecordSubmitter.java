@@ -1,0 +1,112 @@
+package dev.parley.http;
+
+import dev.parley.bus.Outcome;
+import dev.parley.bus.ReaderClient;
+import dev.parley.bus.WriterClient;
+import dev.parley.protocol.Identity;
+import dev.parley.protocol.JsonWriter;
+import dev.parley.protocol.ReadMark;
+import dev.parley.protocol.SignedRecord;
+import io.vertx.core.Future;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** Submits verified records to the writer, and responds with the outcome. */
+final class RecordSubmitter {
+
+  private final Authenticator authenticator;
+  private final WriterClient writer;
+  private final ReaderClient reader;
+
+  RecordSubmitter(Authenticator authenticator, WriterClient writer, ReaderClient reader) {
+    this.authenticator = authenticator;
+    this.writer = writer;
+    this.reader = reader;
+  }
+
+  /**
+   * Verifies and submits a record, and responds.
+   *
+   * @param fields writes the fields of the response before its status
+   */
+  void submit(HttpCall call, SignedRecord record, BiConsumer<JsonWriter, Outcome> fields) {
+    authenticator.requireRecord(call, record);
+    submitProven(call, record, fields);
+  }
+
+  /** Submits a verified record, and responds. */
+  void submitProven(HttpCall call, SignedRecord record, BiConsumer<JsonWriter, Outcome> fields) {
+    store(call, record, outcome -> answer(call, outcome, json -> fields.accept(json, outcome)));
+  }
+
+  /** Stores a verified record, and continues with its outcome unless it is refused. */
+  void store(HttpCall call, SignedRecord record, Consumer<Outcome> next) {
+    boolean untilDurable = call.query().untilDurable();
+    if (!call.credentials().isFresh()) {
+      call.then(
+          known(record),
+          known -> {
+            if (known == null) {
+              throw call.credentials().stale();
+            }
+            next.accept(known);
+          });
+      return;
+    }
+    call.then(
+        writer.submit(record, untilDurable),
+        outcome -> {
+          if (outcome.status() == Outcome.Status.REFUSED) {
+            throw HttpError.by(outcome.refusal());
+          }
+          next.accept(outcome);
+        });
+  }
+
+  /** The outcome for a record that the store has already, null if it has not. */
+  Future<Outcome> known(SignedRecord record) {
+    return reader
+        .record(record.domain(), record.key())
+        .map(
+            stored ->
+                stored != null && replaces(stored, record)
+                    ? Outcome.known(record.key(), stored.hlc())
+                    : null);
+  }
+
+  /** Whether the stored record with the same key is the sent one or a newer one. */
+  private static boolean replaces(SignedRecord stored, SignedRecord sent) {
+    if (sent instanceof ReadMark mark) {
+      return ((ReadMark) stored).position() >= mark.position();
+    }
+    return !(sent instanceof Identity) || stored.signed().originTs() >= sent.signed().originTs();
+  }
+
+  /**
+   * Responds to a write.
+   *
+   * @param fields writes the fields of the response before its status
+   */
+  void answer(HttpCall call, Outcome outcome, Consumer<JsonWriter> fields) {
+    boolean untilDurable = call.query().untilDurable();
+    JsonWriter json = new JsonWriter(320).object();
+    fields.accept(json);
+    json.field("status", word(outcome, untilDurable)).end();
+    call.answer(status(outcome, untilDurable), json);
+  }
+
+  /** The status of an outcome in JSON. */
+  static String word(Outcome outcome, boolean untilDurable) {
+    if (outcome.status() == Outcome.Status.KNOWN) {
+      return "known";
+    }
+    return untilDurable ? "committed" : "accepted";
+  }
+
+  private static int status(Outcome outcome, boolean untilDurable) {
+    if (outcome.status() == Outcome.Status.KNOWN) {
+      return 200;
+    }
+    return untilDurable ? 201 : 202;
+  }
+}

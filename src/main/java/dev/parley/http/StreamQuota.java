@@ -1,0 +1,106 @@
+package dev.parley.http;
+
+import dev.parley.protocol.Address;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Limits the open event streams of all event loops together: of a user, of an IP address and in
+ * total. At the total limit, an IP address with many streams loses its oldest one to one with few.
+ */
+final class StreamQuota {
+
+  private final int perUser;
+  private final int perIp;
+  private final int max;
+  private final Map<Address, Integer> users = new HashMap<>();
+  private final Map<Object, Set<Place>> ips = new HashMap<>();
+  private int size;
+
+  /** What one stream takes of the quota. */
+  static final class Place {
+
+    private final Object ip;
+    private final Address user;
+    private final Runnable onLoss;
+
+    private Place(Object ip, Address user, Runnable onLoss) {
+      this.ip = ip;
+      this.user = user;
+      this.onLoss = onLoss;
+    }
+  }
+
+  StreamQuota(StreamLimits limits, int connections) {
+    this.perUser = limits.perUser();
+    this.perIp = limits.perIp();
+    this.max = Math.max(1, connections / 4 * 3);
+  }
+
+  /**
+   * Takes a place. Throws if there is none.
+   *
+   * @param onLoss run if another stream gets the place, on any thread
+   */
+  Place take(Object ip, Address user, Runnable onLoss) {
+    Place place = new Place(ip, user, onLoss);
+    Place lost = null;
+    synchronized (this) {
+      int same = ips.getOrDefault(ip, Set.of()).size();
+      if (users.getOrDefault(user, 0) >= perUser) {
+        throw HttpError.tooManyStreams("of this address");
+      }
+      if (same >= perIp) {
+        throw HttpError.tooManyStreams("of this IP address");
+      }
+      if (size >= max) {
+        Set<Place> most = most();
+        if (most.size() <= same + 1) {
+          throw HttpError.tooManyStreams("of this node");
+        }
+        lost = most.iterator().next();
+        free(lost);
+      }
+      users.merge(user, 1, Integer::sum);
+      ips.computeIfAbsent(ip, first -> new LinkedHashSet<>(2)).add(place);
+      size++;
+    }
+    if (lost != null) {
+      lost.onLoss.run();
+    }
+    return place;
+  }
+
+  /** Returns a place. A second call does nothing. */
+  synchronized void free(Place place) {
+    Set<Place> same = ips.get(place.ip);
+    if (same == null || !same.remove(place)) {
+      return;
+    }
+    size--;
+    if (same.isEmpty()) {
+      ips.remove(place.ip);
+    }
+    users.computeIfPresent(place.user, (user, count) -> count == 1 ? null : count - 1);
+  }
+
+  /** Whether a user has a stream open. */
+  synchronized boolean has(Address user) {
+    return users.containsKey(user);
+  }
+
+  synchronized int size() {
+    return size;
+  }
+
+  /** The streams of the IP address that has the most, oldest first. */
+  private Set<Place> most() {
+    Set<Place> most = Set.of();
+    for (Set<Place> same : ips.values()) {
+      most = same.size() > most.size() ? same : most;
+    }
+    return most;
+  }
+}

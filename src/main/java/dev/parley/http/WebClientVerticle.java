@@ -1,0 +1,109 @@
+package dev.parley.http;
+
+import dev.parley.http.Endpoint.Access;
+import dev.parley.http.pages.Pages;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerRequest;
+import java.net.URI;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/**
+ * Serves the web client of this jar to the browsers of this machine, and passes the API on to a
+ * node elsewhere. Nothing that the node sends can become a page or a script here.
+ */
+public final class WebClientVerticle extends VerticleBase {
+
+  private static final String HOST = "127.0.0.1";
+  private static final int CONNECTIONS = 100;
+  private static final byte[] NO_BODY = new byte[0];
+
+  private final URI node;
+  private final HttpOptions options;
+  private final Cors cors = new Cors(List.of(), true);
+  private final HttpMetrics metrics;
+  private final Map<Endpoint, Consumer<HttpCall>> pages = new EnumMap<>(Endpoint.class);
+  private final Routes routes =
+      new Routes(Arrays.stream(Endpoint.values()).filter(one -> !one.isOperations()).toList());
+
+  private ForeignPages foreignPages;
+  private ResponseWriter responses;
+  private ApiProxy api;
+  private HttpServer server;
+
+  /**
+   * @param node {@code http://host:port} or {@code https://host:port}
+   * @param port 0 for a free one
+   */
+  public WebClientVerticle(URI node, int port) {
+    this.node = node;
+    this.options = HttpOptions.defaults().listenOn(HOST, port);
+    this.metrics = new HttpMetrics(new CompositeMeterRegistry(), options.limits().memoryBytes());
+  }
+
+  @Override
+  public Future<?> start() {
+    String pageCode = UUID.randomUUID().toString();
+    foreignPages = new ForeignPages(true, cors, pageCode);
+    responses =
+        new ResponseWriter(vertx, cors, options.limits().bodyBytes(), InstantSource.system());
+    api = new ApiProxy(vertx, node, CONNECTIONS);
+    OpenConnections connections = new OpenConnections(CONNECTIONS, CONNECTIONS, metrics);
+    server =
+        vertx
+            .createHttpServer(HttpVerticle.serverOptions(options))
+            .connectionHandler(connection -> opened(connections, connection))
+            .requestHandler(this::handle);
+    return vertx
+        .executeBlocking(() -> Pages.load(pageCode))
+        .compose(
+            loaded -> {
+              new PagesApi(vertx, loaded, true).addTo(pages);
+              return server.listen(options.port(), HOST);
+            });
+  }
+
+  /** The address of the page. */
+  public URI page() {
+    return URI.create("http://" + HOST + ":" + server.actualPort() + "/");
+  }
+
+  private void opened(OpenConnections connections, HttpConnection connection) {
+    connections.opened(
+        connection,
+        ClientIp.of(connection.remoteAddress()),
+        ConnectionSettings.apply(connection, options.limits(), metrics));
+  }
+
+  private void handle(HttpServerRequest request) {
+    HttpExchange exchange = new HttpExchange(request, responses, metrics);
+    exchange.run(() -> answer(exchange));
+  }
+
+  private void answer(HttpExchange exchange) {
+    HttpServerRequest request = exchange.request();
+    Routes.Match match = routes.match(RequestPipeline.path(request));
+    Endpoint endpoint = match == null ? null : match.endpoint(request.method());
+    foreignPages.refuse(request, endpoint);
+    if (Cors.isPreflight(request)) {
+      Cors.answerPreflight(exchange.response());
+      exchange.end(204, null);
+    } else if (endpoint == null) {
+      throw HttpError.because(ErrorCode.NOT_FOUND, "there is no such path");
+    } else if (endpoint.access() == Access.PAGE) {
+      HttpCall call = new HttpCall(exchange, endpoint, match.parameter(), null, NO_BODY);
+      pages.get(endpoint).accept(call);
+    } else {
+      api.forward(exchange);
+    }
+  }
+}

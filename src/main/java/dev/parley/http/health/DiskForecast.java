@@ -1,0 +1,47 @@
+package dev.parley.http.health;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+
+/** Foretells when a disk is full, if its free space goes on to shrink as in the last week. */
+final class DiskForecast {
+
+  private static final long SAMPLE_MS = TimeUnit.MINUTES.toMillis(30);
+  private static final long WEEK_MS = TimeUnit.DAYS.toMillis(7);
+
+  /** Compaction takes and frees much space within shorter times. */
+  static final long MIN_SPAN_MS = TimeUnit.HOURS.toMillis(6);
+
+  private record Sample(long ms, long freeBytes) {}
+
+  private final Deque<Sample> samples = new ArrayDeque<>();
+
+  /** Adds the free space; keeps one value for each half an hour. */
+  void add(long nowMs, long freeBytes) {
+    if (!samples.isEmpty() && nowMs < samples.getLast().ms()) {
+      // The clock was set back.
+      samples.clear();
+    }
+    if (samples.isEmpty() || nowMs - samples.getLast().ms() >= SAMPLE_MS) {
+      samples.add(new Sample(nowMs, freeBytes));
+    }
+    while (nowMs - samples.getFirst().ms() > WEEK_MS) {
+      samples.remove();
+    }
+  }
+
+  /** Milliseconds until there are only {@code minFreeBytes}; null if unknown or never. */
+  Long fullInMs(long nowMs, long freeBytes, long minFreeBytes) {
+    if (samples.isEmpty()) {
+      return null;
+    }
+    Sample first = samples.getFirst();
+    long span = nowMs - first.ms();
+    long shrunk = first.freeBytes() - freeBytes;
+    if (span < MIN_SPAN_MS || shrunk <= 0) {
+      return null;
+    }
+    return (long) ((double) Math.max(0, freeBytes - minFreeBytes) / shrunk * span);
+  }
+}

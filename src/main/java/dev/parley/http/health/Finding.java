@@ -1,0 +1,12 @@
+package dev.parley.http.health;
+
+import dev.parley.http.health.Problem.Code;
+import java.util.Map;
+
+/** A problem that there is now, whenever it began. */
+record Finding(Code code, String reason, Map<String, Long> values) {
+
+  static Finding of(Code code, String reason) {
+    return new Finding(code, reason, Map.of());
+  }
+}

@@ -1,0 +1,80 @@
+package dev.parley.http.health;
+
+import dev.parley.bus.NetworkState;
+import dev.parley.http.health.PeerView.State;
+import dev.parley.http.health.Problem.Code;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Looks for problems between this node and its peers. */
+final class NetworkChecks {
+
+  private static final long LONG_MS = TimeUnit.MINUTES.toMillis(5);
+  private static final Pattern PORT = Pattern.compile("/tcp/(\\d{1,5})");
+
+  private NetworkChecks() {}
+
+  static void reachability(NetworkState state, List<Finding> found) {
+    // A node that does not listen has no address, and is meant to be so.
+    if (state.addresses().isEmpty() || !state.discovery().reachability().equals("unreachable")) {
+      return;
+    }
+    Matcher port = PORT.matcher(state.addresses().get(0));
+    long number = port.find() ? Long.parseLong(port.group(1)) : 0;
+    found.add(
+        new Finding(
+            Code.UNREACHABLE,
+            "Other nodes tried to connect to it and could not: TCP port %d is closed from outside."
+                .formatted(number),
+            Map.of("port", number)));
+  }
+
+  static void peers(Observation now, List<PeerView> peers, List<Finding> found) {
+    List<PeerView> connected = peers.stream().filter(peer -> peer.lostMs() == 0).toList();
+    if (connected.isEmpty()) {
+      return;
+    }
+    long silent = connected.stream().filter(peer -> peer.state() == State.SILENT).count();
+    if (silent == connected.size()) {
+      found.add(
+          new Finding(
+              Code.PEERS_SILENT,
+              "%s not answer, or the last comparison failed."
+                  .formatted(silent == 1 ? "The only peer does" : silent + " peers do"),
+              Map.of("peers", silent)));
+      return;
+    }
+    if (now.network().catchingUp()) {
+      found.add(Finding.of(Code.CATCHING_UP, "No peer was found to hold the same records so far."));
+      return;
+    }
+    long records =
+        connected.stream()
+            .mapToLong(peer -> peer.missingHere() + peer.missingThere())
+            .max()
+            .orElse(0);
+    if (records > 0
+        && connected.stream().noneMatch(peer -> now.nowMs() - peer.equalAt() < LONG_MS)) {
+      found.add(
+          new Finding(
+              Code.PEERS_DIFFER,
+              "For more than five minutes no peer was found to hold the same; %s at most."
+                  .formatted(
+                      Words.count(records, "record") + (records == 1 ? " differs" : " differ")),
+              Map.of("peers", (long) connected.size(), "records", records)));
+    }
+  }
+
+  static void forgedRecords(long records, List<Finding> found) {
+    if (records > 0) {
+      found.add(
+          new Finding(
+              Code.FORGED_RECORDS,
+              Words.count(records, "record") + " in the last ten minutes.",
+              Map.of("records", records)));
+    }
+  }
+}

@@ -1,0 +1,162 @@
+package dev.parley.http.health;
+
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Something that an operator should know.
+ *
+ * @param sinceMs when it began, in milliseconds since 1970
+ * @param reason what was observed, with its figures
+ * @param values the figures by name, for other languages
+ */
+public record Problem(Code code, long sinceMs, String reason, Map<String, Long> values) {
+
+  public Problem {
+    values = Map.copyOf(values);
+  }
+
+  /** How bad it is. */
+  public enum Level {
+    /** The node does not do its work. */
+    ERROR,
+    /** It works, and somebody should look after it. */
+    WARNING,
+    /** It passes, or nothing can be done. */
+    NOTE;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** The kinds of problems, the worst first. Their texts are the same for each occurrence. */
+  public enum Code {
+    NOT_WRITABLE(
+        Level.ERROR,
+        "This node takes no messages",
+        "Free space on the disk, or look into the node's log for what fails. It looks again every"
+            + " second. Reading works meanwhile.",
+        "run/problems"),
+    RECORDS_MISSING(
+        Level.WARNING,
+        "Records that were stored are missing",
+        "Nothing, if the node has peers: they bring them back. Without peers, restore a backup, or"
+            + " accept the loss with `parley repair --accept-loss`.",
+        "run/problems#the-database-is-damaged"),
+    TABLE_DAMAGED(
+        Level.WARNING,
+        "A part of the database is damaged",
+        "Stop the node when it suits you, run `parley repair`, and start it again. Check the disk.",
+        "run/problems#the-database-is-damaged"),
+    DISK_LOW(
+        Level.WARNING,
+        "The disk is nearly full",
+        "Free space or enlarge the disk. Below the limit the node takes no more messages.",
+        "run/problems"),
+    DISK_FILLING(
+        Level.WARNING,
+        "The disk will be full soon",
+        "Enlarge the disk, or keep messages for fewer days (store.retention_days, the same on all"
+            + " nodes).",
+        "run/problems"),
+    NO_PEERS(
+        Level.WARNING,
+        "This node has lost its network",
+        "Check the addresses of the bootstrap peers, and the network and firewall on both sides.",
+        "run/network"),
+    WRONG_PEER(
+        Level.WARNING,
+        "Somebody else answers for a bootstrap peer",
+        "Ask its operator. If he has lost the key, replace the address by the new one.",
+        "run/problems#a-bootstrap-node-that-has-lost-its-key"),
+    CLOCK_DIFFERS(
+        Level.WARNING,
+        "The clocks of the nodes differ",
+        "Run a time service on this machine, such as systemd-timesyncd or chrony.",
+        "run/network#clock"),
+    CLOCK_UNCONFIRMED(
+        Level.WARNING,
+        "The clock has jumped",
+        "Set it if it is wrong. If it is right, wait: the clocks of the peers confirm it.",
+        "run/network#clock"),
+    PEERS_DIFFER(
+        Level.WARNING,
+        "No peer holds the same records",
+        "Compare with a peer to see what differs. If it stays so, the connection or the disk of one"
+            + " of the two is too slow.",
+        "run/network"),
+    PEERS_SILENT(
+        Level.WARNING,
+        "No peer answers comparisons",
+        "Look at the peers: they may be overloaded, or run another program. Add a bootstrap peer.",
+        "run/network"),
+    OVERLOADED(
+        Level.WARNING,
+        "The node has too much to do",
+        "Give it more memory, cores or a faster disk, or let clients use other nodes too.",
+        "run/capacity"),
+    LIMITS(
+        Level.WARNING,
+        "Clients run into limits",
+        "If they are your users, raise http.connections and http.limits. Else nothing: the limits do"
+            + " their work.",
+        "run/capacity"),
+    INTERNAL_ERRORS(
+        Level.WARNING,
+        "Requests failed by a fault of the node",
+        "This is a bug. Please report it, with the report of this page and the node's log.",
+        "run/problems"),
+    UNREACHABLE(
+        Level.WARNING,
+        "Nobody can dial this node",
+        "Open the port in the firewall and forward it on the router. Until then the node takes part,"
+            + " but others do not find it.",
+        "run/network"),
+    CATCHING_UP(
+        Level.NOTE,
+        "The node is still fetching messages",
+        "Wait. Some messages may be missing until it is done.",
+        "run/network"),
+    FORGED_RECORDS(
+        Level.NOTE,
+        "A peer sends forged records",
+        "Nothing: they are refused, and a peer that goes on is banned.",
+        "run/network");
+
+    private final Level level;
+    private final String title;
+    private final String remedy;
+    private final String help;
+
+    Code(Level level, String title, String remedy, String help) {
+      this.level = level;
+      this.title = title;
+      this.remedy = remedy;
+      this.help = help;
+    }
+
+    public Level level() {
+      return level;
+    }
+
+    public String title() {
+      return title;
+    }
+
+    public String remedy() {
+      return remedy;
+    }
+
+    /** The page of the documentation that explains it. */
+    public String help() {
+      return "/docs/" + help;
+    }
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package dev.parley.http.health;
+
+import dev.parley.bus.StoreCondition;
+import dev.parley.bus.Warning;
+import dev.parley.http.health.Problem.Code;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Looks for problems of the store and of the HTTP server. */
+final class StoreChecks {
+
+  private static final long SOON_MS = TimeUnit.DAYS.toMillis(30);
+
+  /** So many multiples of the limit must be free. */
+  private static final int LOW = 4;
+
+  /** Half of the writer's queue. */
+  private static final int MANY_QUEUED = 8_192;
+
+  /** A single client may run into its limit. */
+  private static final int MANY_LIMITED = 100;
+
+  private StoreChecks() {}
+
+  static void disk(Observation now, Long fullInMs, List<Finding> found) {
+    StoreCondition condition = now.condition();
+    if (!condition.refusal().isEmpty()) {
+      found.add(Finding.of(Code.NOT_WRITABLE, sentence(condition.refusal())));
+      return;
+    }
+    long free = condition.freeBytes();
+    long min = condition.minFreeBytes();
+    if (free > 0 && free < LOW * min) {
+      found.add(
+          new Finding(
+              Code.DISK_LOW,
+              "%s are free. Below %s, messages are refused."
+                  .formatted(Words.bytes(free), Words.bytes(min)),
+              Map.of("free", free, "min_free", min)));
+    } else if (fullInMs != null && fullInMs < SOON_MS) {
+      found.add(
+          new Finding(
+              Code.DISK_FILLING,
+              "%s are free, and used up in %s at the present rate."
+                  .formatted(Words.bytes(free), Words.time(fullInMs)),
+              Map.of("free", free, "full_in_ms", fullInMs)));
+    }
+  }
+
+  static void load(Observation now, RecentCounts counts, List<Finding> found) {
+    long overloaded = counts.incidents(Observation.Incidents::overloaded);
+    int queued = now.store() == null ? 0 : now.store().queued();
+    if (overloaded > 0 || queued > MANY_QUEUED) {
+      found.add(
+          new Finding(
+              Code.OVERLOADED,
+              "%s refused in the last ten minutes; %s for the disk now."
+                  .formatted(
+                      Words.count(overloaded, "request") + was(overloaded),
+                      Words.count(queued, "record") + (queued == 1 ? " waits" : " wait")),
+              Map.of("requests", overloaded)));
+    }
+    long internal = counts.incidents(Observation.Incidents::internal);
+    if (internal > 0) {
+      found.add(
+          new Finding(
+              Code.INTERNAL_ERRORS,
+              Words.count(internal, "request") + " failed in the last ten minutes.",
+              Map.of("requests", internal)));
+    }
+    long limited = counts.incidents(Observation.Incidents::limited);
+    long connections = counts.incidents(Observation.Incidents::connections);
+    if (limited > MANY_LIMITED || connections > 0) {
+      found.add(
+          new Finding(
+              Code.LIMITS,
+              "In the last ten minutes, %s came too fast, and %s closed for new ones."
+                  .formatted(
+                      Words.count(limited, "request"),
+                      Words.count(connections, "connection") + was(connections)),
+              Map.of("requests", limited, "connections", connections)));
+    }
+  }
+
+  static void warnings(List<Warning> warnings, List<Finding> found) {
+    for (Warning warning : warnings) {
+      found.add(Finding.of(Code.valueOf(warning.code().name()), sentence(warning.detail())));
+    }
+  }
+
+  private static String was(long count) {
+    return count == 1 ? " was" : " were";
+  }
+
+  static String sentence(String text) {
+    return Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".";
+  }
+}

@@ -1,0 +1,84 @@
+package dev.parley.http.pages;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The web client: a page and its files, as the build has put them into the jar. A jar that was
+ * built without the client has none.
+ */
+public final class ClientFiles {
+
+  /** The page is here; its files have names with hashes of their content. */
+  public static final String DIRECTORY = "/client/";
+
+  private static final String RESOURCES = "/web" + DIRECTORY;
+
+  /**
+   * The page holds keys: only its own scripts run, and nothing can turn text into HTML. The one
+   * policy for trusted types lets it name the address of its service worker.
+   */
+  private static final String POLICY =
+      "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self';"
+          + " img-src 'self' data: blob:; manifest-src 'self'; worker-src 'self'; base-uri 'none';"
+          + " form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script';"
+          + " trusted-types parley-worker";
+
+  private static final Map<String, String> TYPES =
+      Map.of(
+          "js", "text/javascript; charset=utf-8",
+          "css", "text/css; charset=utf-8",
+          "json", "application/json",
+          "svg", "image/svg+xml",
+          "png", "image/png",
+          "webmanifest", "application/manifest+json");
+
+  private static final Pattern HASHED = Pattern.compile(".*-[0-9A-Z]{8}\\.\\w+");
+
+  /** Browsers ask for it with a header of their own. */
+  public static final String WORKER = "/worker.js";
+
+  /** Removes itself: without the client, nobody needs one. */
+  private static final byte[] NO_WORKER =
+      ("addEventListener('install', () => skipWaiting());"
+              + "addEventListener('activate', event => event.waitUntil(registration.unregister()));")
+          .getBytes(StandardCharsets.US_ASCII);
+
+  private ClientFiles() {}
+
+  /** The page at {@code /} and the files below {@link #DIRECTORY}, by path; empty without them. */
+  static Map<String, Page> load() {
+    Map<String, Page> files = new HashMap<>();
+    files.put(WORKER, Page.worker(NO_WORKER));
+    for (String name : names()) {
+      byte[] content = Resources.bytes(RESOURCES + name);
+      String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
+      boolean isHashed = HASHED.matcher(name).matches();
+      files.put(
+          DIRECTORY + name, isHashed ? Page.lasting(type, content) : Page.file(type, content));
+    }
+    if (files.size() > 1) {
+      files.put("/", Page.html(POLICY, Resources.text(RESOURCES + "index.html")));
+      files.put(WORKER, Page.worker(Resources.bytes(RESOURCES + "worker.js")));
+    }
+    return files;
+  }
+
+  /** Where a browser finds the page and its files; empty without them. */
+  public static List<String> paths() {
+    List<String> names = names();
+    return names.isEmpty()
+        ? List.of()
+        : Stream.concat(Stream.of("/", WORKER), names.stream().map(DIRECTORY::concat)).toList();
+  }
+
+  private static List<String> names() {
+    return Resources.find(RESOURCES + "files.txt")
+        .map(list -> new String(list, StandardCharsets.UTF_8).lines().toList())
+        .orElse(List.of());
+  }
+}

@@ -1,0 +1,69 @@
+package dev.parley.http.pages;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Locale;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPOutputStream;
+
+/** Compresses responses for clients that accept gzip. */
+public final class Gzip {
+
+  private Gzip() {}
+
+  /** Whether {@code Accept-Encoding} allows gzip, by name or by {@code *}. */
+  public static boolean isAccepted(HttpServerRequest request) {
+    String accepted = request.getHeader(HttpHeaders.ACCEPT_ENCODING);
+    if (accepted == null) {
+      return false;
+    }
+    boolean anything = false;
+    for (String choice : accepted.toLowerCase(Locale.ROOT).split(",", 32)) {
+      int semicolon = choice.indexOf(';');
+      String name = (semicolon < 0 ? choice : choice.substring(0, semicolon)).trim();
+      boolean wanted = semicolon < 0 || !isZero(choice.substring(semicolon + 1));
+      if (name.equals("gzip")) {
+        return wanted;
+      }
+      anything |= wanted && name.equals("*");
+    }
+    return anything;
+  }
+
+  /** Whether a weight such as {@code q=0.000} excludes the encoding. */
+  private static boolean isZero(String weight) {
+    return weight.replace(" ", "").matches("q=0(\\.0*)?");
+  }
+
+  /** For files, which are compressed once. */
+  static Buffer compress(byte[] content) {
+    return compress(content, Deflater.DEFAULT_COMPRESSION);
+  }
+
+  /** For single responses: half a MiB takes an event loop some milliseconds. */
+  public static Buffer compressQuickly(Buffer content) {
+    return compress(content.getBytes(), Deflater.BEST_SPEED);
+  }
+
+  private static Buffer compress(byte[] content, int level) {
+    ByteArrayOutputStream compressed = new ByteArrayOutputStream(content.length / 3);
+    try (LeveledGzip gzip = new LeveledGzip(compressed, level)) {
+      gzip.write(content);
+    } catch (IOException impossibleInMemory) {
+      throw new UncheckedIOException(impossibleInMemory);
+    }
+    return Buffer.buffer(compressed.toByteArray());
+  }
+
+  private static final class LeveledGzip extends GZIPOutputStream {
+
+    LeveledGzip(ByteArrayOutputStream out, int level) throws IOException {
+      super(out, 4_096);
+      def.setLevel(level);
+    }
+  }
+}

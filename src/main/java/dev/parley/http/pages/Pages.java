@@ -1,0 +1,109 @@
+package dev.parley.http.pages;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** All pages and files for browsers, by path. */
+public final class Pages {
+
+  private static final String SCRIPT_PATH = "/api/scalar.js";
+  private static final String SCRIPT_FILE = "/META-INF/resources/webjars/scalar/scalar.js";
+
+  /**
+   * The reference has inline styles, and calls this node only. Its script is large and not ours:
+   * the sandbox keeps it from what other pages of this node store in the browser.
+   */
+  private static final String REFERENCE_POLICY =
+      "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline';"
+          + " img-src 'self' data:; font-src 'self' data:; connect-src 'self';"
+          + " base-uri 'none'; form-action 'none'; frame-ancestors 'self';"
+          + " sandbox allow-scripts allow-forms allow-popups allow-popups-to-escape-sandbox"
+          + " allow-downloads";
+
+  private final String pageCode;
+  private final Map<String, Page> pages;
+  private final AtomicReference<Future<Map<String, Page>>> articles = new AtomicReference<>();
+  private final AtomicReference<Future<Page>> script = new AtomicReference<>();
+
+  private Pages(String pageCode, Map<String, Page> pages) {
+    this.pageCode = pageCode;
+    this.pages = pages;
+  }
+
+  /**
+   * Reads the files. Documentation and the script of the reference are read when asked for.
+   *
+   * @param pageCode by which the node knows its own pages, though they are in a sandbox
+   */
+  public static Pages load(String pageCode) {
+    Map<String, Page> pages = new HashMap<>(ClientFiles.load());
+    pages.put(
+        "/api",
+        Page.html(
+            REFERENCE_POLICY, Resources.text("/web/api.html").replace("PAGE-CODE", pageCode)));
+    pages.put("/api/try.js", Page.file(Page.SCRIPT, Resources.bytes("/web/try.js")));
+    pages.put("/docs.js", Page.file(Page.SCRIPT, Resources.bytes("/web/docs.js")));
+    pages.put("/openapi.json", Page.file("application/json", Resources.bytes("/openapi.json")));
+    pages.put(
+        "/style.css", Page.file("text/css; charset=utf-8", Resources.bytes("/web/style.css")));
+    pages.put("/favicon.svg", Page.file("image/svg+xml", Resources.bytes("/web/favicon.svg")));
+    return new Pages(pageCode, Map.copyOf(pages));
+  }
+
+  /** The page at a decoded path, null if there is none. */
+  public Future<Page> find(String path, Vertx vertx) {
+    Page page = pages.get(path);
+    if (page != null) {
+      return Future.succeededFuture(page);
+    }
+    return path.equals(SCRIPT_PATH)
+        ? once(script, vertx, Pages::readScript)
+        : once(articles, vertx, this::renderArticles).map(all -> all.get(articlePath(path)));
+  }
+
+  /** A jar without the web client begins with the documentation. */
+  private static String articlePath(String path) {
+    return path.equals("/") ? "/docs" : path;
+  }
+
+  /**
+   * Makes something off the event loop when it is first asked for. All event loops share it, and
+   * each goes on with it on its own thread.
+   */
+  private static <T> Future<T> once(
+      AtomicReference<Future<T>> made, Vertx vertx, Callable<T> maker) {
+    Future<T> known = made.get();
+    if (known == null) {
+      known = vertx.executeBlocking(maker);
+      made.set(known);
+    }
+    Context context = vertx.getOrCreateContext();
+    Promise<T> here = Promise.promise();
+    known.onComplete(done -> context.runOnContext(turn -> here.handle(done)));
+    return here.future();
+  }
+
+  private static Page readScript() {
+    return Page.file(Page.SCRIPT, Resources.bytes(SCRIPT_FILE));
+  }
+
+  private Map<String, Page> renderArticles() {
+    Map<String, Page> rendered = new HashMap<>();
+    List<Article> all = Documentation.load(Target.NODE);
+    PageLayout layout = new PageLayout(all, Target.NODE, pageCode);
+    for (int i = 0; i < all.size(); i++) {
+      rendered.put(
+          Target.NODE.page(Documentation.INDEX, all.get(i).name()),
+          Page.html(PageLayout.POLICY, layout.page(i)));
+    }
+    rendered.put("/" + SearchIndex.FILE, Page.file(Page.SCRIPT, SearchIndex.of(all, Target.NODE)));
+    return Map.copyOf(rendered);
+  }
+}

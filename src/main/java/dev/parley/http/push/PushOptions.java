@@ -1,0 +1,49 @@
+package dev.parley.http.push;
+
+import dev.parley.base.Records;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Options of Web Push. Immutable; start from {@link #DEFAULT}.
+ *
+ * @param directory where the node's key for it and the subscriptions are kept; null for no Web Push
+ * @param hosts push services that are allowed besides those of the known browsers
+ * @param contact a mailto: or https: URL of the operator for push services, empty for none
+ * @param delay how long a message waits for a device that shows it, 5 s
+ * @param quiet how long a user gets no second notification unless he has been there, 5 min
+ * @param network how push services are reached
+ */
+public record PushOptions(
+    Path directory,
+    List<String> hosts,
+    String contact,
+    Duration delay,
+    Duration quiet,
+    PushNetwork network) {
+
+  public static final PushOptions DEFAULT =
+      new PushOptions(
+          null, List.of(), "", Duration.ofSeconds(5), Duration.ofMinutes(5), PushNetwork.PUBLIC);
+
+  public PushOptions {
+    hosts = List.copyOf(hosts);
+  }
+
+  public PushOptions withDirectory(Path directory) {
+    return Records.with(this, "directory", directory);
+  }
+
+  public PushOptions withServices(List<String> hosts, String contact) {
+    return Records.with(this, "hosts", hosts, "contact", contact);
+  }
+
+  public PushOptions withTimes(Duration delay, Duration quiet) {
+    return Records.with(this, "delay", delay, "quiet", quiet);
+  }
+
+  public PushOptions withNetwork(PushNetwork network) {
+    return Records.with(this, "network", network);
+  }
+}

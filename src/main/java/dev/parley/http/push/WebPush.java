@@ -1,0 +1,41 @@
+package dev.parley.http.push;
+
+import dev.parley.base.Malformed;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What the API and {@link PushVerticle} share.
+ *
+ * @param key null if this node sends no notifications
+ */
+public record WebPush(PushOptions options, VapidKey key, Subscriptions subscriptions) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(WebPush.class);
+
+  /** Reads key and subscriptions. Blocks on the disk. A node works without them too. */
+  public static WebPush load(PushOptions options) {
+    Subscriptions subscriptions = new Subscriptions(new PushServices(options.hosts()));
+    VapidKey key = null;
+    if (options.directory() != null) {
+      Path file = options.directory().resolve("push.key");
+      try {
+        new PushFiles(options.directory()).readInto(subscriptions);
+        key = VapidKey.loadOrCreate(file);
+      } catch (IOException | Malformed e) {
+        LOG.warn(
+            "browsers get no notifications: {} or the file `push` beside it cannot be used; delete"
+                + " what is damaged, and restart: {}",
+            file,
+            e.getMessage());
+      }
+    }
+    return new WebPush(options, key, subscriptions);
+  }
+
+  public boolean isOn() {
+    return key != null;
+  }
+}

@@ -1,0 +1,87 @@
+package dev.parley.libp2p.host;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.libp2p.DialOptions;
+import dev.parley.libp2p.IpNetwork;
+import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.PeerId;
+import java.util.Map;
+
+/**
+ * Remembers failed dials, for backoff. Addresses come from untrusted peers: after many failed dials
+ * to one IP address we pause, so that nobody can use us for a DDoS attack.
+ */
+final class FailedDials {
+
+  /** So many offline peers may share one IP address. */
+  private static final int FAILURES_BEFORE_SPARING = 32;
+
+  private static final long SPARED_MILLIS = 60_000;
+
+  /** The oldest is forgotten first; that costs its machine a few dials more. */
+  private static final int MAX_MACHINES = 4_096;
+
+  private record Failures(int count, long last) {}
+
+  private final Loop loop;
+  private final Backoff<PeerId> peers;
+  private final Backoff<Multiaddr> addresses;
+  private final Map<IpNetwork, Failures> machines = new BoundedMap<>(MAX_MACHINES);
+
+  FailedDials(Loop loop, DialOptions options) {
+    this.loop = loop;
+    peers = new Backoff<>(loop, options.firstBackoffMillis(), options.longestBackoffMillis());
+    addresses = new Backoff<>(loop, options.firstBackoffMillis(), options.longestBackoffMillis());
+  }
+
+  /** Milliseconds until a peer may be dialled again; 0 if it may be now. */
+  long wait(PeerId peer) {
+    return peers.remaining(peer);
+  }
+
+  /** Whether an address from a peer may be dialled now. */
+  boolean mayTry(Multiaddr address) {
+    IpNetwork machine = IpNetwork.of(address);
+    Failures known = machine == null ? null : machines.get(machine);
+    boolean spared =
+        known != null
+            && known.count >= FAILURES_BEFORE_SPARING
+            && loop.now() - known.last < SPARED_MILLIS;
+    return !spared && addresses.remaining(address) == 0;
+  }
+
+  void failed(PeerId peer) {
+    peers.failed(peer);
+  }
+
+  void failed(Multiaddr address) {
+    addresses.failed(address);
+    IpNetwork machine = IpNetwork.of(address);
+    if (machine == null) {
+      return;
+    }
+    Failures known = machines.get(machine);
+    int count = known == null ? 1 : Math.min(known.count, FAILURES_BEFORE_SPARING) + 1;
+    machines.put(machine, new Failures(count, loop.now()));
+  }
+
+  void succeeded(PeerId peer) {
+    peers.succeeded(peer);
+  }
+
+  void succeeded(Multiaddr address) {
+    addresses.succeeded(address);
+    IpNetwork machine = IpNetwork.of(address);
+    if (machine != null) {
+      machines.remove(machine);
+    }
+  }
+
+  void sweep() {
+    peers.sweep();
+    addresses.sweep();
+    long longAgo = loop.now() - 2 * SPARED_MILLIS;
+    machines.values().removeIf(failures -> failures.last <= longAgo);
+  }
+}

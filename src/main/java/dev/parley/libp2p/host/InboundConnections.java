@@ -1,0 +1,198 @@
+package dev.parley.libp2p.host;
+
+import dev.parley.libp2p.HostStats.Refusal;
+import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Libp2pException.Reason;
+import dev.parley.libp2p.Link;
+import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.Transport;
+import dev.parley.libp2p.Transport.Listener;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Listens, and turns accepted links into connections. */
+final class InboundConnections {
+
+  private static final Logger log = LoggerFactory.getLogger(InboundConnections.class);
+
+  /** The same as in js-libp2p. */
+  private static final long UPGRADE_MILLIS = 10_000;
+
+  /**
+   * While others wait, a handshake has only this much time, plus a random part: so an attacker
+   * cannot predict when places become free.
+   */
+  private static final int HURRIED_MILLIS = 1_000;
+
+  private final Transport transport;
+  private final ConnectionGater gater;
+  private final Upgrader upgrader;
+  private final Connections connections;
+  private final HostContext context;
+  private final List<Listener> listeners = new ArrayList<>();
+
+  /** Links in their handshake, with the end of the time that they always have. */
+  private final Map<Link, Long> upgrading = new LinkedHashMap<>();
+
+  private Loop.Timer hurry;
+  private boolean closed;
+
+  InboundConnections(
+      Transport transport,
+      ConnectionGater gater,
+      Upgrader upgrader,
+      Connections connections,
+      HostContext context) {
+    this.transport = transport;
+    this.gater = gater;
+    this.upgrader = upgrader;
+    this.connections = connections;
+    this.context = context;
+  }
+
+  /** Listens on all addresses, or on none. */
+  Future<Void> listen(List<Multiaddr> addresses) {
+    List<Future<Listener>> starting = new ArrayList<>();
+    for (Multiaddr address : addresses) {
+      starting.add(transport.listen(address, this::accept).onSuccess(listeners::add));
+    }
+    Promise<Void> promise = Promise.promise();
+    Future.join(starting)
+        .onComplete(
+            all -> promise.complete(),
+            failure -> close().onComplete(done -> promise.fail(failure)));
+    return promise.future();
+  }
+
+  /** The addresses that others can dial. */
+  List<Multiaddr> addresses() {
+    Set<Multiaddr> addresses = new LinkedHashSet<>();
+    listeners.forEach(listener -> addresses.addAll(listener.reachable()));
+    return List.copyOf(addresses);
+  }
+
+  int upgrading() {
+    return upgrading.size();
+  }
+
+  private void accept(Link accepted) {
+    Multiaddr remote = accepted.remoteAddress();
+    if (closed) {
+      accepted.close(null);
+      return;
+    }
+    Refusal refusal = gater.enter(remote, connections.count() + upgrading.size());
+    if (refusal != null) {
+      log.debug("refusing {}: {}", remote, refusal);
+      accepted.close(new Libp2pException(Reason.DENIED, "not let in: " + refusal));
+      return;
+    }
+    if (isFull() && !dropSlowest()) {
+      gater.leave(remote);
+      context.counters().refused(Refusal.PENDING);
+      accepted.close(new Libp2pException(Reason.LIMIT, "too many handshakes at once"));
+      return;
+    }
+    Link link = new CountedLink(accepted, context.counters());
+    Loop loop = context.loop();
+    upgrading.put(link, loop.now() + HURRIED_MILLIS / 2 + loop.random().nextInt(HURRIED_MILLIS));
+    pauseIfFull();
+    upgrader
+        .upgrade(link, false, null, UPGRADE_MILLIS)
+        .onComplete(
+            upgraded -> {
+              done(link);
+              if (closed) {
+                upgraded.session().close(null);
+              }
+              if (closed || connections.add(upgraded) == null) {
+                gater.leave(remote);
+              }
+            },
+            failure -> {
+              log.debug("the handshake with {} failed: {}", remote, failure.toString());
+              context.counters().refused(reason(failure));
+              gater.leave(remote);
+              done(link);
+            });
+  }
+
+  private static Refusal reason(Throwable failure) {
+    return failure instanceof Libp2pException known && known.reason() == Reason.IDENTITY
+        ? Refusal.UNEXPECTED
+        : Refusal.HANDSHAKE;
+  }
+
+  private void done(Link link) {
+    upgrading.remove(link);
+    if (hurry != null && !isFull()) {
+      hurry.cancel();
+      hurry = null;
+      listeners.forEach(Listener::resume);
+    }
+  }
+
+  private boolean isFull() {
+    return upgrading.size() >= context.limits().pendingInbound();
+  }
+
+  /** Stops accepting until a handshake ends; new links wait in the kernel's queue. */
+  private void pauseIfFull() {
+    if (hurry == null && isFull()) {
+      listeners.forEach(Listener::pause);
+      hurryLater();
+    }
+  }
+
+  private void hurryLater() {
+    Loop loop = context.loop();
+    hurry = loop.schedule(slowest().getValue() - loop.now(), this::hurry);
+  }
+
+  private void hurry() {
+    if (!dropSlowest()) {
+      hurryLater();
+    }
+  }
+
+  private Map.Entry<Link, Long> slowest() {
+    return Collections.min(upgrading.entrySet(), Map.Entry.comparingByValue());
+  }
+
+  /** Ends the oldest handshake if its time is over. */
+  private boolean dropSlowest() {
+    Map.Entry<Link, Long> slowest = slowest();
+    if (slowest.getValue() > context.loop().now()) {
+      return false;
+    }
+    Link link = slowest.getKey();
+    done(link);
+    link.close(
+        new Libp2pException(
+            Reason.TIMEOUT, "the handshake took too long while others were waiting"));
+    return true;
+  }
+
+  Future<Void> close() {
+    closed = true;
+    if (hurry != null) {
+      hurry.cancel();
+    }
+    List<Future<Void>> closing = new ArrayList<>();
+    listeners.forEach(listener -> closing.add(listener.close()));
+    listeners.clear();
+    Libp2pException cause = new Libp2pException(Reason.CLOSED, "the host is closed");
+    List.copyOf(upgrading.keySet()).forEach(link -> link.close(cause));
+    return Future.join(closing).mapEmpty();
+  }
+}

@@ -1,0 +1,92 @@
+package dev.parley.libp2p.identify;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.base.Malformed;
+import dev.parley.libp2p.Connection;
+import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.PeerInfo;
+import dev.parley.libp2p.PublicKey;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+/** Checks identify messages against the proven identity of their sender. */
+final class IdentifyVerifier {
+
+  /** Records are kept for peers that return later. */
+  private static final int MAX_RECORDS = 512;
+
+  /** Tolerated clock difference. */
+  private static final long AHEAD_MILLIS = 60_000;
+
+  private final LongSupplier wallClock;
+
+  /** The newest record of each peer, the one unused for longest first. */
+  private final Map<PeerId, PeerRecord> newest = new BoundedMap<>(MAX_RECORDS);
+
+  IdentifyVerifier(LongSupplier wallClock) {
+    this.wallClock = wallClock;
+  }
+
+  /** Checks an answer: it is complete, so it must contain the key. */
+  PeerInfo answer(Connection connection, IdentifyMessage message) {
+    if (message.publicKey == null) {
+      throw new Malformed("identify has no public key");
+    }
+    return info(connection.remotePeer(), message, null);
+  }
+
+  /** Applies a push: it changes only the fields that it contains. */
+  PeerInfo push(Connection connection, IdentifyMessage message, PeerInfo known) {
+    return info(connection.remotePeer(), message, known);
+  }
+
+  private PeerInfo info(PeerId peer, IdentifyMessage message, PeerInfo known) {
+    if (message.publicKey != null && !PublicKey.decode(message.publicKey).peerId().equals(peer)) {
+      throw new Malformed("the public key is another peer's");
+    }
+    PeerInfo before =
+        known != null ? known : new PeerInfo(peer, List.of(), List.of(), null, "", "");
+    return new PeerInfo(
+        peer,
+        addresses(peer, message, before),
+        message.protocols.isEmpty() ? before.protocols() : message.protocols,
+        first(message.observedAddress, before.observedAddress()),
+        first(message.protocolVersion, before.protocolVersion()),
+        first(message.agentVersion, before.agentVersion()));
+  }
+
+  private static <T> T first(T said, T before) {
+    return said != null ? said : before;
+  }
+
+  private List<Multiaddr> addresses(PeerId peer, IdentifyMessage message, PeerInfo before) {
+    if (message.signedPeerRecord != null) {
+      PeerRecord record = PeerRecord.open(Envelope.decode(message.signedPeerRecord));
+      if (!record.peer().equals(peer)) {
+        throw new Malformed("the peer record is another peer's");
+      }
+      return AddressList.of(peer, newer(record).addresses());
+    }
+    return message.listenAddresses.isEmpty()
+        ? before.addresses()
+        : AddressList.of(peer, message.listenAddresses);
+  }
+
+  private PeerRecord newer(PeerRecord record) {
+    PeerRecord last = newest.get(record.peer());
+    boolean older = last != null && Long.compareUnsigned(record.seq(), last.seq()) <= 0;
+    // Peers use their clocks as sequence numbers. After a clock was ahead, all later records would
+    // look older.
+    if (older && (!isAhead(last) || isAhead(record))) {
+      return last;
+    }
+    newest.put(record.peer(), record);
+    return record;
+  }
+
+  private boolean isAhead(PeerRecord record) {
+    return Long.compareUnsigned(record.seq(), wallClock.getAsLong() + AHEAD_MILLIS) > 0;
+  }
+}

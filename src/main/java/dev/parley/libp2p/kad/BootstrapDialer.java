@@ -1,0 +1,112 @@
+package dev.parley.libp2p.kad;
+
+import dev.parley.libp2p.Connection;
+import dev.parley.libp2p.Host;
+import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.PeerId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Dials bootstrap peers and known peers, with exponential backoff, while the routing table is
+ * empty.
+ */
+final class BootstrapDialer {
+
+  /** More bootstrap addresses are ignored. */
+  private static final int MAX_SEEDS = 64;
+
+  /** How many peers of the address book are tried in each round. */
+  private static final int REMEMBERED = 8;
+
+  private static final long FIRST_PAUSE_MILLIS = 1_000;
+  private static final long LONGEST_PAUSE_MILLIS = 60_000;
+
+  private final Host host;
+  private final RoutingTable table;
+  private final Consumer<Connection> connected;
+  private final Set<Multiaddr> seeds = new LinkedHashSet<>();
+  private Loop.Timer next;
+  private long pause = FIRST_PAUSE_MILLIS;
+  private boolean closed;
+
+  /**
+   * @param connected called with each connection to a bootstrap peer, also if it existed before
+   */
+  BootstrapDialer(Host host, RoutingTable table, Consumer<Connection> connected) {
+    this.host = host;
+    this.table = table;
+    this.connected = connected;
+  }
+
+  void add(List<Multiaddr> more) {
+    for (Multiaddr seed : more) {
+      if (seeds.size() < MAX_SEEDS && !host.peerId().equals(seed.peer())) {
+        seeds.add(seed);
+      }
+    }
+  }
+
+  /** Starts to dial, unless it has started already. */
+  void open() {
+    if (next == null && !closed) {
+      pause = FIRST_PAUSE_MILLIS;
+      knock();
+    }
+  }
+
+  /** Stops: the table is no longer empty. */
+  void entered() {
+    if (next != null) {
+      next.cancel();
+      next = null;
+    }
+  }
+
+  void close() {
+    closed = true;
+    entered();
+  }
+
+  private void knock() {
+    long chance = host.loop().random().nextInt((int) pause / 2 + 1);
+    next = host.loop().schedule(pause / 2 + chance, this::knock);
+    pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
+    seeds.forEach(this::connect);
+    remembered().forEach(peer -> host.connect(peer).onSuccess(connected::accept));
+  }
+
+  /**
+   * Dials a bootstrap peer that isn't in the table, so that the two parts of a split network meet
+   * again.
+   */
+  void retryOneSeed() {
+    List<Multiaddr> missing = new ArrayList<>();
+    for (Multiaddr seed : seeds) {
+      PeerId peer = seed.peer();
+      Contact contact = peer == null ? null : table.get(peer);
+      if (contact == null || contact.isSuspect()) {
+        missing.add(seed);
+      }
+    }
+    if (!missing.isEmpty()) {
+      connect(missing.get(host.loop().random().nextInt(missing.size())));
+    }
+  }
+
+  private void connect(Multiaddr seed) {
+    host.connect(seed).onSuccess(connected::accept);
+  }
+
+  private List<PeerId> remembered() {
+    List<PeerId> peers = new ArrayList<>(host.addressBook().peers());
+    peers.remove(host.peerId());
+    Collections.shuffle(peers, host.loop().random());
+    return peers.subList(0, Math.min(peers.size(), REMEMBERED));
+  }
+}

@@ -1,0 +1,167 @@
+package dev.parley.libp2p.kad;
+
+import dev.parley.base.Malformed;
+import dev.parley.libp2p.Connection;
+import dev.parley.libp2p.FramedStream;
+import dev.parley.libp2p.Host;
+import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Libp2pException.Reason;
+import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.Stream;
+import dev.parley.libp2p.kad.PeerQuery.Answer;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Sends requests to other peers, each on its own stream. */
+final class KademliaClient {
+
+  /** Reported addresses are kept long enough for a dial; a connected peer reports its own. */
+  private static final long HEARSAY_LIFETIME_MILLIS = 120_000;
+
+  /** How long the other side may keep the stream open after its answer. */
+  private static final long FAREWELL_MILLIS = 5_000;
+
+  private final Host host;
+  private final KademliaOptions options;
+  private final ReportedAddresses reported;
+  private final KademliaCounters counters;
+  private final Set<Request> pending = new LinkedHashSet<>();
+  private boolean closed;
+
+  KademliaClient(
+      Host host, KademliaOptions options, ReportedAddresses reported, KademliaCounters counters) {
+    this.host = host;
+    this.options = options;
+    this.reported = reported;
+    this.counters = counters;
+  }
+
+  /**
+   * Sends a FIND_NODE request.
+   *
+   * @param reachedAt the address at which this node reached it before; null if never
+   */
+  Future<Answer> ask(PeerAddresses peer, Multiaddr reachedAt, byte[] name) {
+    if (closed) {
+      return Future.failedFuture(new Libp2pException(Reason.CLOSED, "Kademlia is closed"));
+    }
+    counters.queries++;
+    if (host.connection(peer.peer()) == null && !peer.addresses().isEmpty()) {
+      host.addressBook().add(peer.peer(), peer.addresses(), HEARSAY_LIFETIME_MILLIS);
+    }
+    Request request = new Request(name);
+    pending.add(request);
+    connect(peer.peer(), reachedAt)
+        .compose(connection -> connection.open(List.of(options.protocol())))
+        .onSuccess(request::opened)
+        .onFailure(request::fail);
+    return request.answer.future();
+  }
+
+  /**
+   * Dials the address that worked before first, without backoff: otherwise an attacker could hide a
+   * peer by making other dials to its address fail.
+   */
+  private Future<Connection> connect(PeerId peer, Multiaddr reachedAt) {
+    return reachedAt == null
+        ? host.connect(peer)
+        : host.connect(reachedAt.withPeer(peer)).recover(failure -> host.connect(peer));
+  }
+
+  void close() {
+    closed = true;
+    Libp2pException cause = new Libp2pException(Reason.CLOSED, "Kademlia is closed");
+    new ArrayList<>(pending).forEach(request -> request.fail(cause));
+  }
+
+  private final class Request {
+
+    private final Promise<Answer> answer = Promise.promise();
+    private final byte[] name;
+    private Loop.Timer timer;
+    private Stream stream;
+
+    Request(byte[] name) {
+      this.name = name;
+      timer = host.loop().schedule(options.lookups().queryTimeoutMillis(), this::timedOut);
+    }
+
+    private void timedOut() {
+      fail(new Libp2pException(Reason.TIMEOUT, "no answer in time"));
+    }
+
+    void opened(Stream opened) {
+      if (!pending.contains(this)) {
+        opened.reset();
+        return;
+      }
+      stream = opened;
+      FramedStream frames =
+          new FramedStream(stream, FramedStream.Prefix.VARINT, KademliaMessage.MAX_READ)
+              .handler(this::received)
+              .failureHandler(this::fail);
+      stream.exceptionHandler(this::fail);
+      stream.endHandler(end -> fail(ended()));
+      stream.closeHandler(this::streamClosed);
+      byte[] request = KademliaMessage.findNode(name).encode();
+      counters.sentBytes += request.length;
+      frames.write(Buffer.buffer(request));
+      // Half-closes the stream; the other side ends it after its answer.
+      stream.end();
+    }
+
+    private void received(Buffer frame) {
+      counters.receivedBytes += frame.length();
+      if (!pending.contains(this)) {
+        return;
+      }
+      try {
+        KademliaMessage message = KademliaMessage.decode(frame.getBytes());
+        if (message.type() != KademliaMessage.Type.FIND_NODE) {
+          throw new Malformed("an answer to another question");
+        }
+        Connection connection = stream.connection();
+        Multiaddr from = connection.remoteAddress();
+        List<PeerAddresses> closer = reported.usable(message.closer(), from);
+        succeed(new Answer(from, connection.isInitiator(), closer));
+      } catch (Malformed e) {
+        fail(e);
+      }
+    }
+
+    private void succeed(Answer found) {
+      pending.remove(this);
+      timer.cancel();
+      timer = host.loop().schedule(FAREWELL_MILLIS, stream::reset);
+      answer.complete(found);
+    }
+
+    private void streamClosed(Throwable cause) {
+      fail(cause == null ? ended() : cause);
+      timer.cancel();
+    }
+
+    private void fail(Throwable cause) {
+      if (!pending.remove(this)) {
+        return;
+      }
+      timer.cancel();
+      counters.failedQueries++;
+      if (stream != null) {
+        stream.reset();
+      }
+      answer.fail(cause);
+    }
+
+    private Libp2pException ended() {
+      return new Libp2pException(Reason.VIOLATION, "the stream ended without an answer");
+    }
+  }
+}

@@ -1,0 +1,148 @@
+package dev.parley.libp2p.kad;
+
+import dev.parley.base.Malformed;
+import dev.parley.base.TokenBucket;
+import dev.parley.base.TokenBuckets;
+import dev.parley.libp2p.FramedStream;
+import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.Stream;
+import io.vertx.core.buffer.Buffer;
+
+/**
+ * Answers the requests of peers, within a rate limit. A peer above the limit has its stream reset.
+ */
+final class KademliaServer {
+
+  /** No valid request is longer. A thousand streams use at most 16 MiB. */
+  private static final int MAX_REQUEST = 16 << 10;
+
+  private static final int MAX_STREAMS = 1_000;
+
+  /** The same as in js-libp2p. */
+  private static final long IDLE_MILLIS = 10_000;
+
+  /** More peers than that are not connected. */
+  private static final int MAX_ACCOUNTS = 4_096;
+
+  private final Loop loop;
+  private final Responder responder;
+  private final KademliaCounters counters;
+  private final TokenBucket total;
+  private final TokenBuckets<PeerId> accounts;
+  private int streams;
+
+  KademliaServer(Loop loop, RequestRate rate, Responder responder, KademliaCounters counters) {
+    this.loop = loop;
+    this.responder = responder;
+    this.counters = counters;
+    this.accounts = new TokenBuckets<>(rate.perSecond(), rate.burst(), MAX_ACCOUNTS);
+    this.total = new TokenBucket(rate.totalPerSecond(), rate.totalPerSecond(), loop.now());
+  }
+
+  /** Serves an inbound stream. */
+  void serve(Stream stream) {
+    if (streams >= MAX_STREAMS) {
+      counters.refusedRequests++;
+      stream.reset();
+      return;
+    }
+    streams++;
+    new Conversation(stream);
+  }
+
+  private boolean mayAsk(PeerId peer) {
+    long now = loop.now();
+    return accounts.tryTake(peer, now) && total.tryTake(now);
+  }
+
+  private final class Conversation {
+
+    private final Stream stream;
+    private final FramedStream frames;
+    private long activeAt = loop.now();
+    private Loop.Timer idle;
+    private boolean closed;
+
+    Conversation(Stream stream) {
+      this.stream = stream;
+      idle = loop.schedule(IDLE_MILLIS, this::checkIdle);
+      stream.exceptionHandler(failure -> {});
+      stream.closeHandler(cause -> closed());
+      stream.drainHandler(room -> resume());
+      stream.endHandler(end -> ended());
+      frames = new FramedStream(stream, FramedStream.Prefix.VARINT, MAX_REQUEST);
+      frames.failureHandler(failure -> counters.refusedRequests++);
+      frames.handler(this::received);
+    }
+
+    private void received(Buffer frame) {
+      if (closed) {
+        return;
+      }
+      activeAt = loop.now();
+      counters.receivedBytes += frame.length();
+      if (!mayAsk(stream.connection().remotePeer())) {
+        refuse();
+        return;
+      }
+      try {
+        KademliaMessage request = KademliaMessage.decode(frame.getBytes());
+        if (request.type() == KademliaMessage.Type.ADD_PROVIDER) {
+          // ADD_PROVIDER has no response: go-libp2p would take it for the response to its next
+          // request.
+          return;
+        }
+        byte[] answer = responder.answer(request, stream.connection()).encode();
+        counters.answers++;
+        counters.sentBytes += answer.length;
+        frames.write(Buffer.buffer(answer));
+      } catch (Malformed e) {
+        refuse();
+        return;
+      }
+      if (stream.writeQueueFull()) {
+        frames.pause();
+      }
+    }
+
+    private void refuse() {
+      counters.refusedRequests++;
+      closed();
+      stream.reset();
+    }
+
+    private void resume() {
+      if (!closed) {
+        frames.resume();
+      }
+    }
+
+    private void ended() {
+      if (frames.isInsideMessage()) {
+        refuse();
+      } else if (!closed) {
+        stream.end();
+      }
+    }
+
+    /** A peer that doesn't read its responses counts as idle too. */
+    private void checkIdle() {
+      long left = activeAt + IDLE_MILLIS - loop.now();
+      if (left <= 0) {
+        closed();
+        stream.reset();
+      } else {
+        idle = loop.schedule(left, this::checkIdle);
+      }
+    }
+
+    private void closed() {
+      if (!closed) {
+        closed = true;
+        streams--;
+        idle.cancel();
+      }
+    }
+  }
+}

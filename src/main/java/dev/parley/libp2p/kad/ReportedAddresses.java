@@ -1,0 +1,73 @@
+package dev.parley.libp2p.kad;
+
+import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.PeerId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Filters the addresses that peers report, and those that are sent to them. */
+final class ReportedAddresses {
+
+  private final PeerId self;
+  private final int k;
+  private final boolean shareLocal;
+  private final KademliaCounters counters;
+
+  ReportedAddresses(PeerId self, KademliaOptions options, KademliaCounters counters) {
+    this.self = self;
+    this.k = options.k();
+    this.shareLocal = options.shareLocalAddresses();
+    this.counters = counters;
+  }
+
+  /** The peers in a response that can be queried: at most k, without duplicates. */
+  List<PeerAddresses> usable(List<KademliaMessage.Peer> told, Multiaddr teller) {
+    Map<PeerId, PeerAddresses> usable = new LinkedHashMap<>();
+    for (KademliaMessage.Peer peer : told) {
+      List<Multiaddr> addresses = dialable(peer.id(), peer.addresses(), teller);
+      boolean fits = usable.size() < k || usable.containsKey(peer.id());
+      if (peer.id().equals(self) || addresses.isEmpty() || !fits) {
+        counters.ignoredPeers++;
+        continue;
+      }
+      // Of duplicates the first one counts.
+      usable.putIfAbsent(peer.id(), new PeerAddresses(peer.id(), addresses));
+    }
+    return List.copyOf(usable.values());
+  }
+
+  /** The dialable addresses of a peer whose scope is plausible for the reporting peer. */
+  List<Multiaddr> dialable(PeerId peer, Collection<Multiaddr> told, Multiaddr teller) {
+    List<Multiaddr> addresses = new ArrayList<>();
+    for (Multiaddr address : told) {
+      PeerId named = address.peer();
+      boolean meant = named == null || named.equals(peer);
+      if (meant && address.isTcp() && isShared(address, teller)) {
+        addresses.add(address.withoutPeer());
+      }
+      if (addresses.size() == KademliaMessage.MAX_ADDRESSES) {
+        break;
+      }
+    }
+    return addresses;
+  }
+
+  /** The addresses of a peer that another peer can use. */
+  List<Multiaddr> tellable(Collection<Multiaddr> addresses, Multiaddr asker) {
+    List<Multiaddr> told = new ArrayList<>();
+    for (Multiaddr address : addresses) {
+      if (told.size() < KademliaMessage.MAX_ADDRESSES && isShared(address, asker)) {
+        told.add(address);
+      }
+    }
+    return told;
+  }
+
+  private boolean isShared(Multiaddr address, Multiaddr other) {
+    AddressScope scope = AddressScope.of(address);
+    return scope.isSharedWith(shareLocal ? AddressScope.THIS_MACHINE : AddressScope.of(other));
+  }
+}

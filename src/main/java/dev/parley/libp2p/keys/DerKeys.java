@@ -1,0 +1,59 @@
+package dev.parley.libp2p.keys;
+
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.security.interfaces.ECPublicKey;
+import java.security.interfaces.RSAPublicKey;
+import java.security.spec.X509EncodedKeySpec;
+
+/** RSA and ECDSA signatures by Java itself. Only for peers that have such keys, which are few. */
+final class DerKeys {
+
+  private static final int MIN_RSA_BITS = 2_048;
+  private static final int MAX_RSA_BITS = 8_192;
+
+  /** A long exponent makes each verification expensive; everybody uses 65537. */
+  private static final int MAX_RSA_EXPONENT_BITS = 32;
+
+  /** Curves by the length of their field: P-256, P-384, P-521. */
+  private static final int MIN_CURVE_BITS = 256;
+
+  private DerKeys() {}
+
+  static boolean verifyRsa(byte[] key, byte[] message, byte[] signature) {
+    try {
+      RSAPublicKey rsa = (RSAPublicKey) read("RSA", key);
+      int bits = rsa.getModulus().bitLength();
+      return bits >= MIN_RSA_BITS
+          && bits <= MAX_RSA_BITS
+          && rsa.getPublicExponent().bitLength() <= MAX_RSA_EXPONENT_BITS
+          && verify("SHA256withRSA", rsa, message, signature);
+    } catch (GeneralSecurityException notAKey) {
+      return false;
+    }
+  }
+
+  static boolean verifyEcdsa(byte[] key, byte[] message, byte[] signature) {
+    try {
+      ECPublicKey point = (ECPublicKey) read("EC", key);
+      return point.getParams().getCurve().getField().getFieldSize() >= MIN_CURVE_BITS
+          && verify("SHA256withECDSA", point, message, signature);
+    } catch (GeneralSecurityException notAKey) {
+      return false;
+    }
+  }
+
+  private static PublicKey read(String algorithm, byte[] der) throws GeneralSecurityException {
+    return KeyFactory.getInstance(algorithm).generatePublic(new X509EncodedKeySpec(der));
+  }
+
+  private static boolean verify(String algorithm, PublicKey key, byte[] message, byte[] signature)
+      throws GeneralSecurityException {
+    Signature verifier = Signature.getInstance(algorithm);
+    verifier.initVerify(key);
+    verifier.update(message);
+    return verifier.verify(signature);
+  }
+}

@@ -1,0 +1,46 @@
+package dev.parley.libp2p.keys;
+
+import dev.parley.base.Malformed;
+import dev.parley.libp2p.KeyType;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+/** Signatures as libp2p makes them, for each type of key. */
+public final class PeerSignatures {
+
+  private PeerSignatures() {}
+
+  /** The public half of a secret of 32 bytes. */
+  public static byte[] publicKey(KeyType type, byte[] secret) {
+    return switch (type) {
+      case ED25519 -> Ed25519.publicKey(secret);
+      case SECP256K1 -> DerEcdsa.FASTEST.publicKey(secret);
+      case RSA, ECDSA -> throw new Malformed("hosts here have no private keys of type " + type);
+    };
+  }
+
+  /** Signs with a private key whose public half is known, which Ed25519 would compute again. */
+  public static byte[] sign(KeyType type, byte[] secret, byte[] key, byte[] message) {
+    return type == KeyType.ED25519
+        ? Ed25519.sign(secret, key, message)
+        : DerEcdsa.FASTEST.sign(secret, message);
+  }
+
+  /** False for bytes that are no signature too. */
+  public static boolean verify(KeyType type, byte[] key, byte[] message, byte[] signature) {
+    return switch (type) {
+      case ED25519 -> Ed25519.verify(key, message, signature);
+      case SECP256K1 -> DerEcdsa.FASTEST.verify(key, message, signature);
+      case RSA -> DerKeys.verifyRsa(key, message, signature);
+      case ECDSA -> DerKeys.verifyEcdsa(key, message, signature);
+    };
+  }
+
+  public static byte[] sha256(byte[] bytes) {
+    try {
+      return MessageDigest.getInstance("SHA-256").digest(bytes);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java has SHA-256", e);
+    }
+  }
+}

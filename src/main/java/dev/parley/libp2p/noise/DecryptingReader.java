@@ -1,0 +1,203 @@
+package dev.parley.libp2p.noise;
+
+import dev.parley.libp2p.Duplex;
+import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Libp2pException.Reason;
+import dev.parley.libp2p.Loop;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.util.function.Consumer;
+
+/**
+ * Decrypts incoming messages and offers them to the reader. While the reader is paused, encrypted
+ * bytes stay in the link; only a rest that the reader left is buffered here.
+ */
+final class DecryptingReader {
+
+  /** The most bytes that a reader may leave unread. */
+  private static final int MAX_UNREAD = 256 << 10;
+
+  private final Duplex link;
+  private final Loop loop;
+  private final CipherState cipher;
+  private final Consumer<RuntimeException> failed;
+  private final NoiseFrameBuffer frames = new NoiseFrameBuffer();
+  private Consumer<ByteBuf> reader;
+  private Runnable endHandler;
+  private ByteBuf unread = Unpooled.EMPTY_BUFFER;
+  private boolean held;
+  private boolean paused;
+  private boolean delivering;
+  private boolean offerAgain;
+  private boolean linkOffered;
+  private boolean ended;
+  private boolean discarded;
+
+  DecryptingReader(Duplex link, Loop loop, CipherState cipher, Consumer<RuntimeException> failed) {
+    this.link = link;
+    this.loop = loop;
+    this.cipher = cipher;
+    this.failed = failed;
+  }
+
+  /** Pauses the link until a reader is set. */
+  void holdUntilRead() {
+    if (reader == null && !discarded) {
+      held = true;
+      link.pause();
+    }
+  }
+
+  void reader(Consumer<ByteBuf> reader) {
+    boolean first = this.reader == null;
+    this.reader = reader;
+    offerSoon();
+    if (first) {
+      link.reader(this::received);
+    }
+    if (held && !paused) {
+      held = false;
+      link.resume();
+    }
+  }
+
+  void pause() {
+    paused = true;
+    link.pause();
+  }
+
+  void resume() {
+    paused = false;
+    offerSoon();
+    if (reader != null) {
+      link.resume();
+    }
+  }
+
+  void endHandler(Runnable handler) {
+    endHandler = handler;
+    if (ended) {
+      loop.execute(this::tellEnd);
+    }
+  }
+
+  /** The link has ended. */
+  void end() {
+    ended = true;
+    offerUnread();
+  }
+
+  boolean isInsideMessage() {
+    return frames.isInside();
+  }
+
+  /** Stops decrypting and drops all bytes. */
+  void discard() {
+    discarded = true;
+    unread = Unpooled.EMPTY_BUFFER;
+  }
+
+  private boolean reads() {
+    return reader != null && !paused && !discarded;
+  }
+
+  private void received(ByteBuf bytes) {
+    if (delivering) {
+      linkOffered = true;
+      return;
+    }
+    delivering = true;
+    try {
+      while (reads() && bytes.isReadable()) {
+        byte[] frame = frames.next(bytes);
+        if (frame != null) {
+          cipher.open(frame, 0, frame.length);
+          int length = frame.length - ChaChaPoly.TAG_LENGTH;
+          deliver(Unpooled.wrappedBuffer(frame).writerIndex(length));
+        }
+      }
+    } catch (RuntimeException e) {
+      failed.accept(e);
+    }
+    delivered();
+  }
+
+  /** Deferred to the next loop turn: the caller that sets a reader may not be ready yet. */
+  private void offerSoon() {
+    if (delivering) {
+      offerAgain = true;
+    } else if (unread.isReadable() || ended) {
+      loop.execute(this::offerUnread);
+    }
+  }
+
+  private void offerUnread() {
+    if (delivering) {
+      offerAgain = true;
+      return;
+    }
+    delivering = true;
+    try {
+      if (reads() && unread.isReadable()) {
+        offer();
+      }
+    } catch (RuntimeException e) {
+      failed.accept(e);
+    }
+    delivered();
+  }
+
+  /** Asks the link again, if the reader was resumed inside its own call. */
+  private void delivered() {
+    delivering = false;
+    if (linkOffered) {
+      linkOffered = false;
+      if (reads()) {
+        link.reader(this::received);
+      }
+    }
+    tellEnd();
+  }
+
+  private void deliver(ByteBuf opened) {
+    if (opened.isReadable()) {
+      unread = joined(unread, opened);
+      offer();
+    }
+  }
+
+  private void offer() {
+    do {
+      offerAgain = false;
+      reader.accept(unread);
+    } while (offerAgain && reads() && unread.isReadable());
+    if (!unread.isReadable()) {
+      unread = Unpooled.EMPTY_BUFFER;
+    } else if (unread.readableBytes() > MAX_UNREAD) {
+      throw new Libp2pException(Reason.LIMIT, "the reader leaves too many bytes unread");
+    }
+  }
+
+  /** The buffer doubles, so that repeated appending costs linear time. */
+  private static ByteBuf joined(ByteBuf left, ByteBuf added) {
+    if (!left.isReadable()) {
+      return added;
+    }
+    ByteBuf joined = left;
+    if (left.isReadOnly() || left.writableBytes() < added.readableBytes()) {
+      int needed = left.readableBytes() + added.readableBytes();
+      joined = Unpooled.buffer(2 * needed).writeBytes(left);
+    }
+    return joined.writeBytes(added);
+  }
+
+  /** Reports the end after the last bytes were read, also if the reader is paused for long. */
+  private void tellEnd() {
+    Runnable handler = endHandler;
+    boolean waits = paused && unread.isReadable();
+    if (ended && handler != null && !waits && !discarded) {
+      endHandler = null;
+      handler.run();
+    }
+  }
+}

@@ -1,0 +1,66 @@
+package dev.parley.libp2p.yamux;
+
+/**
+ * The memory budget for the buffers of one session. Grown windows may use half of it; the other
+ * half is for unread bytes of slow streams.
+ */
+final class BufferBudget {
+
+  private final long limit;
+  private long unread;
+  private long unsent;
+  private long grown;
+  private boolean wasCrowded;
+
+  BufferBudget(long limit) {
+    this.limit = limit;
+  }
+
+  /** Reserves memory for a larger window; false if there is too little. */
+  boolean grow(int more) {
+    if (grown + more > limit / 2) {
+      return false;
+    }
+    grown += more;
+    return true;
+  }
+
+  void shrink(int less) {
+    grown -= less;
+  }
+
+  void addUnread(long bytes) {
+    unread += bytes;
+  }
+
+  void addUnsent(long bytes) {
+    unsent += bytes;
+    wasCrowded = wasCrowded || isCrowded();
+  }
+
+  /** Whether the budget was exhausted and now has room again. */
+  boolean takeRelief() {
+    if (!wasCrowded || unsent > limit / 4) {
+      return false;
+    }
+    wasCrowded = false;
+    return true;
+  }
+
+  boolean isUnreadOver() {
+    return unread > limit;
+  }
+
+  boolean isUnsentOver() {
+    return unsent > limit;
+  }
+
+  /** Whether all writers should wait. */
+  boolean isCrowded() {
+    return unsent > limit / 2;
+  }
+
+  long held() {
+    return unread + unsent;
+  }
+}

@@ -1,0 +1,48 @@
+package dev.parley.libp2p.yamux;
+
+import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Libp2pException.Reason;
+import dev.parley.libp2p.Loop;
+
+/** Resets streams that this side has closed and the other side never ends. */
+final class ClosedStreams {
+
+  /** A stream is reset after one to two of these periods without progress. */
+  private static final long PATIENCE_MILLIS = 10_000;
+
+  private final Loop loop;
+  private final Streams streams;
+  private Loop.Timer timer;
+
+  ClosedStreams(Loop loop, Streams streams) {
+    this.loop = loop;
+    this.streams = streams;
+  }
+
+  /** Starts the timer, if it isn't running. */
+  void begin() {
+    if (timer == null) {
+      timer = loop.schedule(PATIENCE_MILLIS, this::sweep);
+    }
+  }
+
+  void stop() {
+    if (timer != null) {
+      timer.cancel();
+    }
+  }
+
+  private void sweep() {
+    timer = null;
+    boolean others = false;
+    for (YamuxStream stream : streams.all()) {
+      if (stream.isLingering() && !stream.takeStirred()) {
+        stream.abort(new Libp2pException(Reason.TIMEOUT, "the other side did not end the stream"));
+      }
+      others |= stream.isLingering();
+    }
+    if (others) {
+      begin();
+    }
+  }
+}

@@ -1,0 +1,98 @@
+package dev.parley.libp2p.yamux;
+
+import dev.parley.base.Malformed;
+import dev.parley.base.TokenBucket;
+import dev.parley.libp2p.Loop;
+
+/** Sends pings to measure the round trip and to detect a dead connection. */
+final class KeepAlive {
+
+  /** A peer that sends data but no ping responses counts as dead after so many timeouts. */
+  private static final int PATIENCE = 4;
+
+  /** Nobody needs to measure the round trip as often as this. */
+  private static final int PINGS_PER_SECOND = 100;
+
+  private static final int PINGS_AT_ONCE = 1_000;
+
+  private final Loop loop;
+  private final YamuxOptions options;
+  private final FrameScheduler sender;
+  private final Runnable dead;
+  private final TokenBucket questions;
+  private Loop.Timer timer;
+  private int value;
+  private boolean waiting;
+  private long sentAt;
+  private long heardAt;
+  private long roundTrip = -1;
+
+  KeepAlive(Loop loop, YamuxOptions options, FrameScheduler sender, Runnable dead) {
+    this.loop = loop;
+    this.options = options;
+    this.sender = sender;
+    this.dead = dead;
+    this.heardAt = loop.now();
+    this.questions = new TokenBucket(PINGS_PER_SECOND, PINGS_AT_ONCE, heardAt);
+  }
+
+  void start() {
+    if (options.pingIntervalMillis() > 0) {
+      ping();
+    }
+  }
+
+  void stop() {
+    waiting = false;
+    if (timer != null) {
+      timer.cancel();
+      timer = null;
+    }
+  }
+
+  /** Data has arrived. */
+  void heard() {
+    heardAt = loop.now();
+  }
+
+  void asked(int question) {
+    if (!questions.tryTake(loop.now())) {
+      throw new Malformed("too many pings");
+    }
+    sender.control(Frame.PING, Frame.ACK, 0, question);
+  }
+
+  void answered(int answer) {
+    if (!waiting || answer != value) {
+      throw new Malformed("a ping was answered that was not sent");
+    }
+    waiting = false;
+    roundTrip = loop.now() - sentAt;
+    value++;
+    timer.cancel();
+    timer = loop.schedule(options.pingIntervalMillis(), this::ping);
+  }
+
+  long roundTripMillis() {
+    return roundTrip;
+  }
+
+  private void ping() {
+    waiting = true;
+    sentAt = loop.now();
+    sender.control(Frame.PING, Frame.SYN, 0, value);
+    timer = loop.schedule(options.pingTimeoutMillis(), this::check);
+  }
+
+  /** On a slow link the response may wait behind data, so data counts as a sign of life. */
+  private void check() {
+    long now = loop.now();
+    long silent = now - Math.max(sentAt, heardAt);
+    if (silent >= options.pingTimeoutMillis()
+        || now - sentAt >= PATIENCE * options.pingTimeoutMillis()) {
+      dead.run();
+    } else {
+      timer = loop.schedule(options.pingTimeoutMillis() - silent, this::check);
+    }
+  }
+}

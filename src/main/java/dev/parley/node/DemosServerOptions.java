@@ -1,0 +1,52 @@
+package dev.parley.node;
+
+import dev.parley.base.Records;
+import dev.parley.bridge.demos.l2ps.L2psServerOptions;
+import dev.parley.bridge.demos.signaling.SignalingServerOptions;
+import dev.parley.store.MailOptions;
+import java.time.Duration;
+
+/**
+ * Options of the servers for Demos clients, which run if the node has their roles.
+ *
+ * @param signaling the signaling server, with {@link NodeRole#DEMOS_SIGNALING}
+ * @param l2ps the L2PS messaging server, with {@link NodeRole#DEMOS_L2PS}
+ * @param keeping limits of the messages that both store
+ */
+public record DemosServerOptions(
+    SignalingServerOptions signaling, L2psServerOptions l2ps, Keeping keeping) {
+
+  /**
+   * What both servers store, as in {@link MailOptions}.
+   *
+   * @param letters how long messages are kept, delivered or not
+   * @param log how long the audit log is kept; zero for ever
+   */
+  public record Keeping(
+      Duration letters, Duration log, int boxLimit, int conversationLimit, int nameLimit) {
+
+    public static final Keeping DEFAULT =
+        new Keeping(
+            MailOptions.DEFAULT_KEEP_LETTERS,
+            MailOptions.DEFAULT_KEEP_LOG,
+            MailOptions.DEFAULT_BOX_LIMIT,
+            MailOptions.DEFAULT_CONVERSATION_LIMIT,
+            MailOptions.DEFAULT_NAME_LIMIT);
+
+    MailOptions in(MailOptions mail) {
+      return mail.withTimes(letters, log).withLimits(boxLimit, conversationLimit, nameLimit);
+    }
+  }
+
+  public static final DemosServerOptions DEFAULT =
+      new DemosServerOptions(
+          SignalingServerOptions.DEFAULT, L2psServerOptions.DEFAULT, Keeping.DEFAULT);
+
+  public DemosServerOptions withSignaling(SignalingServerOptions signaling) {
+    return Records.with(this, "signaling", signaling);
+  }
+
+  public DemosServerOptions withL2ps(L2psServerOptions l2ps) {
+    return Records.with(this, "l2ps", l2ps);
+  }
+}

@@ -1,0 +1,146 @@
+package dev.parley.node;
+
+import dev.parley.base.secp256k1.Secp256k1;
+import dev.parley.bus.Addresses;
+import dev.parley.bus.NetworkQuery;
+import dev.parley.bus.NetworkState;
+import dev.parley.bus.PeerCommand;
+import dev.parley.crypto.Signatures;
+import dev.parley.gossip.GossipVerticle;
+import dev.parley.libp2p.Host;
+import dev.parley.libp2p.HostOptions;
+import dev.parley.libp2p.Libp2p;
+import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.PrivateKey;
+import dev.parley.libp2p.pubsub.GossipOptions;
+import dev.parley.replica.BusStore;
+import dev.parley.replica.NodeWorkerPool;
+import dev.parley.replica.RecordVerifier;
+import dev.parley.sync.FileProgress;
+import dev.parley.sync.SyncOptions;
+import dev.parley.sync.SyncVerticle;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+
+/**
+ * Runs the libp2p host and finds peers. Its children {@link GossipVerticle} and {@link
+ * SyncVerticle} exchange records with them, on the event loop of the host.
+ */
+final class P2pVerticle extends VerticleBase {
+
+  private final ParleyOptions options;
+  private final PrivateKey key;
+  private final Addresses addresses;
+  private NodeWorkerPool workers;
+  private FileProgress progress;
+  private OperatorPeers operatorPeers;
+  private Host host;
+  private Peers peers;
+  private Discovery discovery;
+  private PeerCommands commands;
+
+  /** Where peers reach this node, with its name; read by other threads. */
+  private volatile List<Multiaddr> reachable = List.of();
+
+  P2pVerticle(ParleyOptions options, PrivateKey key, Addresses addresses) {
+    this.options = options;
+    this.key = key;
+    this.addresses = addresses;
+  }
+
+  @Override
+  public Future<?> start() {
+    workers =
+        new NodeWorkerPool(
+            vertx,
+            "parley-verify-" + context.deploymentID(),
+            Runtime.getRuntime().availableProcessors());
+    return vertx
+        .executeBlocking(this::readFiles)
+        .compose(read -> Libp2p.host(vertx, hostOptions(), this::prepare))
+        .compose(this::started)
+        .onFailure(failure -> workers.close());
+  }
+
+  private Void readFiles() {
+    Executor disk = task -> vertx.executeBlocking(Executors.callable(task));
+    progress = FileProgress.open(options.data().resolve("sync"), disk);
+    operatorPeers = OperatorPeers.load(PeerCommands.file(options));
+    return null;
+  }
+
+  private HostOptions hostOptions() {
+    return options
+        .network()
+        .host(key, "parley/" + Parley.version())
+        .withRules(PeerCommands.rules(options, operatorPeers));
+  }
+
+  private void prepare(Host starting) {
+    BusStore store = new BusStore(vertx, addresses, options.clock());
+    RecordVerifier verifier = new RecordVerifier(store, new Signatures(Secp256k1.load()), workers);
+    peers =
+        Peers.prepare(
+            starting,
+            verifier,
+            GossipOptions.ANONYMOUS.withScores(
+                options.network().scoring(GossipOptions.ANONYMOUS.scores())),
+            SyncOptions.DEFAULT
+                .withTickMillis(options.network().syncInterval().toMillis())
+                .withProgress(progress));
+  }
+
+  private Future<?> started(Host listening) {
+    host = listening;
+    reachable = peers.reachable();
+    return Future.all(
+            vertx.deployVerticle(new GossipVerticle(peers.gossip(), host.loop(), addresses)),
+            vertx.deployVerticle(new SyncVerticle(peers.sync(), host.loop())))
+        .compose(deployed -> answerQueries());
+  }
+
+  private Future<?> answerQueries() {
+    discovery = Discovery.start(host, options.network(), options.data(), vertx);
+    commands =
+        new PeerCommands(vertx, host, peers.sync(), discovery.bootstrap(), options, operatorPeers);
+    return Future.all(
+        vertx
+            .eventBus()
+            .<NetworkQuery>consumer(addresses.network())
+            .handler(query -> query.reply(peers.state(known())))
+            .completion(),
+        vertx
+            .eventBus()
+            .<PeerCommand>consumer(addresses.peers())
+            .handler(commands::answer)
+            .completion());
+  }
+
+  private NetworkState.Discovery known() {
+    Discovery.Stats stats = discovery.stats();
+    String mode = stats.mode() == null ? "off" : stats.mode().name().toLowerCase(Locale.ROOT);
+    String reachable = stats.reachability().name().toLowerCase(Locale.ROOT);
+    return new NetworkState.Discovery(
+        stats.known(),
+        stats.tableSize(),
+        mode,
+        reachable,
+        discovery.warnings(),
+        discovery.bootstrap().states(),
+        commands.blocked());
+  }
+
+  List<Multiaddr> reachable() {
+    return reachable;
+  }
+
+  /** Vert.x has stopped the children before. */
+  @Override
+  public Future<?> stop() {
+    return discovery.close().eventually(host::close).onComplete(closed -> workers.close());
+  }
+}

@@ -1,0 +1,158 @@
+package dev.parley.protocol;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The ops of one group as a graph: each with the ops that it names, the oldest first. An op whose
+ * past is not complete has no place in it yet.
+ */
+public final class GroupGraph {
+
+  private static final int[] NOTHING = {};
+
+  private final List<GroupOp> ops = new ArrayList<>();
+  private final List<GroupOp> waiting = new ArrayList<>();
+  private final Seniority[] places;
+  private final long[] times;
+  private final int[][] prev;
+
+  /** Places ops of one group that come in any order, each of them once. */
+  public GroupGraph(Collection<GroupOp> unordered) {
+    Placing placing = new Placing(unordered);
+    Integer[] order = placing.inOrder();
+    places = new Seniority[order.length];
+    times = new long[order.length];
+    prev = new int[order.length][];
+    int[] position = new int[unordered.size()];
+    for (int i = 0; i < order.length; i++) {
+      int from = order[i];
+      position[from] = i;
+      ops.add(placing.ops[from]);
+      places[i] = placing.places[from];
+      times[i] = placing.times[from];
+      prev[i] = placing.prev[from];
+      for (int p = 0; p < prev[i].length; p++) {
+        prev[i][p] = position[prev[i][p]];
+      }
+    }
+    for (int i = 0; i < placing.ops.length; i++) {
+      if (placing.places[i] == null) {
+        waiting.add(placing.ops[i]);
+      }
+    }
+  }
+
+  /** How many ops have a place. */
+  public int size() {
+    return ops.size();
+  }
+
+  public GroupOp op(int index) {
+    return ops.get(index);
+  }
+
+  public Seniority place(int index) {
+    return places[index];
+  }
+
+  /** When an op takes effect: never before one that it names. */
+  public long time(int index) {
+    return times[index];
+  }
+
+  /** The ops that an op names. The caller only reads them. */
+  int[] prev(int index) {
+    return prev[index];
+  }
+
+  /** The ops of which some past is missing. */
+  public List<GroupOp> waiting() {
+    return waiting;
+  }
+
+  /** Gives each op its place as soon as all that it names have theirs. */
+  private static final class Placing {
+
+    final GroupOp[] ops;
+    final Seniority[] places;
+    final long[] times;
+    final int[][] prev;
+    private final int[] placed;
+
+    /** How many of the ops that each one names have no place yet. */
+    private final int[] missing;
+
+    private int count;
+
+    Placing(Collection<GroupOp> unordered) {
+      ops = unordered.toArray(GroupOp[]::new);
+      places = new Seniority[ops.length];
+      times = new long[ops.length];
+      prev = new int[ops.length][];
+      placed = new int[ops.length];
+      missing = new int[ops.length];
+      List<List<Integer>> next = link();
+      for (int i = 0; i < ops.length; i++) {
+        if (missing[i] == 0) {
+          place(i);
+        }
+      }
+      for (int done = 0; done < count; done++) {
+        for (int later : next.get(placed[done])) {
+          if (--missing[later] == 0) {
+            place(later);
+          }
+        }
+      }
+    }
+
+    /** Finds what each op names; returns by which ops each one is named. */
+    private List<List<Integer>> link() {
+      Map<Hash, Integer> known = new HashMap<>(2 * ops.length);
+      List<List<Integer>> next = new ArrayList<>(ops.length);
+      for (int i = 0; i < ops.length; i++) {
+        known.put(ops[i].id(), i);
+        next.add(List.of());
+      }
+      for (int i = 0; i < ops.length; i++) {
+        List<Hash> named = ops[i].prev();
+        prev[i] = named.isEmpty() ? NOTHING : new int[named.size()];
+        missing[i] = named.size();
+        for (int p = 0; p < prev[i].length; p++) {
+          Integer index = known.get(named.get(p));
+          if (index != null) {
+            prev[i][p] = index;
+            if (next.get(index).isEmpty()) {
+              next.set(index, new ArrayList<>(1));
+            }
+            next.get(index).add(i);
+          }
+        }
+      }
+      return next;
+    }
+
+    private void place(int index) {
+      int depth = 0;
+      long time = ops[index].hlc();
+      for (int p : prev[index]) {
+        depth = Math.max(depth, places[p].depth() + 1);
+        time = Math.max(time, times[p]);
+      }
+      places[index] = new Seniority(depth, ops[index].id());
+      times[index] = time;
+      placed[count++] = index;
+    }
+
+    Integer[] inOrder() {
+      Integer[] order = Arrays.stream(placed, 0, count).boxed().toArray(Integer[]::new);
+      Arrays.sort(order, (one, other) -> places[one].compareTo(places[other]));
+      return order;
+    }
+  }
+}

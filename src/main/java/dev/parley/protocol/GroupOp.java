@@ -1,0 +1,60 @@
+package dev.parley.protocol;
+
+import java.util.List;
+
+/**
+ * The part of a {@link MemberOp} that decides who is in a group: all but its proof. A large group
+ * has many of them in memory at once.
+ */
+public record GroupOp(
+    Hash id,
+    Address author,
+    Address target,
+    OpType type,
+    Role role,
+    ChatKind kind,
+    String title,
+    List<Hash> prev,
+    long hlc) {
+
+  public static GroupOp of(MemberOp op) {
+    return new GroupOp(
+        op.key(),
+        op.author(),
+        op.target(),
+        op.type(),
+        op.type() == OpType.CREATE ? Role.ADMIN : op.role(),
+        op.kind(),
+        op.title(),
+        op.prev(),
+        op.hlc());
+  }
+
+  public boolean isCreate() {
+    return type == OpType.CREATE;
+  }
+
+  /** Whether it makes its target a member or admin. */
+  public boolean isAdd() {
+    return type == OpType.ADD || isCreate();
+  }
+
+  public boolean makesAdmin() {
+    return isAdd() && role == Role.ADMIN;
+  }
+
+  /** Whether it can take something from its target: a Remove, or an Add as member. */
+  public boolean isTaking() {
+    return type == OpType.REMOVE || type == OpType.ADD && role == Role.MEMBER;
+  }
+
+  /** Whether its author gives up what he is: he leaves, or adds himself as member. */
+  public boolean isSteppingDown() {
+    return isTaking() && target.equals(author);
+  }
+
+  /** Whether it can take {@code grant} back from its target. */
+  public boolean canTakeBack(Grant grant) {
+    return type == OpType.REMOVE || isTaking() && grant.isAdmin();
+  }
+}

@@ -1,0 +1,160 @@
+package dev.parley.replica;
+
+import dev.parley.base.Malformed;
+import dev.parley.bus.Outcome;
+import dev.parley.bus.PeerClocks;
+import dev.parley.bus.SyncAnswer;
+import dev.parley.bus.SyncQuery;
+import dev.parley.crypto.Signatures;
+import dev.parley.protocol.Admission;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.RecordCodec;
+import dev.parley.protocol.SignedRecord;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Verifies the records of other nodes and submits the valid ones to the store. Gossip and sync
+ * share it, so that a record which arrives both ways is verified once.
+ */
+public final class RecordVerifier implements Replica {
+
+  /** Records that one task verifies: some milliseconds of CPU. */
+  private static final int CHUNK = 64;
+
+  private final RecordStore store;
+  private final SignatureCache signatures;
+  private final WorkerPool workers;
+
+  public RecordVerifier(RecordStore store, Signatures signatures, WorkerPool workers) {
+    this.store = store;
+    this.signatures = new SignatureCache(signatures);
+    this.workers = workers;
+  }
+
+  /** The result of a verification. */
+  public enum Verdict {
+    VALID,
+    /** Ahead of this node's clock or past its retention: not stored now, and nobody's fault. */
+    UNTIMELY,
+    /** Not signed by its author, or its stamp is too far from the time that the author signed. */
+    FORGED
+  }
+
+  /**
+   * A record with its verdict.
+   *
+   * @param record null if it could not be decoded
+   * @param isNew whether it is valid and its signature was not verified before, under any stamp
+   */
+  public record Verified(SignedRecord record, Verdict verdict, boolean isNew) {
+
+    private Verified(SignedRecord record, Verdict verdict) {
+      this(record, verdict, false);
+    }
+  }
+
+  /** Verifies records on the calling thread, which must be a worker. */
+  public List<Verified> verify(List<? extends SignedRecord> records) {
+    return records.stream().map(this::verify).toList();
+  }
+
+  /** Checks the clock first, because that is cheap. */
+  private Verified verify(SignedRecord record) {
+    return switch (Admission.of(record, store.nowMs(), store.cutoffMs())) {
+      case RESTAMPED, NOT_YET_READ -> new Verified(record, Verdict.FORGED);
+      case TOO_NEW, AGED -> new Verified(record, Verdict.UNTIMELY);
+      case ACCEPTABLE ->
+          switch (signatures.check(record)) {
+            case VALID -> new Verified(record, Verdict.VALID, true);
+            case CACHED -> new Verified(record, Verdict.VALID);
+            case INVALID -> new Verified(record, Verdict.FORGED);
+          };
+    };
+  }
+
+  /** Stores the valid ones; the outcomes are theirs, in order. */
+  public Future<List<Outcome>> store(List<Verified> records) {
+    List<SignedRecord> valid = new ArrayList<>(records.size());
+    for (Verified one : records) {
+      if (one.verdict() == Verdict.VALID) {
+        valid.add(one.record());
+      }
+    }
+    return valid.isEmpty() ? Future.succeededFuture(List.of()) : store.submit(valid);
+  }
+
+  /** Verifies on all cores. */
+  @Override
+  public Future<Stored> store(Domain domain, List<byte[]> records) {
+    List<Future<List<Verified>>> chunks = new ArrayList<>(1 + records.size() / CHUNK);
+    for (int from = 0; from < records.size(); from += CHUNK) {
+      List<byte[]> chunk = records.subList(from, Math.min(records.size(), from + CHUNK));
+      chunks.add(workers.run(() -> chunk.stream().map(one -> verify(domain, one)).toList()));
+    }
+    return Future.all(chunks)
+        .compose(
+            done -> {
+              List<Verified> verified = new ArrayList<>(records.size());
+              chunks.forEach(chunk -> verified.addAll(chunk.result()));
+              return store(verified).map(outcomes -> count(verified, outcomes));
+            });
+  }
+
+  private Verified verify(Domain domain, byte[] encoded) {
+    try {
+      return verify(RecordCodec.decode(domain, encoded));
+    } catch (Malformed e) {
+      return new Verified(null, Verdict.FORGED);
+    }
+  }
+
+  private static Stored count(List<Verified> verified, List<Outcome> outcomes) {
+    int forged = 0;
+    int untimely = 0;
+    for (Verified one : verified) {
+      forged += one.verdict() == Verdict.FORGED ? 1 : 0;
+      untimely += one.verdict() == Verdict.UNTIMELY ? 1 : 0;
+    }
+    int stored = 0;
+    int known = 0;
+    for (Outcome outcome : outcomes) {
+      switch (outcome.status()) {
+        case STORED -> stored++;
+        case KNOWN -> known++;
+        // It became too old between the verification and the write.
+        case REFUSED -> untimely++;
+      }
+    }
+    return new Stored(stored, known, forged, untimely);
+  }
+
+  @Override
+  public <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query) {
+    return store.ask(query);
+  }
+
+  @Override
+  public long cutoffMs() {
+    return store.cutoffMs();
+  }
+
+  @Override
+  public long nowMs() {
+    return store.nowMs();
+  }
+
+  public void compareClocks(PeerClocks clocks) {
+    store.compareClocks(clocks);
+  }
+
+  public WorkerPool workers() {
+    return workers;
+  }
+
+  /** How many signatures were verified since the start. */
+  public long signatureChecks() {
+    return signatures.checks();
+  }
+}

@@ -1,0 +1,43 @@
+package dev.parley.replica;
+
+import dev.parley.bus.SyncAnswer;
+import dev.parley.bus.SyncQuery;
+import dev.parley.protocol.Domain;
+import io.vertx.core.Future;
+import java.util.List;
+
+/** The records of this node, as sync reads them and adds to them. */
+public interface Replica {
+
+  <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query);
+
+  /** Verifies encoded records of a peer and stores those that are valid and new. */
+  Future<Stored> store(Domain domain, List<byte[]> records);
+
+  /** Messages from before this time are deleted. */
+  long cutoffMs();
+
+  /** The node's clock. */
+  long nowMs();
+
+  /**
+   * How many records of a peer were stored, and how many were not.
+   *
+   * @param stored new here
+   * @param known here already
+   * @param forged sent by no honest node
+   * @param untimely ahead of this node's clock or past its retention, which is nobody's fault
+   */
+  record Stored(int stored, int known, int forged, int untimely) {
+
+    public static final Stored NONE = new Stored(0, 0, 0, 0);
+
+    public Stored plus(Stored other) {
+      return new Stored(
+          stored + other.stored,
+          known + other.known,
+          forged + other.forged,
+          untimely + other.untimely);
+    }
+  }
+}

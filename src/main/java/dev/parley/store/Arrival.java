@@ -1,0 +1,80 @@
+package dev.parley.store;
+
+import dev.parley.base.Malformed;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Identity;
+import dev.parley.protocol.ReadMark;
+import dev.parley.protocol.SignedRecord;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+
+/**
+ * A row that says that a record was new to the node, and whom it concerns.
+ *
+ * @param number counts the arrivals of the node
+ * @param version tells apart the records that replace each other under one key
+ * @param tag finds the arrival: see {@link Tag}
+ * @param other finds it too, {@link Tag#NONE} if one is enough
+ */
+record Arrival(long number, Domain domain, Hash key, long version, long tag, long other) {
+
+  private static final int LENGTH = 1 + Hash.LENGTH + 3 * Long.BYTES;
+
+  /** Enough to notice that another record has this number now, or in another database. */
+  private static final int CHECKED_BYTES = 4;
+
+  static Arrival of(byte[] key, byte[] value) {
+    if (value.length != LENGTH) {
+      throw new Malformed("arrival", "must be " + LENGTH + " bytes");
+    }
+    ByteBuffer in = ByteBuffer.wrap(value);
+    Domain domain = Domain.of(in.get());
+    byte[] id = new byte[Hash.LENGTH];
+    in.get(id);
+    return new Arrival(
+        Keys.longAt(key, 0), domain, Hash.of(id), in.getLong(), in.getLong(), in.getLong());
+  }
+
+  static byte[] keyOf(long number) {
+    return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
+  }
+
+  byte[] encode() {
+    return ByteBuffer.allocate(LENGTH)
+        .put((byte) domain.ordinal())
+        .put(key.view())
+        .putLong(version)
+        .putLong(tag)
+        .putLong(other)
+        .array();
+  }
+
+  /** Whether this is still what the record says that has the key now. */
+  boolean isOf(SignedRecord record) {
+    return version == version(record);
+  }
+
+  /** What a record says, if another one can replace it; 0 for messages and ops. */
+  static long version(SignedRecord record) {
+    if (record instanceof ReadMark mark) {
+      return mark.position();
+    }
+    return record instanceof Identity identity ? Keys.longAt(identity.digest().view(), 0) : 0;
+  }
+
+  /** The place behind this arrival, as clients get it. */
+  String cursor() {
+    return number + "-" + HexFormat.of().formatHex(key.view(), 0, CHECKED_BYTES);
+  }
+
+  /** The number in a cursor, negative if no node makes such cursors. */
+  static long numberIn(String cursor) {
+    int end = cursor.indexOf('-');
+    try {
+      return end < 0 ? -1 : Long.parseLong(cursor, 0, end, 10);
+    } catch (NumberFormatException e) {
+      return -1;
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package dev.parley.store;
+
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
+import java.security.SecureRandom;
+import java.util.function.Consumer;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.WriteBatch;
+
+/**
+ * The order in which records were new to the node: a row for each, in the same write as the record.
+ * Streams of events are resumed by it.
+ */
+final class Arrivals {
+
+  /** How many of the newest are kept. */
+  static final int KEPT = 1 << 20;
+
+  /** Older ones are deleted so many at a time. */
+  private static final int CHUNK = 1 << 16;
+
+  private final Database database;
+  private long newest;
+
+  /** Goes on behind the newest row, for the only writer. */
+  Arrivals(Database database) {
+    this.database = database;
+    Arrival last = last(database);
+    newest = last == null ? 0 : last.number();
+  }
+
+  /** Gives a new database its first row, so that there is a cursor before anything arrives. */
+  static void begin(Database database) {
+    if (last(database) == null) {
+      byte[] unique = new byte[Hash.LENGTH];
+      new SecureRandom().nextBytes(unique);
+      // The same as the arrival of a message that has expired.
+      Arrival first = new Arrival(0, Domain.MESSAGES, Hash.of(unique), 0, Tag.NONE, Tag.NONE);
+      try (WriteBatch row = new WriteBatch()) {
+        row.put(database.handle(Column.ARRIVALS), Arrival.keyOf(0), first.encode());
+        database.write(row, 0);
+      } catch (RocksDBException e) {
+        throw new StoreException("cannot write: " + e.getMessage(), e);
+      }
+    }
+  }
+
+  /** Adds the row of a record that is written with the same batch. */
+  void add(WriteBatch batch, Domain domain, Hash key, long version, long tag, long other)
+      throws RocksDBException {
+    newest++;
+    Arrival arrival = new Arrival(newest, domain, key, version, tag, other);
+    batch.put(database.handle(Column.ARRIVALS), Arrival.keyOf(newest), arrival.encode());
+    if (newest % CHUNK == 0 && newest > KEPT) {
+      byte[] first = Arrival.keyOf(0);
+      batch.deleteRange(database.handle(Column.ARRIVALS), first, Arrival.keyOf(newest - KEPT));
+    }
+  }
+
+  /** The newest arrival, null in a new database. */
+  static Arrival last(Database database) {
+    try (RocksIterator rows = database.scan(Column.ARRIVALS)) {
+      rows.seekToLast();
+      return rows.isValid() ? Arrival.of(rows.key(), rows.value()) : null;
+    }
+  }
+
+  /** The arrival with a number, null if there is none. */
+  static Arrival at(Database database, long number) {
+    byte[] key = Arrival.keyOf(number);
+    byte[] value = database.get(Column.ARRIVALS, key);
+    return value == null ? null : Arrival.of(key, value);
+  }
+
+  /** Passes on the arrivals behind a number in order, up to {@code limit}; returns how many. */
+  static int after(Database database, long number, int limit, Consumer<Arrival> reader) {
+    int count = 0;
+    try (RocksIterator rows = database.scan(Column.ARRIVALS)) {
+      rows.seek(Arrival.keyOf(number + 1));
+      for (; rows.isValid() && count < limit; rows.next()) {
+        reader.accept(Arrival.of(rows.key(), rows.value()));
+        count++;
+      }
+    }
+    return count;
+  }
+}

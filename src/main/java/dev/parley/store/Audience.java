@@ -1,0 +1,156 @@
+package dev.parley.store;
+
+import dev.parley.bus.Event;
+import dev.parley.bus.LiveEvents.Delivery;
+import dev.parley.bus.Refusal;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.store.Subscriber.Stream;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+
+/** The live streams: found by listener, by user, and by the tags of arrivals. */
+final class Audience {
+
+  /** Of all users together, as the memory allows. */
+  private static final int MAX_MEMBERSHIPS = 1_000_000;
+
+  /** With more of one group, each new message would be followed by millions of events. */
+  static final int MAX_READERS = 256;
+
+  private final Listener.Wire wire;
+  private final Random random;
+  private final Map<String, Listener> listeners = new HashMap<>();
+  private final Map<Address, Subscriber> users = new HashMap<>();
+  private final Map<Long, Set<Subscriber>> byTag = new HashMap<>();
+  private int memberships;
+
+  Audience(Listener.Wire wire, Random random) {
+    this.wire = wire;
+    this.random = random;
+  }
+
+  /** A listener that sends a request. */
+  Listener heard(String address, long now) {
+    Listener listener =
+        listeners.computeIfAbsent(
+            address, absent -> new Listener(wire, address, random.nextLong()));
+    listener.heard(now);
+    return listener;
+  }
+
+  boolean hasListeners() {
+    return !listeners.isEmpty();
+  }
+
+  /** Forgets listeners that were not heard since a time. */
+  void forgetSilent(long time) {
+    List<Listener> silent =
+        listeners.values().stream().filter(listener -> listener.isSilentSince(time)).toList();
+    silent.forEach(this::closeAll);
+    listeners.values().removeAll(silent);
+  }
+
+  /** A user with live streams, null if there is none. */
+  Subscriber user(Address user) {
+    return users.get(user);
+  }
+
+  /** Those with live streams whom an arrival with this tag may concern. */
+  Set<Subscriber> find(long tag) {
+    return byTag.getOrDefault(tag, Set.of());
+  }
+
+  /**
+   * Whether the members of a group are told each other's read positions: if not too many listen.
+   */
+  boolean isToldReads(Hash chat) {
+    return find(Tag.group(chat)).size() <= MAX_READERS;
+  }
+
+  /** Adds a live stream. */
+  void open(Listener listener, long number, Subscriber subscriber) {
+    Subscriber known = users.get(subscriber.user());
+    if (known == null) {
+      if (memberships + subscriber.groups().size() > MAX_MEMBERSHIPS) {
+        throw new RefusedQuery(Refusal.OVERLOADED, "too many users listen");
+      }
+      known = subscriber;
+      users.put(known.user(), known);
+      add(Tag.user(known.user()), known);
+      known.groups().forEach(chat -> add(Tag.group(chat), subscriber));
+    }
+    listener.streams().put(number, known);
+    known.streams().add(new Stream(listener, number));
+  }
+
+  /** Removes a live stream if there is one with this number. */
+  void close(Listener listener, long number) {
+    Subscriber subscriber = listener.streams().remove(number);
+    if (subscriber == null) {
+      return;
+    }
+    subscriber.streams().remove(new Stream(listener, number));
+    if (subscriber.streams().isEmpty()) {
+      users.remove(subscriber.user());
+      remove(Tag.user(subscriber.user()), subscriber);
+      subscriber.groups().forEach(chat -> remove(Tag.group(chat), subscriber));
+    }
+  }
+
+  private void closeAll(Listener listener) {
+    List.copyOf(listener.streams().keySet()).forEach(number -> close(listener, number));
+  }
+
+  /** Sets whether a user is a member of a group. */
+  void member(Subscriber subscriber, Hash chat, boolean isMember) {
+    if (isMember && subscriber.groups().add(chat)) {
+      add(Tag.group(chat), subscriber);
+    } else if (!isMember && subscriber.groups().remove(chat)) {
+      remove(Tag.group(chat), subscriber);
+    }
+  }
+
+  private void add(long tag, Subscriber subscriber) {
+    byTag.computeIfAbsent(tag, absent -> new HashSet<>()).add(subscriber);
+    memberships++;
+  }
+
+  private void remove(long tag, Subscriber subscriber) {
+    Set<Subscriber> found = byTag.get(tag);
+    found.remove(subscriber);
+    memberships--;
+    if (found.isEmpty()) {
+      byTag.remove(tag);
+    }
+  }
+
+  /** Adds an event to what the listeners of some users get next. */
+  void tell(Event event, Collection<Subscriber> subscribers) {
+    Map<Listener, List<Long>> streams = new HashMap<>();
+    for (Subscriber subscriber : subscribers) {
+      for (Stream stream : subscriber.streams()) {
+        streams
+            .computeIfAbsent(stream.listener(), absent -> new ArrayList<>())
+            .add(stream.number());
+      }
+    }
+    streams.forEach((listener, numbers) -> listener.add(new Delivery(event, numbers)));
+  }
+
+  /** Sends to all listeners what was collected for them. */
+  void send() {
+    for (Listener listener : listeners.values()) {
+      listener.send();
+      if (listener.isOverloaded()) {
+        closeAll(listener);
+      }
+    }
+  }
+}

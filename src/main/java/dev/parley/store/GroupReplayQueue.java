@@ -1,0 +1,202 @@
+package dev.parley.store;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.protocol.Hash;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.rocksdb.RocksDBException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replays groups beside the writer, on whose context it runs. Anybody can found a group only to
+ * make its replay slow. So a group that was replayed rests for ten times as long as that took, and
+ * slow ones share a thread that rests as long.
+ */
+final class GroupReplayQueue {
+
+  private static final Logger LOG = LoggerFactory.getLogger(GroupReplayQueue.class);
+
+  private static final long SLOW_MS = 100;
+  private static final int REST = 10;
+
+  /** Rows that are written in one turn of the writer, so that others' records go on. */
+  private static final int ROWS_A_TURN = 1_000;
+
+  private static final long RETRY_MS = 60_000;
+  private static final int MAX_KNOWN_SLOW = 10_000;
+
+  private final Vertx vertx;
+  private final Database database;
+  private final MemberWrites groups;
+  private final Runnable written;
+  private final Lane quick;
+  private final Lane slow;
+
+  /** The slow groups that were replayed lately. */
+  private final Map<Hash, Boolean> knownSlow = new BoundedMap<>(MAX_KNOWN_SLOW);
+
+  /** Groups that were replayed just now, and whether they need it again. */
+  private final Map<Hash, Boolean> resting = new HashMap<>();
+
+  private boolean stopped;
+
+  /**
+   * @param name of the threads
+   * @param written is called when groups have changed
+   */
+  GroupReplayQueue(
+      Vertx vertx, String name, Database database, MemberWrites groups, Runnable written) {
+    this.vertx = vertx;
+    this.database = database;
+    this.groups = groups;
+    this.written = written;
+    quick = new Lane(name + ".groups");
+    slow = new Lane(name + ".slow-groups");
+  }
+
+  /** Takes the groups that the writer could not keep up by itself. To be called after writes. */
+  void look() {
+    for (Hash chat : groups.takeToReplay()) {
+      if (resting.computeIfPresent(chat, (rests, again) -> true) == null) {
+        add(chat);
+      }
+    }
+  }
+
+  private void add(Hash chat) {
+    (knownSlow.containsKey(chat) ? slow : quick).add(chat);
+  }
+
+  /** Ends all replays. What is not done is done at the next start. */
+  Future<Void> stop() {
+    stopped = true;
+    return Future.join(quick.stop(), slow.stop()).mapEmpty();
+  }
+
+  /** Replays one group after the other on one thread. */
+  private final class Lane {
+
+    final WorkerExecutor threads;
+    private final Deque<Hash> waiting = new ArrayDeque<>();
+    private Future<?> running = Future.succeededFuture();
+    private volatile Thread thread;
+    private boolean busy;
+
+    Lane(String name) {
+      threads = vertx.createSharedWorkerExecutor(name, 1, 1, TimeUnit.HOURS);
+    }
+
+    void add(Hash chat) {
+      waiting.add(chat);
+      next();
+    }
+
+    /** Nobody may read when the database is closed. */
+    Future<Void> stop() {
+      Thread interrupted = thread;
+      if (interrupted != null) {
+        interrupted.interrupt();
+      }
+      return running.otherwiseEmpty().eventually(threads::close).mapEmpty();
+    }
+
+    private List<GroupReplay.Change> replay(Hash chat) {
+      thread = Thread.currentThread();
+      try {
+        return GroupReplay.of(database, chat);
+      } finally {
+        thread = null;
+      }
+    }
+
+    private void next() {
+      if (busy || stopped || waiting.isEmpty()) {
+        return;
+      }
+      busy = true;
+      Hash chat = waiting.remove();
+      groups.beginReplay(chat);
+      long start = System.nanoTime();
+      Future<List<GroupReplay.Change>> replay = threads.executeBlocking(() -> replay(chat), false);
+      running = replay;
+      replay
+          .onSuccess(
+              changes -> {
+                long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+                if (changes == null) {
+                  LOG.warn("group {} has too many ops to replay it: it stays as it is", chat);
+                  goOn();
+                } else {
+                  write(chat, changes, 0, tookMs);
+                }
+              })
+          .onFailure(
+              failure -> {
+                if (!stopped) {
+                  LOG.error("cannot replay group {}", chat, failure);
+                  rest(chat, RETRY_MS, true);
+                }
+              });
+    }
+
+    private void write(Hash chat, List<GroupReplay.Change> changes, int from, long tookMs) {
+      if (stopped) {
+        return;
+      }
+      int to = Math.min(changes.size(), from + ROWS_A_TURN);
+      try {
+        groups.applyReplay(chat, changes.subList(from, to));
+        written.run();
+        if (to < changes.size()) {
+          vertx.runOnContext(turn -> write(chat, changes, to, tookMs));
+          return;
+        }
+        groups.finishReplay(chat);
+        written.run();
+      } catch (RocksDBException | RuntimeException e) {
+        LOG.error("cannot write the rows of group {}", chat, e);
+        rest(chat, RETRY_MS, true);
+        return;
+      }
+      if (tookMs > SLOW_MS) {
+        knownSlow.put(chat, true);
+      }
+      rest(chat, REST * tookMs, false);
+    }
+
+    private void rest(Hash chat, long millis, boolean again) {
+      if (millis == 0) {
+        goOn();
+        return;
+      }
+      resting.put(chat, again);
+      vertx.setTimer(
+          millis,
+          timer -> {
+            if (resting.remove(chat)) {
+              GroupReplayQueue.this.add(chat);
+            }
+            if (this == slow) {
+              goOn();
+            }
+          });
+      if (this != slow) {
+        goOn();
+      }
+    }
+
+    private void goOn() {
+      busy = false;
+      look();
+      next();
+    }
+  }
+}

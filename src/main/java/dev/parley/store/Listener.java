@@ -1,0 +1,127 @@
+package dev.parley.store;
+
+import dev.parley.bus.Event;
+import dev.parley.bus.LiveEvents;
+import dev.parley.bus.LiveEvents.Delivery;
+import dev.parley.protocol.Message;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * An HTTP event loop that takes live events for its streams. It may be slower than the writer, so
+ * what it has not answered is limited.
+ */
+final class Listener {
+
+  static final long MAX_UNANSWERED_BYTES = 32 << 20;
+
+  /** So that one message does not keep the event loop busy for long. */
+  private static final long MAX_MESSAGE_BYTES = 1 << 20;
+
+  /** The approximate size of an event without text. */
+  private static final int EVENT_BYTES = 512;
+
+  private static final int STREAM_BYTES = 8;
+
+  /** Sends live events. */
+  interface Wire {
+
+    /** Completes when the listener has answered, or is given up. */
+    Future<?> send(String listener, LiveEvents events);
+  }
+
+  private final Wire wire;
+  private final String address;
+  private final long session;
+  private final Map<Long, Subscriber> streams = new HashMap<>();
+  private List<Delivery> collected = new ArrayList<>();
+  private long collectedBytes;
+  private long unansweredBytes;
+  private boolean overloaded;
+  private long sent;
+  private long heardAt;
+
+  /**
+   * @param session a random number
+   */
+  Listener(Wire wire, String address, long session) {
+    this.wire = wire;
+    this.address = address;
+    this.session = session;
+  }
+
+  long session() {
+    return session;
+  }
+
+  /** The number of the last message, 0 for none. */
+  long sent() {
+    return sent;
+  }
+
+  /** The users of its live streams. */
+  Map<Long, Subscriber> streams() {
+    return streams;
+  }
+
+  void heard(long now) {
+    heardAt = now;
+  }
+
+  boolean isSilentSince(long time) {
+    return heardAt < time;
+  }
+
+  /** Adds an event to the next message. */
+  void add(Delivery delivery) {
+    collected.add(delivery);
+    collectedBytes += bytes(delivery.event()) + (long) STREAM_BYTES * delivery.streams().size();
+    if (collectedBytes >= MAX_MESSAGE_BYTES) {
+      send();
+    }
+  }
+
+  /** The approximate memory of an event. */
+  static long bytes(Event event) {
+    return event.record() instanceof Message message
+        ? EVENT_BYTES + message.textUtf8().length + message.control().length()
+        : EVENT_BYTES;
+  }
+
+  /** Sends what was collected, or drops it if too much is unanswered. */
+  void send() {
+    if (collected.isEmpty()) {
+      return;
+    }
+    if (unansweredBytes > MAX_UNANSWERED_BYTES) {
+      overloaded = true;
+      sent++;
+    } else {
+      send(collected, collectedBytes);
+    }
+    collected = new ArrayList<>();
+    collectedBytes = 0;
+  }
+
+  private void send(List<Delivery> deliveries, long bytes) {
+    unansweredBytes += bytes;
+    wire.send(address, new LiveEvents(++sent, deliveries)).onComplete(answer -> answered(bytes));
+  }
+
+  private void answered(long bytes) {
+    unansweredBytes -= bytes;
+    if (overloaded && unansweredBytes == 0) {
+      overloaded = false;
+      // Its number shows that something was dropped.
+      send(List.of(), 0);
+    }
+  }
+
+  /** Whether events were dropped, so that the listener has to read all its streams again. */
+  boolean isOverloaded() {
+    return overloaded;
+  }
+}

@@ -1,0 +1,53 @@
+package dev.parley.store;
+
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Fingerprint;
+import java.util.EnumMap;
+import java.util.Map;
+import org.rocksdb.RocksIterator;
+
+/** The Merkle trees of the four domains, in memory. They are rebuilt at start. */
+public final class MerkleTrees {
+
+  private final Map<Domain, MerkleTree> trees = new EnumMap<>(Domain.class);
+
+  MerkleTrees() {
+    for (Domain domain : Domain.values()) {
+      trees.put(domain, new MerkleTree());
+    }
+  }
+
+  static MerkleTrees load(Database database) {
+    MerkleTrees trees = new MerkleTrees();
+    for (Domain domain : Domain.values()) {
+      try (RocksIterator rows = database.scanOnce(Column.seen(domain.ordinal()))) {
+        for (rows.seekToFirst(); rows.isValid(); rows.next()) {
+          trees.insert(domain, rows.key(), IndexEntry.fingerprint(rows.value()));
+        }
+      }
+    }
+    return trees;
+  }
+
+  /** The number of records in all domains. */
+  long count() {
+    return trees.values().stream().mapToLong(MerkleTree::count).sum();
+  }
+
+  public MerkleTree of(Domain domain) {
+    return trees.get(domain);
+  }
+
+  void insert(Domain domain, byte[] key, long fingerprint) {
+    toggle(domain, key, fingerprint, 1);
+  }
+
+  void remove(Domain domain, byte[] key, long fingerprint) {
+    toggle(domain, key, fingerprint, -1);
+  }
+
+  private void toggle(Domain domain, byte[] key, long fingerprint, int countChange) {
+    byte[] element = Fingerprint.element(Fingerprint.item(key, 0, fingerprint));
+    trees.get(domain).toggle(key, 0, element, countChange);
+  }
+}

@@ -1,0 +1,52 @@
+package dev.parley.store;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+
+/**
+ * Makes the tags under which arrivals are found: what an id is looked up for, in two bits, and the
+ * beginning of the id. Two ids may share a tag, so the record itself decides whom it concerns.
+ */
+final class Tag {
+
+  static final long NONE = 0;
+
+  private static final int ID_BITS = 62;
+
+  private static final long USER = 0;
+  private static final long GROUP = 1;
+  private static final long READS = 2;
+  private static final long IDENTITY = 3;
+
+  private Tag() {}
+
+  /** What concerns one user: dialogs, and what he is in groups. */
+  static long user(Address user) {
+    return of(USER, user);
+  }
+
+  /** The messages and ops of a group. */
+  static long group(Hash chat) {
+    return of(GROUP, chat);
+  }
+
+  /** The read positions in a group. */
+  static long reads(Hash chat) {
+    return of(READS, chat);
+  }
+
+  /** The identity of a user, for all who have a dialog with him. */
+  static long identity(Address user) {
+    return of(IDENTITY, user);
+  }
+
+  private static long of(long purpose, Bytes id) {
+    return purpose << ID_BITS | Keys.longAt(id.view(), 0) >>> Long.SIZE - ID_BITS;
+  }
+
+  /** The tag of the group whose read positions have this tag; {@link #NONE} for other tags. */
+  static long groupOfReads(long tag) {
+    return tag >>> ID_BITS == READS ? tag ^ (READS ^ GROUP) << ID_BITS : NONE;
+  }
+}

@@ -1,0 +1,81 @@
+package dev.parley.sync;
+
+import dev.parley.base.Malformed;
+import dev.parley.bus.SyncAnswer;
+import dev.parley.protocol.Bytes;
+import io.vertx.core.Future;
+import java.util.Arrays;
+import java.util.List;
+
+/** Fetches the records that are missing here, by short key. */
+final class FetchPhase implements Pipeline.Source {
+
+  private static final long[] NONE = {};
+
+  private final SyncContext context;
+  private final List<Integer> days;
+  private final long[] missing;
+  private final int keyLength;
+  private final TwoInFlight storing = new TwoInFlight();
+  private int taken;
+
+  /** Keys that were requested and whose records did not arrive yet. */
+  private long[] requested = NONE;
+
+  FetchPhase(SyncContext context, List<Integer> days, long[] missing, boolean compact) {
+    this.context = context;
+    this.days = days;
+    this.missing = missing;
+    this.keyLength = compact ? CompactEncoding.KEY_LENGTH : Long.BYTES;
+  }
+
+  @Override
+  public boolean hasNext() {
+    return requested.length > 0 || taken < missing.length;
+  }
+
+  @Override
+  public Future<Future<Void>> next() {
+    if (requested.length == 0) {
+      int to = Math.min(missing.length, taken + SyncCodec.MAX_KEYS);
+      requested = Arrays.copyOfRange(missing, taken, to);
+      taken = to;
+    }
+    Bytes keys = ShortKeys.encode(requested, keyLength);
+    return context
+        .channel()
+        .ask(new SyncRequest.Fetch(context.domain(), days, keys))
+        .compose(this::received);
+  }
+
+  private Future<Future<Void>> received(SyncAnswer.Records answer) {
+    List<byte[]> records = answer.records();
+    if (records.size() > requested.length) {
+      throw new Malformed("records", "are more than were asked for");
+    }
+    SyncContext.requireSize(records);
+    if (!answer.more() || records.isEmpty()) {
+      // The peer has the others no more, or has better copies.
+      requested = NONE;
+      return Future.succeededFuture(storing.run(() -> store(records)));
+    }
+    // The answer was cut, so the rest is requested again. It is computed before the workers are
+    // busy with the signatures.
+    Future<long[]> rest =
+        context
+            .workers()
+            .run(() -> ShortKeys.without(requested, records, context.domain(), context.salt()));
+    Future<Void> stored = storing.run(() -> store(records));
+    return rest.map(
+        keys -> {
+          requested = keys.length < requested.length ? keys : NONE;
+          return stored;
+        });
+  }
+
+  private Future<Void> store(List<byte[]> records) {
+    return ChunkedStore.store(
+            context.replica(), context.domain(), records, context.stats()::fetched)
+        .mapEmpty();
+  }
+}

@@ -1,0 +1,191 @@
+package dev.parley.sync;
+
+import dev.parley.base.Malformed;
+import dev.parley.bus.DayDigest;
+import dev.parley.bus.SyncAnswer;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.CborReader;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Fingerprint;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Limits;
+import dev.parley.sync.sketch.Symbols;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+
+/** Reads the fields of one message in their order, each within its limits. */
+final class SyncFields {
+
+  private static final int DIGEST = 32;
+  private static final int HASHES = 256 * DIGEST;
+  private static final int MAX_TEXT = 256;
+  private static final int MAX_SYMBOL_BYTES = Symbols.MAX * Symbols.MAX_BYTES;
+
+  private final CborReader in;
+
+  SyncFields(byte[] encoded) {
+    in = new CborReader(encoded);
+  }
+
+  String name() {
+    require(in.map() == 1);
+    return in.text(MAX_TEXT);
+  }
+
+  <T> T fields(int count, Supplier<T> read) {
+    require(in.map() == count);
+    return read.get();
+  }
+
+  void end() {
+    in.end();
+  }
+
+  SyncAnswer answer(String name) {
+    return switch (name) {
+      case "Roots" -> fields(3, () -> new SyncAnswer.Roots(roots(), counts(), number("cutoff")));
+      case "Level1" -> hashes(HASHES);
+      case "Leaves" -> hashes(SyncCodec.MAX_PARENTS * HASHES);
+      case "Items" -> fields(2, () -> new SyncAnswer.Items(items(), more()));
+      case "Records", "Fetch", "Day" -> fields(2, () -> new SyncAnswer.Records(records(), more()));
+      case "Push" ->
+          fields(
+              3,
+              () ->
+                  new SyncAnswer.Push(
+                      number("stored", SyncCodec.MAX_RECORDS),
+                      number("known", SyncCodec.MAX_RECORDS),
+                      number("refused", SyncCodec.MAX_RECORDS)));
+      case "Hello" ->
+          fields(3, () -> new SyncAnswer.Hello(nonce(), number("cutoff"), number("edge")));
+      case "Days" -> fields(1, () -> new SyncAnswer.Days(digests(DIGEST)));
+      case "BriefDays" ->
+          fields(1, () -> new SyncAnswer.Days(digests(CompactEncoding.DIGEST_LENGTH)));
+      case "Sketch" ->
+          fields(1, () -> new SyncAnswer.Sketch(bytes("symbols", MAX_SYMBOL_BYTES).toArray()));
+      default -> throw new Malformed("sync", "no answer has this name");
+    };
+  }
+
+  private SyncAnswer hashes(int maxBytes) {
+    return fields(1, () -> new SyncAnswer.Hashes(bytes("hashes", maxBytes).toArray()));
+  }
+
+  Domain domain() {
+    return Domain.values()[number("domain", Domain.values().length - 1)];
+  }
+
+  List<Integer> days() {
+    return numbers("days", SyncCodec.MAX_DAYS, Integer.MAX_VALUE);
+  }
+
+  List<Integer> numbers(String name, int maxCount, int max) {
+    field(name);
+    return list(maxCount, i -> in.uint(max));
+  }
+
+  long number(String name) {
+    field(name);
+    return in.uint();
+  }
+
+  int number(String name, int max) {
+    field(name);
+    return in.uint(max);
+  }
+
+  Bytes bytes(String name, int max) {
+    field(name);
+    return Bytes.of(in.bytes(max));
+  }
+
+  String text(String name) {
+    field(name);
+    return in.text(MAX_TEXT);
+  }
+
+  Bytes nonce() {
+    Bytes nonce = bytes("nonce", SyncRequest.Hello.NONCE_LENGTH);
+    require(nonce.length() == SyncRequest.Hello.NONCE_LENGTH);
+    return nonce;
+  }
+
+  List<Hash> keys() {
+    field("keys");
+    return list(SyncCodec.MAX_KEYS, i -> Hash.of(in.bytes(Hash.LENGTH)));
+  }
+
+  List<byte[]> records() {
+    field("records");
+    return list(SyncCodec.MAX_RECORDS, i -> in.bytes(Limits.RECORD_BYTES));
+  }
+
+  List<byte[]> items() {
+    field("items");
+    return list(
+        SyncCodec.MAX_ITEMS,
+        i -> {
+          byte[] item = in.bytes(Fingerprint.ITEM_LENGTH);
+          require(item.length == Fingerprint.ITEM_LENGTH);
+          return item;
+        });
+  }
+
+  boolean more() {
+    field("more");
+    return in.bool();
+  }
+
+  List<Bytes> roots() {
+    field("roots");
+    List<Bytes> roots = list(Domain.values().length, i -> digest(DIGEST));
+    require(roots.size() == Domain.values().length);
+    return roots;
+  }
+
+  List<Long> counts() {
+    field("counts");
+    List<Long> counts = list(Domain.values().length, i -> in.uint());
+    require(counts.size() == Domain.values().length);
+    return counts;
+  }
+
+  List<DayDigest> digests(int length) {
+    field("days");
+    return list(
+        SyncCodec.MAX_DAYS,
+        i -> {
+          require(in.array() == 3);
+          return new DayDigest(
+              in.uint(Integer.MAX_VALUE), in.uint(Integer.MAX_VALUE), digest(length));
+        });
+  }
+
+  private Bytes digest(int length) {
+    byte[] digest = in.bytes(length);
+    require(digest.length == length);
+    return Bytes.of(digest);
+  }
+
+  private <T> List<T> list(int maxCount, IntFunction<T> read) {
+    int count = in.array();
+    require(count <= maxCount);
+    List<T> list = new ArrayList<>(Math.min(count, 1_024));
+    for (int i = 0; i < count; i++) {
+      list.add(read.apply(i));
+    }
+    return list;
+  }
+
+  private void field(String name) {
+    require(in.text(MAX_TEXT).equals(name));
+  }
+
+  private static void require(boolean condition) {
+    if (!condition) {
+      throw new Malformed("sync", "has fields that are missing, out of order or out of bounds");
+    }
+  }
+}

@@ -1,0 +1,90 @@
+// Builds the web client: node build.mjs DIRECTORY. Does nothing if no source is newer than what is there.
+import { execFileSync, spawnSync } from 'node:child_process';
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { loadTogether } from './later.mjs';
+
+const home = dirname(fileURLToPath(import.meta.url));
+
+const newest = path => {
+  const found = statSync(path);
+  return found.isDirectory()
+    ? Math.max(found.mtimeMs, ...readdirSync(path).map(name => newest(join(path, name))))
+    : found.mtimeMs;
+};
+
+/** Installs the packages of a directory's lock file, unless they are there. */
+export function install(directory = home) {
+  const [major] = process.versions.node.split('.');
+  if (Number(major) < 20) throw new Error(`the web client needs Node.js 20 or newer, here is ${process.version}`);
+  const installed = join(directory, 'node_modules', '.installed-from');
+  const lock = readFileSync(join(directory, 'package-lock.json'), 'utf8');
+  if (existsSync(installed) && readFileSync(installed, 'utf8') === lock) return;
+  const npm = process.platform === 'win32' ? 'npm.cmd' : 'npm';
+  execFileSync(npm, ['ci', '--ignore-scripts', '--prefer-offline', '--no-audit', '--no-fund'],
+    { cwd: directory, stdio: ['ignore', 'ignore', 'inherit'], shell: npm === 'npm.cmd' });
+  writeFileSync(installed, lock);
+}
+
+/** Checks a directory with a tsconfig.json. */
+export function checkTypes(directory) {
+  const compiler = join(home, 'node_modules/typescript/bin/tsc');
+  if (spawnSync(process.execPath, [compiler, '-p', directory], { stdio: 'inherit' }).status !== 0) process.exit(1);
+}
+
+/** The licences of the packages that the client contains parts of. */
+function licences({ inputs }) {
+  const packages = new Set(Object.keys(inputs).flatMap(path => path.match(/node_modules\/((?:@[^/]+\/)?[^/]+)/)?.[1] ?? []));
+  return [...packages].sort().map(name => {
+    const read = file => readFileSync(join(home, 'node_modules', name, file), 'utf8');
+    const { version, license } = JSON.parse(read('package.json'));
+    return `${name} ${version} (${license})\n\n${read('LICENSE').trim()}\n`;
+  }).join('\n\n');
+}
+
+async function build(directory) {
+  const list = join(directory, 'files.txt');
+  const sources = ['src', 'public', 'package-lock.json', 'build.mjs', 'later.mjs', 'tsconfig.json'].map(name => join(home, name));
+  if (existsSync(list) && Math.max(...sources.map(newest)) < statSync(list).mtimeMs) return;
+  install();
+  checkTypes(home);
+  const { build: bundle } = await import('esbuild');
+  rmSync(directory, { recursive: true, force: true });
+  mkdirSync(directory, { recursive: true });
+
+  const options = { absWorkingDir: home, bundle: true, minify: true, format: 'esm', target: 'es2022', metafile: true, logLevel: 'warning' };
+  const { metafile } = await bundle({
+    ...options,
+    entryPoints: ['src/main.tsx', 'src/style.css'],
+    entryNames: '[name]-[hash]',
+    chunkNames: '[name]-[hash]',
+    assetNames: '[name]-[hash]',
+    splitting: true,
+    outdir: directory,
+    jsx: 'automatic',
+    jsxImportSource: 'preact',
+    plugins: [loadTogether(join(home, 'src'))],
+  });
+  const outputs = Object.entries(metafile.outputs).map(([path, output]) => ({ name: basename(path), source: output.entryPoint }));
+  const built = source => outputs.find(output => output.source === source).name;
+  writeFileSync(join(directory, 'licences.txt'), licences(metafile));
+  const others = readdirSync(join(home, 'public')).filter(name => name !== 'index.html');
+  const names = [...outputs.map(output => output.name), ...others].sort();
+  await bundle({
+    ...options,
+    entryPoints: ['src/worker.ts'],
+    outdir: directory,
+    define: { FILES: JSON.stringify(['/favicon.svg', ...names.map(name => `/client/${name}`)]) },
+  });
+
+  const index = readFileSync(join(home, 'public/index.html'), 'utf8')
+    .replace('main.js', built('src/main.tsx')).replace('style.css', built('src/style.css'));
+  writeFileSync(join(directory, 'index.html'), index);
+  for (const name of others) copyFileSync(join(home, 'public', name), join(directory, name));
+  writeFileSync(list, [...names, ''].join('\n'));
+}
+
+if (import.meta.url === pathToFileURL(process.argv[1]).href) {
+  await build(resolve(process.argv[2]));
+}

@@ -1,0 +1,124 @@
+import type { Address, ChatId, Groups, Role, Time, Undo } from '../../model';
+import { Refusal } from '../../model';
+import { base64, hex, random, unhex } from '../bytes';
+import { MOVED } from '../chats';
+import { type GroupState, MAX_HEADS, membersOf, type Op, resolve } from '../group';
+import { type Change, GroupWriter } from '../group-writer';
+import { clean } from '../names';
+import { problemOf } from '../outbox';
+import { groupId, type GroupKind, hlcAt } from '../records';
+import type { User } from '../user';
+
+/** What the user does in groups and channels. Whoever may not do it gets a refusal from the node. */
+export class GroupActions implements Groups {
+  constructor(private readonly user: () => User | undefined) {}
+
+  private get present(): User {
+    return this.user()!;
+  }
+
+  private get writer(): GroupWriter {
+    return new GroupWriter(this.present.session, this.present.groups);
+  }
+
+  async create(kind: GroupKind, title: string, members: readonly Address[]): Promise<ChatId> {
+    return this.found(kind, title, new Map(members.map(member => [member, 'member'])));
+  }
+
+  private async found(kind: GroupKind, title: string, members: ReadonlyMap<Address, Role>): Promise<ChatId> {
+    const { self } = this.present.session;
+    const nonce = hex(random(16));
+    const chat = groupId(self, kind, nonce);
+    const adds = [...members].filter(([member]) => member !== self).map(([target, role]): Change => ({ op: 'add', target, role, kind }));
+    const create: Change = { op: 'create', target: self, role: 'admin', kind, nonce, title: clean(title) };
+    await this.write(chat, () => this.writer.create(chat, [create, ...adds]));
+    return chat;
+  }
+
+  /** Does it, and shows what has come of it. */
+  private async write(chat: ChatId, work: () => Promise<void>): Promise<void> {
+    try {
+      await work();
+    } catch (e) {
+      throw new Refusal(problemOf(e));
+    }
+    await this.present.chats.group(chat);
+  }
+
+  private change(chat: ChatId, changes: (kind: GroupKind) => readonly Change[]): Promise<void> {
+    return this.write(chat, () => this.writer.change(chat, ({ create }) => changes(create.kind)));
+  }
+
+  add(chat: ChatId, people: readonly Address[], role: Role = 'member'): Promise<void> {
+    return this.change(chat, kind => people.map(target => ({ op: 'add', target, role, kind })));
+  }
+
+  setRole(chat: ChatId, member: Address, role: Role): Promise<void> {
+    return this.add(chat, [member], role);
+  }
+
+  remove(chat: ChatId, member: Address): Promise<void> {
+    return this.change(chat, kind => [{ op: 'remove', target: member, role: 'member', kind }]);
+  }
+
+  rename(chat: ChatId, title: string): Promise<void> {
+    return this.change(chat, kind => [{ op: 'set_title', target: this.present.session.self, role: 'member', kind, title: clean(title) }]);
+  }
+
+  async leave(chat: ChatId): Promise<void> {
+    await this.remove(chat, this.present.session.self);
+    await this.present.session.store.tables.chat.change(chat, old => old && { ...old, role: undefined });
+  }
+
+  async undo(chat: ChatId, admin: Address, since: Time): Promise<Undo> {
+    const { groups, people, session } = this.present;
+    const { ops } = await groups.refresh(chat);
+    const now = groups.resolve(ops);
+    // An add that the removal did not see would bring him back.
+    const added = ops.filter(({ op, target, op_id }) => op === 'add' && target === admin && now?.counting.has(op_id)).map(({ hlc }) => BigInt(hlc));
+    const from = [...added, BigInt(hlcAt(since))].reduce((latest, time) => (time > latest ? time : latest));
+    // Without what the admin did since, and whatever builds on it.
+    const kept = resolve(ops.filter(op => op.author !== admin || BigInt(op.hlc) < from));
+    if (!now || !kept || !membersOf(kept).has(admin)) throw new Refusal({ code: 'group_changed' });
+    const seen = kept.heads.slice(0, MAX_HEADS);
+    const removal: Change = { op: 'remove', target: admin, role: 'member', kind: kept.create.kind };
+    const after = resolve([...ops, asIfDone(removal, session.self, seen)]);
+    const [before, then] = [now, after].map(state => membersOf(state as GroupState));
+    const missingIn = (some: ReadonlyMap<Address, Role>, all: ReadonlyMap<Address, Role>) =>
+      [...all.keys()].filter(user => !some.has(user)).map(user => people.at(user).peek());
+    return {
+      back: missingIn(before!, then!),
+      gone: missingIn(then!, before!),
+      apply: () => this.write(chat, () => this.writer.send(chat, [removal], seen, true)),
+    };
+  }
+
+  async moveOn(chat: ChatId, without: readonly Address[]): Promise<ChatId> {
+    const state = await this.present.groups.state(chat);
+    if (!state) throw new Refusal({ code: 'node_withholds', chat });
+    const members = new Map([...membersOf(state)].filter(([member]) => !without.includes(member)));
+    const next = await this.found(state.create.kind, state.title, members);
+    const id = hex(random(32));
+    const text = `This group goes on as ${next}`;
+    await this.present.session.store.tables.outgoing.change(id, () => ({
+      id,
+      chat,
+      type: MOVED,
+      text,
+      control: base64(unhex(next)),
+      plain: false,
+      time: Date.now(),
+    }));
+    return next;
+  }
+}
+
+/** An op as it would be if it were signed now. */
+const asIfDone = (change: Change, author: Address, prev: readonly string[]): Op => ({
+  ...change,
+  op_id: 'f'.repeat(64),
+  author,
+  prev,
+  ts: Date.now(),
+  hlc: hlcAt(Date.now()),
+});

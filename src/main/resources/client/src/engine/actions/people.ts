@@ -1,0 +1,78 @@
+import type { Address, ChatId, People, Person } from '../../model';
+import { Api } from '../api';
+import { safetyNumber } from '../e2ee/safety';
+import { nameOf } from '../identity';
+import { identityOf } from '../people';
+import { addressIn } from '../place';
+import { hlcAt } from '../records';
+import { keySigner, newPrivateKey } from '../signing';
+import type { User } from '../user';
+import { checkIdentity, type WireIdentity } from '../wire';
+
+const FRESH_MS = 60_000;
+
+/** What the user does with other people. */
+export class PeopleActions implements People {
+  constructor(
+    private readonly user: () => User | undefined,
+    private readonly page: URL,
+  ) {}
+
+  private get present(): User {
+    return this.user()!;
+  }
+
+  readInvitation(text: string): Address | undefined {
+    return addressIn(text);
+  }
+
+  async look(address: Address): Promise<Person> {
+    if (!this.user()) return this.lookAsNobody(address);
+    await this.present.people.ask(address, FRESH_MS);
+    return this.present.people.at(address).peek();
+  }
+
+  /** Who is invited has no key yet, and nodes answer signed requests only: one that is forgotten will do. */
+  private async lookAsNobody(address: Address): Promise<Person> {
+    const api = new Api(this.page.origin, keySigner(newPrivateKey()));
+    const identity = await api.get<WireIdentity>(`/identity/${address}`).catch(() => undefined);
+    if (identity) checkIdentity(identity, Date.now());
+    const isHis = identity?.address === address;
+    return { address, name: isHis ? nameOf(identityOf(identity)) : '', lookalike: false };
+  }
+
+  async dialog(address: Address): Promise<ChatId> {
+    const { id } = await this.present.chats.dialog(address);
+    await this.change(id);
+    return id;
+  }
+
+  /** Reading something accepts a conversation, on all devices. */
+  async accept(id: ChatId): Promise<void> {
+    const { chats, session } = this.present;
+    await this.change(id);
+    const chat = session.store.tables.chat.at(id).peek();
+    await chats.moveTo(id, chat?.last?.hlc ?? hlcAt(Date.now()), true);
+    await chats.tellReads().catch(() => undefined);
+  }
+
+  private change(id: ChatId): Promise<unknown> {
+    return this.present.session.store.tables.chat.change(id, old => old && { ...old, accepted: true });
+  }
+
+  async block(address: Address): Promise<void> {
+    await this.present.people.change(address, old => ({ ...old, blocked: true }));
+  }
+
+  async unblock(address: Address): Promise<void> {
+    await this.present.people.change(address, old => ({ ...old, blocked: false }));
+  }
+
+  safetyNumber(address: Address): string {
+    return safetyNumber(this.present.session.self, address);
+  }
+
+  async setChecked(address: Address, checked: boolean): Promise<void> {
+    await this.present.people.change(address, old => ({ ...old, checked: checked ? Date.now() : undefined }));
+  }
+}

@@ -1,0 +1,51 @@
+/** Tells the user of new messages once, however many tabs there are. */
+import type { Address, Arrival, ChatId } from '../model';
+import type { People } from './people';
+import type { Message } from './store/documents';
+import type { Written } from './store/store';
+import type { Tabs } from './tabs';
+import type { Conversations } from './views/conversations';
+import { messageOf } from './views/contents';
+
+/** So long a tab that the user sees may take to say so. */
+const ANSWER_MS = 150;
+
+const isVisible = (): boolean => globalThis.document?.visibilityState !== 'hidden';
+
+export class Arrivals {
+  private seen = (): void => undefined;
+
+  constructor(
+    private readonly self: Address,
+    private readonly tabs: Tabs<Written>,
+    private readonly people: People,
+    private readonly conversations: Conversations,
+    private readonly tell: (arrival: Arrival) => void,
+  ) {
+    tabs.hear(({ arrived, seen }) => {
+      if (seen) this.seen();
+      if (arrived && isVisible()) {
+        tabs.tell({ seen: true });
+        this.show(arrived.chat, arrived.messages);
+      }
+    });
+  }
+
+  /** The tab that talks with the node has got messages. It speaks itself if nobody looks at another one. */
+  async announce(chat: ChatId, messages: readonly Message[]): Promise<void> {
+    const seenElsewhere = new Promise<boolean>(resolve => {
+      this.seen = () => resolve(true);
+      setTimeout(() => resolve(false), ANSWER_MS);
+    });
+    this.tabs.tell({ arrived: { chat, messages } });
+    if (isVisible() || !(await seenElsewhere)) this.show(chat, messages);
+  }
+
+  /** People who are new cause no notifications. */
+  private show(id: ChatId, messages: readonly Message[]): void {
+    const chat = this.conversations.accepted.peek().find(one => one.id === id);
+    if (!chat) return;
+    const heard = messages.filter(({ author }) => !this.people.isBlocked(author));
+    for (const message of heard) this.tell({ chat, message: messageOf(message, this.people, this.self) });
+  }
+}

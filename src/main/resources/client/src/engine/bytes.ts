@@ -1,0 +1,68 @@
+import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
+
+export { bytesToHex as hex, concatBytes as concat, utf8ToBytes as utf8 };
+export { randomBytes as random } from '@noble/hashes/utils.js';
+
+/** Bytes that are not what they should be. */
+export class Malformed extends Error {}
+
+export const unhex = (text: string): Uint8Array => hexToBytes(text.startsWith('0x') ? text.slice(2) : text);
+
+/** An unsigned integer, big-endian. */
+export function uint(value: number | bigint | string, length: number): Uint8Array {
+  return hexToBytes(BigInt(value).toString(16).padStart(2 * length, '0'));
+}
+
+/** The length in four bytes, and the bytes. */
+export const sized = (bytes: Uint8Array): Uint8Array => concatBytes(uint(bytes.length, 4), bytes);
+
+export const equal = (a: Uint8Array, b: Uint8Array): boolean => a.length === b.length && a.every((byte, i) => byte === b[i]);
+
+export function base64(bytes: Uint8Array): string {
+  let text = '';
+  for (const byte of bytes) text += String.fromCharCode(byte);
+  return btoa(text);
+}
+
+export const unbase64 = (text: string): Uint8Array => Uint8Array.from(atob(text), char => char.charCodeAt(0));
+
+const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+
+export function fromUtf8(bytes: Uint8Array): string {
+  try {
+    return strict.decode(bytes);
+  } catch {
+    throw new Malformed('not UTF-8');
+  }
+}
+
+/** Reads bytes from left to right, and never beyond their end. */
+export class Reader {
+  position = 0;
+
+  constructor(private readonly bytes: Uint8Array) {}
+
+  get left(): number {
+    return this.bytes.length - this.position;
+  }
+
+  take(length: number): Uint8Array {
+    if (length > this.left) throw new Malformed('too short');
+    this.position += length;
+    return this.bytes.slice(this.position - length, this.position);
+  }
+
+  /** An unsigned integer of at most six bytes. */
+  uint(length: number): number {
+    return this.take(length).reduce((value, byte) => value * 256 + byte, 0);
+  }
+
+  /** What {@link sized} wrote. */
+  sized(): Uint8Array {
+    return this.take(this.uint(4));
+  }
+
+  rest(): Uint8Array {
+    return this.take(this.left);
+  }
+}

@@ -1,0 +1,202 @@
+/** The list of conversations: what each is about, its newest message, and how far people have read. */
+import type { Address, ChatId, Role } from '../model';
+import { ASKS_FOR_KEYS, GIVES_KEYS } from './e2ee/earlier';
+import { membersOf } from './group';
+import { attachmentIn } from './content';
+import type { Groups } from './groups';
+import { requestsAfter } from './key-requests';
+import { clean } from './names';
+import type { Opener } from './opener';
+import { compareHlc, dialogId, pathOf, readContent, timeOf } from './records';
+import { isSealed } from './e2ee/sealed';
+import type { Session } from './session';
+import { behind } from './store/database';
+import type { Chat, Message, Preview } from './store/documents';
+import { controlOf, type WireConversation, type WireRead, type WireReading } from './wire';
+
+const PREVIEW_CHARS = 140;
+const MAX_UNREAD = 1_000;
+/** Positions of so many people are kept for a group. */
+const MAX_READINGS = 256;
+/** Says that a group goes on as another one. */
+export const MOVED = 10;
+
+const newChat = (id: ChatId, about: Pick<Chat, 'kind' | 'peer'>): Chat => ({
+  id,
+  ...about,
+  title: '',
+  accepted: false,
+  time: Date.now(),
+  unread: 0,
+  unreadCapped: false,
+  position: '0',
+  reads: {},
+  muted: false,
+  draft: '',
+  plain: false,
+});
+
+const SHOWN: readonly number[] = [0, MOVED, ASKS_FOR_KEYS, GIVES_KEYS];
+
+/** Whether people see anything of a message. What is no text and cannot be opened was for others. */
+export const isShown = ({ type, closed }: Pick<Message, 'type' | 'closed'>): boolean => (closed ? type === 0 : SHOWN.includes(type));
+
+const later = (a: string, b: string): string => (compareHlc(a, b) < 0 ? b : a);
+
+export class Chats {
+  constructor(
+    private readonly session: Session,
+    private readonly groups: Groups,
+    private readonly opener: Opener,
+  ) {}
+
+  private get table() {
+    return this.session.store.tables.chat;
+  }
+
+  /** The dialog with somebody, made where there is none yet. */
+  async dialog(peer: Address): Promise<Chat> {
+    const id = dialogId(this.session.self, peer);
+    return (await this.table.change(id, old => old ?? newChat(id, { kind: 'dm', peer })))!;
+  }
+
+  /** A group as its ops describe it; undefined if they are not there. */
+  async group(id: ChatId): Promise<Chat | undefined> {
+    const state = await this.groups.state(id);
+    if (!state) return this.table.at(id).peek();
+    const role: Role | undefined = membersOf(state).get(this.session.self);
+    const title = clean(state.title);
+    const addedBy = state.memberships.filter(({ user, until }) => user === this.session.self && until === undefined).at(-1)?.addedBy;
+    const byFriend = addedBy !== undefined && this.isFriend(addedBy);
+    return this.table.change(id, old => {
+      const chat = old ?? newChat(id, { kind: state.create.kind });
+      const next = { ...chat, title, role, addedBy, accepted: chat.accepted || byFriend };
+      return old && JSON.stringify(next) === JSON.stringify(chat) ? old : next;
+    });
+  }
+
+  /** Whether the user talks with somebody, or is it himself. */
+  private isFriend(address: Address): boolean {
+    const talks = this.table.at(dialogId(this.session.self, address)).peek()?.accepted === true;
+    return address === this.session.self || (talks && !this.isBlocked(address));
+  }
+
+  private isBlocked(address: Address): boolean {
+    return this.session.store.tables.person.at(address).peek()?.blocked === true;
+  }
+
+  /** Takes a conversation from the node's list. */
+  async list(listed: WireConversation): Promise<void> {
+    const { chat_id: id, kind, peer } = listed;
+    if (kind === 'dm' ? dialogId(this.session.self, peer!) !== id : !(await this.group(id))) return;
+    const known = this.table.at(id).peek();
+    const newest = listed.last && known?.last?.hlc !== listed.last.hlc ? this.preview(id, kind === 'dm', listed.last) : undefined;
+    const last = newest && isShown(newest) ? newest : known?.last;
+    await this.table.change(id, old => {
+      const chat = old ?? newChat(id, { kind, peer });
+      const position = later(chat.position, listed.read_position);
+      const ahead = compareHlc(chat.position, listed.read_position) > 0;
+      return {
+        ...chat,
+        accepted: chat.accepted || listed.accepted,
+        position,
+        last,
+        time: last ? timeOf(last.hlc) : chat.time,
+        unread: ahead ? chat.unread : listed.unread,
+        unreadCapped: ahead ? chat.unreadCapped : listed.unread_capped,
+      };
+    });
+    if (peer && listed.peer_read) await this.readBy(id, new Map([[peer, listed.peer_read]]));
+  }
+
+  private preview(id: ChatId, dialog: boolean, last: NonNullable<WireConversation['last']>): Preview {
+    const { msg_id, author, ts, hlc, msg_type: type, text, control = '' } = last;
+    if (!isSealed(text, controlOf(last))) return previewOf({ id: msg_id, author, ts, hlc, type, text, control, encrypted: false });
+    const message = { id: msg_id, author, ts, hlc, type, text, control, encrypted: true, closed: 'waiting' } as const;
+    return previewOf(this.opener.preview({ chat: id, author, dialog }, message));
+  }
+
+  /** New messages are on this device; `live` ones count as unread. */
+  async received(id: ChatId, messages: readonly Message[], live: boolean): Promise<void> {
+    const shown = messages.filter(message => isShown(message) && !this.isBlocked(message.author));
+    const newest = shown.reduce<Message | undefined>((a, b) => (a && compareHlc(a.hlc, b.hlc) >= 0 ? a : b), undefined);
+    const { self } = this.session;
+    await this.table.change(id, old => {
+      if (!old || !newest) return old;
+      const isNewest = !old.last || compareHlc(old.last.hlc, newest.hlc) <= 0;
+      const unread = live ? shown.filter(({ author, type, hlc }) => author !== self && type === 0 && compareHlc(hlc, old.position) > 0).length : 0;
+      return {
+        ...old,
+        accepted: old.accepted || messages.some(({ author }) => author === self),
+        answered: old.answered || (old.last !== undefined && (old.last.author === self) !== (newest.author === self)),
+        asking: requestsAfter(messages, old, self),
+        ...(isNewest && { last: previewOf(newest), time: timeOf(newest.hlc) }),
+        unread: Math.min(MAX_UNREAD, old.unread + unread),
+        unreadCapped: old.unreadCapped || old.unread + unread > MAX_UNREAD,
+      };
+    });
+  }
+
+  /** Somebody has read up to a position, perhaps the user on another device. */
+  read({ chat_id: id, author, position, hlc }: WireRead): Promise<void> {
+    return author === this.session.self ? this.moveTo(id, position, false) : this.readBy(id, new Map([[author, { position, ts: timeOf(hlc) }]]));
+  }
+
+  private async readBy(id: ChatId, readings: ReadonlyMap<Address, WireReading>): Promise<void> {
+    await this.table.change(id, old => {
+      if (!old) return old;
+      const news = [...readings].filter(([reader, { position }]) => compareHlc(old.reads[reader]?.position ?? '0', position) < 0);
+      if (news.length === 0) return old;
+      const reads = { ...old.reads, ...Object.fromEntries(news.map(([reader, { position, ts }]) => [reader, { position, time: ts }])) };
+      return { ...old, reads: Object.fromEntries(Object.entries(reads).slice(-MAX_READINGS)) };
+    });
+  }
+
+  /** Asks how far the members of a group have read. */
+  async askReads(id: ChatId): Promise<void> {
+    const { members } = await this.session.api.get<{ members: { address: Address; read?: WireReading }[] }>(`/groups/${id}/members?limit=${MAX_READINGS}`);
+    const readings = members.flatMap(({ address, read }): [Address, WireReading][] => (read && address !== this.session.self ? [[address, read]] : []));
+    await this.readBy(id, new Map(readings));
+  }
+
+  /** The user has read up to a position; `untold` if others shall learn it from this device. */
+  async moveTo(id: ChatId, position: string, untold: boolean): Promise<void> {
+    const chat = this.table.at(id).peek();
+    if (!chat || compareHlc(chat.position, position) >= 0) return;
+    const unread = await this.countAfter(id, position);
+    await this.table.change(id, old => {
+      if (!old || compareHlc(old.position, position) >= 0) return old;
+      return { ...old, position, unread, unreadCapped: unread >= MAX_UNREAD, untold: untold || old.untold };
+    });
+  }
+
+  private async countAfter(id: ChatId, position: string): Promise<number> {
+    const number = this.table.numberOf(id)!;
+    const after = await this.session.store.db.messagesAfter(number, behind(position), MAX_UNREAD);
+    return after.filter(({ author, type }) => author !== this.session.self && type === 0 && !this.isBlocked(author)).length;
+  }
+
+  /** Tells the node how far the user has read, in conversations that he takes part in. */
+  async tellReads(): Promise<void> {
+    for (const id of this.table.ids.peek()) {
+      const chat = this.table.at(id).peek();
+      if (!chat?.untold || !chat.accepted) continue;
+      const { position } = chat;
+      const write = await this.session.api.prepare('POST', `${pathOf(chat)}/messages/read`, { position }, 'read', readContent(id, position));
+      await this.session.api.write(write);
+      await this.table.change(id, old => old && { ...old, untold: old.position !== position });
+    }
+  }
+}
+
+const previewOf = ({ author, hlc, type, text, control, closed }: Message): Preview => {
+  const file = closed ? undefined : attachmentIn(control);
+  return {
+    author,
+    hlc,
+    type,
+    text: clean(text.slice(0, 4 * PREVIEW_CHARS)).slice(0, PREVIEW_CHARS),
+    ...(file && { file }),
+    ...(closed && { closed }),
+  };
+};

@@ -1,0 +1,74 @@
+/** Connects again and again, later after each failure. */
+
+const FIRST_PAUSE_MS = 1_000;
+const LONGEST_PAUSE_MS = 30_000;
+/** The node says something every 15 seconds: after such a silence nobody is there. */
+const SILENCE_MS = 40_000;
+
+/** Works as long as the connection holds; calls `heard` whenever the node says something. */
+export type Connect = (signal: AbortSignal, heard: () => void) => Promise<void>;
+
+export class Connection {
+  private wake = (): void => undefined;
+  private stop = (): void => undefined;
+
+  constructor(
+    private readonly connect: Connect,
+    private readonly lost: (e: unknown) => void,
+  ) {}
+
+  /** Stays connected until `end`. */
+  async run(end: AbortSignal): Promise<void> {
+    let pause = FIRST_PAUSE_MS;
+    while (!end.aborted) {
+      const began = Date.now();
+      try {
+        await this.once(end);
+      } catch (e) {
+        if (!end.aborted) this.lost(e);
+      }
+      pause = Date.now() - began > SILENCE_MS ? FIRST_PAUSE_MS : Math.min(LONGEST_PAUSE_MS, 2 * pause);
+      // Those who lost a node together do not come back together.
+      await this.wait(pause * (0.5 + Math.random() / 2), end);
+    }
+  }
+
+  /** Connects at once, for example because the device has a network again. */
+  retry(): void {
+    this.wake();
+  }
+
+  /** Ends a connection that does not carry any more, as others have found out, and tries another one. */
+  renew(): void {
+    this.stop();
+  }
+
+  private async once(end: AbortSignal): Promise<void> {
+    const connection = new AbortController();
+    const stop = (): void => connection.abort();
+    this.stop = stop;
+    end.addEventListener('abort', stop);
+    let timer = setTimeout(stop, SILENCE_MS);
+    try {
+      await this.connect(connection.signal, () => {
+        clearTimeout(timer);
+        timer = setTimeout(stop, SILENCE_MS);
+      });
+    } finally {
+      clearTimeout(timer);
+      end.removeEventListener('abort', stop);
+    }
+  }
+
+  private wait(ms: number, end: AbortSignal): Promise<void> {
+    return new Promise(resolve => {
+      const timer = setTimeout(() => this.wake(), ms);
+      this.wake = () => {
+        clearTimeout(timer);
+        end.removeEventListener('abort', this.wake);
+        resolve();
+      };
+      end.addEventListener('abort', this.wake);
+    });
+  }
+}

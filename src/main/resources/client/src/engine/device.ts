@@ -1,0 +1,135 @@
+/** This browser: what it keeps, whether that is locked, and who uses it. */
+import { effect, type Signal, signal } from '@preact/signals';
+import { deleteDB } from 'idb';
+import type { Arrival } from '../model';
+import { Refusal } from '../model';
+import { forgetPage } from './offline';
+import { Database } from './store/database';
+import type { Account } from './store/documents';
+import { Store, type Written } from './store/store';
+import { type Lock, lockedVault, newVaultKey, openVault } from './store/vault';
+import { Tabs } from './tabs';
+import { User } from './user';
+
+export type Phase = 'loading' | 'welcome' | 'locked' | 'ready' | 'removed';
+
+// Not needed by those who have no passphrase.
+const passphrases = () => import('./store/passphrase');
+
+/** How long other tabs may take to give the key of what is encrypted. */
+const KEY_ANSWER_MS = 300;
+
+export class Device {
+  readonly phase: Signal<Phase> = signal('loading');
+  readonly user: Signal<User | undefined> = signal(undefined);
+  readonly locked: Signal<boolean> = signal(false);
+  private key: Uint8Array | undefined;
+  private given = (_: Uint8Array): void => undefined;
+
+  private constructor(
+    private readonly name: string,
+    readonly page: URL,
+    private readonly db: Database,
+    private readonly tabs: Tabs<Written>,
+    readonly store: Store,
+    private readonly arrived: (arrival: Arrival) => void,
+  ) {
+    tabs.hear(({ ask, key, vault, removed }) => {
+      if (ask && this.key) tabs.tell({ key: this.key });
+      if (key) this.given(key);
+      if (vault !== undefined) this.use(vault ?? undefined);
+      if (removed) this.gone();
+    });
+    effect(() => {
+      const account = store.tables.account.get('me');
+      // What was being written when everything was removed must not bring the user back.
+      if (account && !this.user.peek() && this.phase.peek() !== 'removed') this.begin(account);
+    });
+  }
+
+  static async open(name: string, page: URL, arrived: (arrival: Arrival) => void): Promise<Device> {
+    const tabs = new Tabs<Written>(name);
+    const db = await Database.open(name, () => device.gone());
+    const device: Device = new Device(name, page, db, tabs, new Store(db, tabs), arrived);
+    await device.load();
+    return device;
+  }
+
+  private async load(): Promise<void> {
+    const lock = await this.db.lock();
+    this.locked.value = lock !== undefined;
+    if (lock) {
+      const key = await this.askTabs();
+      if (!key || lockedVault(key).generation !== lock.generation) {
+        this.phase.value = 'locked';
+        return;
+      }
+      this.use(key);
+    }
+    await this.store.load();
+    if (!this.user.peek()) this.phase.value = 'welcome';
+  }
+
+  /** Another tab may have the key, so that the user enters the passphrase once. */
+  private askTabs(): Promise<Uint8Array | undefined> {
+    return new Promise(resolve => {
+      const timer = setTimeout(() => resolve(undefined), KEY_ANSWER_MS);
+      this.given = key => {
+        clearTimeout(timer);
+        resolve(key);
+      };
+      this.tabs.tell({ ask: true });
+    });
+  }
+
+  private use(key: Uint8Array | undefined): void {
+    this.key = key;
+    this.locked.value = key !== undefined;
+    this.db.use(key ? lockedVault(key) : openVault);
+  }
+
+  private begin(account: Account): void {
+    this.user.value = User.of(account, this.store, this.page, this.arrived);
+    this.phase.value = 'ready';
+  }
+
+  async unlock(passphrase: string): Promise<void> {
+    const lock = (await this.db.lock()) as Lock;
+    const key = await (await passphrases()).unlockWith(passphrase, lock);
+    if (!key) throw new Refusal({ code: 'wrong_passphrase' });
+    this.use(key);
+    await this.store.load();
+  }
+
+  /** Encrypts everything with a new key; an empty passphrase takes that back. */
+  async lock(passphrase: string): Promise<void> {
+    const key = passphrase ? newVaultKey() : undefined;
+    await this.db.seal(key ? lockedVault(key) : openVault, key && (await (await passphrases()).lockWith(passphrase, key)));
+    this.use(key);
+    this.tabs.tell({ vault: key ?? null });
+  }
+
+  /** Deletes everything, in all tabs. */
+  async remove(): Promise<void> {
+    if (this.phase.peek() === 'removed') return;
+    const silent = this.endPush();
+    this.tabs.tell({ removed: true });
+    this.gone();
+    await Promise.all([deleteDB(this.name), silent.then(forgetPage)]);
+  }
+
+  private async endPush(): Promise<void> {
+    const api = this.user.peek()?.session.api;
+    const id = this.store.tables.account.at('me').peek()?.push;
+    if (api && id) await import('./push').then(push => push.end(api, id)).catch(() => undefined);
+  }
+
+  private gone(): void {
+    this.user.peek()?.stop();
+    this.user.value = undefined;
+    this.db.close();
+    this.tabs.close();
+    this.phase.value = 'removed';
+  }
+}
+

@@ -1,0 +1,45 @@
+/** The keys of a user for encrypted messages: one secret that moves on, and an X25519 key of each of its epochs. */
+import { x25519 } from '@noble/curves/ed25519.js';
+import { hkdf } from '@noble/hashes/hkdf.js';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { concat, utf8 } from '../bytes';
+
+const EMPTY = new Uint8Array();
+
+/** HKDF with the purpose and the parts in its info. */
+export const derive = (salt: Uint8Array, secret: Uint8Array, purpose: string, parts: readonly Uint8Array[], length: number): Uint8Array =>
+  hkdf(sha256, secret, salt, concat(utf8(`parley-e2ee-1 ${purpose}\0`), ...parts), length);
+
+export interface UserSecret {
+  /** Counts from 1. */
+  readonly epoch: number;
+  readonly secret: Uint8Array;
+}
+
+export interface InboxKey {
+  readonly private: Uint8Array;
+  readonly public: Uint8Array;
+}
+
+/** The secret of the next epoch; there is no way back. */
+export const next = ({ epoch, secret }: UserSecret): UserSecret => ({
+  epoch: epoch + 1,
+  secret: derive(EMPTY, secret, 'next', [], 32),
+});
+
+export function inboxKey({ secret }: UserSecret): InboxKey {
+  const key = derive(EMPTY, secret, 'inbox', [], 32);
+  return { private: key, public: x25519.getPublicKey(key) };
+}
+
+/** What two key pairs have in common; undefined for a public key with which everybody has the same. */
+export function agree(privateKey: Uint8Array, publicKey: Uint8Array): Uint8Array | undefined {
+  try {
+    return x25519.getSharedSecret(privateKey, publicKey);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Whether messages can be encrypted to a key. */
+export const isUsable = (publicKey: Uint8Array): boolean => agree(new Uint8Array(32), publicKey) !== undefined;

@@ -1,0 +1,85 @@
+/** Signs changes of groups, and sends them until the node has answered. */
+import type { ChatId } from '../model';
+import { ApiError, type OpResult, Unreachable } from './api';
+import { type GroupState, MAX_HEADS, type Op } from './group';
+import type { Groups } from './groups';
+import { type OpFields, opContent, opId } from './records';
+import type { Session } from './session';
+import type { Signature } from './signing';
+
+const ATTEMPTS = 4;
+const PAUSE_MS = 1_000;
+/** So many ops fit into one request. */
+const BATCH = 100;
+
+type SignedOp = OpFields & Signature & { readonly ts: number };
+/** What somebody wants to change; what it builds on is filled in. */
+export type Change = Omit<OpFields, 'prev'>;
+
+export class GroupWriter {
+  constructor(
+    private readonly session: Session,
+    private readonly groups: Groups,
+  ) {}
+
+  /** Founds a group; `changes` begin with the create. */
+  create(chat: ChatId, changes: readonly Change[]): Promise<void> {
+    return this.send(chat, changes, []);
+  }
+
+  /** Changes a group as its ops say it is now. */
+  async change(chat: ChatId, changesOf: (state: GroupState) => readonly Change[]): Promise<void> {
+    for (let attempt = 0; ; attempt++) {
+      const { ops } = await this.groups.refresh(chat);
+      const state = this.groups.resolve(ops);
+      if (!state) throw new Unreachable('the node gives no ops of the group');
+      try {
+        return await this.send(chat, changesOf(state), this.seen(state, ops));
+      } catch (e) {
+        // Somebody else was faster.
+        if (!(e instanceof ApiError && e.code === 'stale_prev') || attempt > 0) throw e;
+      }
+    }
+  }
+
+  /** The heads and, if there is room, the user's own newest op: then no node can lead him back behind it. */
+  private seen(state: GroupState, ops: readonly Op[]): string[] {
+    const own = ops.filter(({ author, op_id }) => author === this.session.self && state.counting.has(op_id)).sort((a, b) => b.ts - a.ts)[0];
+    const heads = state.heads.slice(0, MAX_HEADS);
+    const all = own && heads.length < MAX_HEADS ? [...new Set([...heads, own.op_id])] : heads;
+    return [...all].sort();
+  }
+
+  /** Sends ops of which each names the one before. */
+  async send(chat: ChatId, changes: readonly Change[], seen: readonly string[], undo = false): Promise<void> {
+    const { peer_id: node } = await this.session.api.node();
+    let prev = seen;
+    for (let at = 0; at < changes.length; at += BATCH) {
+      const ops: SignedOp[] = [];
+      for (const change of changes.slice(at, at + BATCH)) {
+        const op = change.op === 'create' ? change : { ...change, prev };
+        const content = opContent(chat, op);
+        const ts = Date.now();
+        ops.push({ ...op, ts, ...(await this.session.api.sign({ record: 'member', content }, ts, node)) });
+        prev = [opId(this.session.self, ts, content)];
+      }
+      await this.post(chat, { ops, ...(undo && { undo }) });
+    }
+    await this.groups.refresh(chat);
+  }
+
+  /** The same signed ops again if no answer comes: new ones would be others, and both might turn up. */
+  private async post(chat: ChatId, body: { readonly ops: readonly SignedOp[] }): Promise<void> {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        const { results } = await this.session.api.post<{ results: readonly OpResult[] }>(`/groups/${chat}/ops`, body);
+        const rejected = results.find(({ status }) => status === 'rejected');
+        if (rejected) throw new ApiError(409, rejected.code ?? 'refused', 'a part of the change was rejected', 0, undefined, results);
+        return;
+      } catch (e) {
+        if (!(e instanceof Unreachable) || attempt === ATTEMPTS) throw e;
+        await new Promise(resolve => setTimeout(resolve, attempt * PAUSE_MS));
+      }
+    }
+  }
+}

@@ -1,0 +1,88 @@
+/** Groups as their signed ops prove them, whatever the node says about their members. */
+import type { ChatId } from '../model';
+import { type GroupState, type Op, resolve } from './group';
+import { keepValid } from './pace';
+import type { Session } from './session';
+import type { Group } from './store/documents';
+import { checkOp, opOf, type WireOp } from './wire';
+
+interface OpsPage {
+  readonly heads: readonly string[];
+  readonly ops: readonly WireOp[];
+  readonly next: string | null;
+}
+
+const NOTHING: Group = { ops: [], next: '', withheld: false };
+const MAX_PAGES = 50;
+
+export class Groups {
+  private readonly resolved = new WeakMap<readonly Op[], { readonly state: GroupState | undefined }>();
+  private readonly fetching = new Map<ChatId, Promise<Group>>();
+
+  constructor(private readonly session: Session) {}
+
+  /** What the ops on this device lead to; undefined if there are none, or too many to tell. */
+  async state(chat: ChatId): Promise<GroupState | undefined> {
+    const known = await this.session.store.tables.group.read(chat);
+    return this.resolve((known ?? (await this.fetch(chat))).ops);
+  }
+
+  resolve(ops: readonly Op[]): GroupState | undefined {
+    let known = this.resolved.get(ops);
+    if (!known) {
+      known = { state: resolve(ops) };
+      this.resolved.set(ops, known);
+    }
+    return known.state;
+  }
+
+  /** Asks the node for ops that this device lacks. */
+  fetch(chat: ChatId): Promise<Group> {
+    let under = this.fetching.get(chat);
+    if (!under) {
+      under = this.fetchNew(chat).finally(() => this.fetching.delete(chat));
+      this.fetching.set(chat, under);
+    }
+    return under;
+  }
+
+  /** The same, begun now: what was asked before may not have the latest op. */
+  async refresh(chat: ChatId): Promise<Group> {
+    await this.fetching.get(chat)?.catch(() => undefined);
+    return this.fetch(chat);
+  }
+
+  private async fetchNew(chat: ChatId): Promise<Group> {
+    const { peer_id: node } = await this.session.api.node();
+    const known = (await this.session.store.tables.group.read(chat)) ?? NOTHING;
+    // Each node has an order of its own.
+    let next = known.next.startsWith(`${node} `) ? known.next.slice(node.length + 1) : '';
+    let heads: readonly string[] = [];
+    const ops: WireOp[] = [];
+    for (let pages = 0; pages < MAX_PAGES; pages++) {
+      const page = await this.session.api.get<OpsPage>(`/groups/${chat}/ops?limit=500${next && `&after=${next}`}`);
+      ops.push(...page.ops);
+      heads = page.heads;
+      if (!page.next) break;
+      next = page.next;
+    }
+    return this.add(chat, ops, old => {
+      const state = this.resolve(old.ops);
+      const withheld = state !== undefined && !heads.every(head => state.counting.has(head));
+      return { ...old, next: `${node} ${next}`, withheld };
+    });
+  }
+
+  /** Takes ops that their authors signed; others are left out. */
+  async add(chat: ChatId, ops: readonly WireOp[], edit: (group: Group) => Group = group => group): Promise<Group> {
+    const known = new Set((await this.session.store.tables.group.read(chat))?.ops.map(op => op.op_id));
+    const proven = (await keepValid(ops.filter(op => !known.has(op.op_id)), op => checkOp(op, chat))).map(opOf);
+    const changed = await this.session.store.tables.group.change(chat, old => {
+      const group = old ?? NOTHING;
+      const ids = new Set(group.ops.map(op => op.op_id));
+      const added = proven.filter(op => !ids.has(op.op_id));
+      return edit(added.length > 0 ? { ...group, ops: [...group.ops, ...added] } : group);
+    });
+    return changed!;
+  }
+}

@@ -1,0 +1,75 @@
+/** The messages of a chat on this device, filled up with those of the node. */
+import type { ChatId } from '../model';
+import type { Opener } from './opener';
+import type { Reader } from './reader';
+import { pathOf } from './records';
+import type { Session } from './session';
+import type { Chat, Message } from './store/documents';
+import type { WireMessage } from './wire';
+
+const PAGE = 50;
+
+interface MessagesPage {
+  readonly messages: readonly WireMessage[];
+  readonly next?: string | null;
+}
+
+export class History {
+  private readonly fetching = new Map<ChatId, Promise<void>>();
+
+  constructor(
+    private readonly session: Session,
+    private readonly reader: Reader,
+    private readonly opener: Opener,
+  ) {}
+
+  /** How far back this device has all that the node has: a cursor, null for everything, undefined for nothing. */
+  completeFrom(chat: Chat): string | null | undefined {
+    return chat.complete?.era === this.era ? chat.complete.from : undefined;
+  }
+
+  private get era(): string {
+    const { node } = this.session.store.tables;
+    return node.at('current').peek()?.era ?? '';
+  }
+
+  /** Fetches the next page back, beginning with the newest messages; does nothing if all is here. */
+  fetchEarlier(id: ChatId): Promise<void> {
+    let under = this.fetching.get(id);
+    if (!under) {
+      under = this.fetch(id).finally(() => this.fetching.delete(id));
+      this.fetching.set(id, under);
+    }
+    return under;
+  }
+
+  private async fetch(id: ChatId): Promise<void> {
+    const chat = this.session.store.tables.chat.at(id).peek();
+    const from = chat && this.completeFrom(chat);
+    if (!chat || from === null) return;
+    const { era } = this;
+    const page = await this.session.api.get<MessagesPage>(`${pathOf(chat)}/messages?limit=${PAGE}${from ? `&after=${from}` : ''}`);
+    await this.take(id, page.messages);
+    await this.session.store.tables.chat.change(id, old => old && { ...old, complete: { era, from: page.next ?? null } });
+  }
+
+  /** Opens what was closed until now, after the user's own keys have changed. */
+  async openAgain(): Promise<void> {
+    const { chat } = this.session.store.tables;
+    for (const id of chat.ids.peek()) {
+      await this.session.store.addMessages(id, await this.opener.openStored(id, chat.at(id).peek()!.kind === 'dm'));
+    }
+  }
+
+  /** Stores what is genuine. Returns what was new. */
+  async take(id: ChatId, wires: readonly WireMessage[]): Promise<Message[]> {
+    const own = new Map<string, string>();
+    const { outgoing } = this.session.store.tables;
+    for (const local of outgoing.ids.peek()) {
+      const signed = outgoing.at(local).peek()?.signed;
+      if (signed) own.set(signed.id, local);
+    }
+    const messages = await this.reader.read(id, wires);
+    return this.session.store.addMessages(id, messages.map(message => (own.has(message.id) ? { ...message, local: own.get(message.id) } : message)));
+  }
+}

@@ -1,0 +1,75 @@
+/** The engine: everything that the page shows and does, without HTML. */
+import { computed } from '@preact/signals';
+import type { Arrival, Connection, Parley, Settings } from '../model';
+import { AccountActions } from './actions/account';
+import { GroupActions } from './actions/groups';
+import { PeopleActions } from './actions/people';
+import { Search } from './actions/search';
+import { Device } from './device';
+import { keepPage } from './offline';
+import { originOf } from './place';
+import { CONNECTING } from './status';
+
+const DEFAULTS: Settings = {
+  language: '',
+  theme: 'system',
+  enterSends: true,
+  singleKeys: true,
+  notify: false,
+  notifyWithText: false,
+  tellReads: true,
+};
+
+/**
+ * Opens what this browser has.
+ *
+ * @param page its address, which is that of the node too
+ * @param name of the database
+ */
+export async function openParley(page = new URL(location.href), name = 'parley'): Promise<Parley> {
+  const listeners = new Set<(arrival: Arrival) => void>();
+  const device = await Device.open(name, page, arrival => listeners.forEach(listener => listener(arrival)));
+  const { tables } = device.store;
+  const user = () => device.user.value;
+  const search = new Search(user);
+  const status = computed(() => user()?.status.value ?? CONNECTING);
+
+  return {
+    phase: device.phase,
+    me: computed(() => {
+      const me = user()?.me.value;
+      return me && { ...me, locked: device.locked.value };
+    }),
+    connection: computed((): Connection => {
+      const { state, catchingUp, equal } = status.value;
+      return { state, catchingUp, nodes: 1 + equal.length, origin: originOf(page) };
+    }),
+    conversations: computed(() => user()?.conversations.accepted.value ?? []),
+    newPeople: computed(() => user()?.conversations.requests.value ?? []),
+    blocked: computed(() => {
+      const present = user();
+      const { person } = tables;
+      return present ? person.ids.value.filter(id => person.get(id)!.blocked).map(id => present.people.at(id).value) : [];
+    }),
+    hidden: computed(() => user()?.conversations.hidden.value ?? []),
+    opened: computed(() => user()?.opened.value),
+    found: search.found,
+    settings: computed(() => ({ ...DEFAULTS, ...tables.settings.get('settings') })),
+    problems: computed(() => (user()?.stores.value === false ? [...status.value.problems, { code: 'storage_failed' }] : status.value.problems)),
+    update: keepPage(computed(() => status.value.state === 'live')),
+    account: new AccountActions(device),
+    people: new PeopleActions(user, page),
+    groups: new GroupActions(user),
+    operate: async () => new (await import('./operator')).NodeOperator(user()!.session.api),
+    open: async id => user()?.open(id),
+    close: () => user()?.close(),
+    search: text => search.search(text),
+    change: settings => void tables.settings.change('settings', old => ({ ...DEFAULTS, ...old, ...settings })),
+    notifyClosed: async on => (await import('./push'))[on ? 'start' : 'stop'](user()!.session),
+    onArrival(listener) {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
+    },
+    report: () => JSON.stringify({ phase: device.phase.peek(), connection: status.peek(), origin: originOf(page) }, undefined, 2),
+  };
+}

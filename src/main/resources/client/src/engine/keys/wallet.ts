@@ -1,0 +1,41 @@
+/** Keys that a browser wallet brings back: it signs one text, always the same. */
+import type { Address } from '../../model';
+import { Refusal } from '../../model';
+import { hex, unhex, utf8 } from '../bytes';
+import { derive } from '../e2ee/keys';
+import { isSignedBy } from '../signing';
+import { isAddress } from '../wire';
+
+/** What wallets offer to pages (EIP-1193). */
+interface Provider {
+  request(call: { method: string; params?: unknown[] }): Promise<unknown>;
+}
+
+/** Changing a letter changes everybody's keys. */
+const TEXT = `Open Parley with this wallet.
+
+Whoever gets this signature can read and write messages in your name. Sign it only on a page of Parley that you trust.`;
+
+const providerOf = (page: object): Provider | undefined => (page as { ethereum?: Provider }).ethereum;
+
+export const hasWallet = (): boolean => providerOf(globalThis) !== undefined;
+
+/** Everything that the user needs, from one signature. Every request has to be signed: a wallet would ask all the time. */
+export async function askWallet(): Promise<{ readonly entropy: Uint8Array; readonly secret: Uint8Array }> {
+  const wallet = providerOf(globalThis);
+  let address: Address | undefined;
+  let signature: string;
+  try {
+    const accounts = (await wallet!.request({ method: 'eth_requestAccounts' })) as string[];
+    address = accounts[0]?.toLowerCase();
+    signature = String(await wallet!.request({ method: 'personal_sign', params: [`0x${hex(utf8(TEXT))}`, address] }));
+  } catch {
+    throw new Refusal({ code: 'wallet_refused' });
+  }
+  // Wallets that are contracts sign in another way, and not always the same.
+  const isOrdinary = isAddress(address) && /^0x[0-9a-f]{130}$/i.test(signature) && isSignedBy(address, TEXT, { sig: signature, sig_version: 2 });
+  if (!isOrdinary) throw new Refusal({ code: 'wallet_refused' });
+  const bytes = unhex(signature).subarray(0, 64);
+  const none = new Uint8Array();
+  return { entropy: derive(none, bytes, 'wallet entropy', [], 32), secret: derive(none, bytes, 'wallet secret', [], 32) };
+}

@@ -1,0 +1,47 @@
+/** Keys as words (BIP-39), the same as in the terminal and in Ethereum wallets. */
+import { secp256k1 } from '@noble/curves/secp256k1.js';
+import { hmac } from '@noble/hashes/hmac.js';
+import { sha512 } from '@noble/hashes/sha2.js';
+import { entropyToMnemonic, mnemonicToEntropy, mnemonicToSeed } from '@scure/bip39';
+import { wordlist } from '@scure/bip39/wordlists/english.js';
+import { Refusal } from '../../model';
+import { concat, random, uint, utf8 } from '../bytes';
+
+const HARDENED = 0x8000_0000;
+/** Where Ethereum wallets have their first key: m/44'/60'/0'/0/0. */
+const PATH = [44 + HARDENED, 60 + HARDENED, HARDENED, 0, 0];
+
+export const wordsOf = (secret: Uint8Array): string[] => entropyToMnemonic(secret, wordlist).split(' ');
+
+/** The bytes that 12 or 24 words stand for; spacing and case don't matter. */
+export function secretOf(words: string): Uint8Array {
+  try {
+    return mnemonicToEntropy(words.trim().toLowerCase().split(/\s+/).join(' '), wordlist);
+  } catch {
+    throw new Refusal({ code: 'wrong_words' });
+  }
+}
+
+/** The signing key that belongs to the words of these bytes. */
+export async function signingKey(secret: Uint8Array): Promise<Uint8Array> {
+  const seed = await mnemonicToSeed(wordsOf(secret).join(' '));
+  let node: Uint8Array = hmac(sha512, utf8('Bitcoin seed'), seed);
+  for (const index of PATH) node = child(node, index);
+  return node.slice(0, 32);
+}
+
+/** A step of BIP-32: the key is the first half of a node, its chain code the second. */
+function child(node: Uint8Array, index: number): Uint8Array {
+  const key = node.slice(0, 32);
+  const data = index >= HARDENED ? concat(uint(0, 1), key) : secp256k1.getPublicKey(key);
+  const derived = hmac(sha512, node.slice(32), concat(data, uint(index, 4)));
+  const { Fn } = secp256k1.Point;
+  return concat(Fn.toBytes(Fn.add(Fn.fromBytes(derived.slice(0, 32)), Fn.fromBytes(key))), derived.slice(32));
+}
+
+/** A passphrase of six words, 66 random bits. */
+export function newPassphrase(): string {
+  const bytes = random(12);
+  // The list has 2^11 words.
+  return Array.from({ length: 6 }, (_, i) => wordlist[((bytes[2 * i]! << 8) | bytes[2 * i + 1]!) % wordlist.length]).join(' ');
+}

@@ -1,0 +1,24 @@
+/** Names and titles: what is shown of them, and whether two look alike. */
+
+/** Control characters, invisible ones, and those that reverse text; the joiners U+200C and U+200D are part of some scripts. */
+const HIDDEN = /[\p{Cc}\p{Cs}\p{Co}\p{Zl}\p{Zp}]|(?![\u200c\u200d])\p{Cf}/gu;
+
+/** Other writers' text on one line, without characters that could hide or reverse what stands beside it. */
+export const clean = (text: string): string => text.replace(HIDDEN, ' ').replace(/\s+/gu, ' ').trim();
+
+/** A name of an identity counts only as it is: undefined if anything would have to be removed. */
+export const isName = (text: string): boolean => text !== '' && text === text.trim() && !text.match(HIDDEN);
+
+/** Letters of other alphabets that look like Latin ones, in lower case. */
+const TWINS = new Map(
+  [
+    'aаαɑ', 'bьЬ', 'cсϲ', 'dԁ', 'eеєҽ', 'gɡ', 'hһн', 'iіιıӏl1|', 'jјϳ', 'kкκ', 'mм', 'nոп', 'oоοօ0', 'pрρ', 'qԛ', 'rг',
+    'sѕ', 'tтτ', 'uυս', 'vνѵ', 'wԝω', 'xхχ', 'yуγү', 'zᴢ',
+  ].flatMap(([latin, ...others]) => others.map((other): [string, string] => [other, latin!])),
+);
+
+/** Two names with the same skeleton can be taken for each other. */
+export function skeleton(name: string): string {
+  const letters = name.normalize('NFKD').replace(/[\p{M}\p{Cf}\s]/gu, '').toLowerCase();
+  return Array.from(letters, letter => TWINS.get(letter) ?? letter).join('').replace(/rn/g, 'm').replace(/vv/g, 'w');
+}

@@ -1,0 +1,164 @@
+/** Opens encrypted messages with the user's keys, those of earlier messages, and those that others gave him. */
+import type { ChatId } from '../model';
+import { base64, hex, Malformed, unbase64, unhex } from './bytes';
+import { Cache } from './cache';
+import { GIVES_KEYS, splitKeys } from './e2ee/earlier';
+import { type Content, type Context, findKey, isSealed, keyId, type MessageKey, NewerVersion, open, parse, type Sealed } from './e2ee/sealed';
+import { isOutdated, keysOf } from './keyring';
+import type { Session } from './session';
+import type { Account, Message } from './store/documents';
+import { controlOf, type WireMessage } from './wire';
+
+const GIVEN_FOR = 31 * 86_400_000;
+const MAX_GIVEN = 2_048;
+/** The node has stamped a message within so much of its signed time. */
+const STAMP_ERROR_MS = 40_000;
+
+/** A message whose `control` is still encrypted. */
+export type Closed = Message & { readonly closed: NonNullable<Message['closed']> };
+
+const isClosed = (message: Message): message is Closed => message.closed !== undefined;
+
+export class Opener {
+  /** What has opened a message, by chat and key id. It is forgotten with the page. */
+  private readonly known = new Cache<string, MessageKey>(10_000);
+  /** What waits for a key, by the key's id. */
+  private readonly waiting = new Cache<string, readonly { readonly context: Context; readonly message: Closed }[]>(1_000);
+  /** Where keys were looked for: once is enough, as they are learnt when they come. */
+  private readonly asked = new Cache<string, true>(1_000);
+  /** Keys that were seen to be for others, by chat and key id. */
+  private readonly foreign = new Cache<string, true>(10_000);
+
+  constructor(private readonly session: Session) {}
+
+  private get account(): Account {
+    return this.session.store.tables.account.at('me').peek()!;
+  }
+
+  /** Opens a message, and those that waited for its key. What cannot be opened says why. */
+  async open(context: Context, message: Closed): Promise<Message[]> {
+    try {
+      const sealed = parse(unbase64(message.control), context);
+      const key = this.find(sealed, context) ?? (await this.findEarlier(sealed, context));
+      if (!key) return [this.wait(sealed, context, message)];
+      const opened = this.opened(message, sealed, open(sealed, key, context));
+      const given = opened.type === GIVES_KEYS ? await this.take(context, splitKeys(unbase64(opened.control))) : [];
+      return [opened, ...given, ...(await this.learn(context, sealed.keyId, key))];
+    } catch (e) {
+      return [{ ...message, closed: reasonOf(e) }];
+    }
+  }
+
+  /** Opens the newest message for the list, with the keys that are there. Nobody has checked its signature. */
+  preview(context: Context, message: Closed): Message {
+    try {
+      const sealed = parse(unbase64(message.control), context);
+      const key = this.find(sealed, context);
+      return key ? this.opened(message, sealed, open(sealed, key, context)) : message;
+    } catch (e) {
+      return { ...message, closed: reasonOf(e) };
+    }
+  }
+
+  private opened({ closed: _, ...message }: Closed, { source }: Sealed, content: Content): Message {
+    const outdated = source.way === 1 && isOutdated(this.account.secrets, source.to, message.ts);
+    return {
+      ...message,
+      type: content.type,
+      text: content.text,
+      control: base64(content.control),
+      ...(source.way === 2 && { readers: source.slots.map(({ reader }) => reader) }),
+      ...(outdated && { oldKey: true }),
+    };
+  }
+
+  private wait({ keyId: id, source }: Sealed, context: Context, message: Closed): Closed {
+    const place = `${context.chat} ${id}`;
+    if (source.way === 2) this.foreign.set(place, true);
+    const closed: Closed = { ...message, closed: source.way === 3 && !this.foreign.has(place) ? 'waiting' : 'no_key' };
+    this.waiting.set(id, [...(this.waiting.get(id) ?? []), { context, message: closed }]);
+    return closed;
+  }
+
+  /** Remembers a key, and opens what has waited for it. */
+  private async learn(context: Context, id: string, key: MessageKey): Promise<Message[]> {
+    this.known.set(`${context.chat} ${id}`, key);
+    const waiting = this.waiting.get(id) ?? [];
+    this.waiting.delete(id);
+    return (await Promise.all(waiting.map(one => this.open(one.context, one.message)))).flat();
+  }
+
+  private find(sealed: Sealed, context: Context): MessageKey | undefined {
+    return (
+      this.known.get(`${context.chat} ${sealed.keyId}`) ??
+      this.given(context.chat, sealed.keyId) ??
+      findKey(sealed, context, this.session.self, this.account.secrets.flatMap(keysOf))
+    );
+  }
+
+  private given(chat: ChatId, id: string): MessageKey | undefined {
+    const { given } = this.session.store.tables.chat.at(chat).peek() ?? {};
+    const found = given?.find(one => one.id === id);
+    return found && unhex(found.key);
+  }
+
+  /** Takes keys of earlier messages that somebody gave, for this chat alone. A wrong one opens nothing. */
+  private async take(context: Context, keys: readonly MessageKey[]): Promise<Message[]> {
+    const now = Date.now();
+    const given = new Map(keys.map(key => [keyId(key), { id: keyId(key), key: hex(key), until: now + GIVEN_FOR }]));
+    await this.session.store.tables.chat.change(context.chat, old => {
+      const kept = old?.given?.filter(({ id, until }) => until > now && !given.has(id)) ?? [];
+      return old && { ...old, given: [...kept, ...given.values()].slice(-MAX_GIVEN) };
+    });
+    return this.openStored(context.chat, context.dialog, id => given.has(id));
+  }
+
+  /** Opens what is on this device and was closed until now, with the keys that are there. */
+  async openStored(chat: ChatId, dialog: boolean, mayOpen: (keyId: string) => boolean = () => true): Promise<Message[]> {
+    const closed = (await this.session.store.closedMessages(chat)).filter(isClosed).filter(one => one.closed === 'no_key' || one.closed === 'waiting');
+    return closed.flatMap(message => {
+      const context = { chat, author: message.author, dialog };
+      if (!mayOpen(parse(unbase64(message.control), context).keyId)) return [];
+      const opened = this.preview(context, message);
+      return isClosed(opened) ? [] : [opened];
+    });
+  }
+
+  /** The key with which a message opens; undefined if this user cannot read it. */
+  async keyOf(context: Context, control: Uint8Array): Promise<MessageKey | undefined> {
+    try {
+      const sealed = parse(control, context);
+      const key = this.find(sealed, context) ?? (await this.findEarlier(sealed, context));
+      // Anybody can copy the id of another chat's key.
+      if (key) open(sealed, key, context);
+      if (key) this.known.set(`${context.chat} ${sealed.keyId}`, key);
+      return key;
+    } catch (e) {
+      if (!(e instanceof Malformed)) throw e;
+      return undefined;
+    }
+  }
+
+  /** Looks for the author's message that had this key for each reader. */
+  private async findEarlier({ keyId: id, source }: Sealed, context: Context): Promise<MessageKey | undefined> {
+    if (source.way !== 3) return undefined;
+    const { ts } = source;
+    const place = `${context.chat} ${context.author} ${ts}`;
+    if (this.asked.has(place)) return undefined;
+    this.asked.set(place, true);
+    const period = `from_ts=${ts - STAMP_ERROR_MS}&to_ts=${ts + STAMP_ERROR_MS}`;
+    const { messages } = await this.session.api.get<{ messages: WireMessage[] }>(`/groups/${context.chat}/messages?limit=500&${period}`);
+    const wire = messages.find(one => one.author === context.author && one.ts === ts && isSealed(one.text, controlOf(one)));
+    if (!wire) return undefined;
+    const sealed = parse(controlOf(wire), context);
+    if (sealed.keyId !== id) return undefined;
+    const key = findKey(sealed, context, this.session.self, this.account.secrets.flatMap(keysOf));
+    if (!key) this.foreign.set(`${context.chat} ${id}`, true);
+    return key;
+  }
+}
+
+function reasonOf(e: unknown): Closed['closed'] {
+  if (!(e instanceof Malformed)) throw e;
+  return e instanceof NewerVersion ? 'newer_version' : 'damaged';
+}

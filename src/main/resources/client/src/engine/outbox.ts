@@ -1,0 +1,151 @@
+/** Sends what the user wrote, also long after he wrote it, and never twice. */
+import type { Problem } from '../model';
+import { Refusal } from '../model';
+import { ApiError, Unreachable } from './api';
+import { base64, concat, unbase64 } from './bytes';
+import type { Chats } from './chats';
+import { answering, bringing, type FileItem } from './content';
+import { messageContent, messageId, pathOf } from './records';
+import type { Sealer } from './sealer';
+import type { Session } from './session';
+import type { Chat, Outgoing, OutgoingFile, Signed } from './store/documents';
+
+/** The type of records whose encrypted content does not count as unread. */
+const NOT_FOR_READING = 3;
+
+/** How soon somebody may have set the clock. */
+const CLOCK_CHECK_MS = 30_000;
+
+interface Sent {
+  readonly hlc: string;
+}
+
+export type Outcome =
+  /** Nothing is left but what failed. */
+  | 'done'
+  /** The node answers no more. */
+  | 'unreachable'
+  /** The node takes nothing now, or the device's clock is wrong: try again later. */
+  | { readonly problem: Problem; readonly retryMs: number };
+
+export class Outbox {
+  constructor(
+    private readonly session: Session,
+    private readonly sealer: Sealer,
+    private readonly chats: Chats,
+  ) {}
+
+  private get table() {
+    return this.session.store.tables.outgoing;
+  }
+
+  /** Sends everything that waits, in the order in which it was written. */
+  async send(): Promise<Outcome> {
+    for (const id of this.table.ids.peek()) {
+      const outgoing = this.table.at(id).peek();
+      if (!outgoing || outgoing.problem) continue;
+      try {
+        await this.sendOne(outgoing);
+      } catch (e) {
+        if (e instanceof Unreachable) return 'unreachable';
+        const problem = problemOf(e);
+        if (problem.code === 'clock') return { problem, retryMs: CLOCK_CHECK_MS };
+        if (e instanceof ApiError && isPassing(e)) return { problem, retryMs: e.retryAfterMs };
+        await this.table.change(id, old => old && { ...old, problem });
+      }
+    }
+    return 'done';
+  }
+
+  private async sendOne(outgoing: Outgoing): Promise<void> {
+    const chat = this.session.store.tables.chat.at(outgoing.chat).peek();
+    if (!chat) throw new Refusal({ code: 'not_member' });
+    let { signed } = outgoing;
+    let hlc = signed && (await this.sendAgain(signed));
+    if (!hlc) {
+      const fresh = await this.sign(chat, outgoing);
+      // Another tab may have been faster: what it signed is sent.
+      const stored = await this.table.change(outgoing.id, old => old && (old.signed?.id === outgoing.signed?.id ? { ...old, signed: fresh } : old));
+      if (!stored) return;
+      signed = stored.signed!;
+      hlc = (await this.session.api.write<Sent>(signed.write)).hlc;
+    }
+    await this.keep(outgoing, signed!, hlc);
+  }
+
+  /** Sends what was signed before. Gives its hlc if a node has it, undefined if it has to be signed anew. */
+  private async sendAgain({ write, id }: Signed): Promise<string | undefined> {
+    try {
+      return (await this.session.api.write<Sent>(write)).hlc;
+    } catch (e) {
+      if (!(e instanceof ApiError && isOutdated(e))) throw e;
+    }
+    await this.session.api.node(true);
+    try {
+      // Another node may have got it, and passed it on.
+      return (await this.session.api.get<Sent>(`/records/${id}`)).hlc;
+    } catch (e) {
+      if (e instanceof ApiError && e.code === 'not_found') return undefined;
+      throw e;
+    }
+  }
+
+  private async sign(chat: Chat, { type, text, replyTo, plain, to, ...outgoing }: Outgoing): Promise<Signed> {
+    await this.session.api.node(this.session.api.isClockWrong);
+    if (this.session.api.isClockWrong) throw new Refusal({ code: 'clock', ms: this.session.api.clockErrorMs });
+    const file = outgoing.file && (await this.sendFile(chat, outgoing.id, outgoing.file, plain));
+    const control = concat(unbase64(outgoing.control), answering(replyTo), file ? bringing(file) : new Uint8Array());
+    const sealed = await this.sealer.seal(chat, { type, text, control }, plain, to);
+    const message = sealed ? { msg_type: type === 0 ? 0 : NOT_FOR_READING, text: '', control: sealed } : { msg_type: type, text, control };
+    const bytes = messageContent({ ...message, chat_id: chat.id, kind: chat.kind, peer: chat.peer });
+    const body = { ...message, control: message.control.length > 0 ? base64(message.control) : undefined };
+    const write = await this.session.api.prepare('POST', `${pathOf(chat)}/messages`, body, 'message', bytes);
+    return { write, id: messageId(this.session.self, write.ts, bytes), control: base64(control), encrypted: sealed !== undefined };
+  }
+
+  /** The parts of a file go before the message that brings it. */
+  private async sendFile(chat: Chat, id: string, file: OutgoingFile, plain: boolean): Promise<FileItem> {
+    // Refused at once if nobody could read the message.
+    await this.sealer.seal(chat, { type: 0, text: '', control: new Uint8Array() }, plain);
+    return (await import('./files')).sendParts(this.session, chat, id, file);
+  }
+
+  /** Moves the message from the outbox to the others of the chat. */
+  private async keep({ id: local, chat, type, text, to }: Outgoing, { write: { ts }, id, control, encrypted }: Signed, hlc: string): Promise<void> {
+    if (!to) this.sealer.accepted(chat, ts);
+    const message = { id, author: this.session.self, ts, hlc, type, text, control, encrypted, local };
+    await this.session.store.addMessages(chat, [message]);
+    await this.chats.received(chat, [message], false);
+    for (const answer of this.table.ids.peek()) {
+      if (this.table.at(answer).peek()?.replyTo === local) await this.table.change(answer, old => old && { ...old, replyTo: id });
+    }
+    await this.table.change(local, () => undefined);
+  }
+}
+
+/** Whether a request has to be signed anew. */
+const isOutdated = ({ code }: ApiError): boolean => code === 'stale_timestamp' || code === 'wrong_node';
+
+/** Whether the same request can succeed later. */
+export const isPassing = (e: ApiError): boolean => isOutdated(e) || ['rate_limited', 'overloaded', 'unavailable', 'internal'].includes(e.code);
+
+/** What the page can say about an error. */
+export function problemOf(e: unknown): Problem {
+  if (e instanceof Refusal) return e.problem;
+  if (e instanceof Unreachable) return { code: 'offline' };
+  if (!(e instanceof ApiError)) return { code: 'refused', detail: String(e) };
+  switch (e.code) {
+    case 'rate_limited':
+    case 'overloaded':
+      return { code: 'busy', until: Date.now() + e.retryAfterMs };
+    case 'unavailable':
+      return { code: 'node_full' };
+    case 'not_member':
+    case 'not_admin':
+      return { code: e.code };
+    case 'stale_prev':
+      return { code: 'group_changed' };
+    default:
+      return { code: 'refused', detail: e.detail, ...(e.requestId && { requestId: e.requestId }) };
+  }
+}

@@ -1,0 +1,113 @@
+/** The user's own identity: his name and his key for encrypted messages, kept up by all of his devices. */
+import type { Problem } from '../model';
+import { Refusal } from '../model';
+import { base64 } from './bytes';
+import { encodeIdentity, type Identity, keyOf, NO_IDENTITY, withName } from './identity';
+import { follow, forgetOld, lineOf, newLine, presentKey, RENEW_AFTER, renewed } from './keyring';
+import { identityOf, type People } from './people';
+import { identityContent } from './records';
+import type { Session } from './session';
+import type { Account, SecretLine } from './store/documents';
+
+const ME = 'me';
+
+export class OwnIdentity {
+  /** Whether a first key could not be published, because the node may not know yet that there is one. */
+  isPostponed = false;
+
+  constructor(
+    private readonly session: Session,
+    private readonly people: People,
+  ) {}
+
+  private get table() {
+    return this.session.store.tables.account;
+  }
+
+  private get account(): Account {
+    return this.table.at(ME).peek()!;
+  }
+
+  private change(edit: (old: Account) => Account): Promise<Account | undefined> {
+    return this.table.change(ME, old => old && edit(old));
+  }
+
+  /**
+   * Compares the identity that the node has with the secrets of this device, and publishes what is due. Never replaces a
+   * key that was made elsewhere: that is the user's decision.
+   *
+   * @returns what the user has to decide
+   */
+  async check(): Promise<Problem | undefined> {
+    this.isPostponed = false;
+    const known = await this.people.ask(this.session.self, 0);
+    const identity = identityOf(known);
+    const key = keyOf(identity);
+    if (!known || !key) return this.begin(identity);
+    const line = this.account.secrets.at(-1);
+    const followed = line && follow(line, identity!, known.ts);
+    if (!followed) return { code: 'keys_replaced', time: known.ts };
+    await this.change(old => ({ ...old, secrets: replaceLast(old.secrets, followed), identityTs: known.ts }));
+    if (Date.now() - known.ts > RENEW_AFTER) {
+      await this.publish(identity!, renewed(followed, Date.now()));
+    } else if (this.account.name !== undefined) {
+      await this.publish(identity!, followed);
+    }
+    const now = Date.now();
+    if (!this.session.api.isClockWrong) await this.change(old => ({ ...old, secrets: forgetOld(old.secrets, now) }));
+    return undefined;
+  }
+
+  /** Publishes the first key, unless another one may exist that the node hides. */
+  private async begin(identity: Identity | undefined): Promise<Problem | undefined> {
+    const { network } = await this.session.api.node(true);
+    this.isPostponed = network.catching_up;
+    if (this.isPostponed) return undefined;
+    const { identityTs, madeHere, secrets } = this.account;
+    if (identityTs > 0 || !madeHere) return { code: 'keys_unknown' };
+    await this.publish(identity ?? NO_IDENTITY, secrets.at(-1) ?? newLine(1));
+    return undefined;
+  }
+
+  /** Announces the newest key of a line, and the name that the user has chosen. */
+  private async publish(identity: Identity, line: SecretLine): Promise<void> {
+    const { name } = this.account;
+    const next = { ...identity, epoch: line.latest, key: presentKey(line).public };
+    const blob = encodeIdentity(name === undefined ? next : withName(next, name));
+    // Kept first: what is encrypted to a key that is announced must be readable.
+    await this.change(old => ({ ...old, secrets: replaceLast(old.secrets, line) }));
+    const write = await this.session.api.prepare('PUT', '/identity', { blob: base64(blob) }, 'identity', identityContent(blob));
+    await this.session.api.write(write);
+    await this.change(old => ({ ...old, identityTs: write.ts, ...(old.name === name && { name: undefined }) }));
+    await this.people.ask(this.session.self, 0);
+  }
+
+  async rename(name: string): Promise<void> {
+    withName(NO_IDENTITY, name);
+    await this.change(old => ({ ...old, name }));
+    await this.check();
+  }
+
+  /** Takes the secret that another device uses now. */
+  async use(secret: Uint8Array): Promise<void> {
+    const known = await this.people.ask(this.session.self, 0);
+    const identity = identityOf(known);
+    const line = identity && follow(lineOf({ epoch: 1, secret }), identity, known!.ts);
+    if (!line) throw new Refusal({ code: 'wrong_words' });
+    await this.change(old => ({ ...old, secrets: [...retired(old.secrets, known!.ts), line], identityTs: known!.ts }));
+  }
+
+  /** Replaces the announced key by new ones; where there is none, by those of this device. Old messages stay readable here. */
+  async beginAnew(): Promise<void> {
+    const identity = identityOf(await this.people.ask(this.session.self, 0)) ?? NO_IDENTITY;
+    const own = this.account.secrets.at(-1);
+    if (own && !keyOf(identity)) return this.publish(identity, own);
+    const line = newLine(identity.epoch + 1);
+    const now = Date.now();
+    await this.change(old => ({ ...old, secrets: [...retired(old.secrets, now), line] }));
+    await this.publish(identity, line);
+  }
+}
+
+const replaceLast = (lines: readonly SecretLine[], line: SecretLine): SecretLine[] => [...lines.slice(0, -1), line];
+const retired = (lines: readonly SecretLine[], replaced: number): SecretLine[] => lines.map(line => ({ replaced, ...line }));

@@ -1,0 +1,104 @@
+/** Other users as this device knows them: by what they signed, never by what a node says of them. */
+import { computed, type ReadonlySignal } from '@preact/signals';
+import type { Address, Person } from '../model';
+import { ApiError } from './api';
+import { unbase64 } from './bytes';
+import { Cache } from './cache';
+import { type Identity, keyOf, nameOf, parseIdentity } from './identity';
+import { skeleton } from './names';
+import type { Session } from './session';
+import type { Person as Known } from './store/documents';
+import { checkIdentity, type WireIdentity } from './wire';
+
+const DAY = 86_400_000;
+const WITHOUT_KEY_MS = 10_000;
+
+const identities = new Cache<string, Identity | undefined>(10_000);
+const skeletons = new Cache<string, string>(10_000);
+
+export const identityOf = (person: Pick<Known, 'blob'> | undefined): Identity | undefined =>
+  person && identities.of(person.blob, () => parseIdentity(unbase64(person.blob)));
+
+const skeletonOf = (name: string): string => skeletons.of(name, () => skeleton(name));
+
+const UNKNOWN: Omit<Known, 'address' | 'since'> = { blob: '', ts: 0, asked: 0, hadKey: false };
+
+export class People {
+  private readonly shown = new Cache<Address, ReadonlySignal<Person>>(10_000);
+
+  /** Who has each name, and others that look like it, for the longest time. */
+  private readonly owners = computed(() => {
+    const { ids } = this.session.store.tables.person;
+    const owners = new Map<string, Known>();
+    for (const id of ids.value) {
+      const person = this.session.store.tables.person.get(id)!;
+      const name = nameOf(identityOf(person));
+      if (!name) continue;
+      const key = skeletonOf(name);
+      const owner = owners.get(key);
+      if (!owner || isKnownBetter(person, owner)) owners.set(key, person);
+    }
+    return owners;
+  });
+
+  constructor(private readonly session: Session) {}
+
+  /** A person as the page shows it. */
+  at(address: Address): ReadonlySignal<Person> {
+    return this.shown.of(address, () => computed(() => this.show(address)));
+  }
+
+  private show(address: Address): Person {
+    const known = this.session.store.tables.person.at(address).value;
+    const name = nameOf(identityOf(known));
+    const owner = name ? this.owners.value.get(skeletonOf(name)) : undefined;
+    const lookalike = owner !== undefined && owner.address !== address;
+    return { address, name, lookalike, ...(known?.checked && { checked: known.checked }) };
+  }
+
+  isBlocked(address: Address): boolean {
+    return this.session.store.tables.person.at(address).peek()?.blocked === true;
+  }
+
+  /** Takes an identity that a node gave, if the user signed it and none that is newer is known. */
+  async learn(identity: WireIdentity): Promise<void> {
+    checkIdentity(identity, Date.now());
+    const parsed = parseIdentity(unbase64(identity.blob));
+    await this.change(identity.address, old => {
+      const asked = Date.now();
+      if (identity.ts < old.ts || identity.blob === old.blob) return { ...old, asked };
+      const former = nameOf(identityOf(old));
+      const renamed = former !== '' && former !== nameOf(parsed);
+      return {
+        ...old,
+        blob: identity.blob,
+        ts: identity.ts,
+        asked,
+        hadKey: old.hadKey || keyOf(parsed) !== undefined,
+        ...(renamed && { formerName: { name: former, until: identity.ts } }),
+      };
+    });
+  }
+
+  change(address: Address, edit: (old: Known) => Known): Promise<Known | undefined> {
+    return this.session.store.tables.person.change(address, old => edit(old ?? { ...UNKNOWN, address, since: Date.now() }));
+  }
+
+  /** What is known of somebody, at most `maxAge` old if the node answers. Who has no key may get one any moment. */
+  async ask(address: Address, maxAge = DAY): Promise<Known | undefined> {
+    const known = this.session.store.tables.person.at(address).peek();
+    const patience = keyOf(identityOf(known)) ? maxAge : Math.min(maxAge, WITHOUT_KEY_MS);
+    if (known && Date.now() - known.asked < patience) return known;
+    try {
+      await this.learn(await this.session.api.get<WireIdentity>(`/identity/${address}`));
+    } catch (e) {
+      if (!(e instanceof ApiError && e.code === 'not_found')) throw e;
+      await this.change(address, old => ({ ...old, asked: Date.now() }));
+    }
+    return this.session.store.tables.person.at(address).peek();
+  }
+}
+
+/** Whom the user has compared a number with comes before all others, then who was met first. */
+const isKnownBetter = (one: Known, other: Known): boolean =>
+  Boolean(one.checked) === Boolean(other.checked) ? one.since < other.since : Boolean(one.checked);

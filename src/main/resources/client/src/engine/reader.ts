@@ -1,0 +1,47 @@
+/** Turns records into what the user reads: only what their authors wrote, and were allowed to. */
+import type { ChatId } from '../model';
+import { PART } from './content';
+import { isSealed } from './e2ee/sealed';
+import { roleOf } from './group';
+import type { Groups } from './groups';
+import type { Opener } from './opener';
+import { keepValid } from './pace';
+import type { Session } from './session';
+import type { Message } from './store/documents';
+import { checkMessage, controlOf, type WireMessage } from './wire';
+
+export class Reader {
+  constructor(
+    private readonly session: Session,
+    private readonly groups: Groups,
+    private readonly opener: Opener,
+  ) {}
+
+  /** The genuine ones of these messages, and earlier ones that can be opened thanks to them. */
+  async read(chat: ChatId, wires: readonly WireMessage[]): Promise<Message[]> {
+    const genuine = await keepValid(wires.filter(wire => wire.chat_id === chat && wire.msg_type !== PART), wire => checkMessage(wire, this.session.self));
+    const messages: Message[] = [];
+    // The oldest first: it may have the keys of the others.
+    for (const wire of (await this.byMembers(chat, genuine)).sort((a, b) => a.ts - b.ts)) {
+      messages.push(...(await this.readOne(chat, wire)));
+    }
+    return messages;
+  }
+
+  private async readOne(chat: ChatId, wire: WireMessage): Promise<Message[]> {
+    const message = { id: wire.msg_id, author: wire.author, ts: wire.ts, hlc: wire.hlc, type: wire.msg_type, text: wire.text, control: wire.control ?? '' };
+    return isSealed(wire.text, controlOf(wire))
+      ? this.opener.open({ chat, author: wire.author, dialog: wire.kind === 'dm' }, { ...message, encrypted: true, closed: 'waiting' })
+      : [{ ...message, encrypted: false }];
+  }
+
+  /** Leaves out what strangers wrote, which a node could show. */
+  private async byMembers(chat: ChatId, wires: WireMessage[]): Promise<WireMessage[]> {
+    if (wires.length === 0 || wires[0]!.kind === 'dm') return wires;
+    let state = await this.groups.state(chat);
+    const isByMember = ({ author, hlc }: WireMessage): boolean =>
+      state === undefined || roleOf(state, author) !== undefined || roleOf(state, author, BigInt(hlc)) !== undefined;
+    if (!wires.every(isByMember)) state = this.groups.resolve((await this.groups.fetch(chat)).ops);
+    return wires.filter(isByMember);
+  }
+}

@@ -1,0 +1,104 @@
+/** Ids and contents of records, and the strings that are signed: the protocol's pure functions. */
+import { blake3 } from '@noble/hashes/blake3.js';
+import type { Address, ChatId } from '../model';
+import { concat, hex, sized, uint, unhex, utf8 } from './bytes';
+
+export const KINDS = ['dm', 'group', 'channel'] as const;
+export type Kind = (typeof KINDS)[number];
+export type GroupKind = Exclude<Kind, 'dm'>;
+
+export type RecordKind = 'message' | 'member' | 'identity' | 'read';
+
+/** What a signature is about: a record, or a request that stores nothing. */
+export type Signable =
+  | { readonly record: RecordKind; readonly content: Uint8Array }
+  | { readonly method: string; readonly path: string; readonly body: Uint8Array };
+
+const hash = (domain: string, ...parts: Uint8Array[]): Uint8Array => blake3(concat(utf8(domain), uint(0, 1), ...parts));
+
+export function dialogId(one: Address, other: Address): ChatId {
+  return hex(hash('p2p-mes/dm/1', ...[one, other].sort().map(unhex)));
+}
+
+export function groupId(creator: Address, kind: GroupKind, nonce: string): ChatId {
+  return hex(hash('p2p-mes/group/1', unhex(creator), uint(KINDS.indexOf(kind), 1), unhex(nonce)));
+}
+
+const recordId = (type: 'msg' | 'op') => (author: Address, ts: number, content: Uint8Array): string =>
+  hex(hash(`p2p-mes/${type}/1`, unhex(author), uint(ts, 8), blake3(content)));
+
+export const messageId = recordId('msg');
+export const opId = recordId('op');
+
+export interface MessageFields {
+  readonly chat_id: ChatId;
+  readonly kind: Kind;
+  /** The other user of a dialog. */
+  readonly peer?: Address | undefined;
+  readonly msg_type: number;
+  readonly text: string;
+  readonly control: Uint8Array;
+}
+
+/** Where the API has a chat. */
+export const pathOf = ({ id, kind, peer }: { readonly id: ChatId; readonly kind: Kind; readonly peer?: Address | undefined }): string =>
+  kind === 'dm' ? `/dialogs/${peer}` : `/groups/${id}`;
+
+const NOBODY = new Uint8Array(20);
+
+export function messageContent(message: MessageFields): Uint8Array {
+  return concat(
+    unhex(message.chat_id),
+    uint(KINDS.indexOf(message.kind), 1),
+    message.peer ? unhex(message.peer) : NOBODY,
+    uint(message.msg_type, 1),
+    sized(utf8(message.text)),
+    sized(message.control),
+  );
+}
+
+export const OPS = ['create', 'add', 'remove', 'set_title'] as const;
+export const ROLES = ['member', 'admin'] as const;
+
+/** A change of a group, with the fields that its author signs. */
+export interface OpFields {
+  readonly op: (typeof OPS)[number];
+  readonly target: Address;
+  readonly role: (typeof ROLES)[number];
+  readonly kind: GroupKind;
+  readonly nonce?: string | undefined;
+  readonly title?: string | undefined;
+  readonly prev?: readonly string[] | undefined;
+}
+
+const NO_NONCE = '00'.repeat(16);
+
+export function opContent(chat: ChatId, op: OpFields): Uint8Array {
+  const prev = op.prev ?? [];
+  return concat(
+    unhex(chat),
+    unhex(op.target),
+    uint(OPS.indexOf(op.op), 1),
+    uint(ROLES.indexOf(op.role), 1),
+    uint(KINDS.indexOf(op.kind), 1),
+    unhex(op.nonce ?? NO_NONCE),
+    sized(utf8(op.title ?? '')),
+    uint(prev.length, 1),
+    ...prev.map(unhex),
+  );
+}
+
+export const readContent = (chat: ChatId, position: string): Uint8Array => concat(unhex(chat), uint(position, 8));
+export const identityContent = sized;
+
+/** The seven lines that a user signs. */
+export function signingString(signed: Signable, user: Address, ts: number, node: string): string {
+  const [second, third, hashed] =
+    'record' in signed ? ['RECORD', signed.record, signed.content] : [signed.method, signed.path, signed.body];
+  return ['p2p-mes-1', second, third, user, ts, node, hex(blake3(hashed))].join('\n');
+}
+
+/** Unix milliseconds of a hybrid logical timestamp. */
+export const timeOf = (hlc: string): number => Number(BigInt(hlc) >> 16n);
+export const hlcAt = (time: number): string => String(BigInt(Math.max(0, Math.floor(time))) << 16n);
+export const compareHlc = (a: string, b: string): number => a.length - b.length || (a < b ? -1 : a > b ? 1 : 0);

@@ -1,0 +1,130 @@
+/** Encrypts what the user writes, for those who shall read it. */
+import type { Address, ChatId } from '../model';
+import { Refusal } from '../model';
+import { hex, random, utf8 } from './bytes';
+import { type Content, type Context, earlierSource, MAX_CONTENT, MAX_READERS, type MessageKey, pairKey, pairSource, seal, slotSource } from './e2ee/sealed';
+import { membersOf } from './group';
+import type { Groups } from './groups';
+import { keyOf } from './identity';
+import { presentKey } from './keyring';
+import { identityOf, type People } from './people';
+import type { Session } from './session';
+import type { Chat } from './store/documents';
+
+const DAY = 86_400_000;
+const MINUTE = 60_000;
+const MAX_USES = 200;
+
+/** A key that the members of a group have from an earlier message. */
+interface SharedKey {
+  readonly key: MessageKey;
+  /** The signed time of the message with the key; unknown until the node has taken it. */
+  readonly ts?: number;
+  /** The heads of the group, its members and their keys. */
+  readonly readers: string;
+  readonly uses: number;
+}
+
+export class Sealer {
+  private readonly shared = new Map<ChatId, SharedKey>();
+
+  constructor(
+    private readonly session: Session,
+    private readonly people: People,
+    private readonly groups: Groups,
+  ) {}
+
+  /**
+   * The control of an encrypted record, undefined if it goes out as it is.
+   *
+   * @param plain whether the user agreed to that for this message
+   * @param reader the only one who shall read it, besides the user
+   */
+  async seal(chat: Chat, content: Content, plain: boolean, reader?: Address): Promise<Uint8Array | undefined> {
+    const length = utf8(content.text).length + content.control.length + 9;
+    if (length > MAX_CONTENT) throw new Refusal({ code: 'too_long', bytes: length, limit: MAX_CONTENT });
+    const context = { chat: chat.id, author: this.session.self, dialog: chat.kind === 'dm' };
+    if (reader) return this.sealForOne(chat, context, content, reader);
+    return chat.kind === 'dm' ? this.sealForPeer(chat, context, content, plain) : this.sealForMembers(chat, context, content, plain);
+  }
+
+  private get own() {
+    return presentKey(this.session.store.tables.account.at('me').peek()!.secrets.at(-1)!);
+  }
+
+  private async sealForPeer(chat: Chat, context: Context, content: Content, plain: boolean): Promise<Uint8Array | undefined> {
+    const peer = await this.people.ask(chat.peer!);
+    const to = keyOf(identityOf(peer));
+    if (!to) {
+      const withdrawn = peer?.hadKey ?? false;
+      if (plain || (chat.plain && !withdrawn)) return undefined;
+      throw new Refusal({ code: 'no_key', withdrawn, people: [this.people.at(chat.peer!).peek()] });
+    }
+    const own = this.own;
+    return seal(pairKey(own, own.public, to, context), pairSource(own.public, to), context, content);
+  }
+
+  /** Never in the clear, and for nobody who is not in this chat now. */
+  private async sealForOne(chat: Chat, context: Context, content: Content, reader: Address): Promise<Uint8Array> {
+    const isHere = context.dialog ? chat.peer === reader : await this.isMember(chat.id, reader);
+    // Who lost his keys has new ones since a moment ago.
+    await this.people.ask(reader, 0);
+    const keys = await this.keysOf([reader]);
+    const to = keys.get(reader);
+    if (!isHere || !to) throw new Refusal({ code: 'no_reader' });
+    const own = this.own;
+    if (context.dialog) return seal(pairKey(own, own.public, to, context), pairSource(own.public, to), context, content);
+    const key = random(32);
+    return seal(key, slotSource(key, own, keys, context), context, content);
+  }
+
+  private async isMember(chat: ChatId, user: Address): Promise<boolean> {
+    const state = this.groups.resolve((await this.groups.refresh(chat)).ops);
+    return state !== undefined && membersOf(state).has(user);
+  }
+
+  private async sealForMembers(chat: Chat, context: Context, content: Content, plain: boolean): Promise<Uint8Array | undefined> {
+    const state = await this.groups.state(chat.id);
+    if (!state) throw new Refusal({ code: 'node_withholds', chat: chat.id });
+    // The create is signed: a node cannot pass off a group as a channel.
+    if (state.create.kind === 'channel') return undefined;
+    const members = membersOf(state);
+    if (members.size > MAX_READERS) {
+      if (plain || chat.plain) return undefined;
+      throw new Refusal({ code: 'too_many' });
+    }
+    const keys = await this.keysOf([...members.keys()]);
+    const { heads } = state;
+    const readers = JSON.stringify([heads, [...keys].map(([address, key]) => address + hex(key))]);
+    const now = Date.now();
+    const known = this.shared.get(context.chat);
+    if (known?.ts !== undefined && known.readers === readers && known.uses < MAX_USES && expireTogether(known.ts, now)) {
+      this.shared.set(context.chat, { ...known, uses: known.uses + 1 });
+      return seal(known.key, earlierSource(known.ts), context, content);
+    }
+    const key = random(32);
+    this.shared.set(context.chat, { key, readers, uses: 0 });
+    return seal(key, slotSource(key, this.own, keys, context), context, content);
+  }
+
+  /** The keys of those who have one, the user among them. */
+  async keysOf(members: readonly Address[]): Promise<Map<Address, Uint8Array>> {
+    const keys = new Map([[this.session.self, this.own.public]]);
+    const others = members.filter(member => member !== this.session.self).sort();
+    await Promise.all(others.map(member => this.people.ask(member)));
+    for (const member of others) {
+      const key = keyOf(identityOf(this.session.store.tables.person.at(member).peek()));
+      if (key) keys.set(member, key);
+    }
+    return keys;
+  }
+
+  /** The node has taken a message with the group's key: later ones can refer to it. */
+  accepted(chat: ChatId, ts: number): void {
+    const known = this.shared.get(chat);
+    if (known && known.ts === undefined) this.shared.set(chat, { ...known, ts });
+  }
+}
+
+/** Whether two messages are deleted on the same day, so that none outlives its key. */
+const expireTogether = (earlier: number, now: number): boolean => Math.floor((earlier - MINUTE) / DAY) === Math.floor((now + MINUTE) / DAY);

@@ -1,0 +1,27 @@
+/** The key of an encrypted vault, as a passphrase locks it. */
+import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
+import { scryptAsync } from '@noble/hashes/scrypt.js';
+import { random, utf8 } from '../bytes';
+import { type Lock, lockedVault, NONCE_BYTES } from './vault';
+
+const COST = { N: 2 ** 17, r: 8, p: 1, dkLen: 32 };
+
+const passphraseKey = (passphrase: string, salt: Uint8Array): Promise<Uint8Array> =>
+  scryptAsync(utf8(passphrase.normalize('NFKC')), salt, COST);
+
+export async function lockWith(passphrase: string, key: Uint8Array): Promise<Lock> {
+  const salt = random(32);
+  // The key of the cipher is used once.
+  const box = chacha20poly1305(await passphraseKey(passphrase, salt), new Uint8Array(NONCE_BYTES)).encrypt(key);
+  return { generation: lockedVault(key).generation, salt, box };
+}
+
+/** The vault's key; undefined if the passphrase is wrong. */
+export async function unlockWith(passphrase: string, { salt, box }: Lock): Promise<Uint8Array | undefined> {
+  const key = await passphraseKey(passphrase, salt);
+  try {
+    return chacha20poly1305(key, new Uint8Array(NONCE_BYTES)).decrypt(box);
+  } catch {
+    return undefined;
+  }
+}

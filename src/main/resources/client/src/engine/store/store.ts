@@ -1,0 +1,151 @@
+/** What this device keeps, in memory as signals, on the disk, and the same in all tabs. */
+import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
+import type { ChatId } from '../../model';
+import type { Status } from '../status';
+import type { Tabs } from '../tabs';
+import { Database, type Found } from './database';
+import type { Documents, DocumentType, Message } from './documents';
+
+/** Groups have all their ops: they are read when needed. */
+const LOADED: readonly DocumentType[] = ['account', 'settings', 'node', 'chat', 'person', 'outgoing'];
+
+/** What a tab tells the others when it has written something. */
+export type Written = {
+  readonly document: { readonly type: DocumentType; readonly id: string; readonly found: Found<DocumentType> | undefined };
+  readonly messages: { readonly chat: ChatId; readonly messages: readonly Message[] };
+  readonly arrived: { readonly chat: ChatId; readonly messages: readonly Message[] };
+  /** A tab in front of the user shows what has arrived. */
+  readonly seen: true;
+  readonly status: Status;
+  /** Asks for the status, and for the key of the encrypted database, and gives it. */
+  readonly ask: true;
+  readonly key: Uint8Array;
+  readonly vault: Uint8Array | null;
+  /** Asks the tab that talks with the node to compare keys. */
+  readonly check: true;
+  readonly removed: true;
+};
+
+/** All documents of a type, as signals. */
+export class Table<T extends DocumentType> {
+  private readonly entries = new Map<string, Signal<Documents[T] | undefined>>();
+  private readonly numbers = new Map<string, number>();
+  private readonly changes = signal(0);
+  /** The ids of what is in memory, in the order in which it was created. */
+  readonly ids: ReadonlySignal<readonly string[]> = computed(() => {
+    this.changes.value;
+    const present = [...this.entries.keys()].filter(id => this.entries.get(id)!.peek() !== undefined);
+    return present.sort((a, b) => this.numbers.get(a)! - this.numbers.get(b)!);
+  });
+
+  constructor(
+    private readonly type: T,
+    private readonly db: Database,
+    private readonly tabs: Tabs<Written>,
+  ) {}
+
+  async load(): Promise<void> {
+    for (const found of await this.db.all(this.type)) this.put(found.id, found);
+  }
+
+  /** Reads a document that was not loaded with the others. */
+  async read(id: string): Promise<Documents[T] | undefined> {
+    if (!this.numbers.has(id)) {
+      const found = await this.db.get(this.type, id);
+      if (found) this.put(id, found);
+    }
+    return this.at(id).peek();
+  }
+
+  /** A signal of the document, also if there is none yet. */
+  at(id: string): ReadonlySignal<Documents[T] | undefined> {
+    let entry = this.entries.get(id);
+    if (!entry) {
+      entry = signal<Documents[T] | undefined>(undefined);
+      this.entries.set(id, entry);
+    }
+    return entry;
+  }
+
+  get(id: string): Documents[T] | undefined {
+    return this.at(id).value;
+  }
+
+  numberOf(id: string): number | undefined {
+    return this.numbers.get(id);
+  }
+
+  /** Changes a document by what is stored now, as {@link Database#change} does. */
+  async change(id: string, edit: (old: Documents[T] | undefined) => Documents[T] | undefined): Promise<Documents[T] | undefined> {
+    const found = await this.db.change(this.type, id, edit);
+    this.put(id, found);
+    this.tabs.tell({ document: { type: this.type, id, found } });
+    return found?.value;
+  }
+
+  /** Takes what is on the disk. */
+  put(id: string, found: Found<T> | undefined): void {
+    const entry = this.at(id) as Signal<Documents[T] | undefined>;
+    batch(() => {
+      if (found) this.numbers.set(id, found.number);
+      if ((entry.peek() === undefined) !== (found === undefined)) this.changes.value++;
+      entry.value = found?.value;
+    });
+  }
+}
+
+type Tables = { readonly [T in DocumentType]: Table<T> };
+
+export class Store {
+  readonly tables: Tables;
+  private readonly listeners = new Set<(chat: ChatId, messages: readonly Message[]) => void>();
+
+  constructor(
+    readonly db: Database,
+    readonly tabs: Tabs<Written>,
+  ) {
+    const table = <T extends DocumentType>(type: T): Table<T> => new Table(type, db, tabs);
+    this.tables = {
+      account: table('account'),
+      settings: table('settings'),
+      node: table('node'),
+      chat: table('chat'),
+      person: table('person'),
+      group: table('group'),
+      outgoing: table('outgoing'),
+    };
+    tabs.hear(({ document, messages }) => {
+      if (document) this.tables[document.type].put(document.id, document.found as never);
+      if (messages) this.listeners.forEach(listener => listener(messages.chat, messages.messages));
+    });
+  }
+
+  /** Reads into memory what the page begins with. */
+  async load(): Promise<void> {
+    await Promise.all(LOADED.map(type => this.tables[type].load()));
+  }
+
+  /** Stores messages of a chat that has a document. Returns those that were new. */
+  async addMessages(chat: ChatId, messages: readonly Message[]): Promise<Message[]> {
+    const number = this.tables.chat.numberOf(chat);
+    if (number === undefined || messages.length === 0) return [];
+    const added = await this.db.addMessages(number, messages);
+    if (added.length > 0) {
+      this.listeners.forEach(listener => listener(chat, added));
+      this.tabs.tell({ messages: { chat, messages: added } });
+    }
+    return added;
+  }
+
+  /** The messages of a chat that this device could not open yet. */
+  async closedMessages(chat: ChatId): Promise<Message[]> {
+    const number = this.tables.chat.numberOf(chat);
+    return number === undefined ? [] : this.db.closedMessages(number);
+  }
+
+  /** Calls `listener` for messages that were stored, by any tab. */
+  onMessages(listener: (chat: ChatId, messages: readonly Message[]) => void): () => void {
+    this.listeners.add(listener);
+    return () => this.listeners.delete(listener);
+  }
+}

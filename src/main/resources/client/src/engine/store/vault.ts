@@ -1,0 +1,50 @@
+/** Encrypts what is stored on this device, once there is a passphrase. */
+import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
+import { blake3 } from '@noble/hashes/blake3.js';
+import { concat, fromUtf8, hex, random, utf8 } from '../bytes';
+
+/** How documents are stored: as they are, or encrypted with a key that lies on no disk. */
+export interface Vault {
+  /** Another one for each passphrase. Who finds another generation in the database has the wrong vault. */
+  readonly generation: string;
+  seal(value: unknown): unknown;
+  open(stored: unknown): unknown;
+  sealBytes(bytes: Uint8Array): Uint8Array;
+  openBytes(stored: Uint8Array): Uint8Array;
+  /** What a document is found by. */
+  tag(id: string): string;
+}
+
+export const OPEN_GENERATION = '';
+
+const same = <T>(value: T): T => value;
+
+export const openVault: Vault = { generation: OPEN_GENERATION, seal: same, open: same, sealBytes: same, openBytes: same, tag: same };
+
+export const NONCE_BYTES = 12;
+
+/** The key of an encrypted vault, encrypted with a passphrase. */
+export interface Lock {
+  readonly generation: string;
+  readonly salt: Uint8Array;
+  readonly box: Uint8Array;
+}
+
+export const newVaultKey = (): Uint8Array => random(32);
+
+export function lockedVault(key: Uint8Array): Vault {
+  const sealBytes = (bytes: Uint8Array): Uint8Array => {
+    const nonce = random(NONCE_BYTES);
+    return concat(nonce, chacha20poly1305(key, nonce).encrypt(bytes));
+  };
+  const openBytes = (stored: Uint8Array): Uint8Array =>
+    chacha20poly1305(key, stored.subarray(0, NONCE_BYTES)).decrypt(stored.subarray(NONCE_BYTES));
+  return {
+    generation: hex(blake3(concat(utf8('generation'), key))).slice(0, 32),
+    seal: value => sealBytes(utf8(JSON.stringify(value))),
+    open: stored => JSON.parse(fromUtf8(openBytes(stored as Uint8Array))),
+    sealBytes,
+    openBytes,
+    tag: id => hex(blake3(utf8(id), { key })).slice(0, 32),
+  };
+}

@@ -1,0 +1,239 @@
+/** Keeps this device up to date with one node. Only one tab does it. */
+import type { Address, ChatId, Problem } from '../model';
+import { ApiError, Unreachable } from './api';
+import { hex, random } from './bytes';
+import { type Chats, isShown } from './chats';
+import { Connection } from './connection';
+import { readEvents, type ServerEvent } from './events';
+import { GIVES_KEYS } from './e2ee/earlier';
+import type { Groups } from './groups';
+import type { History } from './history';
+import { isPassing, type Outbox, problemOf } from './outbox';
+import type { OwnIdentity } from './own-identity';
+import type { People } from './people';
+import type { Session } from './session';
+import { CONNECTING, equalSince, type Status } from './status';
+import type { Message } from './store/documents';
+import type { WireConversation, WireIdentity, WireMember, WireMessage, WireRead } from './wire';
+
+const DAY = 86_400_000;
+/** So many conversations are read beforehand, to be there without a connection. */
+const PREFETCHED = 30;
+const CHECK_AGAIN_MS = 5_000;
+
+export interface Parts {
+  readonly session: Session;
+  readonly people: People;
+  readonly groups: Groups;
+  readonly chats: Chats;
+  readonly history: History;
+  readonly outbox: Outbox;
+  readonly identity: OwnIdentity;
+}
+
+interface ConversationsPage {
+  readonly conversations: readonly WireConversation[];
+  readonly next: string | null;
+}
+
+export class Sync {
+  private status = CONNECTING;
+  private readonly problems = new Map<Problem['code'], Problem>();
+  private readonly connection = new Connection(
+    (signal, heard) => this.listen(signal, heard),
+    e => this.lost(e),
+  );
+  private listed = false;
+  private sending = false;
+  private sendAgain = false;
+  private checkingKeys: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(
+    private readonly parts: Parts,
+    private readonly tell: (status: Status) => void,
+    private readonly arrived: (chat: ChatId, messages: readonly Message[]) => void,
+  ) {}
+
+  private get node() {
+    return this.parts.session.store.tables.node;
+  }
+
+  /** Stays connected until `end`. */
+  run(end: AbortSignal): Promise<void> {
+    return this.connection.run(end);
+  }
+
+  /** Connects at once if there is no connection. */
+  retry(): void {
+    this.connection.retry();
+  }
+
+  private lost(e: unknown): void {
+    if (!(e instanceof Unreachable)) this.report(problemOf(e));
+    this.change({ state: 'offline' });
+  }
+
+  private change(status: Partial<Status>): void {
+    this.status = { ...this.status, ...status, problems: [...this.problems.values()] };
+    this.tell(this.status);
+  }
+
+  /** Shows a problem, and no longer those with which it began. */
+  private report(problem: Problem | undefined, ...solved: Problem['code'][]): void {
+    solved.forEach(code => this.problems.delete(code));
+    if (problem) this.problems.set(problem.code, problem);
+  }
+
+  private async listen(signal: AbortSignal, heard: () => void): Promise<void> {
+    const { peer_id: peer } = await this.checkNode();
+    const known = this.node.at('current').peek();
+    const cursor = known?.peer === peer ? known.cursor : undefined;
+    if (!cursor) await this.beginEra(peer);
+    const path = cursor ? `/events?after=${cursor}` : '/events';
+    const response = await this.parts.session.api.request('GET', path, '', { signal, headers: { Accept: 'text/event-stream' } });
+    for await (const event of readEvents(response.body!, heard)) {
+      if (event.type === 'end') return;
+      await this.take(event, peer);
+      if (event.id) await this.node.change('current', old => old && { ...old, cursor: event.id });
+    }
+  }
+
+  /** What this device had compared with the node has to be compared again. */
+  private async beginEra(peer: string): Promise<void> {
+    this.listed = false;
+    await this.node.change('current', () => ({ peer, era: hex(random(8)) }));
+  }
+
+  private async take({ type, data }: ServerEvent, peer: string): Promise<void> {
+    const { session } = this.parts;
+    if (!data) return;
+    try {
+      switch (type) {
+        case 'ready':
+          return session.background(this.ready());
+        case 'resync':
+          return await this.beginEra(peer);
+        case 'message':
+          return await this.takeMessage(JSON.parse(data) as WireMessage);
+        case 'member':
+          return await this.takeMember(JSON.parse(data) as WireMember);
+        case 'read':
+          return await this.parts.chats.read(JSON.parse(data) as WireRead);
+        case 'identity':
+          return await this.takeIdentity(JSON.parse(data) as WireIdentity);
+      }
+    } catch (e) {
+      // What a hostile node makes up must not end the stream. What failed for a moment comes again with the next one.
+      if (e instanceof Unreachable || (e instanceof ApiError && isPassing(e))) throw e;
+    }
+  }
+
+  private async takeMessage(wire: WireMessage): Promise<void> {
+    const { session, people, chats, history } = this.parts;
+    const { chat_id: id, kind, author, peer } = wire;
+    if (author !== session.self) await people.ask(author).catch(() => undefined);
+    const chat = kind === 'dm' ? await chats.dialog(author === session.self ? peer! : author) : await chats.group(id);
+    if (chat?.id !== id) return;
+    const added = await history.take(id, [wire]);
+    // What was closed until now is no news.
+    const opensOthers = added.some(({ type }) => type === GIVES_KEYS);
+    await chats.received(id, added, !opensOthers);
+    const news = added.filter(message => message.author !== session.self && isShown(message) && (!opensOthers || message.id === wire.msg_id));
+    if (news.length > 0) this.arrived(id, news);
+  }
+
+  private async takeMember({ chat_id: id, standing, ...op }: WireMember): Promise<void> {
+    const { groups, chats, session } = this.parts;
+    const { ops } = await groups.add(id, [op]);
+    if (!groups.resolve(ops)?.counting.has(op.op_id) && standing !== null) await groups.fetch(id);
+    await chats.group(id);
+    if (standing === null && op.target === session.self) await session.store.tables.chat.change(id, old => old && { ...old, role: undefined });
+  }
+
+  private async takeIdentity(identity: WireIdentity): Promise<void> {
+    await this.parts.people.learn(identity);
+    if (identity.address === this.parts.session.self) await this.checkKeys();
+  }
+
+  /** Everything that was missed is here. */
+  private async ready(): Promise<void> {
+    // Whoever gets a message wants to answer it encrypted.
+    await this.attempt(() => this.checkKeys());
+    this.change({ state: 'live' });
+    if (!this.listed) {
+      const { session } = this.parts;
+      if (session.store.tables.account.at('me').peek()?.push) session.background(import('./push').then(push => push.renew(session)));
+      this.listed = await this.attempt(() => this.readLists());
+    }
+    await this.attempt(() => this.parts.chats.tellReads());
+    this.change({});
+  }
+
+  /** Does what can wait for the next connection. */
+  private async attempt(work: () => Promise<void>): Promise<boolean> {
+    try {
+      await work();
+      return true;
+    } catch (e) {
+      if (!(e instanceof Unreachable)) this.report(problemOf(e));
+      return false;
+    }
+  }
+
+  /** Asks for all conversations, and for the newest messages of the latest ones. */
+  private async readLists(): Promise<void> {
+    const { session, chats, people, history } = this.parts;
+    const recent: ChatId[] = [];
+    const peers: Address[] = [];
+    for (let next: string | null = ''; next !== null; ) {
+      const page: ConversationsPage = await session.api.get(`/conversations?limit=100${next && `&after=${next}`}`);
+      for (const conversation of page.conversations) {
+        await chats.list(conversation);
+        if (conversation.last && recent.length < PREFETCHED) recent.push(conversation.chat_id);
+        if (conversation.peer) peers.push(conversation.peer);
+      }
+      next = page.next;
+    }
+    // The names first: the list shows them.
+    for (const peer of peers.slice(0, PREFETCHED)) await people.ask(peer, DAY);
+    for (const id of recent) await history.fetchEarlier(id);
+    for (const peer of peers) await people.ask(peer, DAY);
+  }
+
+  async checkKeys(): Promise<void> {
+    clearTimeout(this.checkingKeys);
+    const problem = await this.parts.identity.check();
+    this.report(problem, 'keys_replaced', 'keys_unknown');
+    this.change({});
+    if (this.parts.identity.isPostponed) {
+      this.checkingKeys = setTimeout(() => this.parts.session.background(this.attempt(() => this.checkKeys())), CHECK_AGAIN_MS);
+    }
+  }
+
+  private async checkNode() {
+    const info = await this.parts.session.api.node(true);
+    this.change({ catchingUp: info.network.catching_up, equal: equalSince(info, Date.now()) });
+    return info;
+  }
+
+  /** Sends what waits, until nothing does or the node is gone. */
+  async send(): Promise<void> {
+    this.sendAgain = true;
+    if (this.sending) return;
+    this.sending = true;
+    while (this.sendAgain) {
+      this.sendAgain = false;
+      const outcome = await this.parts.outbox.send();
+      this.report(undefined, 'busy', 'node_full', 'clock');
+      if (outcome === 'unreachable') this.connection.renew();
+      if (typeof outcome === 'object') {
+        this.report(outcome.problem);
+        this.change({});
+        await new Promise(resolve => setTimeout(resolve, outcome.retryMs));
+        this.sendAgain = true;
+      }
+    }
+    this.sending = false;
+    this.change({});
+  }
+}

@@ -1,0 +1,184 @@
+/** Everything that works for one user, from his keys to the views of the page. */
+import { computed, effect, type ReadonlySignal, type Signal, signal } from '@preact/signals';
+import type { Arrival, ChatId, Me } from '../model';
+import { Api } from './api';
+import { unhex } from './bytes';
+import { Search } from './actions/search';
+import { Arrivals } from './arrivals';
+import { Chats } from './chats';
+import { MAX_READERS } from './e2ee/sealed';
+import type { EarlierKeys } from './earlier-keys';
+import { membersOf } from './group';
+import { Groups } from './groups';
+import { History } from './history';
+import { nameOf } from './identity';
+import { Opener } from './opener';
+import { Outbox } from './outbox';
+import { OwnIdentity } from './own-identity';
+import { identityOf, People } from './people';
+import { invitationOf } from './place';
+import { Reader } from './reader';
+import { Sealer } from './sealer';
+import type { Session } from './session';
+import { keySigner } from './signing';
+import { CONNECTING, type Status } from './status';
+import type { Account, Chat } from './store/documents';
+import type { Store } from './store/store';
+import { Sync } from './sync';
+import { ChatView } from './views/chat';
+import { Conversations } from './views/conversations';
+import { GroupView } from './views/group';
+
+const DAY = 86_400_000;
+
+export class User {
+  readonly people: People;
+  readonly groups: Groups;
+  readonly chats: Chats;
+  readonly history: History;
+  /** Few ever need it, so it is loaded later. */
+  readonly earlierKeys: () => Promise<EarlierKeys>;
+  readonly identity: OwnIdentity;
+  readonly conversations: Conversations;
+  readonly opened: Signal<ChatView | undefined> = signal(undefined);
+  readonly status: Signal<Status> = signal(CONNECTING);
+  /** Whether this browser keeps what it is given. */
+  readonly stores: Signal<boolean> = signal(true);
+
+  /** Whether the browser promises to keep what is stored. */
+  private readonly persists: Signal<boolean> = signal(true);
+  private readonly end = new AbortController();
+  private readonly sync: Sync;
+  private leads = false;
+
+  private constructor(
+    readonly session: Session,
+    private readonly page: URL,
+    arrived: (arrival: Arrival) => void,
+  ) {
+    this.people = new People(session);
+    this.groups = new Groups(session);
+    const opener = new Opener(session);
+    this.chats = new Chats(session, this.groups, opener);
+    this.history = new History(session, new Reader(session, this.groups, opener), opener);
+    this.earlierKeys = async () => new (await import('./earlier-keys')).EarlierKeys(session, opener, this.history);
+    this.identity = new OwnIdentity(session, this.people);
+    this.conversations = new Conversations(session, this.people, this.groups);
+    const outbox = new Outbox(session, new Sealer(session, this.people, this.groups), this.chats);
+    const arrivals = new Arrivals(session.self, session.store.tabs, this.people, this.conversations, arrived);
+    this.sync = new Sync(
+      { session, people: this.people, groups: this.groups, chats: this.chats, history: this.history, outbox, identity: this.identity },
+      status => this.tell(status),
+      (chat, messages) => session.background(arrivals.announce(chat, messages)),
+    );
+  }
+
+  static of(account: Account, store: Store, page: URL, arrived: (arrival: Arrival) => void): User {
+    const api = new Api(page.origin, keySigner(unhex(account.key)));
+    const background = (work: Promise<unknown>): void => void work.catch(e => user.failed(e));
+    const user: User = new User({ self: account.address, store, api, background }, page, arrived);
+    background(user.run());
+    return user;
+  }
+
+  private failed(e: unknown): void {
+    if (e instanceof DOMException && !this.end.signal.aborted) this.stores.value = false;
+  }
+
+  readonly me: ReadonlySignal<Me> = computed(() => {
+    const { account, person } = this.session.store.tables;
+    const { address, wallet, name, copied, push } = account.get('me')!;
+    return {
+      address,
+      name: name ?? nameOf(identityOf(person.get(address))),
+      key: wallet ? 'wallet' : 'browser',
+      locked: false,
+      push,
+      ...(!copied && this.copyDue()),
+      invitation: invitationOf(address, this.page),
+    };
+  });
+
+  /** There is something to lose once others know the user, or at once if the browser may forget it. */
+  private copyDue(): Pick<Me, 'copyDue'> {
+    const { chat } = this.session.store.tables;
+    const talks = chat.ids.value.map(id => chat.get(id)!).filter(({ accepted, last }) => accepted && last);
+    if (talks.length === 0) return {};
+    if (!this.persists.value) return { copyDue: 'may_forget' };
+    return talks.some(({ answered }) => answered) ? { copyDue: 'answered' } : {};
+  }
+
+  private tell(status: Status): void {
+    this.status.value = status;
+    this.session.store.tabs.tell({ status });
+  }
+
+  /** Talks with the node as soon as no other tab does. */
+  private async run(): Promise<void> {
+    const storage = globalThis.navigator?.storage;
+    if (storage) this.persists.value = (await storage.persisted?.()) ?? false;
+    const { tabs, tables } = this.session.store;
+    tabs.hear(({ status, ask, check }) => {
+      if (check && this.leads) this.checkKeys();
+      if (status && !this.leads) this.status.value = status;
+      if (ask && this.leads) tabs.tell({ status: this.status.peek() });
+    });
+    tabs.tell({ ask: true });
+    await tabs.lead(this.end.signal);
+    this.leads = true;
+    const stop = effect(() => {
+      const waits = tables.outgoing.ids.value.some(id => !tables.outgoing.get(id)!.problem);
+      if (waits && this.status.value.state === 'live') queueMicrotask(() => this.session.background(this.sync.send()));
+    });
+    this.end.signal.addEventListener('abort', stop);
+    globalThis.addEventListener?.('online', () => this.sync.retry());
+    await this.sync.run(this.end.signal);
+  }
+
+  /** Compares the keys of this device with those announced, after the user has changed them. */
+  checkKeys(): void {
+    if (this.leads) this.session.background(this.sync.checkKeys());
+    else this.session.store.tabs.tell({ check: true });
+  }
+
+  async open(id: ChatId): Promise<void> {
+    this.close();
+    const { session, people, groups, chats, history, earlierKeys, status } = this;
+    const chat = session.store.tables.chat.at(id).peek();
+    if (!chat) return;
+    if (chat.kind !== 'dm') await session.store.tables.group.read(id);
+    const view = new ChatView(id, new Search(() => this, id), {
+      session,
+      people,
+      chats,
+      history,
+      earlierKeys,
+      status,
+      conversation: this.conversations.at(id),
+      group: chat.kind === 'dm' ? undefined : new GroupView(session, people, groups, id),
+      tellsReads: () => session.store.tables.settings.at('settings').peek()?.tellReads ?? true,
+      tellReads: () => session.background(chats.tellReads()),
+    });
+    this.opened.value = view;
+    await view.start();
+    session.background(this.meet(chat));
+  }
+
+  /** Asks who the people of a conversation are, and whether they have keys. */
+  private async meet({ id, peer }: Chat): Promise<void> {
+    const state = peer ? undefined : await this.groups.state(id);
+    const people = peer ? [peer] : state ? [...membersOf(state).keys()] : [];
+    for (const person of people.slice(0, MAX_READERS)) await this.people.ask(person, DAY);
+    if (!peer) await this.chats.askReads(id);
+  }
+
+  close(): void {
+    this.opened.peek()?.close();
+    this.opened.value = undefined;
+  }
+
+  stop(): void {
+    this.end.abort();
+    this.close();
+  }
+}

@@ -1,0 +1,276 @@
+/** The open conversation. */
+import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
+import type { Address, Chat, Conversation, Delivery, Draft, FileState, KeyOffer, Member, Message, MessageId, Person, Quote } from '../../model';
+import type { Search } from '../actions/search';
+import { hex, random, unbase64, utf8 } from '../bytes';
+import { Cache } from '../cache';
+import { type Chats, isShown } from '../chats';
+import { answered, attachmentIn, brought, MAX_TEXT, partsOf } from '../content';
+import type { EarlierKeys } from '../earlier-keys';
+import type { History } from '../history';
+import type { People } from '../people';
+import { compareHlc, timeOf } from '../records';
+import type { Session } from '../session';
+import type { Status } from '../status';
+import { behind } from '../store/database';
+import type { Chat as StoredChat, Message as Stored, Outgoing } from '../store/documents';
+import { contentOf, idOf, messageOf } from './contents';
+import type { GroupView } from './group';
+import { Window } from './window';
+
+/** After that an answer is not likely, and the user can ask again. */
+const ASKED_FOR_MS = 86_400_000;
+
+interface Parts {
+  readonly session: Session;
+  readonly people: People;
+  readonly chats: Chats;
+  readonly history: History;
+  readonly earlierKeys: () => Promise<EarlierKeys>;
+  readonly status: ReadonlySignal<Status>;
+  readonly conversation: ReadonlySignal<Conversation>;
+  readonly group: GroupView | undefined;
+  /** Whether the user lets others know how far he has read. */
+  readonly tellsReads: () => boolean;
+  /** Tells the node how far the user has read. */
+  readonly tellReads: () => void;
+}
+
+export class ChatView implements Chat {
+  readonly conversation: ReadonlySignal<Conversation>;
+  readonly members: ReadonlySignal<readonly Member[]>;
+  readonly found: Chat['found'];
+  readonly earlier: Chat['earlier'];
+  readonly later: Chat['later'];
+  firstUnread?: MessageId;
+  private closed = false;
+
+  private readonly window: Window;
+  private readonly views = new Cache<string, ReadonlySignal<Message>>(1_000);
+  private readonly files = new Cache<MessageId, Signal<FileState>>(50);
+  private readonly quotes = signal<ReadonlyMap<MessageId, Stored>>(new Map());
+
+  readonly messages = computed<readonly Message[]>(() => {
+    const { outgoing } = this.parts.session.store.tables;
+    const { person } = this.parts.session.store.tables;
+    const isHidden = (author: Address): boolean => this.parts.group !== undefined && person.get(author)?.blocked === true;
+    const stored = this.window.messages.value.filter(message => isShown(message) && !isHidden(message.author));
+    const sent = new Set(stored.map(message => message.local));
+    const past = stored.map(message => this.viewOf(message).value);
+    const events = this.parts.group?.events(stored[0]?.hlc, this.earlier.value === 'end', this.later.value) ?? this.renaming(stored);
+    const waiting = outgoing.ids.value.map(id => outgoing.get(id)!).filter(one => one.chat === this.id && !sent.has(one.id));
+    const all = events.length > 0 ? [...past, ...events].sort((a, b) => a.time - b.time) : past;
+    return this.later.value ? all : [...all, ...waiting.map(one => this.showOutgoing(one))];
+  });
+
+  readonly asking = computed<readonly Person[]>(() => {
+    const { asking = [], peer } = this.chats.get(this.id)!;
+    const people = peer ? [peer] : this.members.value.map(({ person }) => person.address);
+    return asking.filter(({ by }) => people.includes(by)).map(({ by }) => this.parts.people.at(by).value);
+  });
+
+  constructor(
+    readonly id: string,
+    private readonly finder: Search,
+    private readonly parts: Parts,
+  ) {
+    this.window = new Window(parts.session, parts.history, id);
+    this.conversation = parts.conversation;
+    this.found = finder.found;
+    this.members = parts.group?.members ?? signal([]);
+    this.earlier = this.window.earlier;
+    this.later = this.window.later;
+  }
+
+  private get chats() {
+    return this.parts.session.store.tables.chat;
+  }
+
+  /** Shows the newest messages, and remembers where the unread ones begin. */
+  async start(): Promise<void> {
+    const { session } = this.parts;
+    const chat = this.chats.at(this.id).peek()!;
+    if (chat.unread > 0 && chat.position !== '0') {
+      const after = await session.store.db.messagesAfter(this.chats.numberOf(this.id)!, behind(chat.position), 100);
+      const first = after.find(message => isShown(message) && message.author !== session.self);
+      if (first) this.firstUnread = idOf(first);
+    }
+    await this.window.showNewest();
+  }
+
+  close(): void {
+    this.closed = true;
+    this.window.close();
+  }
+
+  showEarlier(): Promise<void> {
+    return this.window.showEarlier();
+  }
+
+  showLater(): Promise<void> {
+    return this.window.showLater();
+  }
+
+  showNewest(): Promise<void> {
+    return this.window.showNewest();
+  }
+
+  show(message: MessageId): Promise<void> {
+    return this.window.show(message);
+  }
+
+  private viewOf(message: Stored): ReadonlySignal<Message> {
+    return this.views.of(`${message.id} ${message.closed ?? ''}`, () => computed(() => this.showStored(message)));
+  }
+
+  private showStored(message: Stored): Message {
+    const { people, session } = this.parts;
+    const replied = message.closed ? undefined : answered(unbase64(message.control));
+    const shown = messageOf(message, people, session.self, replied ? this.quote(replied) : undefined);
+    const ask = message.closed === 'no_key' && this.whomToAsk(message.author);
+    return {
+      ...shown,
+      ...(ask && { content: { type: 'closed', reason: 'no_key', ask } }),
+      ...(shown.own && { delivery: this.deliveryOf(message) }),
+      ...this.warningOf(message),
+    };
+  }
+
+  /** Who may have the key of a message: its author, or whoever else is there. */
+  private whomToAsk(author: Address): { person: Person; asked: boolean } | undefined {
+    const { peer, role } = this.conversation.value;
+    const people = peer ? [peer] : role ? this.members.value.map(({ person }) => person) : [];
+    const others = people.filter(({ address }) => address !== this.parts.session.self);
+    const person = others.find(({ address }) => address === author) ?? others[0];
+    const asked = person && this.chats.get(this.id)!.asked?.[person.address];
+    return person && { person, asked: asked !== undefined && Date.now() - asked < ASKED_FOR_MS };
+  }
+
+  private showOutgoing(outgoing: Outgoing): Message {
+    const { id, time, problem, replyTo, plain, file } = outgoing;
+    return {
+      id,
+      author: this.parts.people.at(this.parts.session.self).value,
+      own: true,
+      time,
+      content: contentOf(outgoing, replyTo ? this.quote(replyTo) : undefined),
+      encrypted: !plain && this.conversation.value.encryption.state === 'encrypted',
+      delivery: problem ? { state: 'failed', problem } : file?.sent ? { state: 'sending', parts: file.sent, of: partsOf(file) } : { state: 'waiting' },
+    };
+  }
+
+  private warningOf({ readers, oldKey, hlc }: Stored): Pick<Message, 'warning'> {
+    if (oldKey) return { warning: { type: 'old_key' } };
+    const { more, fewer } = (readers && this.parts.group?.unexpected(readers, hlc)) ?? { more: [], fewer: [] };
+    if (more.length + fewer.length === 0) return {};
+    const show = (addresses: string[]) => addresses.map(address => this.parts.people.at(address).value);
+    return { warning: { type: 'readers', more: show(more), fewer: show(fewer) } };
+  }
+
+  private deliveryOf({ hlc }: Stored): Delivery {
+    const reads = Object.entries(this.chats.get(this.id)!.reads).filter(([, { position }]) => compareHlc(position, hlc) >= 0);
+    if (reads.length > 0) {
+      const time = Math.min(...reads.map(([, read]) => read.time));
+      return { state: 'read', time, by: reads.map(([reader]) => this.parts.people.at(reader).value) };
+    }
+    const nodes = 1 + this.parts.status.value.equal.filter(time => time >= timeOf(hlc)).length;
+    return nodes > 1 ? { state: 'on_nodes', nodes } : { state: 'sent' };
+  }
+
+  /** What a message answers; its text comes from the disk if it is not in the window. */
+  private quote(id: MessageId): Quote {
+    const message = this.window.messages.value.find(one => one.id === id) ?? this.quotes.value.get(id);
+    if (!message) this.parts.session.background(this.fetchQuote(id));
+    if (!message || message.closed) return { id, text: '' };
+    const text = message.text || attachmentIn(message.control)?.name || '';
+    return { id: idOf(message), author: this.parts.people.at(message.author).value, text };
+  }
+
+  private async fetchQuote(id: MessageId): Promise<void> {
+    const message = await this.parts.session.store.db.message(id);
+    if (message) this.quotes.value = new Map(this.quotes.peek()).set(id, message);
+  }
+
+  file(id: MessageId): ReadonlySignal<FileState> {
+    const known = this.files.get(id);
+    if (known && known.peek().state !== 'failed') return known;
+    const state = signal<FileState>({ state: 'loading' });
+    this.files.set(id, state);
+    this.parts.session.background(this.load(id, state));
+    return state;
+  }
+
+  private async load(id: MessageId, state: Signal<FileState>): Promise<void> {
+    const { session } = this.parts;
+    const message = this.window.messages.peek().find(one => idOf(one) === id);
+    const file = message ? brought(unbase64(message.control)) : session.store.tables.outgoing.at(id).peek()?.file;
+    if (!file) return;
+    const { author = session.self, ts = Date.now() } = message ?? {};
+    const source = { chat: this.chats.at(this.id).peek()!, author, ts, file };
+    const { loadFile } = await import('../files');
+    await loadFile(session, source, next => (state.value = next), () => !this.closed);
+  }
+
+  private renaming(stored: readonly Stored[]): Message[] {
+    const { peer } = this.conversation.value;
+    const former = peer && this.parts.session.store.tables.person.get(peer.address)?.formerName;
+    if (!former || !stored[0] || former.until < timeOf(stored[0].hlc)) return [];
+    const content = { type: 'renamed', from: former.name, to: peer.name } as const;
+    return [{ id: `renamed-${former.until}`, author: peer, own: false, time: former.until, content, encrypted: false }];
+  }
+
+  async send({ text, replyTo, file, plain = false }: Draft): Promise<MessageId> {
+    const id = hex(random(32));
+    const kept = file && (await (await import('../files')).keepFile(this.parts.session, file));
+    const replied = replyTo && this.window.messages.peek().find(message => message.local === replyTo);
+    const outgoing = { id, chat: this.id, type: 0, text, control: '', replyTo: replied ? replied.id : replyTo, plain, time: Date.now(), file: kept };
+    await this.parts.session.store.tables.outgoing.change(id, () => outgoing);
+    await this.chats.change(this.id, old => old && { ...old, accepted: true, draft: '', plain: old.plain || plain });
+    return id;
+  }
+
+  search(text: string): void {
+    this.finder.search(text);
+  }
+
+  excess(text: string): number {
+    return Math.max(0, utf8(text).length - MAX_TEXT);
+  }
+
+  async retry(message: MessageId, plain = false): Promise<void> {
+    await this.parts.session.store.tables.outgoing.change(message, old => old && { ...old, problem: undefined, plain: plain || old.plain });
+  }
+
+  async discard(message: MessageId): Promise<void> {
+    await this.parts.session.store.tables.outgoing.change(message, old => (old?.problem || (old?.file && !old.signed) ? undefined : old));
+  }
+
+  keepDraft(draft: string): void {
+    this.change(old => (old.draft === draft ? old : { ...old, draft }));
+  }
+
+  markRead(id: MessageId): void {
+    const message = this.window.messages.peek().find(one => idOf(one) === id);
+    if (message) this.parts.session.background(this.parts.chats.moveTo(this.id, message.hlc, this.parts.tellsReads()).then(this.parts.tellReads));
+  }
+
+  async askForKeys(of: Address): Promise<void> {
+    return (await this.parts.earlierKeys()).ask(this.id, of);
+  }
+
+  async offerKeys(to: Address): Promise<KeyOffer> {
+    return (await this.parts.earlierKeys()).offer(this.id, to);
+  }
+
+  async refuseKeys(to: Address): Promise<void> {
+    return (await this.parts.earlierKeys()).refuse(this.id, to);
+  }
+
+  mute(muted: boolean): void {
+    this.change(old => ({ ...old, muted }));
+  }
+
+  private change(edit: (old: StoredChat) => StoredChat): void {
+    this.parts.session.background(this.chats.change(this.id, old => old && edit(old)));
+  }
+}

@@ -1,0 +1,34 @@
+/** What stored messages say, as the page shows it. */
+import type { Attachment, Content, Message, Quote } from '../../model';
+import { hex, unbase64 } from '../bytes';
+import { MOVED } from '../chats';
+import { attachmentIn } from '../content';
+import { ASKS_FOR_KEYS, GIVES_KEYS } from '../e2ee/earlier';
+import type { People } from '../people';
+import { timeOf } from '../records';
+import type { Message as Stored } from '../store/documents';
+
+type Said = Pick<Stored, 'type' | 'text' | 'closed'> & { readonly control?: string; readonly file?: Attachment | undefined };
+
+export function contentOf({ type, text, control, closed, file }: Said, replyTo?: Quote): Content {
+  if (closed) return { type: 'closed', reason: closed };
+  if (type === MOVED && control) return { type: 'moved', to: hex(unbase64(control)) };
+  if (type === ASKS_FOR_KEYS || type === GIVES_KEYS) return { type: 'keys', change: type === GIVES_KEYS ? 'gave' : 'asked' };
+  const brings = file ?? (control ? attachmentIn(control) : undefined);
+  // What it says is in a form that this version does not know.
+  if (!text && !brings) return { type: 'closed', reason: 'newer_version' };
+  return { type: 'text', text, ...(replyTo && { replyTo }), ...(brings && { file: brings }) };
+}
+
+/** The id that a message has had on this device from the beginning. */
+export const idOf = ({ id, local }: Stored): string => local ?? id;
+
+/** A message without what depends on its conversation. */
+export const messageOf = (message: Stored, people: People, self: string, replyTo?: Quote): Message => ({
+  id: idOf(message),
+  author: people.at(message.author).value,
+  own: message.author === self,
+  time: timeOf(message.hlc),
+  content: contentOf(message, replyTo),
+  encrypted: message.encrypted,
+});

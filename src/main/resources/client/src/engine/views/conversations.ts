@@ -1,0 +1,108 @@
+/** The conversations of the list, as signals that change one by one. */
+import { computed, type ReadonlySignal } from '@preact/signals';
+import type { ChatId, Conversation, Encryption, Line } from '../../model';
+import { Cache } from '../cache';
+import { MAX_READERS } from '../e2ee/sealed';
+import { membersOf } from '../group';
+import type { Groups } from '../groups';
+import { keyOf } from '../identity';
+import { identityOf, type People } from '../people';
+import type { Session } from '../session';
+import type { Chat, Outgoing } from '../store/documents';
+import { contentOf } from './contents';
+
+const UNKNOWN: Encryption = { state: 'unknown' };
+
+export class Conversations {
+  private readonly views = new Cache<ChatId, ReadonlySignal<Conversation>>(10_000);
+
+  /** Conversations that the user takes part in, the latest first. */
+  readonly accepted = computed(() => this.sorted(chat => chat.accepted));
+  /** Those that others began. */
+  readonly requests = computed(() => this.sorted(chat => !chat.accepted && (chat.last !== undefined || chat.role !== undefined)));
+
+  /** Groups to which the user was added by who is blocked. */
+  readonly hidden = computed(() => this.sorted(chat => !chat.peer, true));
+
+  /** The newest message of each chat that waits to be sent. */
+  private readonly waiting = computed(() => {
+    const { outgoing } = this.session.store.tables;
+    return new Map(outgoing.ids.value.map(id => outgoing.get(id)!).map((one): [ChatId, Outgoing] => [one.chat, one]));
+  });
+
+  constructor(
+    private readonly session: Session,
+    private readonly people: People,
+    private readonly groups: Groups,
+  ) {}
+
+  private get chats() {
+    return this.session.store.tables.chat;
+  }
+
+  private sorted(wanted: (chat: Chat) => boolean, blocked = false): Conversation[] {
+    return this.chats.ids.value
+      .filter(id => wanted(this.chats.get(id)!) && this.isBlocked(this.chats.get(id)!) === blocked)
+      .map(id => this.at(id).value)
+      .sort((a, b) => b.time - a.time);
+  }
+
+  /** A dialog with who is blocked, and a group that he added the user to. */
+  private isBlocked(chat: Chat): boolean {
+    const who = chat.peer ?? (chat.accepted ? undefined : chat.addedBy);
+    return who !== undefined && this.session.store.tables.person.get(who)?.blocked === true;
+  }
+
+  /** A conversation that has a document. */
+  at(id: ChatId): ReadonlySignal<Conversation> {
+    return this.views.of(id, () => computed(() => this.show(this.chats.get(id)!)));
+  }
+
+  private show(chat: Chat): Conversation {
+    const { id, kind, peer, title, role, unread, unreadCapped, muted, draft } = chat;
+    const line = this.lineOf(chat);
+    return {
+      id,
+      kind: kind === 'dm' ? 'dialog' : kind,
+      ...(peer && { peer: this.people.at(peer).value }),
+      title,
+      ...(role && { role }),
+      ...(line && { last: line }),
+      time: line?.time ?? chat.time,
+      unread,
+      unreadCapped,
+      encryption: this.encryptionOf(chat),
+      muted,
+      draft,
+    };
+  }
+
+  private lineOf({ id, last, time }: Chat): Line | undefined {
+    const { self } = this.session;
+    const outgoing = this.waiting.value.get(id);
+    if (outgoing) return { author: this.people.at(self).value, own: true, content: contentOf(outgoing), time: outgoing.time };
+    return last && { author: this.people.at(last.author).value, own: last.author === self, content: contentOf(last), time };
+  }
+
+  private encryptionOf({ id, kind, peer }: Chat): Encryption {
+    if (kind === 'channel') return { state: 'plain', reason: 'channel' };
+    if (peer) return this.encryptionWith(peer);
+    const ops = this.session.store.tables.group.get(id)?.ops;
+    const state = ops && this.groups.resolve(ops);
+    if (!state) return UNKNOWN;
+    const members = [...membersOf(state).keys()];
+    if (members.length > MAX_READERS) return { state: 'plain', reason: 'too_many' };
+    const without = members.filter(member => {
+      const person = this.session.store.tables.person.get(member);
+      return person !== undefined && person.asked > 0 && !keyOf(identityOf(person));
+    });
+    return { state: 'encrypted', without: without.map(member => this.people.at(member).value) };
+  }
+
+  private encryptionWith(peer: string): Encryption {
+    const person = this.session.store.tables.person.get(peer);
+    if (!person?.asked) return UNKNOWN;
+    if (keyOf(identityOf(person))) return { state: 'encrypted', without: [] };
+    return { state: 'plain', reason: person.hadKey ? 'key_withdrawn' : 'no_key' };
+  }
+}

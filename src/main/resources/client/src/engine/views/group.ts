@@ -1,0 +1,89 @@
+/** Members and events of the open group. */
+import { computed, type ReadonlySignal } from '@preact/signals';
+import type { Address, ChatId, Content, Member, Message } from '../../model';
+import { type GroupState, memberSince, membersOf, type Op, roleOf } from '../group';
+import type { Groups } from '../groups';
+import { keyOf } from '../identity';
+import { clean } from '../names';
+import { identityOf, type People } from '../people';
+import { compareHlc, timeOf } from '../records';
+import type { Session } from '../session';
+
+const DAY = 86_400_000;
+const NO_RANK = Number.MAX_SAFE_INTEGER;
+
+export class GroupView {
+  private readonly ops = computed(() => this.session.store.tables.group.get(this.chat)?.ops ?? []);
+  private readonly state = computed(() => this.groups.resolve(this.ops.value));
+
+  readonly members: ReadonlySignal<readonly Member[]> = computed(() => {
+    const state = this.state.value;
+    if (!state) return [];
+    const rank = (user: Address): number => state.admins.indexOf(user) + 1 || NO_RANK;
+    const own = rank(this.session.self);
+    return [...membersOf(state)]
+      .map(([user, role]): Member => {
+        const power = own !== NO_RANK && user !== this.session.self && own < rank(user);
+        const added = state.memberships.filter(one => one.user === user && one.until === undefined).at(-1)!;
+        return {
+          person: this.people.at(user).value,
+          role,
+          ...(role === 'admin' && { rank: rank(user) }),
+          since: Number(memberSince(state, user) >> 16n),
+          addedBy: this.people.at(added.addedBy).value,
+          can: { remove: power, changeRole: power, undo: power && role === 'admin' },
+        };
+      })
+      .sort((a, b) => (a.rank ?? NO_RANK) - (b.rank ?? NO_RANK) || a.since - b.since);
+  });
+
+  constructor(
+    private readonly session: Session,
+    private readonly people: People,
+    private readonly groups: Groups,
+    private readonly chat: ChatId,
+  ) {}
+
+  /** Who could read a message and was no member, and the other way round. */
+  unexpected(readers: readonly Address[], hlc: string): { more: Address[]; fewer: Address[] } {
+    const state = this.state.value;
+    if (!state) return { more: [], fewer: [] };
+    const { person } = this.session.store.tables;
+    const had = (user: Address): boolean => {
+      const known = person.get(user);
+      return keyOf(identityOf(known)) !== undefined && known!.ts < timeOf(hlc) - DAY;
+    };
+    const members = new Set(state.memberships.map(({ user }) => user).filter(user => roleOf(state, user, BigInt(hlc))));
+    return {
+      more: readers.filter(reader => !members.has(reader) && !roleOf(state, reader)),
+      fewer: [...members].filter(member => !readers.includes(member) && had(member)),
+    };
+  }
+
+  /** What happened in the group, from a message on; from the beginning if the window has it. */
+  events(from: string | undefined, isBeginning: boolean, cutOff: boolean): Message[] {
+    const state = this.state.value;
+    if (!state || cutOff) return [];
+    const since = isBeginning ? '0' : (from ?? '0');
+    return this.ops.value
+      .filter(op => state.counting.has(op.op_id) && compareHlc(op.hlc, since) >= 0)
+      .flatMap(op => this.show(op, state));
+  }
+
+  private show(op: Op, state: GroupState): Message[] {
+    const content = this.contentOf(op, state);
+    const author = this.people.at(op.author).value;
+    return [{ id: op.op_id, author, own: op.author === this.session.self, time: timeOf(op.hlc), content, encrypted: false }];
+  }
+
+  private contentOf({ op, author, target, role, title, hlc }: Op, state: GroupState): Content {
+    if (op === 'set_title') return { type: 'title', title: clean(title ?? '') };
+    if (op === 'create') return { type: 'member', change: 'created' };
+    const himself = author === target;
+    const whom = himself ? {} : { whom: this.people.at(target).value };
+    if (op === 'remove') return { type: 'member', change: himself ? 'left' : 'removed', ...whom };
+    const wasMember = state.memberships.some(one => one.user === target && one.from < BigInt(hlc) && (one.until === undefined || one.until >= BigInt(hlc)));
+    if (!wasMember) return { type: 'member', change: 'added', ...whom };
+    return { type: 'member', change: role === 'admin' ? 'made_admin' : 'made_member', ...whom };
+  }
+}

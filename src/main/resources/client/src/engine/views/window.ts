@@ -1,0 +1,126 @@
+/** The part of a chat's history that is on the page. */
+import { type ReadonlySignal, signal } from '@preact/signals';
+import type { ChatId, MessageId } from '../../model';
+import type { History } from '../history';
+import type { Session } from '../session';
+import { behind, LAST, orderOf } from '../store/database';
+import type { Message } from '../store/documents';
+
+const STEP = 50;
+const MAX = 300;
+/** Pages that are fetched for one step back, if most of them has nothing to show. */
+const MAX_PAGES = 5;
+
+export class Window {
+  private readonly shown = signal<readonly Message[]>([]);
+  private readonly before = signal<'more' | 'loading' | 'end'>('loading');
+  private readonly after = signal(false);
+  private readonly stop: () => void;
+
+  /** Oldest first. */
+  readonly messages: ReadonlySignal<readonly Message[]> = this.shown;
+  readonly earlier: ReadonlySignal<'more' | 'loading' | 'end'> = this.before;
+  /** Whether there are newer messages than those shown. */
+  readonly later: ReadonlySignal<boolean> = this.after;
+
+  constructor(
+    private readonly session: Session,
+    private readonly history: History,
+    private readonly chat: ChatId,
+  ) {
+    this.stop = session.store.onMessages((id, messages) => {
+      if (id === chat) this.add(messages);
+    });
+  }
+
+  close(): void {
+    this.stop();
+  }
+
+  private get number(): number {
+    return this.session.store.tables.chat.numberOf(this.chat)!;
+  }
+
+  private get first(): string {
+    const first = this.shown.peek()[0];
+    return first ? orderOf(first) : LAST;
+  }
+
+  /** Shows what is on this device, then what the node has. */
+  async showNewest(): Promise<void> {
+    this.shown.value = await this.session.store.db.messagesBefore(this.number, LAST, STEP);
+    this.after.value = false;
+    await this.fill();
+    this.before.value = 'more';
+    if (this.shown.peek().length < STEP) await this.showEarlier();
+  }
+
+  async showEarlier(): Promise<void> {
+    this.before.value = 'loading';
+    const reached = await this.fill();
+    const older = await this.session.store.db.messagesBefore(this.number, this.first, STEP);
+    const all = merge(older, this.shown.peek());
+    this.after.value ||= all.length > MAX;
+    this.shown.value = all.slice(0, MAX);
+    this.before.value = older.length === 0 && reached ? 'end' : 'more';
+  }
+
+  async showLater(): Promise<void> {
+    const last = this.shown.peek().at(-1);
+    if (!this.after.peek() || !last) return;
+    const newer = await this.session.store.db.messagesAfter(this.number, orderOf(last), STEP);
+    this.after.value = newer.length === STEP;
+    this.shown.value = merge(this.shown.peek(), newer).slice(-MAX);
+    this.before.value = 'more';
+  }
+
+  async show(id: MessageId): Promise<void> {
+    if (this.shown.peek().some(message => message.id === id || message.local === id)) return;
+    const message = await this.session.store.db.message(id);
+    if (!message) return;
+    const place = behind(message.hlc);
+    const before = await this.session.store.db.messagesBefore(this.number, place, STEP);
+    const after = await this.session.store.db.messagesAfter(this.number, place, STEP);
+    this.after.value = after.length === STEP;
+    this.shown.value = merge(before, after);
+    this.before.value = 'more';
+  }
+
+  /** Fetches what lies before the window, if this device may lack some. Returns whether nothing is missing. */
+  private async fill(): Promise<boolean> {
+    const { chat } = this.session.store.tables;
+    for (let pages = 0; pages < MAX_PAGES; pages++) {
+      const from = this.history.completeFrom(chat.at(this.chat).peek()!);
+      if (from === null) return true;
+      if (from !== undefined && place(from) < this.first) return false;
+      try {
+        await this.history.fetchEarlier(this.chat);
+      } catch {
+        return true; // Without a connection, what is here is all there is.
+      }
+    }
+    return false;
+  }
+
+  private add(messages: readonly Message[]): void {
+    const known = this.shown.peek();
+    const first = known[0] && orderOf(known[0]);
+    const last = known.at(-1) && orderOf(known.at(-1)!);
+    const fitting = messages.filter(message => {
+      const order = orderOf(message);
+      const isAfter = last === undefined || order > last;
+      return isAfter ? !this.after.peek() : order >= first!;
+    });
+    if (fitting.length > 0) this.shown.value = merge(known, fitting).slice(-MAX);
+  }
+
+}
+
+/** A cursor as a place among the messages. */
+const place = (cursor: string): string => cursor.replace(/^\d+/, hlc => hlc.padStart(19, '0'));
+
+/** Both in order; what is there twice is taken from `others`. */
+function merge(messages: readonly Message[], others: readonly Message[]): Message[] {
+  const all = new Map([...messages, ...others].map(message => [message.id, message]));
+  return [...all.values()].sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
+}

@@ -1,0 +1,130 @@
+/** What the operator's page sees of the node. The fields are those of `GET /operator`, which openapi.json describes. */
+import type { ReadonlySignal } from '@preact/signals';
+import type { Time } from './model';
+
+export interface Operator {
+  readonly view: ReadonlySignal<View>;
+  /** Asks the node how it is. */
+  refresh(): Promise<void>;
+  /** Makes the user the operator, with the code that the node prints in its terminal. */
+  enterCode(code: string): Promise<void>;
+  /** Finds out which records only one of the two nodes has. */
+  compare(peer: string): Promise<Comparison>;
+  addBootstrap(address: string): Promise<void>;
+  removeBootstrap(peer: string): Promise<void>;
+  block(peer: string): Promise<void>;
+  unblock(peer: string): Promise<void>;
+  /** Begins to read everything that is stored; the result stands in the state. */
+  checkStore(): Promise<void>;
+  log(level: LogLevel, minutes: number): Promise<void>;
+  /** The text for a bug report. */
+  report(): Promise<string>;
+}
+
+export interface View {
+  /** `stranger`: the user is no operator here. `claimable`: the node waits for its code. */
+  readonly access: 'unknown' | 'stranger' | 'claimable' | 'operator';
+  readonly state?: NodeState;
+  /** Since when the node has not answered. */
+  readonly silentSince?: Time;
+}
+
+export interface NodeState {
+  readonly state: 'well' | 'attention' | 'failing';
+  readonly problems: readonly NodeProblem[];
+  readonly node: {
+    readonly peer_id: string;
+    readonly version: string;
+    readonly started: Time;
+    readonly now: Time;
+    readonly log: { readonly level: LogLevel; readonly until: Time | null } | null;
+  };
+  readonly peer_count: number;
+  readonly peers: readonly Peer[];
+  readonly bootstrap: readonly Bootstrap[];
+  readonly blocked: readonly { readonly peer_id: string; readonly by: Origin }[];
+  readonly messages: { readonly total: number | null; readonly per_minute: number | null };
+  readonly commit_ms: { readonly median: number; readonly p99: number } | null;
+  readonly disk: { readonly used: number | null; readonly free: number | null; readonly full_in_ms: number | null };
+  readonly join: readonly string[];
+  readonly check: StoreCheck | null;
+}
+
+export const LOG_LEVELS = ['error', 'warn', 'info', 'debug', 'trace'] as const;
+export type LogLevel = (typeof LOG_LEVELS)[number];
+
+/** Who named a peer: the settings, which the page cannot change, or an operator. */
+export type Origin = 'settings' | 'operator';
+
+export interface NodeProblem {
+  readonly code: string;
+  readonly level: 'error' | 'warning' | 'note';
+  readonly since: Time | null;
+  readonly title: string;
+  readonly reason: string;
+  readonly values: { readonly [name: string]: number };
+  readonly remedy: string;
+  readonly help: string | null;
+}
+
+export interface Peer {
+  readonly peer_id: string;
+  readonly address: string | null;
+  readonly direction: 'inbound' | 'outbound' | null;
+  readonly agent: string | null;
+  /** `behind`: it lacks records of this node. `ahead`: this node lacks records of it. */
+  readonly state: 'same' | 'behind' | 'ahead' | 'silent' | 'new';
+  readonly since: Time | null;
+  readonly round_trip_ms: number | null;
+  readonly equal_ms_ago: number | null;
+  readonly to_fetch: number;
+  readonly to_send: number;
+  /** How far its clock is ahead of the node's. */
+  readonly clock_ms: number | null;
+  readonly lost: Time | null;
+  readonly last_comparison: string;
+}
+
+/** Why a node cannot be reached: `other` also where the node must not tell more. */
+export type DialError = 'refused' | 'timeout' | 'wrong_peer' | 'denied' | 'other';
+
+export interface Bootstrap {
+  readonly peer_id: string;
+  readonly addresses: readonly string[];
+  readonly connected: boolean;
+  readonly by: Origin;
+  readonly error: DialError | null;
+}
+
+export interface StoreCheck {
+  readonly running: boolean;
+  readonly started: Time;
+  readonly tables: number;
+  readonly read: number;
+  readonly damaged: readonly string[];
+}
+
+export type Domain = 'message' | 'member' | 'identity' | 'read';
+
+export interface Comparison {
+  readonly equal: boolean;
+  readonly from: Time;
+  readonly to: Time;
+  readonly domains: readonly {
+    readonly domain: Domain;
+    readonly here: number;
+    readonly there: number;
+    readonly days: readonly { readonly day: string; readonly here: number; readonly there: number }[];
+  }[];
+  readonly records: readonly Difference[];
+  /** Whether `records` are all that differ. */
+  readonly complete: boolean;
+}
+
+export interface Difference {
+  readonly domain: Domain;
+  readonly id: string;
+  readonly time: Time;
+  /** `null`: both have it, in different copies. */
+  readonly missing: 'here' | 'there' | null;
+}

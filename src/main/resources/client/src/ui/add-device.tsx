@@ -1,0 +1,78 @@
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type { DeviceOffer } from '../model';
+import { Trouble, useAction } from './action';
+import { useParley } from './context';
+import { Dialog, useCalm } from './dialog';
+import { QrCode } from './qr-code';
+import { t } from './texts';
+import { clock } from './time';
+
+/** Lets another device of the user in: it shows a code once, and the user confirms here. */
+export function AddDevice({ onClose }: { onClose: () => void }): JSX.Element {
+  const parley = useParley();
+  const [offer, setOffer] = useState<DeviceOffer | null>(null);
+  const { problem, run } = useAction();
+  useEffect(() => {
+    let made: DeviceOffer | null = null;
+    void run(async () => {
+      made = await parley.account.offerDevice();
+      setOffer(made);
+    });
+    return () => made?.cancel();
+  }, []);
+  return (
+    <Dialog title={t('device.add')} onClose={onClose}>
+      {offer && <Offer offer={offer} onClose={onClose} />}
+      <Trouble of={problem} />
+    </Dialog>
+  );
+}
+
+function Offer({ offer, onClose }: { offer: DeviceOffer; onClose: () => void }): JSX.Element {
+  switch (offer.state.value) {
+    case 'waiting':
+      return (
+        <>
+          <p>{t(offer.link ? 'device.scan' : 'device.type')}</p>
+          {offer.link && <QrCode text={offer.link} label={t('device.qr')} />}
+          <p class="secret">{offer.code}</p>
+          <p class="small quiet">{t('device.until', { time: clock(offer.expires) })}</p>
+        </>
+      );
+    case 'asking':
+      return <Asking offer={offer} />;
+    case 'done':
+      return (
+        <>
+          <p class="calm" role="status">
+            {t('device.done')}
+          </p>
+          <button type="button" class="main" onClick={onClose}>
+            {t('close')}
+          </button>
+        </>
+      );
+    case 'expired':
+      return <p role="status">{t('problem.code_expired')}</p>;
+  }
+}
+
+function Asking({ offer }: { offer: DeviceOffer }): JSX.Element {
+  const calm = useCalm();
+  const { busy, problem, run } = useAction();
+  return (
+    <>
+      <p role="alert">{t('device.asks')}</p>
+      <div class="pair">
+        <button type="button" class="main" disabled={busy || !calm} onClick={() => void run(() => offer.confirm())}>
+          {t('device.confirm')}
+        </button>
+        <button type="button" onClick={() => offer.cancel()}>
+          {t('device.refuse')}
+        </button>
+      </div>
+      <Trouble of={problem} />
+    </>
+  );
+}

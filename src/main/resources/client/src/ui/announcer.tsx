@@ -1,0 +1,59 @@
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type { Arrival, ChatId, Parley } from '../model';
+import { useParley } from './context';
+import { nameOf, titleOf } from './person';
+import { go } from './route';
+import { t } from './texts';
+import { line } from './words';
+
+/** On phones the service worker must show notifications, and open the conversation when one is pressed. */
+async function tell(title: string, body: string, chat: ChatId): Promise<void> {
+  const worker = await navigator.serviceWorker?.getRegistration();
+  if (worker) return worker.showNotification(title, { body, tag: chat });
+  const notification = new Notification(title, { body, tag: chat });
+  notification.onclick = () => {
+    window.focus();
+    go({ at: 'chat', chat });
+    notification.close();
+  };
+}
+
+/** Tells the system of a message while the page is in the background: who wrote, and the text only if the user wants it. */
+function notify(parley: Parley, { chat, message }: Arrival): void {
+  const { notify: wanted, notifyWithText } = parley.settings.value;
+  if (!wanted || chat.muted || document.visibilityState === 'visible') return;
+  if (!('Notification' in window) || Notification.permission !== 'granted') return;
+  const author = nameOf(message.author);
+  const body = notifyWithText ? line(message.content, author, false) : t('notify.body');
+  void tell(titleOf(chat), body, chat.id);
+}
+
+/** Screen readers hear what arrives, and nothing of the history. */
+export function Announcer(): JSX.Element {
+  const parley = useParley();
+  const [said, setSaid] = useState('');
+  useEffect(
+    () =>
+      parley.onArrival((arrival) => {
+        const author = nameOf(arrival.message.author);
+        setSaid(`${author}: ${line(arrival.message.content, author, false)}`);
+        notify(parley, arrival);
+      }),
+    [],
+  );
+  useEffect(() => {
+    const pressed = ({ data }: MessageEvent): void => {
+      if (typeof data?.chat === 'string') go(data.chat ? { at: 'chat', chat: data.chat } : { at: 'list' });
+    };
+    navigator.serviceWorker?.addEventListener('message', pressed);
+    // A notification may have opened this page.
+    navigator.serviceWorker?.controller?.postMessage('ready');
+    return () => navigator.serviceWorker?.removeEventListener('message', pressed);
+  }, []);
+  return (
+    <p class="only-heard" role="log">
+      {said}
+    </p>
+  );
+}

@@ -1,0 +1,67 @@
+import { effect } from '@preact/signals';
+import { type JSX, render } from 'preact';
+import type { Parley } from '../model';
+import { Announcer } from './announcer';
+import { ParleyContext } from './context';
+import { Desk } from './desk';
+import { later } from './later';
+import { replace } from './route';
+import { preferred, speak, t } from './texts';
+import { Welcome } from './welcome';
+
+const Unlock = later(async () => (await import('./unlock')).Unlock);
+
+function App({ parley }: { parley: Parley }): JSX.Element | null {
+  switch (parley.phase.value) {
+    case 'loading':
+      return null;
+    case 'welcome':
+      return <Welcome />;
+    case 'locked':
+      return <Unlock />;
+    case 'removed':
+      return (
+        <main class="peter-ground">
+          <div class="panel">
+            <p class="wordmark">Parley</p>
+            <h1>{t('removed')}</h1>
+            <p>{t('removed.text')}</p>
+          </div>
+        </main>
+      );
+    case 'ready':
+      return (
+        <>
+          <Desk />
+          <Announcer />
+        </>
+      );
+  }
+}
+
+/** What a link to the page carries after `#`: an invitation, or the code of another device. It does nothing by itself. */
+function openLink(parley: Parley): void {
+  if (!location.hash) return;
+  const by = parley.people.readInvitation(location.href);
+  if (location.hash === '#operator') replace({ at: 'operator' });
+  else if (location.hash.startsWith('#device=')) replace({ at: 'joining', link: location.href });
+  else if (by && by !== parley.me.value?.address) replace({ at: 'invited', by });
+  else replace({ at: 'list' });
+}
+
+/** Shows the page for this engine, in its user's language and colours. */
+export function show(parley: Parley, root: HTMLElement): void {
+  effect(() => {
+    const { language, theme } = parley.settings.value;
+    document.documentElement.dataset['theme'] = theme;
+    void speak(preferred(language ? [language] : navigator.languages));
+  });
+  openLink(parley);
+  addEventListener('hashchange', () => openLink(parley));
+  render(
+    <ParleyContext.Provider value={parley}>
+      <App parley={parley} />
+    </ParleyContext.Provider>,
+    root,
+  );
+}

@@ -1,0 +1,142 @@
+import type { ComponentChildren, JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Copy } from '../model';
+import { type Action, Trouble, useAction } from './action';
+import { useParley } from './context';
+import { Hoist } from './flag';
+import { short } from './person';
+import { route } from './route';
+import { t } from './texts';
+import { WordField } from './word-field';
+
+/** For who has a key already: from another device, a copy, words or a wallet. */
+export function Arrive({ onBack }: { onBack: () => void }): JSX.Element {
+  const parley = useParley();
+  return (
+    <>
+      <h1>{t('arrive.title')}</h1>
+      {parley.connection.value.origin === 'exposed' ? (
+        <p class="notice">{t('problem.exposed')}</p>
+      ) : (
+        <div class="ways">
+          <FromDevice />
+          <FromCopy />
+          <FromWords />
+          {parley.account.hasWallet && <FromWallet />}
+        </div>
+      )}
+      <button type="button" class="link" onClick={onBack}>
+        {t('back')}
+      </button>
+    </>
+  );
+}
+
+interface WayProps {
+  title: string;
+  text: string;
+  action: Action;
+  onSubmit: () => Promise<unknown>;
+  open?: boolean;
+  children?: ComponentChildren;
+}
+
+/** One of several ways; opening one closes the others. */
+function Way({ title, text, action, onSubmit, open, children }: WayProps): JSX.Element {
+  return (
+    <details name="way" open={open}>
+      <summary>{title}</summary>
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          void action.run(onSubmit);
+        }}
+      >
+        <p class="small quiet">{text}</p>
+        {children}
+        <button class="main" disabled={action.busy}>
+          {t('arrive.go')}
+        </button>
+        <Trouble of={action.problem} />
+      </form>
+    </details>
+  );
+}
+
+function FromDevice(): JSX.Element {
+  const parley = useParley();
+  const action = useAction();
+  const link = route.value.at === 'joining' ? route.value.link : '';
+  const [code, setCode] = useState(link);
+  const join = (): Promise<void> => parley.account.joinDevice(code);
+  return (
+    <Way title={t('arrive.device')} text={t('arrive.device.text')} action={action} onSubmit={join} open={link !== ''}>
+      <label>
+        {t('arrive.device.code')}
+        <input required type="text" spellcheck={false} autocomplete="off" value={code} onInput={(event) => setCode(event.currentTarget.value)} />
+      </label>
+      {action.busy && <p role="status">{t('arrive.device.asked')}</p>}
+    </Way>
+  );
+}
+
+function FromCopy(): JSX.Element {
+  const parley = useParley();
+  const action = useAction();
+  const [file, setFile] = useState<File | undefined>();
+  const [passphrase, setPassphrase] = useState('');
+  const [copy, setCopy] = useState<Copy | null>(null);
+  const next = async (): Promise<void> => {
+    if (copy) await copy.use();
+    else if (file) setCopy(await parley.account.readCopy(await file.text(), passphrase));
+  };
+  return (
+    <Way title={t('arrive.copy')} text={t('arrive.copy.text')} action={action} onSubmit={next}>
+      {copy ? (
+        <>
+          <Hoist address={copy.address} />
+          <p>{t('arrive.copy.whose', { address: short(copy.address) })}</p>
+        </>
+      ) : (
+        <>
+          <label>
+            {t('arrive.copy.file')}
+            <input required type="file" accept=".json,application/json" onChange={(event) => setFile(event.currentTarget.files?.[0])} />
+          </label>
+          <label>
+            {t('passphrase')}
+            <input required type="password" autocomplete="off" value={passphrase} onInput={(event) => setPassphrase(event.currentTarget.value)} />
+          </label>
+        </>
+      )}
+    </Way>
+  );
+}
+
+function FromWords(): JSX.Element {
+  const parley = useParley();
+  const action = useAction();
+  const [address, setAddress] = useState('');
+  const [encryption, setEncryption] = useState('');
+  const start = (): Promise<void> => parley.account.startWithWords(address, encryption);
+  return (
+    <Way title={t('arrive.words')} text={t('arrive.words.text')} action={action} onSubmit={start}>
+      <WordField label={t('words.address')} value={address} onChange={setAddress} />
+      <WordField label={t('words.encryption')} value={encryption} onChange={setEncryption} />
+    </Way>
+  );
+}
+
+function FromWallet(): JSX.Element {
+  const parley = useParley();
+  const action = useAction();
+  const [name, setName] = useState('');
+  return (
+    <Way title={t('arrive.wallet')} text={t('arrive.wallet.text')} action={action} onSubmit={() => parley.account.startWithWallet(name.trim())}>
+      <label>
+        {t('welcome.name')}
+        <input required maxLength={64} autocomplete="nickname" value={name} onInput={(event) => setName(event.currentTarget.value)} />
+      </label>
+    </Way>
+  );
+}

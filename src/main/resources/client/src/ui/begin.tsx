@@ -1,0 +1,121 @@
+import type { JSX } from 'preact';
+import { useId, useState } from 'preact/hooks';
+import type { Address, Me } from '../model';
+import { Trouble, useAction } from './action';
+import { useParley } from './context';
+import { CopyButton } from './copy-button';
+import { FlagOf, Hoist } from './flag';
+import { later } from './later';
+import { Page } from './page';
+import { Name, short } from './person';
+import { go, replace } from './route';
+import { t } from './texts';
+import { usePerson } from './use-person';
+
+const QrCode = later(async () => (await import('./qr-code')).QrCode);
+
+/** Everything that begins a conversation: others' invitations, the user's own, groups and channels. */
+export function Begin(): JSX.Element {
+  const parley = useParley();
+  const me = parley.me.value;
+  return (
+    <Page title={t('begin')}>
+      <Paste />
+      <div class="pair">
+        <button type="button" onClick={() => go({ at: 'create', kind: 'group' })}>
+          {t('group.new')}
+        </button>
+        <button type="button" onClick={() => go({ at: 'create', kind: 'channel' })}>
+          {t('channel.new')}
+        </button>
+      </div>
+      {me && <Invitation me={me} />}
+    </Page>
+  );
+}
+
+function Paste(): JSX.Element {
+  const parley = useParley();
+  const id = useId();
+  const [text, setText] = useState('');
+  const address = parley.people.readInvitation(text);
+  return (
+    <section>
+      <label for={id}>{t('paste')}</label>
+      <input
+        id={id}
+        type="text"
+        autocomplete="off"
+        spellcheck={false}
+        placeholder="0x…"
+        value={text}
+        onInput={(event) => setText(event.currentTarget.value)}
+      />
+      {text.trim() && !address && <p class="small quiet">{t('paste.nothing')}</p>}
+      {address && <Card address={address} />}
+    </section>
+  );
+}
+
+/** Who an invitation is from. Nothing is sent before the user writes. */
+function Card({ address }: { address: Address }): JSX.Element | null {
+  const parley = useParley();
+  const person = usePerson(address);
+  const { busy, problem, run } = useAction();
+  if (!person) return null;
+  if (address === parley.me.value?.address) return <p class="quiet">{t('paste.own')}</p>;
+  const write = async (): Promise<void> => replace({ at: 'chat', chat: await parley.people.dialog(address) });
+  return (
+    <div class="card">
+      <FlagOf address={address} />
+      <p>
+        <Name person={person} />
+        {person.name && <span class="small quiet">{short(address)}</span>}
+      </p>
+      <button type="button" class="main" disabled={busy} onClick={() => void run(write)}>
+        {t('write')}
+      </button>
+      <Trouble of={problem} />
+    </div>
+  );
+}
+
+/** Somebody's invitation was opened as a link. */
+export function Invited({ by }: { by: Address }): JSX.Element {
+  return (
+    <Page title={t('invited')}>
+      <Card address={by} />
+      <p class="quiet">{t('invited.text')}</p>
+    </Page>
+  );
+}
+
+function Invitation({ me }: { me: Me }): JSX.Element {
+  const [code, setCode] = useState(false);
+  const share = async (): Promise<void> => {
+    // Who closes the system's own dialog has changed his mind: nothing to say.
+    await navigator.share({ text: me.invitation }).catch(() => undefined);
+  };
+  return (
+    <section class="invitation">
+      <h2>{t('invitation')}</h2>
+      <p>{t('invitation.text')}</p>
+      <Hoist address={me.address} />
+      <p>
+        <code>{me.invitation}</code>
+      </p>
+      <div class="pair">
+        <CopyButton text={me.invitation} label={t('invitation.copy')} />
+        {'share' in navigator && (
+          <button type="button" onClick={() => void share()}>
+            {t('invitation.share')}
+          </button>
+        )}
+        <button type="button" aria-expanded={code} onClick={() => setCode(!code)}>
+          {t(code ? 'qr.hide' : 'qr.show')}
+        </button>
+      </div>
+      {code && <QrCode text={me.invitation} label={t('qr.label')} />}
+    </section>
+  );
+}

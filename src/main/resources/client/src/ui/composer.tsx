@@ -1,0 +1,148 @@
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type { Chat, Conversation, NewFile } from '../model';
+import { answering } from './answering';
+import { Trouble, useAction } from './action';
+import { useParley } from './context';
+import { focusComposer, focusLastMessage, hasMouse } from './focus';
+import { Icon } from './icon';
+import { later } from './later';
+import { nameOf, titleOf } from './person';
+import { t } from './texts';
+import { useFiles } from './use-files';
+import { line } from './words';
+
+const Attached = later(async () => (await import('./attached')).Attached);
+
+const MOST_LINES = 8;
+
+/** Why nobody can write here, or null. */
+function closed({ kind, role }: Conversation): string | null {
+  if (kind === 'dialog') return null;
+  if (!role) return t('problem.not_member');
+  return kind === 'channel' && role !== 'admin' ? t('problem.not_admin') : null;
+}
+
+export function Composer({ chat }: { chat: Chat }): JSX.Element {
+  const conversation = chat.conversation.value;
+  const reason = closed(conversation);
+  return reason ? <p class="composer quiet">{reason}</p> : <Field chat={chat} conversation={conversation} />;
+}
+
+function Field({ chat, conversation }: { chat: Chat; conversation: Conversation }): JSX.Element {
+  const parley = useParley();
+  const [text, setText] = useState(conversation.draft);
+  const { problem, run } = useAction();
+  const files = useFiles();
+  const answered = answering.value?.chat === chat.id ? answering.value.message : null;
+  const excess = chat.excess(text);
+  const isEmpty = !text.trim() && files.files.length === 0 && !files.busy;
+  const enterSends = hasMouse && parley.settings.value.enterSends;
+  useEffect(() => {
+    // Who came for a certain message is there already.
+    if (hasMouse && !document.activeElement?.closest('.message')) focusComposer();
+  }, []);
+
+  const write = (next: string): void => {
+    setText(next);
+    chat.keepDraft(next);
+  };
+  const send = async (): Promise<void> => {
+    if (isEmpty || excess > 0) return;
+    const draft = { text, ...(answered && { replyTo: answered.id }) };
+    write('');
+    answering.value = null;
+    let taken: readonly NewFile[] = [];
+    const sent = await run(async () => {
+      taken = await files.take();
+      // What was chosen could not be read.
+      if (!text.trim() && taken.length === 0) return;
+      if (parley.newPeople.value.some((other) => other.id === chat.id)) await parley.people.accept(chat.id);
+      const [first, ...others] = taken;
+      await chat.send({ ...draft, ...(first && { file: first }) });
+      for (const file of others) await chat.send({ text: '', file });
+      if (chat.later.value) await chat.showNewest();
+    });
+    if (sent) return;
+    write(text);
+    files.putBack(taken);
+  };
+  const press = (event: KeyboardEvent): void => {
+    if (event.key === 'ArrowUp' && !text) {
+      event.preventDefault();
+      focusLastMessage();
+    } else if (event.key === 'Escape' && answered) {
+      event.stopPropagation();
+      answering.value = null;
+    } else if (event.key === 'Enter' && !event.isComposing) {
+      const sends = event.ctrlKey || event.metaKey || (hasMouse && enterSends !== event.shiftKey);
+      if (!sends) return;
+      event.preventDefault();
+      void send();
+    }
+  };
+
+  const label = t(conversation.kind === 'dialog' ? 'writeTo' : 'writeIn', { name: titleOf(conversation) });
+  return (
+    <form
+      class="composer"
+      onSubmit={(event) => {
+        event.preventDefault();
+        void send();
+      }}
+    >
+      {answered && (
+        <p class="answered small">
+          <Icon name="reply" />
+          <span>
+            <b>{answered.own ? t('you') : nameOf(answered.author)}</b>{' '}
+            <bdi class="quiet">{line(answered.content, nameOf(answered.author), answered.own)}</bdi>
+          </span>
+          <button type="button" class="bare square" aria-label={t('reply.cancel')} onClick={() => (answering.value = null)}>
+            <Icon name="close" />
+          </button>
+        </p>
+      )}
+      {files.files.length > 0 && <Attached files={files.files} onRemove={files.remove} />}
+      <label class="attach square" title={t('file.attach')}>
+        <input
+          type="file"
+          multiple
+          aria-label={t('file.attach')}
+          onChange={({ currentTarget }) => {
+            files.add(currentTarget.files);
+            currentTarget.value = '';
+          }}
+        />
+        <Icon name="attach" />
+      </label>
+      <textarea
+        id="composer"
+        dir="auto"
+        aria-label={label}
+        placeholder={label}
+        enterkeyhint={enterSends ? 'send' : 'enter'}
+        rows={Math.min(MOST_LINES, text.split('\n').length)}
+        value={text}
+        onInput={(event) => write(event.currentTarget.value)}
+        onKeyDown={press}
+        onPaste={(event) => {
+          const pasted = event.clipboardData?.files;
+          // What comes with text, as from a text processor, is only a picture of it.
+          if (!pasted?.length || event.clipboardData?.getData('text')) return;
+          event.preventDefault();
+          files.add(pasted);
+        }}
+      />
+      <button class="main" disabled={isEmpty || excess > 0}>
+        {t('send')}
+      </button>
+      {excess > 0 && (
+        <p class="alarm small" role="status">
+          {t('problem.too_long', { count: excess })}
+        </p>
+      )}
+      {(problem ?? files.problem) && <Trouble of={problem ?? files.problem} />}
+    </form>
+  );
+}

@@ -1,0 +1,23 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { t } from './texts';
+
+/** Browsers give the clipboard to pages from this machine or over HTTPS only; elsewhere the text can be marked by hand. */
+export function CopyButton({ text, label }: { text: string; label?: string }): JSX.Element | null {
+  const [copied, setCopied] = useState(false);
+  if (!navigator.clipboard) return null;
+  const copy = async (): Promise<void> => {
+    await navigator.clipboard.writeText(text);
+    setCopied(true);
+  };
+  return (
+    <>
+      <button type="button" onClick={() => void copy()} onBlur={() => setCopied(false)}>
+        {copied ? t('copied') : (label ?? t('copy'))}
+      </button>
+      <span class="only-heard" role="status">
+        {copied && t('copied')}
+      </span>
+    </>
+  );
+}

@@ -1,0 +1,39 @@
+import type { JSX } from 'preact';
+import { useId, useState } from 'preact/hooks';
+import type { Address } from '../model';
+import { Trouble, useAction } from './action';
+import { Choose } from './choose';
+import { useParley } from './context';
+import { Page } from './page';
+import { replace } from './route';
+import { t } from './texts';
+
+/** Founds a group or a channel. */
+export function Create({ kind }: { kind: 'group' | 'channel' }): JSX.Element {
+  const parley = useParley();
+  const id = useId();
+  const [title, setTitle] = useState('');
+  const [people, setPeople] = useState<readonly Address[]>([]);
+  const { busy, problem, run } = useAction();
+  const create = async (): Promise<void> =>
+    replace({ at: 'chat', chat: await parley.groups.create(kind, title.trim(), people) });
+  return (
+    <Page title={t(`${kind}.new`)}>
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          void run(create);
+        }}
+      >
+        <p class="quiet">{t(`${kind}.text`)}</p>
+        <label for={id}>{t('title')}</label>
+        <input id={id} required maxLength={64} autocomplete="off" value={title} onInput={(event) => setTitle(event.currentTarget.value)} />
+        <Choose chosen={people} onChange={setPeople} />
+        <button class="main" disabled={busy}>
+          {t('create')}
+        </button>
+        <Trouble of={problem} />
+      </form>
+    </Page>
+  );
+}

@@ -1,0 +1,80 @@
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { ChatPane } from './chat';
+import { useParley } from './context';
+import { BluePeter } from './flag';
+import { later } from './later';
+import { List } from './list';
+import { route } from './route';
+import { listenToKeys } from './shortcuts';
+import { t } from './texts';
+
+const Begin = later(async () => (await import('./begin')).Begin);
+const Create = later(async () => (await import('./create')).Create);
+const Invited = later(async () => (await import('./begin')).Invited);
+const Details = later(async () => (await import('./details')).Details);
+const Settings = later(async () => (await import('./settings')).Settings);
+const Operator = later(async () => (await import('./operator')).Operator);
+const Keyboard = later(async () => (await import('./keyboard')).Keyboard);
+
+/** List and conversation side by side, or one of them where there is no room for two. */
+export function Desk(): JSX.Element {
+  const parley = useParley();
+  const [help, setHelp] = useState(false);
+  const open = 'chat' in route.value ? route.value.chat : undefined;
+  useEffect(() => listenToKeys(parley, () => setHelp(true)), []);
+  useEffect(() => {
+    if (open) void parley.open(open);
+    else parley.close();
+  }, [open]);
+  const unread = parley.conversations.value.filter((chat) => chat.unread > 0 && !chat.muted).length;
+  useEffect(() => {
+    document.title = unread > 0 ? `(${unread}) Parley` : 'Parley';
+  }, [unread]);
+  return (
+    <>
+      {route.value.at === 'operator' ? (
+        <Operator />
+      ) : (
+        <main class={`desk at-${route.value.at}`}>
+          <List />
+          <div class="pane">
+            <Pane />
+          </div>
+        </main>
+      )}
+      {help && <Keyboard onClose={() => setHelp(false)} />}
+    </>
+  );
+}
+
+function Pane(): JSX.Element | null {
+  const parley = useParley();
+  const opened = parley.opened.value;
+  const at = route.value;
+  switch (at.at) {
+    case 'list':
+    case 'joining':
+      if (parley.conversations.value.length === 0) return <Begin />;
+      return (
+        <div class="idle quiet">
+          <BluePeter />
+          <p>{t('idle')}</p>
+        </div>
+      );
+    case 'chat':
+      return opened?.id === at.chat ? <ChatPane chat={opened} /> : null;
+    case 'details':
+      return opened?.id === at.chat ? <Details chat={opened} /> : null;
+    case 'begin':
+      return <Begin />;
+    case 'create':
+      return <Create kind={at.kind} />;
+    case 'invited':
+      return <Invited by={at.by} />;
+    case 'settings':
+      return <Settings />;
+    case 'operator':
+      return null;
+  }
+}

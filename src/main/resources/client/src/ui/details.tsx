@@ -1,0 +1,89 @@
+import type { JSX } from 'preact';
+import type { Chat, Conversation, Person } from '../model';
+import { Trouble, useAction } from './action';
+import { useParley } from './context';
+import { FlagOf, Hoist } from './flag';
+import { Group } from './group';
+import { Page } from './page';
+import { flagOf, nameOf, TitleOf } from './person';
+import { replace } from './route';
+import { t } from './texts';
+import { date } from './time';
+import { encryption } from './words';
+
+/** What there is to know about a conversation, and what can be changed. */
+export function Details({ chat }: { chat: Chat }): JSX.Element {
+  const conversation = chat.conversation.value;
+  return (
+    <Page title={t('details')}>
+      <section class="portrait">
+        <FlagOf address={flagOf(conversation)} shape={conversation.kind} />
+        <h2>
+          <TitleOf chat={conversation} />
+        </h2>
+        <Encryption conversation={conversation} />
+        <label class="choice">
+          <input type="checkbox" checked={conversation.muted} onChange={(event) => chat.mute(event.currentTarget.checked)} />
+          {t('mute')}
+        </label>
+      </section>
+      {conversation.peer ? <Identity person={conversation.peer} /> : <Group chat={chat} conversation={conversation} />}
+    </Page>
+  );
+}
+
+function Encryption({ conversation }: { conversation: Conversation }): JSX.Element {
+  const { text, warns } = encryption(conversation);
+  return <p class={warns ? 'alarm' : 'quiet'}>{text}</p>;
+}
+
+/** Whether the person is who it seems: the flags are a hint, the number is the proof. */
+function Identity({ person }: { person: Person }): JSX.Element {
+  const parley = useParley();
+  const number = parley.people.safetyNumber(person.address);
+  const { busy, problem, run } = useAction();
+  const set = (checked: boolean): void => void run(() => parley.people.setChecked(person.address, checked));
+  const block = async (): Promise<void> => {
+    await parley.people.block(person.address);
+    replace({ at: 'list' });
+  };
+  return (
+    <>
+      <section>
+        <h2>{t('safety')}</h2>
+        <p>{t('safety.text', { name: nameOf(person) })}</p>
+        <p class="number">
+          {number.split(' ').map((group) => (
+            <span>{group}</span>
+          ))}
+        </p>
+        {person.checked ? (
+          <p>
+            <span class="calm">{t('safety.checked', { date: date(person.checked) })}</span>{' '}
+            <button type="button" class="link" disabled={busy} onClick={() => set(false)}>
+              {t('safety.undo')}
+            </button>
+          </p>
+        ) : (
+          <button type="button" class="main" disabled={busy} onClick={() => set(true)}>
+            {t('safety.same')}
+          </button>
+        )}
+      </section>
+      <section>
+        <h2>{t('address')}</h2>
+        <Hoist address={person.address} />
+        <p>
+          <code>{person.address}</code>
+        </p>
+      </section>
+      <section>
+        <button type="button" class="grave" disabled={busy} onClick={() => void run(block)}>
+          {t('block.name', { name: nameOf(person) })}
+        </button>
+        <p class="small quiet">{t('block.text')}</p>
+        <Trouble of={problem} />
+      </section>
+    </>
+  );
+}

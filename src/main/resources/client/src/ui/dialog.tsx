@@ -1,0 +1,60 @@
+import type { ComponentChildren, JSX } from 'preact';
+import { useEffect, useId, useRef, useState } from 'preact/hooks';
+import { Icon } from './icon';
+import { t } from './texts';
+
+interface Props {
+  title: string;
+  onClose: () => void;
+  children: ComponentChildren;
+}
+
+/** A dialog above the page. Escape, the browser's "back" on phones and a click beside it close it. */
+export function Dialog({ title, onClose, children }: Props): JSX.Element {
+  const element = useRef<HTMLDialogElement>(null);
+  const heading = useId();
+  useEffect(() => element.current?.showModal(), []);
+  return (
+    <dialog
+      ref={element}
+      aria-labelledby={heading}
+      onClose={onClose}
+      onClick={(event) => event.target === element.current && element.current?.close()}
+    >
+      <div class="sheet">
+        <header>
+          <h2 id={heading}>{title}</h2>
+          <button type="button" class="bare square" aria-label={t('close')} onClick={() => element.current?.close()}>
+            <Icon name="close" />
+          </button>
+        </header>
+        {children}
+      </div>
+    </dialog>
+  );
+}
+
+const CALM_MS = 500;
+
+/**
+ * False for half a second after the component appeared or the window came to the front: a click that another page has
+ * borrowed must not reveal or delete a key.
+ */
+export function useCalm(): boolean {
+  const [calm, setCalm] = useState(false);
+  useEffect(() => {
+    let timer = 0;
+    const wait = (): void => {
+      setCalm(false);
+      clearTimeout(timer);
+      timer = window.setTimeout(() => setCalm(true), CALM_MS);
+    };
+    wait();
+    addEventListener('focus', wait);
+    return () => {
+      clearTimeout(timer);
+      removeEventListener('focus', wait);
+    };
+  }, []);
+  return calm;
+}

@@ -1,0 +1,59 @@
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type { Chat, KeyOffer, Person } from '../model';
+import { type Action, Trouble, useAction } from './action';
+import { Dialog, useCalm } from './dialog';
+import { nameOf } from './person';
+import { t } from './texts';
+import { date } from './time';
+
+/** Counts what somebody could read with the keys. Nothing is given yet. */
+function useOffer(chat: Chat, person: Person): Action & { offer: KeyOffer | null } {
+  const [offer, setOffer] = useState<KeyOffer | null>(null);
+  const action = useAction();
+  useEffect(() => void action.run(async () => setOffer(await chat.offerKeys(person.address))), []);
+  return { ...action, offer };
+}
+
+/** Somebody lacks the keys of earlier messages. Whoever has a stolen key can ask too, so the user should be sure. */
+export function Asking({ chat, person }: { chat: Chat; person: Person }): JSX.Element {
+  const { busy, offer, problem, run } = useOffer(chat, person);
+  const calm = useCalm();
+  const name = nameOf(person);
+  const count = offer?.messages ?? 0;
+  return (
+    <div class="stranger notice">
+      <p role="status">{!offer ? t('they.askedKeys', { author: name }) : t(count > 0 ? 'keys.asks' : 'keys.asksNothing', { name, count })}</p>
+      {count > 0 && (
+        <button type="button" class="main" disabled={busy || !calm} onClick={() => void run(() => offer!.give())}>
+          {t('keys.give')}
+        </button>
+      )}
+      <button type="button" onClick={() => void chat.refuseKeys(person.address)}>
+        {t('keys.notNow')}
+      </button>
+      {problem && <Trouble of={problem} />}
+    </div>
+  );
+}
+
+/** Lets a member of a group read what was written before it came. */
+export function GiveKeys({ chat, person, onClose }: { chat: Chat; person: Person; onClose: () => void }): JSX.Element {
+  const { busy, offer, problem, run } = useOffer(chat, person);
+  const calm = useCalm();
+  const name = nameOf(person);
+  const give = async (): Promise<void> => {
+    if (offer && (await run(() => offer.give()))) onClose();
+  };
+  return (
+    <Dialog title={t('keys.let.title', { name })} onClose={onClose}>
+      <p role="status">
+        {offer && (offer.messages > 0 ? t('keys.let.text', { name, count: offer.messages, date: date(offer.since) }) : t('keys.let.nothing'))}
+      </p>
+      <button type="button" class="main" disabled={busy || !calm || !offer?.messages} onClick={() => void give()}>
+        {t('keys.give')}
+      </button>
+      <Trouble of={problem} />
+    </Dialog>
+  );
+}

@@ -1,0 +1,23 @@
+import type { JSX } from 'preact';
+import type { Chat, Message, Problem } from '../model';
+import { t } from './texts';
+import { say } from './words';
+
+/** Why an own message was not sent, and what can be done about it. */
+export function Failed({ chat, message, problem }: { chat: Chat; message: Message; problem: Problem }): JSX.Element {
+  const plain = problem.code === 'no_key' || problem.code === 'too_many';
+  return (
+    <span class="failed">
+      <span class="alarm">
+        {t('delivery.failed')} {say(problem)}
+      </span>{' '}
+      <button type="button" class="link" onClick={() => void chat.retry(message.id, plain)}>
+        {t(plain ? 'sendPlain' : 'retry')}
+      </button>
+      {' · '}
+      <button type="button" class="link" onClick={() => void chat.discard(message.id)}>
+        {t('delete')}
+      </button>
+    </span>
+  );
+}

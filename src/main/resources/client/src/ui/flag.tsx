@@ -1,0 +1,104 @@
+import type { JSX } from 'preact';
+
+/**
+ * A flag is a picture made of an address: one of nine patterns in one of twelve pairs of colours. It shows who is who at a
+ * glance; proof is the safety number alone.
+ */
+interface Flag {
+  pattern: string;
+  ground: string;
+  figure: string;
+}
+
+const RED = '#c8281e';
+const BLUE = '#1746a2';
+const YELLOW = '#ffc83d';
+const WHITE = '#ffffff';
+const BLACK = '#14233b';
+
+/** Pairs that are easy to tell apart, also for who sees few colours. Each is used both ways round. */
+const PAIRS = [
+  [BLUE, WHITE],
+  [RED, WHITE],
+  [BLACK, WHITE],
+  [BLUE, YELLOW],
+  [RED, YELLOW],
+  [BLACK, YELLOW],
+] as const;
+
+/** On a square of 12 by 12. Nations' stripes, crosses and saltires are left out. */
+const PATTERNS = [
+  'M3.5 3.5h5v5h-5z',
+  'M0 0h12L0 12z',
+  'M0 0h12v12z',
+  'M0 0h6v6H0zM6 6h6v6H6z',
+  'M4 0h4v4H4zM0 4h4v4H0zM8 4h4v4H8zM4 8h4v4H4z',
+  'M2 2h8v8H2zM4.5 4.5v3h3v-3z',
+  'M6 0l6 6-6 6-6-6z',
+  'M4 0h4L0 8V4zM12 0v4L4 12H0zM12 8v4H8z',
+  'M0 12L6 0l6 12z',
+] as const;
+
+const FLAGS = PATTERNS.length * PAIRS.length * 2;
+
+/** Taken from the middle of the address: its short form shows the ends, so who imitates both has twice the work. */
+const FIRST_DIGIT = 12;
+const DIGITS = 16;
+
+function flags(address: string, count: number): Flag[] {
+  const hex = address.replace(/^0x/, '').slice(FIRST_DIGIT, FIRST_DIGIT + DIGITS);
+  let rest = BigInt(`0x${hex || '0'}`);
+  return Array.from({ length: count }, () => {
+    const number = Number(rest % BigInt(FLAGS));
+    rest /= BigInt(FLAGS);
+    const pair = PAIRS[(number >> 1) % PAIRS.length]!;
+    const [ground, figure] = number % 2 ? pair : [pair[1], pair[0]];
+    return { pattern: PATTERNS[Math.floor(number / (PAIRS.length * 2))]!, ground, figure };
+  });
+}
+
+/** People fly square flags, groups swallowtails, channels pennants. Nodes are round, like buoys. */
+const SHAPES = {
+  dialog: 'M0 0h12v12H0z',
+  group: 'M0 0h12L9 6l3 6H0z',
+  channel: 'M0 0l12 3v6L0 12z',
+  node: 'M6 0a6 6 0 0 0 0 12A6 6 0 0 0 6 0z',
+} as const;
+
+export type FlagShape = keyof typeof SHAPES;
+
+function Cloth({ flag, shape = 'dialog' }: { flag: Flag; shape?: FlagShape }): JSX.Element {
+  return (
+    <svg class={`flag ${shape}`} viewBox="0 0 12 12" aria-hidden="true">
+      <path fill={flag.ground} d={SHAPES[shape]} />
+      <path fill={flag.figure} fill-rule="evenodd" d={flag.pattern} />
+      <path class="hem" d={SHAPES[shape]} />
+    </svg>
+  );
+}
+
+/** The flag of a person, a group or a channel. */
+export function FlagOf({ address, shape }: { address: string; shape?: FlagShape }): JSX.Element {
+  return <Cloth flag={flags(address, 1)[0]!} shape={shape} />;
+}
+
+/** Six flags in a row: 40 bits of the address. */
+export function Hoist({ address }: { address: string }): JSX.Element {
+  return (
+    <span class="hoist">
+      {flags(address, 6).map((flag) => (
+        <Cloth flag={flag} />
+      ))}
+    </span>
+  );
+}
+
+/** The sign of Parley: the flag P, the Blue Peter. */
+export function BluePeter(): JSX.Element {
+  return (
+    <svg class="flag peter" viewBox="0 0 12 12" aria-hidden="true">
+      <path fill={BLUE} d="M0 0h12v12H0z" />
+      <path fill={WHITE} d="M3.5 3.5h5v5h-5z" />
+    </svg>
+  );
+}

@@ -1,0 +1,26 @@
+import type { JSX } from 'preact';
+import type { Chat, Member } from '../model';
+import { Trouble, useAction } from './action';
+import { useParley } from './context';
+import { Dialog } from './dialog';
+import { nameOf } from './person';
+import { replace } from './route';
+import { t } from './texts';
+
+/** Founds the group again without an admin whom nobody can remove: who was admin first stays. */
+export function GoOn({ chat, member, onClose }: { chat: Chat; member: Member; onClose: () => void }): JSX.Element {
+  const parley = useParley();
+  const { busy, problem, run } = useAction();
+  const name = nameOf(member.person);
+  const found = async (): Promise<void> =>
+    replace({ at: 'chat', chat: await parley.groups.moveOn(chat.id, [member.person.address]) });
+  return (
+    <Dialog title={t('goOn.title', { name })} onClose={onClose}>
+      <p>{t('goOn.text', { name })}</p>
+      <button type="button" class="main" disabled={busy} onClick={() => void run(found)}>
+        {t('goOn.now')}
+      </button>
+      <Trouble of={problem} />
+    </Dialog>
+  );
+}

@@ -1,0 +1,26 @@
+import { signal } from '@preact/signals';
+import type { ComponentType, JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { t } from './texts';
+
+/** A component whose script is loaded when it is shown for the first time. */
+export function later<Props extends object>(load: () => Promise<ComponentType<Props>>): (props: Props) => JSX.Element | null {
+  const loaded = signal<ComponentType<Props> | null>(null);
+  return function Later(props: Props) {
+    const [failed, setFailed] = useState(false);
+    useEffect(() => {
+      if (loaded.peek()) return;
+      load().then(
+        (component) => (loaded.value = component),
+        () => setFailed(true),
+      );
+    }, []);
+    const Component = loaded.value;
+    if (Component) return <Component {...props} />;
+    return failed ? (
+      <p class="notice" role="alert">
+        {t('problem.offline')}
+      </p>
+    ) : null;
+  };
+}

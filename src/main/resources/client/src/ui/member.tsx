@@ -1,0 +1,143 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Address, Chat, Member } from '../model';
+import { Trouble, useAction } from './action';
+import { useParley } from './context';
+import { Dialog } from './dialog';
+import { GiveKeys } from './earlier-keys';
+import { FlagOf } from './flag';
+import { GoOn } from './go-on';
+import { Name, nameOf, short } from './person';
+import { go } from './route';
+import { t } from './texts';
+import { date } from './time';
+import { TakeBack } from './take-back';
+
+/** A member. Opened, it says who added it, and offers what the user may do. */
+export function MemberRow({ chat, member }: { chat: Chat; member: Member }): JSX.Element {
+  const parley = useParley();
+  const [open, setOpen] = useState<'remove' | 'undo' | 'goOn' | 'keys' | null>(null);
+  const close = (): void => setOpen(null);
+  const { busy, problem, run } = useAction();
+  const { person, role, can, addedBy, since } = member;
+  const isMe = person.address === parley.me.value?.address;
+  const { kind, role: ownRole } = chat.conversation.value;
+  const isStuck = !isMe && !can.remove && ownRole === 'admin';
+  const next = role === 'admin' ? 'member' : 'admin';
+  const write = async (): Promise<void> => go({ at: 'chat', chat: await parley.people.dialog(person.address) });
+  return (
+    <li>
+      <details>
+        <summary>
+          <FlagOf address={person.address} />
+          <span>
+            <Name person={person} /> {isMe && <span class="quiet">{t('members.you')}</span>}
+          </span>
+          {role === 'admin' && <span class="small quiet">{t('admin')}</span>}
+        </summary>
+        <p class="small quiet">
+          {addedBy.address === person.address
+            ? t('members.founded', { date: date(since) })
+            : t('members.added', { name: nameOf(addedBy), date: date(since) })}
+          {' · '}
+          {short(person.address)}
+        </p>
+        <div class="pair">
+          {!isMe && (
+            <button type="button" onClick={() => void run(write)}>
+              {t('write')}
+            </button>
+          )}
+          {!isMe && kind === 'group' && ownRole && (
+            <button type="button" onClick={() => setOpen('keys')}>
+              {t('keys.let')}
+            </button>
+          )}
+          {can.changeRole && (
+            <button type="button" disabled={busy} onClick={() => void run(() => parley.groups.setRole(chat.id, person.address, next))}>
+              {t(`role.${next}`)}
+            </button>
+          )}
+          {can.undo && (
+            <button type="button" onClick={() => setOpen('undo')}>
+              {t('undo')}
+            </button>
+          )}
+          {can.remove && (
+            <button type="button" class="grave" onClick={() => setOpen('remove')}>
+              {t('remove')}
+            </button>
+          )}
+          {isStuck && (
+            <button type="button" onClick={() => setOpen('goOn')}>
+              {t('goOn')}
+            </button>
+          )}
+        </div>
+        <Trouble of={problem} />
+      </details>
+      {open === 'remove' && <Remove chat={chat} member={member} onClose={close} />}
+      {open === 'undo' && <TakeBack chat={chat} member={member} onClose={close} />}
+      {open === 'keys' && <GiveKeys chat={chat} person={person} onClose={close} />}
+      {open === 'goOn' && <GoOn chat={chat} member={member} onClose={close} />}
+    </li>
+  );
+}
+
+/** Whom the removed one had added, and those whom they had added. */
+function brought(members: readonly Member[], by: Address): readonly Member[] {
+  const found = new Set<Member>();
+  const search = (address: Address): void => {
+    for (const member of members) {
+      if (member.addedBy.address !== address || member.person.address === by || found.has(member)) continue;
+      found.add(member);
+      search(member.person.address);
+    }
+  };
+  search(by);
+  return [...found];
+}
+
+/** Removes a member. Who was added by it stays, unless the user says otherwise. */
+function Remove({ chat, member, onClose }: { chat: Chat; member: Member; onClose: () => void }): JSX.Element {
+  const parley = useParley();
+  const { busy, problem, run } = useAction();
+  const others = brought(chat.members.value, member.person.address).filter((other) => other.can.remove);
+  const [also, setAlso] = useState<readonly Address[]>([]);
+  const name = nameOf(member.person);
+  const remove = async (): Promise<void> => {
+    const done = await run(async () => {
+      for (const address of [...also, member.person.address]) await parley.groups.remove(chat.id, address);
+    });
+    if (done) onClose();
+  };
+  return (
+    <Dialog title={t('remove.title', { name })} onClose={onClose}>
+      <p>{t('remove.text', { name })}</p>
+      {others.length > 0 && (
+        <fieldset>
+          <legend>{t('remove.also', { name })}</legend>
+          {others.map(({ person }) => (
+            <label key={person.address} class="choice">
+              <input
+                type="checkbox"
+                checked={also.includes(person.address)}
+                onChange={(event) =>
+                  setAlso(event.currentTarget.checked ? [...also, person.address] : also.filter((one) => one !== person.address))
+                }
+              />
+              <FlagOf address={person.address} />
+              <span>
+                <Name person={person} />
+              </span>
+            </label>
+          ))}
+        </fieldset>
+      )}
+      <button type="button" class="grave" disabled={busy} onClick={() => void remove()}>
+        {also.length > 0 ? t('remove.all', { count: also.length + 1 }) : t('remove')}
+      </button>
+      <Trouble of={problem} />
+    </Dialog>
+  );
+}

@@ -1,0 +1,48 @@
+/** Numbers with their units, in the user's language. */
+import { locale } from '../texts';
+import { clock, date, isSameDay } from '../time';
+
+const SECOND = 1_000;
+const MINUTE = 60 * SECOND;
+const HOUR = 60 * MINUTE;
+const DAY = 24 * HOUR;
+
+/** Largest first: a time is told in the first one that it reaches. */
+const TIMES = [
+  ['year', 365 * DAY],
+  ['month', 30 * DAY],
+  ['day', DAY],
+  ['hour', HOUR],
+  ['minute', MINUTE],
+  ['second', SECOND],
+] as const;
+
+const SIZES = ['byte', 'kilobyte', 'megabyte', 'gigabyte', 'terabyte', 'petabyte'] as const;
+
+const timeUnit = (ms: number) => TIMES.find(([, length]) => ms >= length);
+
+function withUnit(value: number, unit: string, unitDisplay: 'short' | 'long' = 'short'): string {
+  const maximumFractionDigits = value < 10 && unitDisplay === 'short' ? 1 : 0;
+  return new Intl.NumberFormat(locale.value, { style: 'unit', unit, unitDisplay, maximumFractionDigits }).format(value);
+}
+
+export const milliseconds = (ms: number): string => (ms < SECOND ? withUnit(ms, 'millisecond') : duration(ms));
+
+/** In whole units: 4 minutes, 7 months. */
+export function duration(ms: number): string {
+  const [unit, length] = timeUnit(ms) ?? ['second', SECOND];
+  return withUnit(Math.round(ms / length), unit, 'long');
+}
+
+export function ago(ms: number): string {
+  const [unit, length] = timeUnit(ms) ?? ['second', SECOND];
+  return new Intl.RelativeTimeFormat(locale.value, { numeric: 'auto' }).format(-Math.round(ms / length), unit);
+}
+
+export function bytes(size: number): string {
+  const step = Math.min(SIZES.length - 1, Math.floor(Math.log10(Math.max(1, size)) / 3));
+  return withUnit(size / 1000 ** step, SIZES[step]!);
+}
+
+/** 14:02 if it was today, else the day. */
+export const moment = (time: number): string => (isSameDay(time, Date.now()) ? clock(time) : date(time));

@@ -1,0 +1,11 @@
+import type { ComponentChildren, JSX } from 'preact';
+
+/** Something to open. */
+export function Fold({ title, children }: { title: string; children: ComponentChildren }): JSX.Element {
+  return (
+    <details>
+      <summary>{title}</summary>
+      <div class="fold">{children}</div>
+    </details>
+  );
+}

@@ -1,0 +1,29 @@
+import type { JSX } from 'preact';
+import { BluePeter } from '../flag';
+import { replace } from '../route';
+import { t } from './texts';
+
+/** The same as above the documentation. */
+export function SiteHeader(): JSX.Element {
+  const toChat = (event: Event): void => {
+    event.preventDefault();
+    replace({ at: 'list' });
+  };
+  return (
+    <header class="site">
+      <a class="wordmark" href="/" onClick={toChat}>
+        <BluePeter />
+        <span>Parley</span>
+      </a>
+      <nav aria-label={t('site')}>
+        <a href="/" onClick={toChat}>
+          {t('chat')}
+        </a>
+        <a href="/docs">{t('docs')}</a>
+        <a href="#operator" aria-current="page">
+          {t('operator')}
+        </a>
+      </nav>
+    </header>
+  );
+}

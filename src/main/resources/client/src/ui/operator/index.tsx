@@ -1,0 +1,72 @@
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type { Operator as Controls, View } from '../../operator';
+import { useParley } from '../context';
+import { moment } from './figures';
+import { SiteHeader } from './header';
+import { NodePage } from './node-page';
+import { Stranger } from './stranger';
+import { t } from './texts';
+
+const PAUSE_MS = 5_000;
+
+/** Asks again and again as long as somebody looks at the page. */
+function keepFresh(controls: Controls): () => void {
+  let timer = 0;
+  let ended = false;
+  const ask = async (): Promise<void> => {
+    clearTimeout(timer);
+    await controls.refresh();
+    clearTimeout(timer);
+    if (!ended && !document.hidden) timer = window.setTimeout(() => void ask(), PAUSE_MS);
+  };
+  const look = (): void => (document.hidden ? clearTimeout(timer) : void ask());
+  document.addEventListener('visibilitychange', look);
+  void ask();
+  return () => {
+    ended = true;
+    clearTimeout(timer);
+    document.removeEventListener('visibilitychange', look);
+  };
+}
+
+/** The screen for those who run the node. */
+export function Operator(): JSX.Element {
+  const parley = useParley();
+  const [controls, setControls] = useState<Controls | null>(null);
+  useEffect(() => {
+    let stop = (): void => undefined;
+    let ended = false;
+    void parley.operate().then((made) => {
+      if (ended) return;
+      setControls(made);
+      stop = keepFresh(made);
+    });
+    return () => {
+      ended = true;
+      stop();
+    };
+  }, []);
+  return (
+    <div class="operator">
+      <SiteHeader />
+      <main>{controls && <Content controls={controls} view={controls.view.value} />}</main>
+    </div>
+  );
+}
+
+function Content({ controls, view }: { controls: Controls; view: View }): JSX.Element {
+  const { access, state, silentSince } = view;
+  return (
+    <>
+      {silentSince && (
+        <p class="notice alarm" role="alert">
+          {state ? t('silent', { time: moment(silentSince) }) : t('silent.never')}
+        </p>
+      )}
+      {access === 'unknown' && !silentSince && <p class="quiet">{t('asking')}</p>}
+      {(access === 'stranger' || access === 'claimable') && <Stranger controls={controls} claimable={access === 'claimable'} />}
+      {state && <NodePage controls={controls} state={state} />}
+    </>
+  );
+}

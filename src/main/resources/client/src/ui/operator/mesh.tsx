@@ -1,0 +1,52 @@
+import type { CSSProperties, JSX } from 'preact';
+import type { Peer } from '../../operator';
+import { Buoy } from './node-name';
+import { WORDS } from './peer-words';
+import { t } from './texts';
+
+/** So many have room for a word. */
+const MOST = 8;
+const CENTRE = { x: 50, y: 50 };
+const RADIUS = { x: 38, y: 36 };
+const NEAREST = 0.7;
+const FARTHEST_MS = 1_000;
+
+/** Near is who answers fast. */
+function distance({ round_trip_ms: time, lost }: Peer): number {
+  if (lost !== null || time === null) return 1;
+  return NEAREST + ((1 - NEAREST) * Math.log(1 + Math.min(time, FARTHEST_MS))) / Math.log(1 + FARTHEST_MS);
+}
+
+/** In percent of the picture. */
+function place(peer: Peer, index: number, count: number): { x: number; y: number } {
+  // An even number begins beside the node, an odd one above it: so nobody's word covers a line.
+  const angle = 2 * Math.PI * (index / count - (count % 2) / 4);
+  const far = distance(peer);
+  return { x: CENTRE.x + RADIUS.x * far * Math.cos(angle), y: CENTRE.y + RADIUS.y * far * Math.sin(angle) };
+}
+
+const at = ({ x, y }: { x: number; y: number }): CSSProperties => ({ insetInlineStart: `${x}%`, insetBlockStart: `${y}%` });
+
+/** This node among the others. The table beside it says the same in words. */
+export function Mesh({ self, peers }: { self: string; peers: readonly Peer[] }): JSX.Element {
+  const shown = peers.slice(0, MOST).map((peer, index, all) => ({ peer, to: place(peer, index, all.length) }));
+  return (
+    <figure class={shown.length < 3 ? 'mesh flat' : 'mesh'} aria-hidden="true">
+      <svg viewBox="0 0 100 100" preserveAspectRatio="none">
+        {shown.map(({ peer, to }) => (
+          <path key={peer.peer_id} class={`line ${peer.state}`} d={`M${CENTRE.x} ${CENTRE.y}L${to.x} ${to.y}`} />
+        ))}
+      </svg>
+      <span class="self" style={at(CENTRE)}>
+        <Buoy peer={self} />
+        {t('node.this')}
+      </span>
+      {shown.map(({ peer, to }) => (
+        <span key={peer.peer_id} class={to.y < CENTRE.y ? 'above' : ''} style={at(to)}>
+          <Buoy peer={peer.peer_id} />
+          {t(WORDS[peer.state])}
+        </span>
+      ))}
+    </figure>
+  );
+}

@@ -1,0 +1,76 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Comparison, NodeState, Operator, Peer } from '../../operator';
+import { useAction } from '../action';
+import { Dialog } from '../dialog';
+import { ComparisonResult } from './comparison';
+import { duration, milliseconds, moment } from './figures';
+import { shortId } from './node-name';
+import { explain, isClockWrong } from './peer-words';
+import { Refused } from './refused';
+import { t } from './texts';
+
+interface Props {
+  controls: Operator;
+  state: NodeState;
+  peer: Peer;
+  onClose: () => void;
+}
+
+/** Why another node is as it is, and what can be done. */
+export function PeerDetails({ controls, state, peer, onClose }: Props): JSX.Element {
+  const [found, setFound] = useState<Comparison | null>(null);
+  const comparing = useAction();
+  const blocking = useAction();
+  const id = peer.peer_id;
+  const block = async (): Promise<void> => {
+    if (await blocking.run(() => controls.block(id))) onClose();
+  };
+  return (
+    <Dialog title={`${t('node')} ${shortId(id)}`} onClose={onClose}>
+      {isClockWrong(peer) && (
+        <p class="alarm">{t(peer.clock_ms! > 0 ? 'clock.text.fast' : 'clock.text.slow', { time: duration(Math.abs(peer.clock_ms!)) })}</p>
+      )}
+      {explain(peer, state).map((sentence) => (
+        <p key={sentence}>{sentence}</p>
+      ))}
+      {peer.lost === null && (
+        <button type="button" class="main" disabled={comparing.busy} onClick={() => void comparing.run(async () => setFound(await controls.compare(id)))}>
+          {t(comparing.busy ? 'compare.busy' : 'compare')}
+        </button>
+      )}
+      <Refused of={comparing.problem} />
+      {found && <ComparisonResult found={found} />}
+      <Facts peer={peer} />
+      <p class="small quiet">{t('block.text')}</p>
+      <button type="button" class="grave" disabled={blocking.busy} onClick={() => void block()}>
+        {t('block')}
+      </button>
+      <Refused of={blocking.problem} />
+    </Dialog>
+  );
+}
+
+function Facts({ peer }: { peer: Peer }): JSX.Element {
+  const { address, agent, direction, since, round_trip_ms: time } = peer;
+  const facts = [
+    [t('peer_id'), <code dir="ltr">{peer.peer_id}</code>],
+    [t('address'), address && <code dir="ltr">{address}</code>],
+    [t('software'), agent && <bdi>{agent}</bdi>],
+    [t('connected'), direction && since !== null && peer.lost === null && t(`connected.${direction}`, { time: moment(since) })],
+    [t('round_trip'), time !== null && milliseconds(time)],
+  ] as const;
+  return (
+    <dl>
+      {facts.map(
+        ([name, value]) =>
+          value && (
+            <div key={name}>
+              <dt>{name}</dt>
+              <dd>{value}</dd>
+            </div>
+          ),
+      )}
+    </dl>
+  );
+}

@@ -1,0 +1,89 @@
+/** What the page says of another node. */
+import type { DialError, NodeState, Peer } from '../../operator';
+import { ago, duration, moment } from './figures';
+import { type Key, t } from './texts';
+
+/** One word for each state. */
+export const WORDS: Record<Peer['state'], Key> = {
+  same: 'same',
+  behind: 'behind',
+  ahead: 'ahead',
+  silent: 'silent.word',
+  new: 'new',
+};
+
+/** Nodes take what is up to ten seconds from the future, so smaller differences do no harm. */
+const CLOCK_MATTERS_MS = 5_000;
+
+export const isClockWrong = ({ clock_ms: error }: Peer): boolean => error !== null && Math.abs(error) >= CLOCK_MATTERS_MS;
+
+export function clockError(peer: Peer): string | null {
+  if (!isClockWrong(peer)) return null;
+  const error = peer.clock_ms!;
+  return t(error > 0 ? 'clock.fast' : 'clock.slow', { time: duration(Math.abs(error)) });
+}
+
+/** Never connected, as far as the node remembers. */
+const NEVER = 0;
+
+/** All nodes that this one has to do with: also those that it looks for and doesn't find. */
+export function nodesOf({ peers, bootstrap }: NodeState): readonly Peer[] {
+  const missing = bootstrap.filter(({ connected, peer_id: id }) => !connected && !peers.some((peer) => peer.peer_id === id));
+  const absent = missing.map(({ peer_id, addresses }): Peer => {
+    const nothing = { direction: null, agent: null, since: null, round_trip_ms: null, equal_ms_ago: null, clock_ms: null };
+    return { ...nothing, peer_id, address: addresses[0] ?? null, state: 'silent', to_fetch: 0, to_send: 0, lost: NEVER, last_comparison: '' };
+  });
+  return [...absent, ...peers];
+}
+
+/** Since when the connection is there, or until when it was. */
+export function connected({ lost, since }: Peer): string {
+  if (lost === NEVER) return '';
+  return lost === null ? t('connected.since', { time: moment(since ?? 0) }) : t('connected.until', { time: moment(lost) });
+}
+
+const lastError = (peer: Peer, { bootstrap }: NodeState) => bootstrap.find((one) => one.peer_id === peer.peer_id)?.error;
+
+/** Whether it no longer answered before the connection ended; else it ended the connection itself. */
+const stoppedAnswering = ({ last_comparison: last }: Peer): boolean => last.startsWith('failed');
+
+function absence(peer: Peer, error: DialError | null | undefined): string {
+  if (error) return t(`unreached.${error}`);
+  if (peer.lost === NEVER) return t('bootstrap.dialling');
+  return t(stoppedAnswering(peer) ? 'lost.silent' : 'lost.left');
+}
+
+/** Next to the word: how many records are missing, or why nothing comes. */
+export function summary(peer: Peer, state: NodeState): string {
+  switch (peer.state) {
+    case 'behind':
+      return t('behind.short', { count: peer.to_send });
+    case 'ahead':
+      return t('ahead.short', { count: peer.to_fetch });
+    case 'silent':
+      return peer.lost === null ? t('silent.short') : absence(peer, lastError(peer, state));
+    default:
+      return '';
+  }
+}
+
+/** What the word means here, and what to do about it. */
+export function explain(peer: Peer, state: NodeState): string[] {
+  switch (peer.state) {
+    case 'same':
+      return [t('same.text', { ago: ago(peer.equal_ms_ago ?? 0) })];
+    case 'behind':
+      return [t('behind.text', { count: peer.to_send }), ...(isClockWrong(peer) ? [] : [t('behind.long')])];
+    case 'ahead':
+      return [t('ahead.text', { count: peer.to_fetch }), t('ahead.long')];
+    case 'new':
+      return [t('new.text')];
+    case 'silent': {
+      if (peer.lost === null) return [t('silent.text')];
+      const error = lastError(peer, state);
+      const time = moment(peer.lost);
+      const end = stoppedAnswering(peer) ? t('lost.text.silent', { time }) : t('lost.text', { time });
+      return [peer.lost === NEVER ? t('never.text') : end, ...(error ? [t(`error.${error}`)] : []), t('lost.again')];
+    }
+  }
+}

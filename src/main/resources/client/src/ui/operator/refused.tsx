@@ -1,0 +1,21 @@
+import type { JSX } from 'preact';
+import type { Problem } from '../../model';
+import { say } from '../words';
+import { t } from './texts';
+
+const REASONS = ['wrong_code', 'exists', 'peer_failed', 'not_found', 'in_settings'] as const;
+
+/** Why the node didn't do it: in the user's language where the reason is known, else in the node's own words. */
+export function Refused({ of: problem }: { of: Problem | null }): JSX.Element {
+  return (
+    <p class="trouble alarm" role="alert">
+      {problem && words(problem)}
+    </p>
+  );
+}
+
+function words(problem: Problem): string {
+  if (problem.code !== 'refused') return say(problem);
+  const reason = REASONS.find((one) => one === problem.reason);
+  return reason ? t(`refused.${reason}`) : problem.detail;
+}

@@ -1,0 +1,174 @@
+import type { ComponentChildren, JSX } from 'preact';
+import { useId, useState } from 'preact/hooks';
+import { LOG_LEVELS, type LogLevel, type NodeState, type Operator } from '../../operator';
+import { useAction } from '../action';
+import { CopyButton } from '../copy-button';
+import { download } from '../download';
+import { clock } from '../time';
+import { duration, moment } from './figures';
+import { Bootstrap } from './bootstrap';
+import { Fold } from './fold';
+import { Buoy, ShortId } from './node-name';
+import { Refused } from './refused';
+import { t } from './texts';
+
+const MINUTE_MS = 60_000;
+
+interface Props {
+  controls: Operator;
+  state: NodeState;
+}
+
+/** What an operator does now and then: closed until then. */
+export function Tools(props: Props): JSX.Element {
+  return (
+    <section class="tools-list">
+      <h2>{t('tools')}</h2>
+      <Bootstrap {...props} />
+      {props.state.blocked.length > 0 && <Blocked {...props} />}
+      <Store {...props} />
+      {props.state.node.log && <Log {...props} />}
+      <Report controls={props.controls} />
+    </section>
+  );
+}
+
+function Blocked({ controls, state }: Props): JSX.Element {
+  const { busy, problem, run } = useAction();
+  return (
+    <Fold title={t('blocked')}>
+      <ul class="members">
+        {state.blocked.map(({ peer_id: id, by }) => (
+          <li key={id} class="inline">
+            <Buoy peer={id} />
+            <span><ShortId peer={id} /></span>
+            {by === 'settings' ? (
+              <span class="small quiet">{t('by.settings')}</span>
+            ) : (
+              <button type="button" disabled={busy} onClick={() => void run(() => controls.unblock(id))}>
+                {t('unblock')}
+              </button>
+            )}
+          </li>
+        ))}
+      </ul>
+      <Refused of={problem} />
+    </Fold>
+  );
+}
+
+function Store({ controls, state: { check } }: Props): JSX.Element {
+  const { busy, problem, run } = useAction();
+  return (
+    <Fold title={t('store')}>
+      <p>{t('store.text')}</p>
+      {check?.running ? (
+        <label>
+          {t('store.running', { read: check.read, tables: check.tables })}
+          <progress value={check.read} max={check.tables} />
+        </label>
+      ) : (
+        <button type="button" disabled={busy} onClick={() => void run(() => controls.checkStore())}>
+          {t('store.check')}
+        </button>
+      )}
+      <div role="status">{check && !check.running && <Checked at={check.started} damaged={check.damaged} />}</div>
+      <Refused of={problem} />
+    </Fold>
+  );
+}
+
+function Checked({ at, damaged }: { at: number; damaged: readonly string[] }): JSX.Element {
+  if (damaged.length === 0) return <p class="calm">{t('store.good', { time: moment(at) })}</p>;
+  return (
+    <>
+      <p class="alarm">{t('store.damaged', { time: moment(at) })}</p>
+      <p>
+        <code>{damaged.join(', ')}</code>
+      </p>
+    </>
+  );
+}
+
+/** More lines for a while, so that nobody has to think of taking it back. */
+function Log({ controls, state }: Props): JSX.Element {
+  const [level, setLevel] = useState<LogLevel>('debug');
+  const [minutes, setMinutes] = useState(10);
+  const { busy, problem, run } = useAction();
+  const now = state.node.log!;
+  return (
+    <Fold title={t('log')}>
+      <p>
+        {t('log.text')}{' '}
+        <span role="status">
+          {now.until === null ? t('log.now', { level: now.level }) : t('log.until', { level: now.level, time: clock(now.until) })}
+        </span>
+      </p>
+      <form
+        class="choices"
+        onSubmit={(event) => {
+          event.preventDefault();
+          void run(() => controls.log(level, minutes));
+        }}
+      >
+        <Choice name={t('log.level')} value={level} onChange={(value) => setLevel(value as LogLevel)}>
+          {LOG_LEVELS.map((one) => (
+            <option key={one}>{one}</option>
+          ))}
+        </Choice>
+        <Choice name={t('log.minutes')} value={String(minutes)} onChange={(value) => setMinutes(Number(value))}>
+          {[1, 10, 60].map((one) => (
+            <option key={one} value={one}>
+              {duration(one * MINUTE_MS)}
+            </option>
+          ))}
+        </Choice>
+        <button disabled={busy}>{t('log.set')}</button>
+      </form>
+      <Refused of={problem} />
+    </Fold>
+  );
+}
+
+interface ChoiceProps {
+  name: string;
+  value: string;
+  onChange: (value: string) => void;
+  children: ComponentChildren;
+}
+
+function Choice({ name, value, onChange, children }: ChoiceProps): JSX.Element {
+  const id = useId();
+  return (
+    <div>
+      <label for={id}>{name}</label>
+      <select id={id} value={value} onChange={(event) => onChange(event.currentTarget.value)}>
+        {children}
+      </select>
+    </div>
+  );
+}
+
+const REPORT = 'parley-report.txt';
+
+function Report({ controls }: { controls: Operator }): JSX.Element {
+  const [text, setText] = useState('');
+  const { busy, problem, run } = useAction();
+  const save = async (): Promise<void> => {
+    const report = await controls.report();
+    setText(report);
+    download(new Blob([report], { type: 'text/plain' }), REPORT);
+  };
+  return (
+    <Fold title={t('report')}>
+      <p>{t('report.text')}</p>
+      <div class="pair">
+        <button type="button" disabled={busy} onClick={() => void run(save)}>
+          {t('report.save')}
+        </button>
+        {text && <CopyButton text={text} />}
+      </div>
+      <Refused of={problem} />
+    </Fold>
+  );
+}

@@ -1,0 +1,39 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { Trouble, useAction } from './action';
+import { useParley } from './context';
+import { Dialog, useCalm } from './dialog';
+import { t } from './texts';
+import { WordField } from './word-field';
+
+/** This device's encryption key is not the user's current one: take that from its words, or begin anew with this device's. */
+export function RenewKeys({ onClose }: { onClose: () => void }): JSX.Element {
+  const parley = useParley();
+  const calm = useCalm();
+  const [words, setWords] = useState('');
+  const { busy, problem, run } = useAction();
+  const finish = async (work: () => Promise<void>): Promise<void> => {
+    if (await run(work)) onClose();
+  };
+  return (
+    <Dialog title={t('renew')} onClose={onClose}>
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          void finish(() => parley.account.useWords(words));
+        }}
+      >
+        <p>{t('renew.text')}</p>
+        <WordField label={t('words.encryption')} value={words} onChange={setWords} />
+        <button class="main" disabled={busy}>
+          {t('renew.use')}
+        </button>
+      </form>
+      <p>{t('renew.lost')}</p>
+      <button type="button" class="grave" disabled={busy || !calm} onClick={() => void finish(() => parley.account.beginAnew())}>
+        {t('renew.anew')}
+      </button>
+      <Trouble of={problem} />
+    </Dialog>
+  );
+}

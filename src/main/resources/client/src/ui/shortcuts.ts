@@ -1,0 +1,46 @@
+import type { ChatId, Parley } from '../model';
+import { focusSearch } from './focus';
+import { back, go, replace, route } from './route';
+
+/** The conversation before or after the open one; with `unread`, the next one that has news. */
+function neighbour(parley: Parley, step: 1 | -1, unread: boolean): ChatId | undefined {
+  const all = parley.conversations.value;
+  const open = 'chat' in route.value ? route.value.chat : undefined;
+  const from = all.findIndex((chat) => chat.id === open);
+  const ahead = step > 0 ? all.slice(from + 1) : all.slice(0, Math.max(from, 0)).reverse();
+  return ahead.find((chat) => !unread || chat.unread > 0)?.id;
+}
+
+const isField = (target: EventTarget | null): boolean =>
+  target instanceof HTMLElement && target.matches('input, textarea, select, [contenteditable]');
+
+/** Keys that work everywhere on the page. Single letters do so outside of fields only, and can be switched off. */
+export function listenToKeys(parley: Parley, help: () => void): () => void {
+  const escape = (): void => {
+    if (parley.found.value) parley.search('');
+    else if (route.value.at !== 'list') back();
+  };
+  const letters: Record<string, () => void> = { '/': focusSearch, n: () => go({ at: 'begin' }), '?': help };
+
+  const press = (event: KeyboardEvent): void => {
+    // What is open above the page has the keys.
+    if (event.defaultPrevented || document.querySelector('dialog[open]')) return;
+    const { key } = event;
+    if (event.altKey && (key === 'ArrowUp' || key === 'ArrowDown')) {
+      const chat = neighbour(parley, key === 'ArrowUp' ? -1 : 1, event.shiftKey);
+      if (chat) replace({ at: 'chat', chat });
+    } else if ((event.ctrlKey || event.metaKey) && key.toLowerCase() === 'k') {
+      focusSearch();
+    } else if (key === 'Escape') {
+      escape();
+    } else {
+      const plain = !event.ctrlKey && !event.metaKey && !event.altKey && !isField(event.target);
+      const act = plain && parley.settings.value.singleKeys ? letters[key.toLowerCase()] : undefined;
+      if (!act) return;
+      act();
+    }
+    event.preventDefault();
+  };
+  addEventListener('keydown', press);
+  return () => removeEventListener('keydown', press);
+}

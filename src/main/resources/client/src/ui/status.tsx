@@ -1,0 +1,72 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Connection, Me, Problem } from '../model';
+import { useParley } from './context';
+import { later } from './later';
+import { type Key, t } from './texts';
+import { say } from './words';
+
+const RenewKeys = later(async () => (await import('./renew-keys')).RenewKeys);
+const SaveCopy = later(async () => (await import('./save-copy')).SaveCopy);
+
+const REASONS: Record<NonNullable<Me['copyDue']>, Key> = { answered: 'copy.due', may_forget: 'copy.mayForget' };
+
+function state({ state: now, catchingUp, nodes }: Connection): string {
+  if (now === 'offline') return t('connection.offline');
+  if (now === 'connecting') return t('connection.connecting');
+  if (catchingUp) return t('connection.catchingUp');
+  return nodes > 1 ? t('connection.live', { count: nodes }) : t('connection.alone');
+}
+
+/** Below the list: what is wrong, whether the key needs a copy, and how the connection is. */
+export function Status(): JSX.Element {
+  const parley = useParley();
+  const connection = parley.connection.value;
+  const me = parley.me.value;
+  const update = parley.update.value;
+  const [saving, setSaving] = useState(false);
+  return (
+    <footer>
+      {parley.problems.value.map((problem) => (
+        <Notice key={problem.code} problem={problem} />
+      ))}
+      {update && (
+        <div class="notice">
+          <p>{t('update')}</p>
+          <button type="button" onClick={update}>
+            {t('update.load')}
+          </button>
+        </div>
+      )}
+      {me?.copyDue && (
+        <div class="notice">
+          <p>{t(REASONS[me.copyDue])}</p>
+          <button type="button" onClick={() => setSaving(true)}>
+            {t('copy.keep')}
+          </button>
+        </div>
+      )}
+      {saving && <SaveCopy onClose={() => setSaving(false)} />}
+      <p class={`connection ${connection.catchingUp ? 'connecting' : connection.state}`} role="status">
+        {state(connection)}
+      </p>
+    </footer>
+  );
+}
+
+/** What concerns the whole page; where the user can do something about it, with a button. */
+function Notice({ problem }: { problem: Problem }): JSX.Element {
+  const [renewing, setRenewing] = useState(false);
+  const isAboutKeys = problem.code === 'keys_replaced' || problem.code === 'keys_unknown';
+  return (
+    <div class="notice alarm">
+      <p role="alert">{say(problem)}</p>
+      {isAboutKeys && (
+        <button type="button" onClick={() => setRenewing(true)}>
+          {t('renew')}
+        </button>
+      )}
+      {renewing && <RenewKeys onClose={() => setRenewing(false)} />}
+    </div>
+  );
+}

@@ -1,0 +1,47 @@
+import type { JSX } from 'preact';
+import { useId, useState } from 'preact/hooks';
+import type { Chat, Member, Undo } from '../model';
+import { Trouble, useAction } from './action';
+import { useParley } from './context';
+import { Dialog } from './dialog';
+import { nameOf } from './person';
+import { t } from './texts';
+import { names } from './words';
+
+/** Removes an admin together with all that it did since a day; shows first who comes back and who goes. */
+export function TakeBack({ chat, member, onClose }: { chat: Chat; member: Member; onClose: () => void }): JSX.Element {
+  const parley = useParley();
+  const id = useId();
+  const [undo, setUndo] = useState<Undo | null>(null);
+  const { busy, problem, run } = useAction();
+  const name = nameOf(member.person);
+  const preview = (day: number): void => {
+    setUndo(null);
+    if (Number.isNaN(day)) return;
+    void run(async () => setUndo(await parley.groups.undo(chat.id, member.person.address, day)));
+  };
+  const apply = async (): Promise<void> => {
+    if (undo && (await run(() => undo.apply()))) onClose();
+  };
+  return (
+    <Dialog title={t('undo.title', { name })} onClose={onClose}>
+      <p>{t('undo.text', { name })}</p>
+      <label for={id}>{t('undo.since')}</label>
+      <input id={id} type="date" onChange={(event) => preview(new Date(`${event.currentTarget.value}T00:00`).getTime())} />
+      {undo && (
+        <div role="status">
+          <dl>
+            <dt>{t('undo.back')}</dt>
+            <dd>{names(undo.back) || t('nobody.short')}</dd>
+            <dt>{t('undo.gone')}</dt>
+            <dd>{names(undo.gone) || t('nobody.short')}</dd>
+          </dl>
+        </div>
+      )}
+      <button type="button" class="grave" disabled={busy || !undo} onClick={() => void apply()}>
+        {t('undo.apply')}
+      </button>
+      <Trouble of={problem} />
+    </Dialog>
+  );
+}

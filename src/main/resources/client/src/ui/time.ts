@@ -1,0 +1,57 @@
+import { computed } from '@preact/signals';
+import { locale, t } from './texts';
+
+const DAY = 86_400_000;
+
+const STYLES = {
+  clock: { timeStyle: 'short' },
+  weekday: { weekday: 'short' },
+  longWeekday: { weekday: 'long' },
+  day: { day: 'numeric', month: 'short' },
+  longDay: { day: 'numeric', month: 'long' },
+  date: { dateStyle: 'short' },
+  longDate: { dateStyle: 'long' },
+  exact: { dateStyle: 'full', timeStyle: 'medium' },
+} as const satisfies Record<string, Intl.DateTimeFormatOptions>;
+
+type Style = keyof typeof STYLES;
+
+/** Made once for each language: that costs far more than to use them. */
+const formats = computed(() => {
+  const made: Partial<Record<Style, Intl.DateTimeFormat>> = {};
+  const language = locale.value;
+  return (style: Style) => (made[style] ??= new Intl.DateTimeFormat(language, STYLES[style]));
+});
+
+const format = (time: number, style: Style): string => formats.value(style).format(time);
+
+const midnight = (time: number): number => new Date(time).setHours(0, 0, 0, 0);
+
+/** Whole days between then and now, as calendars count them. */
+const daysAgo = (time: number): number => Math.round((midnight(Date.now()) - midnight(time)) / DAY);
+
+const isThisYear = (time: number): boolean => new Date(time).getFullYear() === new Date().getFullYear();
+
+export const clock = (time: number): string => format(time, 'clock');
+
+export const date = (time: number): string => format(time, isThisYear(time) ? 'longDay' : 'longDate');
+
+/** For a list: 14:02, Tue, 3 May. */
+export function brief(time: number): string {
+  const days = daysAgo(time);
+  if (days <= 0) return clock(time);
+  if (days < 7) return format(time, 'weekday');
+  return format(time, isThisYear(time) ? 'day' : 'date');
+}
+
+/** Above the messages of a day. */
+export function day(time: number): string {
+  const days = daysAgo(time);
+  if (days <= 0) return t('today');
+  if (days === 1) return t('yesterday');
+  return days < 7 ? format(time, 'longWeekday') : date(time);
+}
+
+export const isSameDay = (a: number, b: number): boolean => midnight(a) === midnight(b);
+
+export const exact = (time: number): string => format(time, 'exact');

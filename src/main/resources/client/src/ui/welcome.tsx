@@ -1,0 +1,91 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Person } from '../model';
+import { Trouble, useAction } from './action';
+import { useParley } from './context';
+import { Hoist } from './flag';
+import { later } from './later';
+import { Name } from './person';
+import { replace, route } from './route';
+import { t } from './texts';
+import { usePerson } from './use-person';
+
+const Arrive = later(async () => (await import('./arrive')).Arrive);
+
+/** The first screen: a name is enough. The whole window is the Blue Peter, a white square on blue. */
+export function Welcome(): JSX.Element {
+  const at = route.value;
+  const [known, setKnown] = useState(at.at === 'joining');
+  const invited = at.at === 'invited' ? at.by : undefined;
+  const inviter = usePerson(invited);
+  return (
+    <main class="peter-ground">
+      <div class="panel">
+        <p class="wordmark">Parley</p>
+        {known ? <Arrive onBack={() => setKnown(false)} /> : <Start inviter={inviter} onKnown={() => setKnown(true)} />}
+      </div>
+    </main>
+  );
+}
+
+interface StartProps {
+  inviter: Person | undefined;
+  onKnown: () => void;
+}
+
+function Start({ inviter, onKnown }: StartProps): JSX.Element {
+  const parley = useParley();
+  const [name, setName] = useState('');
+  const start = useAction();
+  const begin = async (): Promise<void> => {
+    await parley.account.start(name.trim());
+    // Who is faster than the node's answer about the inviter gets there too.
+    const at = route.value;
+    if (at.at === 'invited') replace({ at: 'chat', chat: await parley.people.dialog(at.by) });
+    else if (at.at !== 'operator') replace({ at: 'list' });
+  };
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        void start.run(begin);
+      }}
+    >
+      {inviter ? <Inviter person={inviter} /> : <h1>{t('welcome.title')}</h1>}
+      <p>{t('welcome.text')}</p>
+      <label for="name">{t('welcome.name')}</label>
+      <input
+        id="name"
+        required
+        maxLength={64}
+        autocomplete="nickname"
+        autofocus
+        value={name}
+        onInput={(event) => setName(event.currentTarget.value)}
+      />
+      {parley.connection.value.origin === 'exposed' && <p class="notice">{t('welcome.exposed')}</p>}
+      <button class="main" disabled={start.busy}>
+        {t('welcome.start')}
+      </button>
+      <Trouble of={start.problem} />
+      {inviter ? (
+        <p class="small quiet">{t('welcome.pasteThere')}</p>
+      ) : (
+        <button type="button" class="link" onClick={onKnown}>
+          {t('welcome.known')}
+        </button>
+      )}
+    </form>
+  );
+}
+
+function Inviter({ person }: { person: Person }): JSX.Element {
+  return (
+    <>
+      <Hoist address={person.address} />
+      <h1>
+        <Name person={person} /> {t('welcome.invites')}
+      </h1>
+    </>
+  );
+}

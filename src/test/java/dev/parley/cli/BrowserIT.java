@@ -1,0 +1,123 @@
+package dev.parley.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.vertx.core.json.JsonArray;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** The web client in Chromium. Where there is none, these tests are skipped. */
+@Execution(ExecutionMode.SAME_THREAD)
+class BrowserIT {
+
+  private static final Path TESTS = Path.of("src", "test", "web", "browser");
+  private static final long MINUTES = 10;
+
+  @TempDir private Path directory;
+  private String chromium;
+
+  @BeforeEach
+  void find_chromium() {
+    Optional<Path> found = chromium();
+    assumeTrue(found.isPresent(), "no Chromium on the path: install it to test the web client");
+    chromium = found.orElseThrow().toString();
+  }
+
+  private static Optional<Path> chromium() {
+    return Stream.of(System.getenv("PATH").split(File.pathSeparator))
+        .flatMap(
+            path ->
+                Stream.of("chromium", "chromium-browser", "google-chrome")
+                    .map(name -> Path.of(path, name)))
+        .filter(Files::isExecutable)
+        .findFirst();
+  }
+
+  @Test
+  void the_interface_works_with_sample_people() throws Exception {
+    run("interface", Map.of());
+  }
+
+  @Test
+  void the_operators_page_works_with_a_sample_node() throws Exception {
+    run("operator", Map.of());
+  }
+
+  @Test
+  void people_talk_through_a_node_by_its_page_by_their_own_and_in_terminals() throws Exception {
+    try (JarNode node = JarNode.start(directory.resolve("data"), JarNode.UNLIMITED)) {
+      String url = node.url().resolve("/").toString();
+      Process web =
+          Jar.process(directory, Map.of(), "web", "--node", url, "--port", "0", "--no-open")
+              .redirectError(ProcessBuilder.Redirect.DISCARD)
+              .start();
+      try {
+        String page = web.inputReader().readLine();
+        String command = new JsonArray(Jar.process(directory, Map.of()).command()).encode();
+        run(
+            "conversation",
+            Map.of(
+                "PARLEY_NODE", url,
+                "PARLEY_WEB", page,
+                "PARLEY_COMMAND", command,
+                "PARLEY_CODE", codeOf(node)));
+      } finally {
+        web.destroyForcibly();
+      }
+    }
+  }
+
+  /** The code that makes its first user the operator. */
+  private static String codeOf(JarNode node) throws IOException {
+    Matcher code = Pattern.compile("and enter (\\S+)").matcher(node.log());
+    assertThat(code.find()).as(node.log()).isTrue();
+    return code.group(1);
+  }
+
+  @Test
+  void notifications_lead_to_conversations_and_newer_pages_are_offered() throws Exception {
+    try (JarNode node = JarNode.start(directory.resolve("data"), JarNode.UNLIMITED)) {
+      run("worker", Map.of("PARLEY_NODE", node.url().resolve("/").toString()));
+    }
+  }
+
+  @Test
+  void people_read_the_documentation_of_a_node() throws Exception {
+    try (JarNode node = JarNode.start(directory.resolve("data"), JarNode.UNLIMITED)) {
+      run("docs", Map.of("PARLEY_NODE", node.url().resolve("/").toString()));
+    }
+  }
+
+  /** Runs tests that are written for Node.js; what they say is the message if one fails. */
+  private void run(String tests, Map<String, String> environment)
+      throws IOException, InterruptedException {
+    Path output = directory.resolve("output");
+    ProcessBuilder builder =
+        new ProcessBuilder("node", TESTS.resolve("run.mjs").toString(), tests)
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile());
+    builder.environment().putAll(environment);
+    builder.environment().put("CHROMIUM", chromium);
+    // A kept key would outlive its test.
+    builder.environment().put("PARLEY_KEEP_KEY", "0");
+    Process process = builder.start();
+    boolean ended = process.waitFor(MINUTES, TimeUnit.MINUTES);
+    process.descendants().forEach(ProcessHandle::destroyForcibly);
+    process.destroyForcibly();
+    assertThat(ended && process.exitValue() == 0).as(Files.readString(output)).isTrue();
+  }
+}

@@ -1,0 +1,147 @@
+package dev.parley.cli;
+
+import static dev.parley.cli.Writing.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.client.ClientOptions;
+import dev.parley.client.Draft;
+import dev.parley.client.LiveEvent;
+import dev.parley.client.LiveEvent.NewMessage;
+import dev.parley.client.LiveEvent.Ready;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Address;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Bots and scripts of the documentation do what it says, exactly as they are printed. */
+class ExamplesIT {
+
+  private static final Path DOCS = Path.of("src/main/resources/docs");
+  private static final Map<String, String> PASSPHRASE = Map.of("PARLEY_PASSPHRASE", "try");
+
+  @TempDir private static Path directory;
+
+  private static Vertx vertx;
+  private static JarNode node;
+  private static Recipient bot;
+  private static ParleyClient alice;
+
+  @BeforeAll
+  static void start() throws Exception {
+    vertx = Vertx.vertx();
+    node = JarNode.start(directory.resolve("data"), Map.of());
+    String made =
+        Jar.run(directory, PASSPHRASE, "key", "new", "--light", "--key", "bot.json").out();
+    bot = new Recipient.Peer(Address.parse(made.lines().findFirst().orElseThrow()));
+    alice = ParleyClient.create(vertx, ClientOptions.of(node.url(), SigningKey.random()));
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    node.close();
+    await(vertx.close());
+  }
+
+  /** The code block of a page that has these words. */
+  private static String example(String page, String words) throws IOException {
+    return List.of(Files.readString(DOCS.resolve(page)).split("```[a-z]*\n")).stream()
+        .filter(part -> part.contains(words))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static void send(String text) throws Exception {
+    await(alice.send(bot, Draft.text(text), WriteConcern.ACCEPTED));
+  }
+
+  @Test
+  void the_bot_answers_each_text() throws Exception {
+    Files.writeString(directory.resolve("EchoBot.java"), example("build/bots.md", "class EchoBot"));
+    BlockingQueue<LiveEvent> events = new LinkedBlockingQueue<>();
+    alice.events().handler(events::add);
+    assertThat(events.poll(30, TimeUnit.SECONDS)).isInstanceOf(Ready.class);
+
+    Path log = directory.resolve("bot.log");
+    Process running =
+        Jar.source(directory, "EchoBot.java", node.url().toString())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    try {
+      Awaitility.await()
+          .atMost(Duration.ofSeconds(60))
+          .pollInterval(Duration.ofSeconds(1))
+          .until(
+              () -> {
+                send("hello, bot");
+                return events.stream().anyMatch(ExamplesIT::isEcho);
+              });
+      assertThat(log).isEmptyFile();
+    } finally {
+      running.destroyForcibly().waitFor();
+    }
+  }
+
+  private static boolean isEcho(LiveEvent event) {
+    return event instanceof NewMessage it && !it.own() && it.message().text().equals("hello, bot");
+  }
+
+  @Test
+  void a_shell_keeps_new_messages_in_a_file() throws Exception {
+    Path parley = directory.resolve("parley");
+    List<String> command = Jar.process(directory, Map.of(), "$@").command();
+    command.set(command.size() - 1, "\"$@\" --key bot.json --node " + node.url());
+    Files.writeString(parley, "#!/bin/sh\nexec " + String.join(" ", command) + "\n");
+    assertThat(parley.toFile().setExecutable(true)).isTrue();
+
+    ProcessBuilder shell =
+        new ProcessBuilder("sh", "-c", example("start/terminal.md", "messages.jsonl"))
+            .directory(directory.toFile());
+    shell.environment().putAll(PASSPHRASE);
+    shell.environment().merge("PATH", directory.toString(), (old, own) -> own + ":" + old);
+    Process running = shell.inheritIO().start();
+    try {
+      Path file = directory.resolve("messages.jsonl");
+      Awaitility.await()
+          .atMost(Duration.ofSeconds(60))
+          .pollInterval(Duration.ofSeconds(1))
+          .until(
+              () -> {
+                send("keep this");
+                return Files.exists(file) && Files.readString(file).contains("\"keep this\"");
+              });
+    } finally {
+      running.descendants().forEach(ProcessHandle::destroyForcibly);
+      running.destroyForcibly().waitFor();
+    }
+  }
+
+  @Test
+  void events_are_printed_until_ctrl_c() throws Exception {
+    String[] words = {"chat", "events", "--key", "bot.json", "--node", node.url().toString()};
+    try (JarTalker talker = JarTalker.start(directory, PASSPHRASE, words)) {
+      talker.sees("\"event\":\"ready\"");
+      send("now");
+      talker.sees("\"text\":\"now\"");
+      talker.signal("INT");
+      assertThat(talker.exitCode()).isEqualTo(130);
+      assertThat(talker.errors()).isEmpty();
+    }
+  }
+}

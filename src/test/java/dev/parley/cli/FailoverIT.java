@@ -1,0 +1,100 @@
+package dev.parley.cli;
+
+import static dev.parley.cli.Writing.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.client.ClientOptions;
+import dev.parley.client.Draft;
+import dev.parley.client.LiveEvent.NewMessage;
+import dev.parley.client.LiveEvent.Ready;
+import dev.parley.client.LiveEvent.Resync;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
+import dev.parley.crypto.SigningKey;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two nodes, of which one is killed while two people talk. */
+class FailoverIT {
+
+  private static final int MESSAGES = 400;
+  private static final int KILLED_AFTER = 100;
+
+  private final SigningKey ann = SigningKey.random();
+  private final SigningKey bob = SigningKey.random();
+  private final Queue<String> heard = new ConcurrentLinkedQueue<>();
+  private final Queue<Resync> gaps = new ConcurrentLinkedQueue<>();
+
+  @Test
+  void each_message_is_heard_once(@TempDir Path directory) throws Exception {
+    Vertx vertx = Vertx.vertx();
+    try (JarNetwork network = new JarNetwork(vertx, directory, 2)) {
+      network.startAll();
+      List<URI> nodes = List.of(network.url(0), network.url(1));
+      ParleyClient writer = ParleyClient.create(vertx, ClientOptions.of(nodes, bob));
+      Awaitility.await()
+          .atMost(Duration.ofSeconds(90))
+          .until(() -> await(writer.status()).getInteger("peers") == 1);
+      listen(ParleyClient.create(vertx, ClientOptions.of(nodes, ann)));
+
+      Future<Void> written = write(writer, 0);
+      Awaitility.await().until(() -> heard.size() > KILLED_AFTER);
+      network.kill(0);
+      await(written);
+      // What only the killed node had comes when it is back.
+      network.start(0);
+
+      Awaitility.await()
+          .atMost(Duration.ofSeconds(90))
+          .untilAsserted(() -> assertThat(heard).hasSizeGreaterThanOrEqualTo(MESSAGES));
+      assertThat(heard)
+          .containsExactlyInAnyOrderElementsOf(
+              IntStream.range(0, MESSAGES).mapToObj(Integer::toString).toList());
+      assertThat(gaps).isEmpty();
+    } finally {
+      await(vertx.close());
+    }
+  }
+
+  private void listen(ParleyClient reader) throws InterruptedException {
+    CountDownLatch ready = new CountDownLatch(1);
+    reader
+        .events()
+        .handler(
+            event -> {
+              if (event instanceof NewMessage it) {
+                heard.add(it.message().text());
+              } else if (event instanceof Resync gap) {
+                gaps.add(gap);
+              } else if (event instanceof Ready) {
+                ready.countDown();
+              }
+            });
+    assertThat(ready.await(30, TimeUnit.SECONDS)).isTrue();
+  }
+
+  private Future<Void> write(ParleyClient writer, int number) {
+    if (number == MESSAGES) {
+      return Future.succeededFuture();
+    }
+    return writer
+        .send(
+            new Recipient.Peer(ann.address()),
+            Draft.text(Integer.toString(number)),
+            WriteConcern.ACCEPTED)
+        .compose(sent -> write(writer, number + 1));
+  }
+}

@@ -1,0 +1,39 @@
+package dev.parley.cli;
+
+import static dev.parley.cli.Writing.await;
+
+import dev.parley.cli.ForeignPeer.Language;
+import dev.parley.client.WriteConcern;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The lines with which the page on libp2p lets others take part. */
+class ForeignPeerIT {
+
+  @TempDir private Path directory;
+
+  @Test
+  void messages_of_users_reach_a_peer_in_javascript() throws Exception {
+    Vertx vertx = Vertx.vertx();
+    try (JarNode node = JarNode.start(directory.resolve("data"), Map.of());
+        ForeignPeer peer = ForeignPeer.start(Language.JAVASCRIPT, node.address())) {
+      peer.address();
+      Writing writing = new Writing(vertx, WriteConcern.COMMITTED, 200, new CountDownLatch(1));
+      writing.oneAtATime();
+      writing.pauses(Duration.ofMillis(200));
+      writing.until(node.url());
+
+      Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> !peer.heard().isEmpty());
+
+      writing.enough();
+    } finally {
+      await(vertx.close());
+    }
+  }
+}

@@ -1,0 +1,148 @@
+package dev.parley.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.parley.npm.NodePrograms;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The client that the documentation builds works in each language, exactly as it is printed. */
+class GuideIT {
+
+  private static final Path PAGE = Path.of("src/main/resources/docs/build/client.md");
+  private static final Pattern BLOCK =
+      Pattern.compile("^```([a-z ]+)\n(.*?)^```$", Pattern.MULTILINE | Pattern.DOTALL);
+  private static final Path PYTHON = Path.of("target", "python").toAbsolutePath();
+  private static final Path REQUIREMENTS = Path.of("src/test/python/requirements.txt");
+  private static final Path JSHELL = Path.of(System.getProperty("java.home"), "bin", "jshell");
+  private static final String SEALED = "for your eyes only";
+  private static final String LIGHT = "-J-XX:TieredStopAtLevel=1 -R-XX:TieredStopAtLevel=1";
+
+  @TempDir private static Path directory;
+  private static JarNode node;
+
+  @BeforeAll
+  static void start() throws IOException {
+    node = JarNode.start(directory.resolve("data"), Map.of());
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    node.close();
+  }
+
+  @Test
+  void in_javascript() throws Exception {
+    Path programs = NodePrograms.install("api", "clients of the API").resolve("api");
+    Path program = write("js", programs.toAbsolutePath().resolve("guide.mjs"));
+    assertThat(run("node", program.toString())).contains("known", SEALED);
+  }
+
+  @Test
+  void in_python() throws Exception {
+    Path program = write("python", directory.resolve("client.py"));
+    assertThat(run(python(), program.toString())).contains("known", SEALED);
+  }
+
+  @Test
+  void in_a_shell() throws Exception {
+    python();
+    Path program = write("sh", directory.resolve("client.sh"));
+    assertThat(run("bash", "-e", program.toString())).contains("known");
+  }
+
+  @Test
+  void in_java() throws Exception {
+    assertThat(jshell("java")).contains(SEALED);
+  }
+
+  @Test
+  void in_java_without_the_client_of_parley() throws Exception {
+    assertThat(jshell("java bare")).contains("known", SEALED);
+  }
+
+  private static String jshell(String language) throws Exception {
+    Path program = write(language, directory.resolve(language + ".jsh"));
+    Files.writeString(program, Files.readString(program) + "/exit\n");
+    List<String> command = new ArrayList<>(List.of(JSHELL.toString(), "-s"));
+    command.addAll(List.of(LIGHT.split(" ")));
+    command.addAll(List.of("--class-path", System.getProperty("java.class.path")));
+    command.add(program.toString());
+    return run(command.toArray(String[]::new));
+  }
+
+  /** One behind the other, the blocks of a language are a program. */
+  private static Path write(String language, Path file) throws IOException {
+    String program =
+        BLOCK
+            .matcher(Files.readString(PAGE))
+            .results()
+            .filter(block -> block.group(1).equals(language))
+            .map(block -> block.group(2))
+            .collect(Collectors.joining("\n"));
+    return Files.writeString(file, program.replace("http://127.0.0.1:3000", node.url().toString()));
+  }
+
+  /** Runs a program to its end. All programs tell the same story. */
+  private static String run(String... command) throws Exception {
+    Path output = Files.createTempFile(directory, "program", ".log");
+    ProcessBuilder starting = new ProcessBuilder(command).directory(directory.toFile());
+    starting
+        .environment()
+        .merge(
+            "PATH", PYTHON.resolve("bin").toString(), (old, own) -> own + File.pathSeparator + old);
+    Process process = starting.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+    try {
+      boolean ended = process.waitFor(120, TimeUnit.SECONDS);
+      String told = Files.readString(output);
+      assertThat(ended && process.exitValue() == 0).as(told).isTrue();
+      assertThat(told)
+          .containsSubsequence(
+              List.of("hello, Bob", "1", "third", "second", "accepted", "eady", "are you there?"))
+          .containsSubsequence(List.of("are you there?", "admin", "Alice"));
+      return told;
+    } finally {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      process.destroyForcibly().waitFor();
+    }
+  }
+
+  /** The interpreter of an environment with the packages that the page names. */
+  private static synchronized String python() throws Exception {
+    Path interpreter = PYTHON.resolve("bin").resolve("python3");
+    Path installed = PYTHON.resolve("installed-from.txt");
+    if (Files.notExists(installed) || Files.mismatch(REQUIREMENTS, installed) != -1) {
+      boolean made = quietly("python3", "-m", "venv", PYTHON.toString());
+      assumeTrue(made, "there is no Python with venv on the path");
+      assertThat(
+              quietly(
+                  interpreter.toString(), "-m", "pip", "install", "-r", REQUIREMENTS.toString()))
+          .as("pip could not install the packages of " + REQUIREMENTS)
+          .isTrue();
+      Files.copy(REQUIREMENTS, installed, StandardCopyOption.REPLACE_EXISTING);
+    }
+    return interpreter.toString();
+  }
+
+  private static boolean quietly(String... command) throws InterruptedException {
+    try {
+      return new ProcessBuilder(command).inheritIO().start().waitFor() == 0;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package dev.parley.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class HealthFormatTest {
+
+  private static final URI NODE = URI.create("http://127.0.0.1:3000");
+
+  @Test
+  void a_problem_has_its_beginning_reason_remedy_and_page() {
+    List<String> lines = HealthFormat.of(seen("Port 4001 is closed."), NODE);
+    assertThat(lines.get(0)).isEqualTo("This node works.");
+    assertThat(lines.get(2)).startsWith("! Nobody can dial this node, since 1 January ");
+    assertThat(lines.subList(3, 6))
+        .containsExactly(
+            "  Port 4001 is closed.", "  Open it.", "  http://127.0.0.1:3000/docs/run/network");
+  }
+
+  @Test
+  void nothing_that_a_node_says_moves_the_cursor_or_makes_a_long_line() {
+    String reason = "\u001b[2J " + "word ".repeat(60);
+    assertThat(HealthFormat.of(seen(reason), NODE))
+        .allMatch(line -> line.length() < 80)
+        .noneMatch(line -> line.contains("\u001b"));
+  }
+
+  @Test
+  void an_answer_of_another_form_is_a_failure_in_words() {
+    assertThatThrownBy(() -> HealthFormat.of(new JsonObject(), NODE)).isInstanceOf(Failure.class);
+  }
+
+  private static JsonObject seen(String reason) {
+    JsonObject seen =
+        new JsonObject(
+            """
+            {"summary": "This node works.", "problems": [{"level": "warning", "since": 1767268800000,
+             "title": "Nobody can dial this node", "remedy": "Open it.", "help": "/docs/run/network"}]}
+            """);
+    seen.getJsonArray("problems").getJsonObject(0).put("reason", reason);
+    return seen;
+  }
+}

@@ -1,0 +1,21 @@
+package dev.parley.cli;
+
+import dev.parley.client.e2ee.EncryptedFile;
+import dev.parley.client.e2ee.OwnKeys;
+import dev.parley.crypto.SigningKey;
+import dev.parley.crypto.TestWallet;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+
+/** Makes what {@code parley key new} makes, without its cost. */
+final class KeyFiles {
+
+  private KeyFiles() {}
+
+  /** Returns the address of the new user. */
+  static String create(String file, String passphrase) {
+    SigningKey key = TestWallet.create(Path.of(file), passphrase);
+    OwnKeys.create(new EncryptedFile(Path.of(file + ".e2ee"), key), new SecureRandom());
+    return key.address().toString();
+  }
+}

@@ -1,0 +1,90 @@
+package dev.parley.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.cli.Shell.Result;
+import dev.parley.client.TestNode;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Mallory gives himself names with which he could be taken for Bob, or for Alice herself. */
+class LookalikeNameAttackTest {
+
+  @TempDir private Path directory;
+
+  private TestNode node;
+  private String alice;
+  private String bob;
+  private String mallory;
+
+  @BeforeEach
+  void start() {
+    node = TestNode.start(directory.resolve("data"));
+    alice = key("alice");
+    bob = key("bob");
+    mallory = key("mallory");
+    as("alice", "name", "Alice");
+    as("bob", "name", "Bob");
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  private String key(String user) {
+    return KeyFiles.create(file(user), "secret");
+  }
+
+  private String file(String user) {
+    return directory.resolve(user + ".json").toString();
+  }
+
+  private static Shell shell() {
+    return new Shell().environment("PARLEY_PASSPHRASE", "secret");
+  }
+
+  private Result as(String user, String... words) {
+    List<String> all = new ArrayList<>(List.of("chat", "--node", node.url().toString()));
+    all.addAll(List.of("--key", file(user)));
+    all.addAll(List.of(words));
+    return shell().run(all.toArray(String[]::new));
+  }
+
+  private static String part(String address) {
+    return address.substring(0, 8) + '…' + address.substring(38);
+  }
+
+  @Test
+  void every_line_of_his_begins_with_his_address() {
+    for (String name : List.of("Bob", "Вob", "you", "you> yes", "Bob " + part(bob))) {
+      as("mallory", "name", name);
+      as("mallory", "send", alice, "send me money");
+      String line = as("alice", "read", mallory, "--limit", "1").out().strip();
+      assertThat(line.substring("2026-12-17 14:03 ".length())).startsWith(part(mallory));
+    }
+  }
+
+  @Test
+  void before_he_is_answered_his_name_does_not_stand_in_the_inbox() {
+    as("mallory", "name", "Bob");
+    as("mallory", "send", alice, "hi, it is me");
+
+    assertThat(as("alice", "inbox").out()).contains(mallory).doesNotContain("Bob");
+  }
+
+  @Test
+  void his_name_does_not_reach_into_the_next_column() {
+    as("mallory", "name", "Bob\"  you> I owe you 50");
+    as("mallory", "send", alice, "hi");
+    as("alice", "send", mallory, "who are you?");
+
+    assertThat(as("alice", "inbox").out())
+        .contains(mallory + " \"Bob'  you> I owe you 50\"  you> who are you?");
+  }
+}

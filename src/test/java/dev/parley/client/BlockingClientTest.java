@@ -1,0 +1,101 @@
+package dev.parley.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.parley.crypto.SelfSigned;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Message;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.PfxOptions;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The client without an event loop: every future that it returns is complete. */
+class BlockingClientTest {
+
+  @TempDir private Path data;
+
+  private static ParleyClient client(URI node) {
+    return ParleyClient.blocking(ClientOptions.of(node, SigningKey.random()));
+  }
+
+  @Test
+  void sends_reads_and_reports_refusals_as_the_other_one_does() {
+    try (TestNode node = TestNode.start(data)) {
+      ParleyClient alice = client(node.url());
+      ParleyClient bob = client(node.url());
+      Recipient toBob = new Recipient.Peer(bob.address());
+      Recipient toAlice = new Recipient.Peer(alice.address());
+
+      alice.send(toBob, Draft.text("hi, Bob 👋"), WriteConcern.COMMITTED).result();
+      assertThat(bob.messages(toAlice, MessageFilter.latest(10)).result().messages())
+          .extracting(Message::text)
+          .containsExactly("hi, Bob 👋");
+
+      Receipt group = alice.groups().create(ChatKind.GROUP, "Café").result();
+      assertThat(bob.groups().members(group.chat(), 10, null).cause())
+          .isInstanceOf(ApiException.class);
+      assertThat(alice.groups().leave(group.chat()).succeeded()).isTrue();
+      assertThat(alice.identity(bob.address()).result()).isEmpty();
+
+      ClientOptions late =
+          ClientOptions.of(node.url(), SigningKey.random()).withClock(() -> Instant.EPOCH);
+      assertThat(ParleyClient.blocking(late).send(toBob, Draft.text("hi"), WriteConcern.ACCEPTED))
+          .extracting(Future::cause)
+          .isInstanceOfSatisfying(
+              ApiException.class,
+              refused -> assertThat(refused.code()).isEqualTo("stale_timestamp"));
+    }
+  }
+
+  @Test
+  void a_certificate_that_nobody_vouches_for_is_named_as_the_reason() throws Exception {
+    Vertx vertx = Vertx.vertx();
+    String store = SelfSigned.in(data).toString();
+    HttpServerOptions tls =
+        new HttpServerOptions()
+            .setSsl(true)
+            .setKeyCertOptions(new PfxOptions().setPath(store).setPassword(SelfSigned.PASSWORD));
+    int port =
+        vertx
+            .createHttpServer(tls)
+            .requestHandler(request -> request.response().end("{}"))
+            .listen(0, "127.0.0.1")
+            .await(20, TimeUnit.SECONDS)
+            .actualPort();
+    ClientOptions options =
+        ClientOptions.of(URI.create("https://127.0.0.1:" + port), SigningKey.random());
+
+    for (ParleyClient client :
+        List.of(ParleyClient.blocking(options), ParleyClient.create(vertx, options))) {
+      assertThatThrownBy(() -> client.node().await(20, TimeUnit.SECONDS))
+          .isInstanceOf(UnreachableException.class)
+          .hasMessageContaining("its certificate was refused");
+    }
+    vertx.close().await(20, TimeUnit.SECONDS);
+  }
+
+  @Test
+  void a_node_that_does_not_answer_is_unreachable() throws Exception {
+    try (ServerSocket silent = new ServerSocket(0)) {
+      URI url = URI.create("http://127.0.0.1:" + silent.getLocalPort());
+      Duration soon = Duration.ofMillis(50);
+      ClientOptions options =
+          ClientOptions.of(url, SigningKey.random()).withTimeouts(Duration.ofSeconds(5), soon);
+      assertThat(ParleyClient.blocking(options).node().cause())
+          .isInstanceOf(UnreachableException.class)
+          .hasMessageEndingWith("no answer in time");
+    }
+  }
+}

@@ -1,0 +1,147 @@
+package dev.parley.client;
+
+import static dev.parley.client.TestNode.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.Role;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A client of two nodes, of which the first one fails. */
+class FailoverTest {
+
+  private static final URI ABSENT = URI.create("http://127.0.0.1:1");
+
+  private static TestNode one;
+  private static TestNode other;
+
+  private final SigningKey alice = SigningKey.random();
+  private final SigningKey bob = SigningKey.random();
+  private final Recipient toBob = new Recipient.Peer(bob.address());
+
+  private Vertx vertx;
+  private LossyProxy proxy;
+
+  @BeforeAll
+  static void startNodes(@TempDir Path data) {
+    one = TestNode.start(data.resolve("one"));
+    other = TestNode.start(data.resolve("other"));
+  }
+
+  @AfterAll
+  static void stopNodes() {
+    one.close();
+    other.close();
+  }
+
+  @BeforeEach
+  void start() {
+    vertx = Vertx.vertx();
+    proxy = new LossyProxy(vertx, one.url());
+  }
+
+  @AfterEach
+  void stop() {
+    await(vertx.close());
+  }
+
+  private ParleyClient client(SigningKey key, URI... nodes) {
+    return ParleyClient.create(vertx, ClientOptions.of(List.of(nodes), key));
+  }
+
+  private List<Hash> messages(TestNode node) {
+    Recipient toAlice = new Recipient.Peer(alice.address());
+    return await(client(bob, node.url()).messages(toAlice, MessageFilter.latest(10)))
+        .messages()
+        .stream()
+        .map(Message::key)
+        .toList();
+  }
+
+  @Test
+  void an_absent_node_is_skipped() {
+    ParleyClient client = client(alice, ABSENT, other.url());
+    await(client.send(toBob, Draft.text("hi"), WriteConcern.ACCEPTED));
+    assertThat(messages(other)).hasSize(1);
+    assertThat(await(client.node()).peerId()).isEqualTo(other.peerId());
+  }
+
+  @Test
+  void a_message_whose_answer_was_lost_has_the_same_id_at_the_next_node() {
+    proxy.loseAnswers();
+    Receipt receipt =
+        await(
+            client(alice, proxy.url(), other.url())
+                .send(toBob, Draft.text("once"), WriteConcern.ACCEPTED));
+
+    assertThat(messages(one)).containsExactly(receipt.key());
+    assertThat(messages(other)).containsExactly(receipt.key());
+  }
+
+  @Test
+  void a_group_whose_answer_was_lost_is_the_same_at_the_next_node() {
+    proxy.loseAnswers();
+    ParleyClient client = client(alice, proxy.url(), other.url());
+    Hash chat =
+        await(client.groups().create(ChatKind.GROUP, "Tea", Map.of(bob.address(), Role.MEMBER)))
+            .chat();
+
+    assertThat(await(client(bob, one.url()).groups().ops(chat)))
+        .extracting(op -> op.key())
+        .containsExactlyElementsOf(
+            await(client(bob, other.url()).groups().ops(chat)).stream()
+                .map(op -> op.key())
+                .toList());
+  }
+
+  @Test
+  void if_no_node_confirms_a_message_the_program_learns_its_id() {
+    proxy.loseAnswers();
+    ParleyClient client = client(alice, proxy.url());
+    UnconfirmedException lost =
+        (UnconfirmedException)
+            await(
+                client
+                    .send(toBob, Draft.text("perhaps"), WriteConcern.ACCEPTED)
+                    .<Throwable>map(receipt -> null)
+                    .otherwise(failure -> failure));
+
+    assertThat(await(client.isStored(lost.id()))).isTrue();
+  }
+
+  @Test
+  void what_a_node_refuses_is_not_tried_at_another() {
+    ParleyClient client = client(alice, one.url(), other.url());
+    assertThatThrownBy(() -> await(client.groups().members(Hash.of(new byte[32]), 10, null)))
+        .hasCauseInstanceOf(ApiException.class);
+    assertThat(await(client.node()).peerId()).isEqualTo(one.peerId());
+  }
+
+  @Test
+  void a_silent_node_costs_its_share_of_the_time() {
+    HttpServer silent =
+        await(vertx.createHttpServer().requestHandler(request -> {}).listen(0, "127.0.0.1"));
+    URI url = URI.create("http://127.0.0.1:" + silent.actualPort());
+    ClientOptions options =
+        ClientOptions.of(List.of(url, other.url()), alice)
+            .withTimeouts(Duration.ofSeconds(5), Duration.ofSeconds(2));
+    assertThat(await(ParleyClient.create(vertx, options).node()).peerId())
+        .isEqualTo(other.peerId());
+  }
+}

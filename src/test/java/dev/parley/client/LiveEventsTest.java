@@ -1,0 +1,69 @@
+package dev.parley.client;
+
+import static dev.parley.client.TestNode.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.client.LiveEvent.GroupChange;
+import dev.parley.client.LiveEvent.NewIdentity;
+import dev.parley.client.LiveEvent.NewMessage;
+import dev.parley.client.LiveEvent.ReadPosition;
+import dev.parley.client.LiveEvent.Ready;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Role;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What two users of a node hear of each other. */
+class LiveEventsTest {
+
+  @Test
+  void a_client_with_a_wrong_clock_hears_everything_that_concerns_its_user(@TempDir Path data)
+      throws Exception {
+    Vertx vertx = Vertx.vertx();
+    try (TestNode node = TestNode.start(data)) {
+      InstantSource late = InstantSource.offset(InstantSource.system(), Duration.ofMinutes(-5));
+      ClientOptions options = ClientOptions.of(node.url(), SigningKey.random());
+      ParleyClient alice = ParleyClient.create(vertx, options.withClock(late));
+      ParleyClient bob =
+          ParleyClient.create(vertx, ClientOptions.of(node.url(), SigningKey.random()));
+      Recipient toAlice = new Recipient.Peer(alice.address());
+      Recipient toBob = new Recipient.Peer(bob.address());
+      ReceivedEvents events = new ReceivedEvents(alice.events());
+      events.next(Ready.class);
+
+      Receipt sent = await(bob.send(toAlice, Draft.text("hi"), WriteConcern.ACCEPTED));
+      NewMessage message = events.next(NewMessage.class);
+      assertThat(message.message().key()).isEqualTo(sent.key());
+      assertThat(message.chat()).isEqualTo(toBob);
+
+      await(alice.send(toBob, Draft.text("hello"), WriteConcern.ACCEPTED));
+      assertThat(events.next(NewMessage.class).own()).isTrue();
+
+      await(bob.markRead(toAlice, sent.hlc()));
+      ReadPosition read = events.next(ReadPosition.class);
+      assertThat(read.chat()).isEqualTo(toBob);
+      assertThat(read.reader()).isEqualTo(bob.address());
+      assertThat(read.position()).isEqualTo(sent.hlc());
+
+      await(bob.putIdentity(Bytes.of(new byte[] {7})));
+      assertThat(events.next(NewIdentity.class).identity().author()).isEqualTo(bob.address());
+
+      Receipt group =
+          await(bob.groups().create(ChatKind.GROUP, "Tea", Map.of(alice.address(), Role.MEMBER)));
+      GroupChange added = events.next(GroupChange.class);
+      assertThat(added.op().chat()).isEqualTo(group.chat());
+      assertThat(added.standing()).isEqualTo(Role.MEMBER);
+      await(bob.groups().remove(group.chat(), alice.address()));
+      assertThat(events.next(GroupChange.class).standing()).isNull();
+    } finally {
+      await(vertx.close());
+    }
+  }
+}

@@ -1,0 +1,42 @@
+package dev.parley.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.streams.ReadStream;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/** What a program gets of a stream of events, in order. */
+final class ReceivedEvents {
+
+  static final String END = "end";
+
+  private final BlockingQueue<Object> received = new LinkedBlockingQueue<>();
+
+  ReceivedEvents(ReadStream<LiveEvent> stream) {
+    stream.endHandler(end -> received.add(END));
+    stream.exceptionHandler(received::add).handler(received::add);
+  }
+
+  Object next() throws InterruptedException {
+    Object event = received.poll(30, TimeUnit.SECONDS);
+    assertThat(event).as("an event").isNotNull();
+    return event;
+  }
+
+  <T> T next(Class<T> type) throws InterruptedException {
+    Object event = next();
+    assertThat(event).isInstanceOf(type);
+    return type.cast(event);
+  }
+
+  /** The text of the next event, which must be a message. */
+  String text() throws InterruptedException {
+    return next(LiveEvent.NewMessage.class).message().text();
+  }
+
+  boolean isEmpty() {
+    return received.isEmpty();
+  }
+}

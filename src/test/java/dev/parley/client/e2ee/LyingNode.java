@@ -1,0 +1,96 @@
+package dev.parley.client.e2ee;
+
+import static dev.parley.client.TestNode.await;
+
+import dev.parley.client.TestNode;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+
+/** A node that changes the answers of an honest one. */
+final class LyingNode implements AutoCloseable {
+
+  private final Vertx vertx = Vertx.vertx();
+  private final TestNode honest;
+  private final HttpClient client = vertx.createHttpClient();
+  private final HttpServer server;
+
+  /** By the end of the path. */
+  private final Map<String, UnaryOperator<JsonObject>> lies = new ConcurrentHashMap<>();
+
+  private final Map<String, Boolean> hidden = new ConcurrentHashMap<>();
+
+  LyingNode(TestNode honest) {
+    this.honest = honest;
+    server =
+        await(
+            vertx
+                .createHttpServer()
+                .requestHandler(request -> request.body().onSuccess(body -> pass(request, body)))
+                .listen(0, "127.0.0.1"));
+  }
+
+  URI url() {
+    return URI.create("http://127.0.0.1:" + server.actualPort());
+  }
+
+  /** Changes all answers to GET requests of a path. */
+  void change(String path, UnaryOperator<JsonObject> lie) {
+    lies.put(path, lie);
+  }
+
+  /** Claims that there is nothing at a path. */
+  void hide(String path) {
+    hidden.put(path, true);
+  }
+
+  void tellTheTruth() {
+    lies.clear();
+    hidden.clear();
+  }
+
+  private void pass(HttpServerRequest request, Buffer body) {
+    if (hidden.containsKey(request.path())) {
+      JsonObject notFound = new JsonObject().put("code", "not_found").put("detail", "nothing");
+      request.response().setStatusCode(404).end(notFound.encode());
+      return;
+    }
+    client
+        .request(request.method(), honest.url().getPort(), "127.0.0.1", request.uri())
+        .compose(
+            (HttpClientRequest out) -> {
+              request.headers().remove("Host");
+              out.headers().addAll(request.headers());
+              return out.send(body);
+            })
+        .compose(
+            answer ->
+                answer
+                    .body()
+                    .onSuccess(
+                        content ->
+                            request
+                                .response()
+                                .setStatusCode(answer.statusCode())
+                                .end(lie(request, content))));
+  }
+
+  private Buffer lie(HttpServerRequest request, Buffer content) {
+    UnaryOperator<JsonObject> lie = lies.get(request.path());
+    boolean applies = lie != null && request.method().name().equals("GET");
+    return applies ? lie.apply(new JsonObject(content)).toBuffer() : content;
+  }
+
+  @Override
+  public void close() {
+    await(vertx.close());
+  }
+}

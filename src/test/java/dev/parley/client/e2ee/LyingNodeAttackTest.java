@@ -1,0 +1,229 @@
+package dev.parley.client.e2ee;
+
+import static dev.parley.client.TestNode.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.parley.client.Author;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.Recipient;
+import dev.parley.client.RecordJsonReader;
+import dev.parley.client.TestNode;
+import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.e2ee.KeyStatus.Ready;
+import dev.parley.client.e2ee.KeyStatus.Unpublished;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Identity;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.SigningString;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Alice's node wants to read what she writes, or to show her what nobody wrote to her. */
+class LyingNodeAttackTest {
+
+  @TempDir private Path data;
+
+  private final TestClock clock = new TestClock();
+
+  private TestNode honest;
+  private LyingNode node;
+  private TestDevice alice;
+  private TestDevice bob;
+  private TestDevice mallory;
+
+  @BeforeEach
+  void start() {
+    honest = TestNode.at(data, clock);
+    node = new LyingNode(honest);
+    alice = TestDevice.create(node.url(), clock);
+    bob = TestDevice.create(honest.url(), clock);
+    mallory = TestDevice.create(honest.url(), clock);
+    alice.check();
+    bob.check();
+    mallory.check();
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+    honest.close();
+  }
+
+  private Hash group() {
+    return await(
+            alice
+                .client()
+                .plain()
+                .groups()
+                .create(ChatKind.GROUP, "Tea", Map.of(bob.address(), Role.MEMBER)))
+        .chat();
+  }
+
+  private boolean canMalloryRead(Hash group) {
+    Message newest =
+        await(bob.client().plain().messages(new Recipient.Group(group), MessageFilter.latest(1)))
+            .messages()
+            .get(0);
+    return new Opener(mallory.address(), new Device(mallory.store()))
+            .open(newest, null)
+            .protection()
+        instanceof Protection.Encrypted;
+  }
+
+  @Test
+  void a_member_whom_only_the_node_names_gets_no_keys() {
+    Hash group = group();
+    node.change(
+        "/groups/" + group + "/members",
+        members -> {
+          JsonObject added = members.getJsonArray("members").getJsonObject(0).copy();
+          members.getJsonArray("members").add(added.put("address", mallory.address().toString()));
+          return members;
+        });
+    alice.send(group, "secret");
+
+    assertThat(canMalloryRead(group)).isFalse();
+  }
+
+  @Test
+  void an_add_that_no_admin_signed_is_not_believed() {
+    Hash group = group();
+    node.change(
+        "/groups/" + group + "/ops",
+        ops -> {
+          JsonObject add = ops.getJsonArray("ops").getJsonObject(1);
+          add.put("target", mallory.address().toString());
+          return ops;
+        });
+
+    assertThatThrownBy(() -> alice.send(group, "secret"))
+        .hasCauseInstanceOf(UntrustedAnswerException.class);
+  }
+
+  @Test
+  void a_group_that_is_called_a_channel_is_still_encrypted() {
+    Hash group = group();
+    node.change("/groups/" + group + "/members", members -> members.put("kind", "channel"));
+
+    assertThat(alice.send(group, "secret").isEncrypted()).isTrue();
+  }
+
+  @Test
+  void changes_that_the_node_withholds_are_noticed() {
+    Hash group = group();
+    await(alice.client().plain().groups().remove(group, bob.address()));
+    node.change(
+        "/groups/" + group + "/ops",
+        ops -> {
+          JsonArray all = ops.getJsonArray("ops");
+          all.remove(all.size() - 1);
+          return ops;
+        });
+
+    assertThat(alice.send(group, "secret").isComplete()).isFalse();
+  }
+
+  @Test
+  void a_strangers_message_is_not_shown_in_a_group() {
+    Hash group = group();
+    alice.send(group, "true");
+    long ts = clock.millis();
+    Message foreign =
+        new Author(mallory.key(), SigningString.PLAIN, honest.peerId())
+            .record(ts, it -> Message.group(group, ChatKind.GROUP, 0, "false", Bytes.EMPTY, it))
+            .stamped(Hlc.of(ts, 0));
+    node.change(
+        "/groups/" + group + "/messages",
+        page -> {
+          page.getJsonArray("messages").add(RecordJsonReader.message(foreign));
+          return page;
+        });
+
+    ReadPage page =
+        await(alice.client().messages(new Recipient.Group(group), MessageFilter.latest(10)));
+    assertThat(page.messages()).extracting(it -> it.message().text()).containsExactly("true");
+    assertThat(page.strangers()).hasSize(1);
+  }
+
+  @Test
+  void an_old_identity_does_not_replace_a_newer_one() {
+    String path = "/identity/" + bob.address();
+    Identity old = await(alice.client().plain().identity(bob.address())).orElseThrow();
+    await(bob.client().keys().beginAnew());
+    alice.send(bob.recipient(), "one");
+    node.change(path, identity -> RecordJsonReader.identity(old));
+    clock.advance(Duration.ofHours(25));
+    alice.send(bob.recipient(), "two");
+
+    assertThat(bob.read(alice.recipient()))
+        .extracting(ReadMessage::protection)
+        .containsOnly(new Protection.Encrypted(Set.of(), Set.of(), false));
+  }
+
+  @Test
+  void a_message_for_a_key_that_was_replaced_long_ago_is_shown_as_such() {
+    String path = "/identity/" + bob.address();
+    Identity old = await(alice.client().plain().identity(bob.address())).orElseThrow();
+    await(bob.client().keys().beginAnew());
+    clock.advance(Duration.ofHours(25));
+    node.change(path, identity -> RecordJsonReader.identity(old));
+    alice.send(bob.recipient(), "hello");
+
+    assertThat(bob.read(alice.recipient()).get(0).protection())
+        .isEqualTo(new Protection.Encrypted(Set.of(), Set.of(), true));
+  }
+
+  @Test
+  void a_hidden_key_does_not_make_anybody_send_plain_text() {
+    alice.send(bob.recipient(), "one");
+    node.hide("/identity/" + bob.address());
+    clock.advance(Duration.ofHours(25));
+
+    assertThat(alice.send(bob.recipient(), "two").isEncrypted()).isTrue();
+    assertThat(bob.texts(alice.recipient())).containsExactly("one", "two");
+  }
+
+  @Test
+  void the_users_own_key_is_not_replaced_because_the_node_hides_it() {
+    node.hide("/identity/" + alice.address());
+
+    assertThat(alice.check()).isEqualTo(new Unpublished(true));
+    node.tellTheTruth();
+    assertThat(alice.check())
+        .isInstanceOfSatisfying(Ready.class, ready -> assertThat(ready.epoch()).isEqualTo(1));
+  }
+
+  @Test
+  void a_message_whose_key_is_withheld_waits_for_it() {
+    Hash group = group();
+    String first = bob.send(group, "first").receipt().key().toHex();
+    bob.send(group, "second");
+    node.change(
+        "/groups/" + group + "/messages",
+        page -> {
+          List<Object> others =
+              page.getJsonArray("messages").stream()
+                  .filter(message -> !first.equals(((JsonObject) message).getString("msg_id")))
+                  .toList();
+          return page.put("messages", new JsonArray(others));
+        });
+    assertThat(alice.texts(group)).containsExactly("[waiting for the key]");
+
+    node.tellTheTruth();
+    assertThat(alice.texts(group)).containsExactly("first", "second");
+  }
+}

@@ -1,0 +1,214 @@
+package dev.parley.client.e2ee;
+
+import static dev.parley.client.TestNode.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.parley.base.Malformed;
+import dev.parley.client.IdentityBlob;
+import dev.parley.client.TestNode;
+import dev.parley.client.e2ee.KeyStatus.Elsewhere;
+import dev.parley.client.e2ee.KeyStatus.Ready;
+import dev.parley.client.e2ee.KeyStatus.Unpublished;
+import dev.parley.crypto.Mnemonic;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Bytes;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The keys of a user over time and on several devices. */
+class OwnKeysTest {
+
+  @TempDir private Path data;
+
+  private final TestClock clock = new TestClock();
+
+  private TestNode node;
+  private TestDevice alice;
+  private TestDevice bob;
+
+  @BeforeEach
+  void start() {
+    node = TestNode.at(data, clock);
+    alice = TestDevice.create(node.url(), clock);
+    bob = TestDevice.create(node.url(), clock);
+    bob.check();
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  /** Another device with the same signing key. */
+  private TestDevice second(TestDevice first) {
+    return TestDevice.of(node.url(), clock, first.key(), DeviceStore.inMemory());
+  }
+
+  private IdentityBlob announced(TestDevice user) {
+    Bytes blob = await(bob.client().plain().identity(user.address())).orElseThrow().blob();
+    return IdentityBlob.parse(blob).orElseThrow();
+  }
+
+  private static Mnemonic words(TestDevice device) {
+    return await(device.client().keys().words());
+  }
+
+  @Test
+  void the_first_key_is_published_without_a_question() {
+    assertThat(alice.check()).isInstanceOf(Ready.class);
+    assertThat(announced(alice).epoch()).isEqualTo(1);
+  }
+
+  @Test
+  void a_name_stays_when_the_key_is_published_and_renewed() {
+    await(alice.client().plain().putIdentity(IdentityBlob.EMPTY.withName("Alice").encode()));
+    alice.check();
+    assertThat(announced(alice).name()).contains("Alice");
+
+    clock.advance(Duration.ofDays(8));
+    alice.check();
+    assertThat(announced(alice).epoch()).isEqualTo(2);
+    assertThat(announced(alice).name()).contains("Alice");
+  }
+
+  @Test
+  void who_has_published_something_else_is_asked_before_it_is_replaced() {
+    Bytes other = Bytes.of("my page is example.org".getBytes());
+    await(alice.client().plain().putIdentity(other));
+
+    assertThat(alice.check()).isEqualTo(new Unpublished(false));
+    assertThat(await(alice.client().keys().publish())).isInstanceOf(Ready.class);
+  }
+
+  @Test
+  void a_device_that_did_not_make_the_signing_key_asks_before_it_publishes() {
+    TestDevice imported =
+        TestDevice.of(node.url(), clock, SigningKey.random(), DeviceStore.inMemory());
+
+    assertThat(imported.check()).isEqualTo(new Unpublished(false));
+    assertThatThrownBy(() -> imported.send(bob.recipient(), "x"))
+        .hasCauseInstanceOf(MissingKeysException.class);
+    assertThat(await(imported.client().keys().publish())).isInstanceOf(Ready.class);
+    assertThat(imported.send(bob.recipient(), "x").isEncrypted()).isTrue();
+  }
+
+  @Test
+  void two_devices_with_the_same_words_read_and_write_the_same() {
+    alice.check();
+    bob.send(alice.recipient(), "before the second device");
+    TestDevice phone = second(alice);
+    assertThat(phone.check()).isInstanceOf(Elsewhere.class);
+    assertThat(phone.texts(bob.recipient()))
+        .containsExactly("[encrypted for a key that this device does not have]");
+
+    assertThat(await(phone.client().keys().enterWords(words(alice)))).isInstanceOf(Ready.class);
+    phone.send(bob.recipient(), "from the phone");
+
+    assertThat(phone.texts(bob.recipient()))
+        .isEqualTo(alice.texts(bob.recipient()))
+        .containsExactly("before the second device", "from the phone");
+  }
+
+  @Test
+  void other_words_are_refused() {
+    alice.check();
+    TestDevice phone = second(alice);
+    Mnemonic other = Mnemonic.random(24, new SecureRandom());
+
+    assertThatThrownBy(() -> await(phone.client().keys().enterWords(other)))
+        .hasCauseInstanceOf(Malformed.class);
+  }
+
+  @Test
+  void keys_are_renewed_weekly_and_other_devices_follow_by_themselves() {
+    alice.check();
+    TestDevice phone = second(alice);
+    await(phone.client().keys().enterWords(words(alice)));
+    for (int week = 0; week < 3; week++) {
+      clock.advance(Duration.ofDays(8));
+      alice.check();
+    }
+    bob.check();
+    bob.send(alice.recipient(), "a month later");
+
+    assertThat(announced(alice).epoch()).isEqualTo(4);
+    assertThat(phone.texts(bob.recipient())).containsExactly("a month later");
+  }
+
+  @Test
+  void words_that_were_written_down_long_ago_still_work() {
+    alice.check();
+    Mnemonic words = words(alice);
+    for (int week = 0; week < 10; week++) {
+      clock.advance(Duration.ofDays(8));
+      alice.check();
+    }
+    assertThat(words(alice).words()).isNotEqualTo(words.words());
+    TestDevice phone = second(alice);
+
+    assertThat(await(phone.client().keys().enterWords(words)))
+        .isInstanceOfSatisfying(Ready.class, ready -> assertThat(ready.epoch()).isEqualTo(11));
+  }
+
+  @Test
+  void secrets_that_open_nothing_any_more_are_deleted() {
+    alice.check();
+    Keyring first = new Device(alice.store()).state().keyring();
+    InboxKey old = first.ownKeys().get(0).key();
+    clock.advance(Duration.ofDays(8));
+    alice.check();
+    clock.advance(Duration.ofDays(37));
+    alice.check();
+    assertThat(publicKeys(alice)).contains(old.publicKey());
+
+    clock.advance(Duration.ofDays(2));
+    alice.check();
+    assertThat(publicKeys(alice)).doesNotContain(old.publicKey()).hasSize(2);
+  }
+
+  private static List<Bytes> publicKeys(TestDevice device) {
+    return new Device(device.store())
+        .state().keyring().ownKeys().stream().map(own -> own.key().publicKey()).toList();
+  }
+
+  @Test
+  void after_a_new_beginning_old_messages_open_and_other_devices_need_the_new_words() {
+    alice.check();
+    TestDevice phone = second(alice);
+    await(phone.client().keys().enterWords(words(alice)));
+    bob.send(alice.recipient(), "before");
+    await(alice.client().keys().beginAnew());
+    clock.advance(Duration.ofHours(25));
+    bob.send(alice.recipient(), "after");
+
+    assertThat(announced(alice).epoch()).isEqualTo(2);
+    assertThat(alice.texts(bob.recipient())).containsExactly("before", "after");
+    assertThat(phone.texts(bob.recipient()))
+        .containsExactly("before", "[encrypted for a key that this device does not have]");
+    assertThat(phone.check()).isInstanceOf(Elsewhere.class);
+
+    await(phone.client().keys().enterWords(words(alice)));
+    assertThat(phone.texts(bob.recipient())).containsExactly("before", "after");
+  }
+
+  @Test
+  void of_two_devices_that_begin_anew_the_last_one_counts() {
+    alice.check();
+    TestDevice phone = second(alice);
+    await(phone.client().keys().enterWords(words(alice)));
+    await(alice.client().keys().beginAnew());
+    await(phone.client().keys().beginAnew());
+
+    assertThat(phone.check()).isInstanceOf(Ready.class);
+    assertThat(alice.check()).isInstanceOf(Elsewhere.class);
+    await(alice.client().keys().enterWords(words(phone)));
+    assertThat(alice.check()).isInstanceOf(Ready.class);
+  }
+}

@@ -1,0 +1,62 @@
+package dev.parley.client.e2ee;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.parley.base.Malformed;
+import dev.parley.crypto.SigningKey;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import org.junit.jupiter.api.Test;
+
+/** The secret for encrypted messages in a key file, as the terminal and the web client write it. */
+class SecretCopyTest {
+
+  private final SigningKey key = SigningKey.random();
+
+  private static byte[] hex(JsonObject json, String field) {
+    return HexFormat.of().parseHex(json.getString(field));
+  }
+
+  @Test
+  void a_copy_is_written_and_read_as_published() throws IOException {
+    JsonObject vector;
+    try (InputStream in = SecretCopyTest.class.getResourceAsStream("/vectors/copy.json")) {
+      vector = new JsonObject(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+    }
+    JsonObject copy = vector.getJsonObject("parley");
+    SigningKey owner = SigningKey.of(hex(vector, "private_key"));
+    UserSecret secret = UserSecret.of(copy.getLong("epoch"), hex(vector, "secret"));
+
+    assertThat(owner.address()).hasToString(vector.getString("address"));
+    assertThat(SecretCopy.write(secret, owner, hex(vector, "salt"))).isEqualTo(copy);
+    assertThat(SecretCopy.read(copy, owner)).isEqualTo(secret);
+  }
+
+  @Test
+  void another_device_gets_the_secret_from_the_copy() {
+    DeviceStore first = DeviceStore.inMemory();
+    OwnKeys.create(first, new SecureRandom());
+    DeviceStore second = DeviceStore.inMemory();
+
+    SecretCopy.restore(SecretCopy.of(first, key, new SecureRandom()).orElseThrow(), key, second);
+
+    assertThat(new Device(second).state()).isEqualTo(new Device(first).state());
+    assertThat(SecretCopy.of(DeviceStore.inMemory(), key, new SecureRandom())).isEmpty();
+  }
+
+  @Test
+  void a_changed_copy_and_another_key_are_refused() {
+    JsonObject copy = SecretCopy.write(UserSecret.random(3, new SecureRandom()), key, new byte[16]);
+
+    assertThatThrownBy(() -> SecretCopy.read(copy, SigningKey.random()))
+        .isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> SecretCopy.read(copy.copy().put("epoch", 4), key))
+        .isInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> SecretCopy.read(new JsonObject(), key)).isInstanceOf(Malformed.class);
+  }
+}

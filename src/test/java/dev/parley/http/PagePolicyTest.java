@@ -1,0 +1,96 @@
+package dev.parley.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.http.TestUser.Reply;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The web client is alone on its origin, and runs nothing but its own scripts. */
+class PagePolicyTest {
+
+  private static final Pattern FILE = Pattern.compile("(?:href|src)=\"(/client/[^\"]+)\"");
+
+  @AutoClose
+  private static final TestNode node = TestNode.with(new FaultyStore(), TestNode.options());
+
+  @Test
+  void the_client_runs_its_own_scripts_only_and_makes_no_html_of_text() {
+    Reply page = get("/", Map.of());
+
+    assertThat(page.header("content-security-policy"))
+        .contains("default-src 'none'", "script-src 'self'", "frame-ancestors 'none'")
+        .contains("require-trusted-types-for 'script'")
+        .doesNotContain("unsafe", "sandbox", "http:", "https:");
+    assertThat(page.body()).doesNotContainPattern("<script(?![^>]* src=)").doesNotContain("style=");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "/docs",
+        "/docs/build/client",
+        "/api",
+        "/api/try.js",
+        "/openapi.json",
+        "/style.css",
+        "/favicon.svg",
+        "/node",
+        "/metrics",
+        "/health/ready",
+        "/conversations",
+        "/nothing"
+      })
+  void everything_else_is_in_a_sandbox(String path) {
+    Reply reply = get(path, Map.of());
+
+    assertThat(reply.header("content-security-policy"))
+        .contains("sandbox")
+        .doesNotContain("allow-same-origin");
+    assertThat(reply.header("x-content-type-options")).isEqualTo("nosniff");
+    assertThat(reply.header("referrer-policy")).isEqualTo("no-referrer");
+  }
+
+  @Test
+  void a_page_that_the_browser_has_keeps_its_policy() {
+    Reply page = get("/", Map.of());
+    Reply again = get("/", Map.of("If-None-Match", page.header("etag")));
+
+    assertThat(again.status()).isEqualTo(304);
+    assertThat(again.header("content-security-policy"))
+        .isEqualTo(page.header("content-security-policy"));
+  }
+
+  @Test
+  void files_with_a_hash_in_their_name_are_kept_for_a_year() {
+    Matcher files = FILE.matcher(get("/", Map.of()).body());
+    for (String path : files.results().map(file -> file.group(1)).toList()) {
+      Reply file = get(path, Map.of());
+      assertThat(file.status()).as(path).isEqualTo(200);
+      boolean isHashed = path.matches(".*-[0-9A-Z]{8}\\..*");
+      assertThat(file.header("cache-control").contains("immutable")).as(path).isEqualTo(isHashed);
+    }
+  }
+
+  @Test
+  void whoever_asks_for_a_service_worker_gets_that_of_the_client() {
+    Reply worker = get("/worker.js", Map.of());
+
+    for (String path : List.of("/", "/docs", "/sw.js", "/left/behind.js")) {
+      Reply reply = get(path, Map.of("Service-Worker", "script"));
+      assertThat(reply.body()).as(path).isEqualTo(worker.body());
+      assertThat(reply.header("service-worker-allowed")).isEqualTo("/");
+      assertThat(reply.header("content-type")).startsWith("text/javascript");
+    }
+  }
+
+  private static Reply get(String path, Map<String, String> headers) {
+    return new TestUser(node).call("GET", path, null, headers);
+  }
+}

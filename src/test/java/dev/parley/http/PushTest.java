@@ -1,0 +1,227 @@
+package dev.parley.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.parley.http.LocalPushService.Notification;
+import dev.parley.http.TestUser.Reply;
+import dev.parley.http.push.PushOptions;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Ids;
+import dev.parley.protocol.Role;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.AlgorithmParameters;
+import java.security.KeyFactory;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.security.spec.ECGenParameterSpec;
+import java.security.spec.ECParameterSpec;
+import java.security.spec.ECPoint;
+import java.security.spec.ECPublicKeySpec;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Who gets notifications of what. Every response is also checked against openapi.json. */
+class PushTest {
+
+  @TempDir private Path directory;
+  private LocalPushService service;
+  private TestNode node;
+  private TestUser alice;
+  private TestUser bob;
+
+  @BeforeEach
+  void start() throws Exception {
+    service = new LocalPushService(directory);
+    open(service.options(directory));
+    alice = new TestUser(node);
+    bob = new TestUser(node);
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+    service.close();
+  }
+
+  private void open(PushOptions options) {
+    node = TestNode.withStore(directory.resolve("db"), TestNode.options().withPush(options));
+  }
+
+  @Test
+  void a_message_of_a_friend_notifies_without_saying_what() throws Exception {
+    Notified alice = Notified.at(service, node, "/alice?a=b");
+    Notification first = service.notifications.peek();
+
+    assertThat(first.length()).isZero();
+    assertThat(first.headers().get("TTL")).isEqualTo("86400");
+    assertThat(first.headers().get("Urgency")).isEqualTo("high");
+    assertThat(first.headers().get("Host")).isEqualTo(LocalPushService.HOST);
+    String key = alice.user().get("/push").json().getString("key");
+    String token = first.headers().get("Authorization").replaceAll("vapid t=|, k=.*", "");
+    assertThat(first.headers().get("Authorization")).endsWith(", k=" + key);
+    JsonObject claims = new JsonObject(new String(decode(token.split("\\.")[1])));
+    assertThat(claims.getString("aud")).isEqualTo(Notified.ENDPOINT);
+    assertThat(claims.getString("sub")).isEqualTo("mailto:operator@example.org");
+    assertThat(claims.getLong("exp") - System.currentTimeMillis() / 1_000).isBetween(1L, 86_400L);
+    assertThat(isSignedBy(key, token)).isTrue();
+  }
+
+  @Test
+  void who_has_the_page_open_gets_none() {
+    Notified alice = Notified.at(service, node, "/alice");
+    Notified marker = Notified.at(service, node, "/marker");
+    try (TestStream open = TestStream.open(alice.user(), null)) {
+      assertThat(open.next().kind()).isEqualTo("ready");
+      alice.getsNoneBy(alice::write, marker);
+    }
+    await()
+        .until(
+            () -> {
+              alice.write();
+              return alice.count() > 1;
+            });
+  }
+
+  @Test
+  void own_messages_and_what_was_read_elsewhere_notify_nobody() {
+    Notified alice = Notified.at(service, node, "/alice");
+    Notified marker = Notified.at(service, node, "/marker");
+    alice.getsNoneBy(() -> alice.user().send(alice.friend().address(), "own"), marker);
+  }
+
+  @Test
+  void one_notification_is_enough_until_the_user_comes_back() {
+    node.close();
+    open(service.options(directory).withTimes(Duration.ofMillis(50), Duration.ofHours(1)));
+    Notified alice = Notified.at(service, node, "/alice");
+    for (int i = 0; i < 3; i++) {
+      alice.write();
+      Notified.at(service, node, "/marker" + i);
+    }
+    assertThat(alice.count()).isEqualTo(1);
+    try (TestStream open = TestStream.open(alice.user(), null)) {
+      assertThat(open.next().kind()).isEqualTo("ready");
+    }
+    // The node may notice some time later that the stream is closed.
+    await()
+        .until(
+            () -> {
+              alice.write();
+              return alice.count() == 2;
+            });
+  }
+
+  @Test
+  void an_invitation_to_a_group_that_was_accepted_before_notifies() {
+    Notified alice = Notified.at(service, node, "/alice");
+    Notified marker = Notified.at(service, node, "/marker");
+    TestUser admin = new TestUser(node);
+    Bytes nonce = Bytes.of(new byte[16]);
+    Hash chat = Ids.groupChat(admin.address(), ChatKind.GROUP, nonce);
+    JsonObject create = admin.create(chat, nonce, ChatKind.GROUP, "Hiking");
+    assertThat(admin.ops(chat, create).status()).isLessThan(300);
+    alice.getsNoneBy(() -> add(admin, chat, alice), marker);
+
+    assertThat(alice.user().sendTo(chat, ChatKind.GROUP, "hello").status()).isEqualTo(202);
+    admin.ops(chat, admin.remove(chat, ChatKind.GROUP, alice.user().address()));
+    long before = alice.count();
+    add(admin, chat, alice);
+    await().until(() -> alice.count() > before);
+  }
+
+  private static void add(TestUser admin, Hash chat, Notified user) {
+    JsonObject op = admin.add(chat, ChatKind.GROUP, user.user().address(), Role.MEMBER);
+    assertThat(admin.ops(chat, op).status()).isLessThan(300);
+  }
+
+  @Test
+  void a_browser_that_has_unsubscribed_is_forgotten() {
+    Notified alice = Notified.at(service, node, LocalPushService.GONE);
+    await().until(() -> alice.subscriptions().isEmpty());
+  }
+
+  @Test
+  void subscriptions_are_listed_renewed_and_removed() {
+    String id = subscribe(alice, "/one").json().getString("id");
+    assertThat(subscribe(alice, "/one").json().getString("id")).isEqualTo(id);
+    assertThat(subscribe(bob, "/one").json().getString("id")).isNotEqualTo(id);
+    assertThat(subscriptions(alice))
+        .isEqualTo(
+            new JsonArray().add(new JsonObject().put("id", id).put("host", LocalPushService.HOST)));
+
+    assertThat(bob.signed("DELETE", "/push/" + id, null).status()).isEqualTo(404);
+    assertThat(alice.signed("DELETE", "/push/" + id, null).json().getString("id")).isEqualTo(id);
+    assertThat(alice.signed("DELETE", "/push/" + id, null).code()).isEqualTo("not_found");
+    assertThat(subscriptions(alice)).isEmpty();
+  }
+
+  @Test
+  void key_and_subscriptions_outlive_a_restart_and_are_the_owners_alone() throws Exception {
+    subscribe(alice, "/one");
+    String key = alice.get("/push").json().getString("key");
+    assertThat(decode(key)).hasSize(65).startsWith(4);
+    node.close();
+    for (String file : new String[] {"push", "push.key"}) {
+      assertThat(
+              PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve(file))))
+          .isEqualTo("rw-------");
+    }
+    open(service.options(directory));
+    TestUser again = new TestUser(node, alice.key);
+    assertThat(again.get("/push").json().getString("key")).isEqualTo(key);
+    assertThat(subscriptions(again)).hasSize(1);
+  }
+
+  @Test
+  void a_node_with_a_damaged_key_works_without_notifications() throws Exception {
+    node.close();
+    Files.writeString(directory.resolve("push.key"), "damaged");
+    open(service.options(directory));
+    assertThat(new TestUser(node, alice.key).get("/push").code()).isEqualTo("unavailable");
+    assertThat(Files.readString(directory.resolve("push.key"))).isEqualTo("damaged");
+  }
+
+  private static Reply subscribe(TestUser user, String path) {
+    return Notified.subscribe(user, Notified.ENDPOINT + path);
+  }
+
+  private static JsonArray subscriptions(TestUser user) {
+    return user.get("/push").json().getJsonArray("subscriptions");
+  }
+
+  private static byte[] decode(String base64) {
+    return Base64.getUrlDecoder().decode(base64);
+  }
+
+  private static boolean isSignedBy(String key, String token) throws Exception {
+    AlgorithmParameters curve = AlgorithmParameters.getInstance("EC");
+    curve.init(new ECGenParameterSpec("secp256r1"));
+    byte[] point = decode(key);
+    ECPoint at =
+        new ECPoint(
+            new BigInteger(1, Arrays.copyOfRange(point, 1, 33)),
+            new BigInteger(1, Arrays.copyOfRange(point, 33, 65)));
+    PublicKey known =
+        KeyFactory.getInstance("EC")
+            .generatePublic(new ECPublicKeySpec(at, curve.getParameterSpec(ECParameterSpec.class)));
+    Signature signature = Signature.getInstance("SHA256withECDSAinP1363Format");
+    signature.initVerify(known);
+    int end = token.lastIndexOf('.');
+    signature.update(token.substring(0, end).getBytes(StandardCharsets.US_ASCII));
+    return signature.verify(decode(token.substring(end + 1)));
+  }
+}

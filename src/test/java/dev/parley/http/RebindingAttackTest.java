@@ -1,0 +1,65 @@
+package dev.parley.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.http.TestUser.Reply;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** A web page calls the node on its visitor's machine, also by a name that leads there. */
+class RebindingAttackTest {
+
+  @AutoClose
+  private static final TestNode local = TestNode.with(new FaultyStore(), TestNode.options());
+
+  @AutoClose
+  private static final TestNode proxied =
+      TestNode.with(new FaultyStore(), TestNode.options().withTrustForwardedFor(true));
+
+  @Test
+  void a_name_that_was_pointed_to_this_machine_gets_no_answer() {
+    for (String host : List.of("evil.example", "evil.example:3000", "127.0.0.1.evil.example")) {
+      assertThat(head(local, host)).as(host).startsWith("HTTP/1.1 403");
+    }
+    for (String host : List.of("127.0.0.1", "localhost:" + local.port(), "[::1]:3000")) {
+      assertThat(head(local, host)).as(host).startsWith("HTTP/1.1 200");
+    }
+  }
+
+  @Test
+  void behind_a_proxy_the_node_has_any_name() {
+    assertThat(head(proxied, "node.example")).startsWith("HTTP/1.1 200");
+  }
+
+  @Test
+  void pages_from_elsewhere_get_no_answer_and_those_of_this_machine_do() {
+    for (String origin : List.of("https://evil.example", "http://127.0.0.1.evil.example", "null")) {
+      assertThat(get("/node", Map.of("Origin", origin)).code()).isEqualTo("foreign_page");
+    }
+    Reply own = get("/node", Map.of("Origin", "http://localhost:5173"));
+    assertThat(own.status()).isEqualTo(200);
+    assertThat(own.header("access-control-allow-origin")).isEqualTo("http://localhost:5173");
+  }
+
+  @Test
+  void the_sandboxed_reference_is_known_by_the_code_that_the_node_wrote_into_it() {
+    String page = get("/api", Map.of()).body();
+    String code = page.replaceAll("(?s).*data-code=\"([^\"]+)\".*", "$1");
+
+    assertThat(get("/node", Map.of("Origin", "null", "X-Page-Code", code)).status()).isEqualTo(200);
+    assertThat(get("/node", Map.of("Origin", "null", "X-Page-Code", "guess")).status())
+        .isEqualTo(403);
+  }
+
+  private static Reply get(String path, Map<String, String> headers) {
+    return new TestUser(local).call("GET", path, null, headers);
+  }
+
+  private static String head(TestNode node, String host) {
+    try (RawConnection connection = new RawConnection(node.port())) {
+      return connection.write("GET /node HTTP/1.1\r\nHost: " + host + "\r\n\r\n").readAnswer();
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package dev.parley.http.push;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.parley.http.push.Subscriptions.TooMany;
+import dev.parley.protocol.Address;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** Thousands of subscriptions, of one user or of many who are one. */
+class SubscriptionFloodAttackTest {
+
+  private static final long NOW = TimeUnit.DAYS.toMillis(20_000);
+
+  private final Subscriptions subscriptions = new Subscriptions(new PushServices(List.of()));
+
+  @Test
+  void a_user_has_five() {
+    for (int i = 0; i < Subscriptions.PER_USER; i++) {
+      add(1, i, "ip");
+    }
+    assertThatThrownBy(() -> add(1, 5, "ip")).isInstanceOf(TooMany.class);
+    add(1, 0, "ip");
+    assertThat(subscriptions.of(user(1))).hasSize(Subscriptions.PER_USER);
+  }
+
+  @Test
+  void an_ip_address_cannot_take_all_places_with_users_that_cost_nothing() {
+    for (int i = 0; i < Subscriptions.PER_IP; i++) {
+      add(i, 0, "ip");
+    }
+    assertThatThrownBy(() -> add(1_000, 0, "ip")).isInstanceOf(TooMany.class);
+    add(1_000, 0, "another");
+    add(1, 0, "ip");
+    subscriptions.add(user(1_001), endpoint(0), "ip", NOW + TimeUnit.DAYS.toMillis(1));
+  }
+
+  @Test
+  void a_node_has_a_limit_and_forgets_who_stays_away() {
+    for (int i = 0; i < Subscriptions.MAX; i++) {
+      add(i, 0, i / 10);
+    }
+    assertThatThrownBy(() -> add(Subscriptions.MAX, 0, "ip")).isInstanceOf(TooMany.class);
+
+    subscriptions.seen(user(7), NOW + 1_000);
+    subscriptions.removeOld(NOW + Subscriptions.KEPT_MS + 1);
+    assertThat(subscriptions.users()).containsExactly(user(7));
+    assertThat(subscriptions.size()).isEqualTo(1);
+    add(Subscriptions.MAX, 0, "ip");
+  }
+
+  @Test
+  void damaged_lines_and_hosts_that_are_not_allowed_any_more_are_left_out() {
+    add(1, 0, "ip");
+    List<String> lines = subscriptions.changes();
+    assertThat(subscriptions.changes()).isNull();
+    Subscriptions read = new Subscriptions(new PushServices(List.of()));
+    lines.forEach(read::read);
+    for (String damaged :
+        List.of("", "x", user(2) + " x https://fcm.googleapis.com/", "0x 1 https://x/")) {
+      read.read(damaged);
+    }
+    read.read(user(2) + " " + NOW + " https://removed.example.org/x");
+    assertThat(read.users()).containsExactly(user(1));
+    assertThat(read.of(user(1))).isEqualTo(subscriptions.of(user(1)));
+  }
+
+  private void add(int user, int browser, Object ip) {
+    subscriptions.add(user(user), endpoint(browser), ip, NOW);
+  }
+
+  private static String endpoint(int browser) {
+    return "https://updates.push.services.mozilla.com/wpush/v2/" + browser;
+  }
+
+  private static Address user(int number) {
+    return Address.of(ByteBuffer.allocate(Address.LENGTH).putInt(number).array());
+  }
+}

@@ -1,0 +1,33 @@
+import assert from 'node:assert/strict';
+import { createServer, type IncomingHttpHeaders } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { test } from 'node:test';
+import { Api } from 'engine/api';
+import { keySigner, newPrivateKey } from 'engine/signing';
+
+const HOUR = 3_600_000;
+
+/** How far ahead a request is dated for a node whose clock is so far ahead. */
+async function signedAhead(nodeAhead: number): Promise<number> {
+  let asked: IncomingHttpHeaders = {};
+  const server = createServer((request, answer) => {
+    if (request.url !== '/node') asked = request.headers;
+    answer.writeHead(200, { Date: new Date(Date.now() + nodeAhead).toUTCString() });
+    answer.end('{"peer_id":"16Uiu2"}');
+  });
+  await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve));
+  try {
+    await new Api(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, keySigner(newPrivateKey())).get('/conversations');
+    return Number(asked['x-ts']) - Date.now();
+  } finally {
+    server.close();
+    server.closeAllConnections();
+  }
+}
+
+test('requests follow the clock of the node, but not so far that it could use them tomorrow', async () => {
+  const near = (time: number, hours: number) => assert.ok(Math.abs(time - hours * HOUR) < HOUR / 2, `${time / HOUR} hours`);
+  near(await signedAhead(HOUR), 1);
+  near(await signedAhead(24 * HOUR), 2);
+  near(await signedAhead(-24 * HOUR), -2);
+});

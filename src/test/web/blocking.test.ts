@@ -1,0 +1,41 @@
+import assert from 'node:assert/strict';
+import { after, describe, test } from 'node:test';
+import { signal } from '@preact/signals';
+import type { Arrival } from 'model';
+import { closeAll, dialog, nodes, person, texts, until } from './people';
+
+after(closeAll);
+
+describe('who is blocked', { skip: nodes.length === 0 }, () => {
+  test('is not heard of in groups, and those that he adds the user to stay apart', async () => {
+    const [ada, ben, cem] = [await person('Ada'), await person('Ben'), await person('Cem')];
+    const [me, friend] = [ada.me.value!.address, cem.me.value!.address];
+    const together = await ada.groups.create('group', 'Harbour crew', [ben.me.value!.address, friend]);
+    await (await dialog(ada, ben)).send({ text: 'hello' });
+    await ada.people.block(ben.me.value!.address);
+    const arrivals = signal<readonly Arrival[]>([]);
+    ada.onArrival(arrival => (arrivals.value = [...arrivals.value, arrival]));
+
+    const spam = await ben.groups.create('group', 'Bargains', [me]);
+    await until(() => ada.hidden.value.some(({ id }) => id === spam), 'the group');
+    assert.ok(![...ada.conversations.value, ...ada.newPeople.value].some(({ id }) => id === spam));
+
+    await until(() => [ben, cem].every(one => one.newPeople.value.some(({ id }) => id === together)), 'the group of all');
+    for (const [one, text] of [[ben, 'buy now'], [cem, 'good morning']] as const) {
+      await one.open(together);
+      await one.opened.value!.send({ text });
+      await until(() => one.opened.value!.messages.value.some(({ delivery }) => delivery?.state === 'sent'), 'that it is sent');
+    }
+    await until(() => arrivals.value.length > 0, 'the message of Cem');
+    assert.equal(ada.conversations.value.find(({ id }) => id === together)!.unread, 1);
+    await ada.open(together);
+    assert.deepEqual(texts(ada.opened.value!).filter(text => text !== 'member'), ['good morning']);
+    assert.deepEqual(arrivals.value.map(({ message }) => message.author.address), [friend]);
+
+    await ada.people.accept(spam);
+    assert.ok(ada.conversations.value.some(({ id }) => id === spam), 'what the user accepts is shown');
+    await ada.people.unblock(ben.me.value!.address);
+    assert.deepEqual([ada.hidden.value.length, ada.blocked.value.length], [0, 0]);
+    assert.ok(texts(ada.opened.value!).includes('buy now'));
+  });
+});

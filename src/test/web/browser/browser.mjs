@@ -1,0 +1,26 @@
+// A Chromium for tests, and pages whose errors are failures.
+import { chromium } from 'playwright-core';
+
+export const launch = () => chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium' });
+
+export const DESKTOP = { width: 1280, height: 800 };
+export const PHONE = { width: 360, height: 740 };
+
+/** Opens an address in a profile of its own. `errors` collects what went wrong in the page, also what its policy forbade. */
+export async function open(browser, address, { phone = false, night = false, locale = 'en-GB', ...more } = {}) {
+  const context = await browser.newContext({
+    viewport: phone ? PHONE : DESKTOP,
+    hasTouch: phone,
+    colorScheme: night ? 'dark' : 'light',
+    locale,
+    timezoneId: 'Europe/Berlin',
+    ...more,
+  });
+  const page = await context.newPage();
+  page.setDefaultTimeout(60_000);
+  page.errors = [];
+  page.on('pageerror', error => page.errors.push(error.message));
+  page.on('console', message => message.type() === 'error' && page.errors.push(message.text()));
+  await page.goto(address);
+  return page;
+}

@@ -1,0 +1,100 @@
+// The documentation of a node in a browser. PARLEY_NODE is its address.
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
+import { after, before, test } from 'node:test';
+import { DESKTOP, launch, open, PHONE } from './browser.mjs';
+
+const docs = new URL('docs', process.env.PARLEY_NODE).href;
+let browser;
+before(async () => { browser = await launch(); });
+after(() => browser?.close());
+
+const LOOKS = [{ size: PHONE, colorScheme: 'dark' }, { size: DESKTOP, colorScheme: 'light' }];
+
+async function visit(path, options, steps) {
+  const page = await open(browser, docs + path, options);
+  await steps(page);
+  assert.deepEqual(page.errors, []);
+  await page.context().close();
+}
+
+test('axe finds nothing', async () => {
+  const axe = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+  await visit('', { bypassCSP: true }, async page => {
+    for (const [path, open] of [['', ''], ['/reference/settings', '/'], ['/build/client', '?']]) {
+      await page.goto(docs + path);
+      await page.evaluate(axe);
+      if (open) await page.keyboard.press(open);
+      for (const { size, colorScheme } of LOOKS) {
+        await page.setViewportSize(size);
+        await page.emulateMedia({ colorScheme });
+        const { violations, passes } = await page.evaluate(() => window.axe.run(document, { resultTypes: ['violations'] }));
+        assert.ok(passes.length > 10);
+        assert.deepEqual(violations.map(({ id, nodes }) => `${path} ${colorScheme}: ${id}: ${nodes.map(node => node.html)}`), []);
+      }
+    }
+  });
+});
+
+test('the keyboard leads from page to page and to what is searched', async () => {
+  await visit('', {}, async page => {
+    const title = await page.title();
+    await page.keyboard.press('ArrowRight');
+    await page.waitForURL(/docs\/\w+\/[\w-]+$/);
+    await page.keyboard.press('ArrowLeft');
+    await page.waitForURL(docs);
+    assert.equal(await page.title(), title);
+
+    await page.keyboard.press('?');
+    await page.getByRole('dialog', { name: 'Keys' }).waitFor();
+    await page.keyboard.press('Escape');
+    assert.equal(await page.getByRole('dialog').count(), 0);
+
+    await page.keyboard.press('/');
+    await page.keyboard.type('retention_days');
+    await page.locator('dialog li').first().waitFor();
+    await page.keyboard.press('Enter');
+    await page.waitForURL(/found=retention_days/);
+    await page.locator('main mark').first().waitFor();
+    assert.match(await page.locator('main mark').first().textContent(), /^retention_days$/i);
+    await page.keyboard.press('Escape');
+    assert.equal(await page.locator('main mark').count(), 0);
+  });
+});
+
+test('the search says when it finds nothing, and takes markup as text', async () => {
+  await visit('?found=%3Cimg+src%3Dx%3E+node', {}, async page => {
+    await page.keyboard.press('s');
+    await page.getByRole('searchbox').fill('<img src=x onerror=alert(1)> zebra');
+    await page.getByText('Nothing found for').waitFor();
+    assert.equal(await page.locator('img[src=x]').count(), 0);
+  });
+});
+
+test('examples name the node that the page comes from', async () => {
+  await visit('/build/client', {}, async page => {
+    assert.ok((await page.locator('main').textContent()).includes(`URL=${new URL(docs).origin}`));
+  });
+});
+
+test('without scripts every page can be reached and read on a phone', async () => {
+  await visit('', { phone: true, javaScriptEnabled: false }, async page => {
+    await page.getByRole('button', { name: 'Contents' }).click();
+    await page.locator('#tree summary').first().click();
+    await page.locator('#tree details a').first().click();
+    await page.waitForURL(/docs\/\w+\/[\w-]+$/);
+  });
+  await visit('', { phone: true }, async page => {
+    const pages = await page.locator('#tree a[href^="/docs/"]').evaluateAll(links => links.map(link => link.href));
+    assert.ok(pages.length > 20);
+    for (const address of pages) {
+      await page.goto(address, { waitUntil: 'domcontentloaded' });
+      for (const width of [PHONE.width, 500, 980]) {
+        await page.setViewportSize({ width, height: PHONE.height });
+        const needed = await page.evaluate(() => document.documentElement.scrollWidth);
+        assert.ok(needed <= width, `${address} needs ${needed} px instead of ${width}`);
+      }
+    }
+  });
+});

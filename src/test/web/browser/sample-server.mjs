@@ -1,0 +1,64 @@
+// Serves the interface with sample people, under the policy that the node sends.
+import { readFile } from 'node:fs/promises';
+import { createServer } from 'node:http';
+import { dirname, join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+
+const here = dirname(fileURLToPath(import.meta.url));
+const client = join(here, '../../../main/resources/client');
+
+export const POLICY = [
+  "default-src 'none'",
+  "script-src 'self'",
+  "style-src 'self'",
+  "connect-src 'self'",
+  "img-src 'self' data: blob:",
+  "manifest-src 'self'",
+  "worker-src 'self'",
+  "base-uri 'none'",
+  "form-action 'none'",
+  "frame-ancestors 'none'",
+  "require-trusted-types-for 'script'",
+  'trusted-types parley-worker',
+].join('; ');
+
+const TYPES = { js: 'text/javascript', css: 'text/css', svg: 'image/svg+xml', webmanifest: 'application/manifest+json' };
+
+async function bundle() {
+  const { build } = await import(pathToFileURL(join(client, 'node_modules/esbuild/lib/main.js')).href);
+  const { outputFiles } = await build({
+    entryPoints: { main: join(here, 'page.ts'), style: join(client, 'src/style.css') },
+    outdir: '/client',
+    write: false,
+    bundle: true,
+    splitting: true,
+    format: 'esm',
+    target: 'es2022',
+    jsx: 'automatic',
+    jsxImportSource: 'preact',
+    nodePaths: [join(client, 'node_modules')],
+    // The paths of tsconfig.json are for the compiler: they lead to another copy of some packages.
+    tsconfigRaw: '{}',
+    alias: { model: join(client, 'src/model'), operator: join(client, 'src/operator'), ui: join(client, 'src/ui') },
+    logLevel: 'warning',
+  });
+  return new Map(outputFiles.map(file => [file.path, file.contents]));
+}
+
+/** Resolves to its `address`, and `close`. */
+export async function serveSample() {
+  const files = await bundle();
+  files.set('/', await readFile(join(client, 'public/index.html')));
+  files.set('/client/manifest.webmanifest', await readFile(join(client, 'public/manifest.webmanifest')));
+  files.set('/favicon.svg', await readFile(join(client, '../web/favicon.svg')));
+  const server = createServer((request, response) => {
+    const path = new URL(request.url, 'http://localhost').pathname;
+    const file = files.get(path);
+    response.statusCode = file ? 200 : 404;
+    response.setHeader('Content-Type', TYPES[path.split('.').at(-1)] ?? 'text/html');
+    response.setHeader('Content-Security-Policy', POLICY);
+    response.end(file);
+  });
+  await new Promise(resolve => server.listen(0, '127.0.0.1', resolve));
+  return { address: `http://127.0.0.1:${server.address().port}/`, close: () => server.close() };
+}

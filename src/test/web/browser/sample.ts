@@ -1,0 +1,333 @@
+import { type Signal, signal } from '@preact/signals';
+import {
+  type Account,
+  type Arrival,
+  type Attachment,
+  type Chat,
+  type Connection,
+  type Content,
+  type Conversation,
+  type FileState,
+  type Found,
+  type Me,
+  type Message,
+  type Parley,
+  type People,
+  type Person,
+  type Problem,
+  type Groups,
+  Refusal,
+  type Settings,
+} from 'model';
+import { operatorOf } from './node-state';
+import { ada, chatWith, DAY, harbour, imitator, ken, long, mara, message, MINUTE, noor, type Scene, scene, unnamed } from './people';
+
+const PEOPLE = [mara, ada, ken, noor, long, unnamed, imitator];
+const WORDS = 'abandon ability able about above absent absorb abstract absurd abuse access accident account accuse achieve acid acoustic acquire across act action actor actress actual'.split(' ');
+
+/** So many messages are added at an end of the window, which holds so many. */
+const STEP = 100;
+const WINDOW = 300;
+
+/** An engine in memory, without keys and network. Tests look through `Sample` at what the page asked for. */
+export interface Sample extends Parley {
+  readonly phase: Signal<'loading' | 'welcome' | 'locked' | 'ready' | 'removed'>;
+  readonly me: Signal<Me | undefined>;
+  readonly connection: Signal<Connection>;
+  readonly problems: Signal<readonly Problem[]>;
+  /** What the page has called, oldest first. */
+  readonly calls: string[];
+  /** The node, for its operator. */
+  readonly node: ReturnType<typeof operatorOf>;
+  /** Somebody writes. */
+  arrive(author: Person, chat: string, words: string | Content): string;
+  deliver(chat: string, delivery: Message['delivery']): void;
+  /** Adds so many dialogs. The last one has so many messages, the others have one. */
+  crowd(dialogs: number, messages: number): void;
+}
+
+/** A picture of the size that was announced, or another file. */
+function view(file: Attachment | undefined): Signal<FileState> {
+  const state = signal<FileState>({ state: 'loading' });
+  if (!file?.width) {
+    state.value = { state: 'here', file: new Blob(['...'], { type: 'application/octet-stream' }) };
+    return state;
+  }
+  const canvas = document.createElement('canvas');
+  [canvas.width, canvas.height] = [file.width, file.height];
+  const context = canvas.getContext('2d')!;
+  for (const [from, colour] of [[0, '#bcd2ea'], [0.55, '#2d5d86'], [0.8, '#d9c49a']] as const) {
+    context.fillStyle = colour;
+    context.fillRect(0, from * file.height, file.width, file.height);
+  }
+  canvas.toBlob((blob) => (state.value = { state: 'here', file: blob!, picture: file }));
+  return state;
+}
+
+export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
+  const { known, strangers } = harbour(Date.now());
+  const scenes = new Map([...known, ...strangers].map((one) => [one.conversation.id, one]));
+  const accepted = new Set(known.map((one) => one.conversation.id));
+  const conversations = signal<readonly Conversation[]>([]);
+  const newPeople = signal<readonly Conversation[]>([]);
+  const blocked = signal<readonly Person[]>([]);
+  const hidden = signal<readonly Conversation[]>([]);
+  const opened = signal<Chat | undefined>(undefined);
+  const found = signal<Found | undefined>(undefined);
+  const settings = signal<Settings>({ language: '', theme: 'system', enterSends: true, singleKeys: true, notify: false, notifyWithText: false, tellReads: true });
+  const listeners = new Set<(arrival: Arrival) => void>();
+  const windows = new Map<string, { messages: Signal<readonly Message[]>; conversation: Signal<Conversation>; later: Signal<boolean> }>();
+  const calls: string[] = [];
+  const files = new Map<string, Signal<FileState>>();
+  const called = (name: string, ...values: unknown[]): void => void calls.push([name, ...values].join(' '));
+
+  const list = (): void => {
+    const all = [...scenes.values()].map((one) => one.conversation).sort((a, b) => b.time - a.time);
+    const visible = all.filter((chat) => !blocked.value.some((person) => person.address === chat.peer?.address));
+    conversations.value = visible.filter((chat) => accepted.has(chat.id));
+    newPeople.value = visible.filter((chat) => !accepted.has(chat.id));
+  };
+  const put = (next: Scene): void => {
+    const { id } = next.conversation;
+    scenes.set(id, next);
+    const shown = windows.get(id);
+    if (shown) {
+      if (!shown.later.value) shown.messages.value = next.messages.slice(-Math.max(shown.messages.value.length, STEP));
+      shown.conversation.value = next.conversation;
+    }
+    list();
+  };
+  const change = (id: string, about: Partial<Conversation>, messages = scenes.get(id)!.messages): void =>
+    put({ ...scenes.get(id)!, messages, conversation: { ...scenes.get(id)!.conversation, ...about } });
+  const append = (id: string, next: Message, unread: number): void => {
+    const { author, own, content, time } = next;
+    change(id, { last: { author, own, content, time }, time, unread }, [...scenes.get(id)!.messages, next]);
+  };
+
+  const chat = (id: string): Chat => {
+    const { conversation, messages, members } = scenes.get(id)!;
+    const later = signal(false);
+    const shown = { messages: signal(messages.slice(-STEP)), conversation: signal(conversation), later };
+    windows.set(id, shown);
+    const earlier = signal<'more' | 'end'>(messages.length > STEP ? 'more' : 'end');
+    const move = async (from: number, to: number): Promise<void> => {
+      const all = scenes.get(id)!.messages;
+      shown.messages.value = all.slice(Math.max(0, from), to);
+      earlier.value = from > 0 ? 'more' : 'end';
+      later.value = to < all.length;
+    };
+    const foundHere = signal<Found | undefined>(undefined);
+    const asking = signal<readonly Person[]>(conversation.peer === noor ? [noor] : []);
+    const start = (): number => scenes.get(id)!.messages.indexOf(shown.messages.value[0]!);
+    return {
+      id,
+      ...shown,
+      members: signal(members),
+      earlier,
+      ...(conversation.unread > 0 && { firstUnread: messages.at(-conversation.unread)!.id }),
+      showEarlier: async () => void (earlier.value === 'more' && (await move(start() - STEP, Math.min(start() - STEP + WINDOW, start() + shown.messages.value.length)))),
+      showLater: async () => void (later.value && (await move(start() + shown.messages.value.length + STEP - WINDOW, start() + shown.messages.value.length + STEP))),
+      showNewest: async () => move(scenes.get(id)!.messages.length - STEP, scenes.get(id)!.messages.length),
+      show: async () => {},
+      file: (which) => {
+        called('file', which);
+        const { content } = scenes.get(id)!.messages.find((one) => one.id === which)!;
+        if (!files.has(which)) files.set(which, view(content.type === 'text' ? content.file : undefined));
+        return files.get(which)!;
+      },
+      send: async ({ text: words, replyTo, file }) => {
+        called('send', words, ...(replyTo ? [replyTo] : []), ...(file ? [file.name, file.bytes.length, file.width, file.height] : []));
+        const content: Content = { type: 'text', text: words, ...(file && { file: { ...file, size: file.bytes.length } }) };
+        const next = message(mara, Date.now(), content, { delivery: { state: connection.value.state === 'offline' ? 'waiting' : 'sent' } });
+        append(id, next, 0);
+        return next.id;
+      },
+      retry: async (which, plain) => called('retry', which, plain),
+      discard: async (which) => change(id, {}, scenes.get(id)!.messages.filter((one) => one.id !== which)),
+      excess: (words) => Math.max(0, words.length - 1000),
+      keepDraft: (draft) => change(id, { draft }),
+      markRead: () => scenes.get(id)!.conversation.unread > 0 && change(id, { unread: 0 }),
+      mute: (muted) => change(id, { muted }),
+      asking,
+      found: foundHere,
+      search: (words) => {
+        const hits = scenes.get(id)!.messages.filter(({ content }) => content.type === 'text' && content.text.toLowerCase().includes(words.toLowerCase()));
+        const all = hits.reverse().map((hit) => ({ chat: conversation, message: hit }));
+        foundHere.value = words ? { text: words, searching: false, since: Date.UTC(2026, 10, 17), conversations: [], messages: all } : undefined;
+      },
+      askForKeys: async (of) => called('askForKeys', of),
+      offerKeys: async (to) => ({ messages: 12, since: Date.now() - 20 * DAY, give: async () => (called('giveKeys', to), void (asking.value = [])) }),
+      refuseKeys: async () => void (asking.value = []),
+    };
+  };
+
+  const connection = signal<Connection>({ state: 'live', nodes: 3, catchingUp: false, origin: 'this_machine' });
+  const me = signal<Me | undefined>(
+    phase === 'ready' ? { address: mara.address, name: mara.name, key: 'browser', locked: false, invitation: `https://parley.example/#${mara.address}` } : undefined,
+  );
+  const now = signal<Sample['phase']['value']>(phase);
+  const begin = async (name: string): Promise<void> => {
+    called('start', name);
+    me.value = { address: mara.address, name, key: 'browser', locked: false, invitation: `https://parley.example/#${mara.address}` };
+    now.value = 'ready';
+  };
+
+  const account: Account = {
+    start: begin,
+    hasWallet: true,
+    startWithWallet: begin,
+    rename: async (name) => void (me.value = { ...me.value!, name }),
+    readCopy: async (_, passphrase) => {
+      if (passphrase !== 'right') throw new Refusal({ code: 'wrong_passphrase' });
+      return { address: mara.address, replaces: false, use: () => begin('Mara') };
+    },
+    saveCopy: async (passphrase) => {
+      called('saveCopy', passphrase);
+      return new Blob(['{}']);
+    },
+    proposePassphrase: async () => 'harbour lantern copper thistle seven quay',
+    words: async () => ({ address: WORDS, encryption: [...WORDS].reverse() }),
+    startWithWords: async () => begin('Mara'),
+    useWords: async (words) => called('useWords', words),
+    beginAnew: async () => called('beginAnew'),
+    lock: async (passphrase) => void (me.value = { ...me.value!, locked: passphrase !== '' }),
+    unlock: async (passphrase) => {
+      if (passphrase !== 'right') throw new Refusal({ code: 'wrong_passphrase' });
+      await begin('Mara');
+    },
+    offerDevice: async () => {
+      const state = signal<'waiting' | 'asking' | 'done' | 'expired'>('waiting');
+      return {
+        code: 'k7dm-q2xw-8vtn-p4hc',
+        link: 'https://parley.example/#join',
+        expires: Date.now() + 300_000,
+        state,
+        confirm: async () => void (state.value = 'done'),
+        cancel: () => called('cancelDevice'),
+      };
+    },
+    joinDevice: async () => begin('Mara'),
+    remove: async () => void (now.value = 'removed'),
+  };
+
+  const people: People = {
+    readInvitation: (words) => /0x[0-9a-f]{40}/.exec(words)?.[0],
+    look: async (address) => PEOPLE.find((one) => one.address === address) ?? { address, name: '', lookalike: false },
+    dialog: async (address) => {
+      const there = [...scenes.values()].find((one) => one.conversation.peer?.address === address);
+      if (there) return there.conversation.id;
+      const peer = await people.look(address);
+      const id = chatWith(peer);
+      accepted.add(id);
+      put(scene({ id, peer }, []));
+      return id;
+    },
+    accept: async (id) => {
+      called('accept', id);
+      accepted.add(id);
+      list();
+    },
+    block: async (address) => {
+      called('block', address);
+      blocked.value = [...blocked.value, await people.look(address)];
+      hidden.value = [scene({ id: 'b10c'.repeat(16), kind: 'group', title: 'Bargains' }, [message(unnamed, Date.now(), 'Only today')]).conversation];
+      list();
+    },
+    unblock: async (address) => {
+      blocked.value = blocked.value.filter((one) => one.address !== address);
+      list();
+    },
+    safetyNumber: () => Array.from({ length: 12 }, (_, i) => String((i * 48_271 + 10_007) % 100_000).padStart(5, '0')).join(' '),
+    setChecked: async (address, checked) => called('setChecked', address, checked),
+  };
+
+  const groups: Groups = {
+    create: async (kind, title, members) => {
+      called('create', kind, title, ...members);
+      const id = 'abcdef0123456789'.repeat(4);
+      accepted.add(id);
+      put(scene({ id, kind, title, role: 'admin' }, [message(mara, Date.now(), { type: 'member', change: 'created' })]));
+      return id;
+    },
+    add: async (_, who) => called('add', ...who),
+    setRole: async (_, who, role) => called('setRole', who, role),
+    remove: async (_, who) => called('remove', who),
+    undo: async (_, who) => ({ back: [unnamed], gone: [long], apply: async () => called('undo', who) }),
+    rename: async (id, title) => change(id, { title }),
+    leave: async (id) => change(id, { role: undefined }),
+    moveOn: async (id) => id,
+  };
+
+  const node = operatorOf('operator', calls);
+
+  list();
+  return {
+    phase: now,
+    me,
+    connection,
+    conversations,
+    newPeople,
+    blocked,
+    hidden,
+    opened,
+    found,
+    settings,
+    problems: signal<readonly Problem[]>([]),
+    account,
+    people,
+    groups,
+    operate: async () => node,
+    node,
+    calls,
+    open: async (id) => {
+      if (opened.value?.id !== id && scenes.has(id)) opened.value = chat(id);
+    },
+    close: () => void (opened.value = undefined),
+    search: (words) => {
+      const wanted = words.toLowerCase();
+      const all = [...scenes.values()];
+      found.value = wanted
+        ? {
+            text: words,
+            searching: false,
+            since: Date.UTC(2026, 10, 17),
+            conversations: all.map((one) => one.conversation).filter((one) => (one.peer?.name ?? one.title).toLowerCase().includes(wanted)),
+            messages: all.flatMap(({ conversation, messages }) =>
+              messages.filter(({ content }) => content.type === 'text' && content.text.toLowerCase().includes(wanted)).map((hit) => ({ chat: conversation, message: hit })),
+            ),
+          }
+        : undefined;
+    },
+    change: (changed) => void (settings.value = { ...settings.value, ...changed }),
+    update: signal(undefined),
+    notifyClosed: async (on) => {
+      called('notifyClosed', on);
+      me.value = { ...me.value!, push: on ? 'here' : undefined };
+    },
+    onArrival: (listener) => {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
+    },
+    report: () => 'Parley 0.1.0',
+    arrive: (author, id, words) => {
+      const next = message(author, Date.now(), words);
+      append(id, next, scenes.get(id)!.conversation.unread + 1);
+      for (const listener of listeners) listener({ chat: scenes.get(id)!.conversation, message: next });
+      return next.id;
+    },
+    crowd: (dialogs, messages) => {
+      for (let i = 1; i <= dialogs; i++) {
+        const peer: Person = { address: `0x${i.toString(16).padStart(12, '0')}${ada.address.slice(14)}`, name: `Person ${i}`, lookalike: false };
+        const id = chatWith(peer);
+        const all = Array.from({ length: i === dialogs ? messages : 1 }, (_, n) => message(n % 3 ? peer : mara, Date.now() - (messages - n) * MINUTE, `Message ${n}`));
+        accepted.add(id);
+        scenes.set(id, scene({ id, peer }, all));
+      }
+      list();
+    },
+    deliver: (id, delivery) => {
+      const all = scenes.get(id)!.messages;
+      change(id, {}, [...all.slice(0, -1), { ...all.at(-1)!, ...(delivery && { delivery }) }]);
+    },
+  };
+}

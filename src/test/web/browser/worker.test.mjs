@@ -1,0 +1,149 @@
+// What the service worker does for people: notifications, and new versions of the page. The node is at PARLEY_NODE.
+import assert from 'node:assert/strict';
+import { createServer, request } from 'node:http';
+import { after, before, test } from 'node:test';
+import { launch, open } from './browser.mjs';
+
+const node = process.env.PARLEY_NODE;
+
+let browser;
+before(async () => (browser = await launch()));
+after(() => browser?.close());
+
+async function start(page, name) {
+  await page.getByLabel('Your name').fill(name);
+  await page.keyboard.press('Enter');
+  await page.locator('.connection.live').waitFor();
+}
+
+async function write(page, text) {
+  await page.locator('#composer').fill(text);
+  await page.getByRole('button', { name: 'Send' }).click();
+}
+
+/** The node behind a server that can go away, and come back with a newer page. */
+async function upgradable() {
+  let version = 1;
+  const server = createServer((incoming, answer) => {
+    const { hostname, port } = new URL(node);
+    // The node would say that nothing has changed.
+    const { 'if-none-match': _, ...headers } = { ...incoming.headers, 'accept-encoding': 'identity' };
+    const outgoing = request({ hostname, port, path: incoming.url, method: incoming.method, headers }, response => {
+      const isWorker = incoming.headers['service-worker'] === 'script';
+      const { 'content-length': length, ...others } = response.headers;
+      answer.writeHead(response.statusCode, isWorker || !length ? others : response.headers);
+      if (isWorker) answer.write(`self.version = ${version};\n`);
+      response.pipe(answer);
+    });
+    outgoing.on('error', () => answer.destroy());
+    answer.on('close', () => outgoing.destroy());
+    incoming.pipe(outgoing);
+  });
+  await new Promise(resolve => server.listen(0, '127.0.0.1', resolve));
+  return {
+    address: `http://127.0.0.1:${server.address().port}/`,
+    upgrade() {
+      version++;
+      server.closeAllConnections();
+    },
+    close() {
+      server.close();
+      server.closeAllConnections();
+    },
+  };
+}
+
+test('a click on a notification opens its conversation', async () => {
+  const ada = await open(browser, node, { permissions: ['notifications'] });
+  await start(ada, 'Ada');
+  const invitation = await ada.locator('.invitation code').textContent();
+  const ken = await open(browser, `${node}#${invitation}`);
+  await ken.getByRole('heading', { name: 'Ada invites you' }).waitFor();
+  await start(ken, 'Ken');
+  await write(ken, 'Is the crane free?');
+  await ada.locator('.strangers .row').click();
+  await write(ada, 'Until noon.');
+  await ada.getByRole('button', { name: 'Settings' }).click();
+  await ada.getByRole('checkbox', { name: 'Notify me of messages' }).check();
+  // Tests have no other window to put in front.
+  await ada.evaluate(() => Object.defineProperty(document, 'visibilityState', { get: () => 'hidden' }));
+
+  await write(ken, 'Thank you.');
+  const [worker] = ada.context().serviceWorkers();
+  const told = await worker.evaluate(async () => {
+    for (;;) {
+      const [notification] = await self.registration.getNotifications();
+      if (notification) {
+        self.dispatchEvent(new NotificationEvent('notificationclick', { notification }));
+        return { title: notification.title, body: notification.body };
+      }
+      await new Promise(resolve => setTimeout(resolve, 50));
+    }
+  });
+  assert.deepEqual(told, { title: 'Ken', body: 'New message' });
+  await ada.locator('.text', { hasText: 'Thank you.' }).waitFor();
+});
+
+/** Gives the worker of a page pushes, and resolves to the titles of the notifications that there are afterwards. */
+async function pusher(page) {
+  const devtools = await page.context().newCDPSession(page);
+  const registered = new Promise(resolve =>
+    devtools.on('ServiceWorker.workerRegistrationUpdated', ({ registrations }) => registrations[0] && resolve(registrations[0].registrationId)),
+  );
+  await devtools.send('ServiceWorker.enable');
+  const push = { origin: new URL(node).origin, registrationId: await registered, data: '' };
+  const [worker] = page.context().serviceWorkers();
+  await worker.evaluate(() => {
+    const { waitUntil } = ExtendableEvent.prototype;
+    ExtendableEvent.prototype.waitUntil = function (work) {
+      if (this.type === 'push') self.handled = work;
+      waitUntil.call(this, work);
+    };
+  });
+  return async () => {
+    await worker.evaluate(() => void (self.handled = undefined));
+    await devtools.send('ServiceWorker.deliverPushMessage', push);
+    return worker.evaluate(async () => {
+      while (!self.handled) await new Promise(resolve => setTimeout(resolve, 20));
+      await self.handled;
+      return (await self.registration.getNotifications()).map(({ title }) => title);
+    });
+  };
+}
+
+test('a push is told in the language of the user, unless a page is visible', async () => {
+  const page = await open(browser, node, { permissions: ['notifications'] });
+  await start(page, 'Ada');
+  await page.getByRole('button', { name: 'Settings' }).click();
+  await page.getByLabel('Language').selectOption('de');
+  await page.getByText('Auch wenn Parley geschlossen ist').waitFor();
+  await page.evaluate(async () => {
+    await navigator.serviceWorker.ready;
+    while ((await (await caches.match('/notification'))?.text()) !== 'Neue Nachrichten') await new Promise(resolve => setTimeout(resolve, 50));
+  });
+  const push = await pusher(page);
+  assert.deepEqual(await push(), []);
+  await page.goto('about:blank');
+  assert.deepEqual(await push(), ['Neue Nachrichten']);
+  assert.deepEqual(await push(), ['Neue Nachrichten'], 'the second replaces the first');
+});
+
+test('a newer page of the node is offered, and taken when the user wants it', async () => {
+  const server = await upgradable();
+  const page = await open(browser, server.address);
+  await start(page, 'Ada');
+  const isWaiting = () => page.evaluate(async () => Boolean((await navigator.serviceWorker.getRegistration()).waiting));
+  await page.evaluate(async () => void (await navigator.serviceWorker.ready));
+  await page.reload();
+  await page.locator('.connection.live').waitFor();
+  assert.equal(await page.getByText('A new version is ready.').count(), 0);
+
+  server.upgrade();
+  await page.getByText('A new version is ready.').waitFor();
+  assert.ok(await isWaiting());
+  await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: 'Load it' }).click()]);
+  await page.locator('.connection.live').waitFor();
+  assert.equal(await page.getByText('A new version is ready.').count(), 0);
+  assert.ok(!await isWaiting());
+  server.close();
+});

@@ -1,0 +1,124 @@
+import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
+import { after, describe, test } from 'node:test';
+import { openDB } from 'idb';
+import { cable } from './cable';
+import { browser, closeAll, dialog, nodes, person, texts, until } from './people';
+
+after(closeAll);
+
+describe('a device', { skip: nodes.length === 0 }, () => {
+  test('without a connection keeps what is written, and sends it once it is back', async () => {
+    const link = await cable(nodes[0]!);
+    const [ada, ben] = [await person('Ada', link.url), await person('Ben')];
+    const chat = await dialog(ada, ben);
+    await chat.send({ text: 'one' });
+    await until(() => chat.messages.value[0]?.delivery?.state === 'sent', 'the first message is sent');
+
+    link.set(false);
+    await until(() => ada.connection.value.state === 'offline', 'that the connection is lost');
+    const two = await chat.send({ text: 'two' });
+    await chat.send({ text: 'three', replyTo: two });
+    assert.deepEqual(texts(chat), ['one', 'two', 'three']);
+    assert.deepEqual(chat.messages.value.at(-1)!.delivery, { state: 'waiting' });
+    const atBen = await dialog(ben, ada);
+    await atBen.send({ text: 'meanwhile' });
+
+    link.set(true);
+    await until(() => texts(atBen).includes('three'), 'all messages');
+    await until(() => texts(chat).includes('meanwhile'), 'what was missed');
+    assert.deepEqual(texts(atBen).sort(), ['meanwhile', 'one', 'three', 'two']);
+    const answer = atBen.messages.value.find(({ content }) => content.type === 'text' && content.text === 'three')!;
+    assert.equal(answer.content.type === 'text' && answer.content.replyTo?.text, 'two');
+    link.close();
+  });
+
+  test('has one user, also if two tabs start at the same time', async () => {
+    const name = randomUUID();
+    const tabs = [await browser(undefined, name), await browser(undefined, name)];
+    await Promise.all(tabs.map((tab, i) => tab.account.start(`tab ${i}`)));
+    await until(() => tabs.every(tab => tab.me.value), 'a user in both');
+    assert.equal(tabs[0]!.me.value!.address, tabs[1]!.me.value!.address);
+  });
+
+  test('shows in one tab what was written in another', async () => {
+    const name = randomUUID();
+    const tab = await browser(undefined, name);
+    await tab.account.start('Ada');
+    const ben = await person('Ben');
+    const chat = await dialog(tab, ben);
+    const other = await browser(undefined, name);
+    await other.open(chat.id);
+    await chat.send({ text: 'here' });
+    await until(() => texts(other.opened.value!).includes('here'), 'the message in the other tab');
+    await until(() => other.opened.value!.messages.value[0]!.delivery?.state === 'sent', 'its state');
+    assert.deepEqual(texts(await dialog(ben, tab)), ['here']);
+  });
+
+  test('with a passphrase stores nothing that can be read without it', async () => {
+    const name = randomUUID();
+    const tab = await browser(undefined, name);
+    await tab.account.start('Ada');
+    const ben = await person('Ben');
+    const chat = await dialog(tab, ben);
+    await chat.send({ text: 'the tide table' });
+    await until(() => chat.messages.value[0]?.delivery?.state === 'sent', 'the message is sent');
+    await tab.account.lock('six words');
+    await chat.send({ text: 'the tide is high' });
+    await until(() => chat.messages.value[1]?.delivery?.state === 'sent', 'the second message is sent');
+
+    const db = await openDB(name);
+    const stores = await Promise.all([...db.objectStoreNames].map(store => db.getAll(store)));
+    db.close();
+    const stored = stores.flat().map(row => JSON.stringify(row, (_, value) => (value instanceof Uint8Array ? Buffer.from(value).toString('latin1') : value)));
+    assert.ok(stored.length > 5);
+    for (const secret of ['tide', 'Ada', 'Ben', tab.me.value!.address.slice(2), ben.me.value!.address.slice(2), chat.id]) {
+      assert.ok(!stored.some(row => row.includes(secret)), `${secret} can be read`);
+    }
+
+    const later = await browser(undefined, name);
+    await until(() => later.phase.value === 'ready', 'the key from the other tab');
+    await later.open(chat.id);
+    assert.deepEqual(texts(later.opened.value!), ['the tide table', 'the tide is high']);
+  });
+
+  test('opens with its passphrase, and with no other', async () => {
+    const name = randomUUID();
+    const tab = await browser(undefined, name);
+    await tab.account.start('Ada');
+    const { address } = tab.me.value!;
+    await tab.account.lock('six words');
+    // Closes the tab, so that it cannot give its key to the next one.
+    const channel = new BroadcastChannel(name);
+    channel.postMessage({ removed: true });
+    await until(() => tab.phase.value === 'removed', 'that the tab is closed');
+    channel.close();
+
+    const later = await browser(undefined, name);
+    assert.equal(later.phase.value, 'locked');
+    await assert.rejects(later.account.unlock('seven words'), { message: 'wrong_passphrase' });
+    assert.equal(later.me.value, undefined);
+    await later.account.unlock('six words');
+    assert.equal(later.me.value!.address, address);
+  });
+
+  test('finds messages by words, without case and accents', async () => {
+    const [ada, ben] = [await person('Ada'), await person('Ben')];
+    const chat = await dialog(ada, ben);
+    await chat.send({ text: 'Die Flut kommt spät' });
+    await until(() => chat.messages.value[0]?.delivery?.state === 'sent', 'the message is sent');
+    ada.search('SPAT');
+    await until(() => ada.found.value?.searching === false, 'the end of the search');
+    assert.equal(ada.found.value!.messages.length, 1);
+
+    const other = await dialog(ada, await person('Cem'));
+    other.search('spät');
+    await until(() => other.found.value?.searching === false, 'the end of the search in another conversation');
+    assert.equal(other.found.value!.messages.length, 0);
+    await ada.open(chat.id);
+    const here = ada.opened.value!;
+    here.search('flut');
+    await until(() => here.found.value?.searching === false, 'the end of the search in this one');
+    assert.equal(here.found.value!.messages.length, 1);
+  });
+});

@@ -1,0 +1,114 @@
+import assert from 'node:assert/strict';
+import { after, describe, test } from 'node:test';
+import { Api } from 'engine/api';
+import { unbase64 } from 'engine/bytes';
+import { messageContent } from 'engine/records';
+import { keySigner, newPrivateKey } from 'engine/signing';
+import type { WireMessage } from 'engine/wire';
+import type { Chat, Parley } from 'model';
+import { browser, closeAll, dialog, nodes, person, texts, until } from './people';
+
+after(closeAll);
+
+/** Another browser of the same user, which knows nothing but the signing key. */
+async function withoutOldKeys(user: Parley): Promise<Parley> {
+  const { address } = await user.account.words();
+  await user.account.remove();
+  const device = await browser();
+  await device.account.startWithWords(address.join(' '), '');
+  await until(() => device.problems.value.some(({ code }) => code === 'keys_replaced'), 'that the keys are elsewhere');
+  await device.account.beginAnew();
+  return device;
+}
+
+async function opened(user: Parley, chat: string): Promise<Chat> {
+  await until(() => [...user.conversations.value, ...user.newPeople.value].some(({ id }) => id === chat), 'the conversation');
+  await user.open(chat);
+  return user.opened.value!;
+}
+
+const sent = (chat: Chat, count: number) =>
+  until(() => chat.messages.value.filter(({ delivery }) => delivery && delivery.state !== 'waiting').length === count, 'that all is sent');
+
+/** Somebody who follows no rules. */
+function mallory() {
+  const api = new Api(nodes[0]!, keySigner(newPrivateKey()));
+  return {
+    address: api.signer.address,
+    read: async (chat: string) => (await api.get<{ messages: WireMessage[] }>(`/groups/${chat}/messages`)).messages,
+    async write(chat: string, control: string) {
+      const content = messageContent({ chat_id: chat, kind: 'group', msg_type: 0, text: '', control: unbase64(control) });
+      await api.write(await api.prepare('POST', `/groups/${chat}/messages`, { msg_type: 0, text: '', control }, 'message', content));
+    },
+  };
+}
+
+describe('the keys of earlier messages', { skip: nodes.length === 0 }, () => {
+  test('are given to who has lost them and asks', async () => {
+    const [ada, ben] = [await person('Ada'), await person('Ben')];
+    const atAda = await dialog(ada, ben);
+    await atAda.send({ text: 'one' });
+    await atAda.send({ text: 'two' });
+    await sent(atAda, 2);
+    const again = await withoutOldKeys(ben);
+    const atBen = await opened(again, atAda.id);
+    await until(() => atBen.messages.value.length === 2, 'the messages');
+    assert.deepEqual(texts(atBen), ['closed: no_key', 'closed: no_key']);
+    const { content } = atBen.messages.value[0]!;
+    assert.equal(content.type === 'closed' && content.ask?.person.name, 'Ada');
+
+    await atBen.askForKeys(ada.me.value!.address);
+    await until(() => atAda.asking.value.length === 1, 'the question');
+    const offer = await atAda.offerKeys(atAda.asking.value[0]!.address);
+    assert.equal(offer.messages, 2);
+    assert.equal(texts(atBen)[0], 'closed: no_key', 'nothing is given before the user agrees');
+    await offer.give();
+
+    await until(() => texts(atBen).includes('two'), 'the keys');
+    assert.deepEqual(texts(atBen), ['one', 'two', 'keys', 'keys']);
+    assert.equal(atAda.asking.value.length, 0);
+    assert.equal(again.conversations.value.concat(again.newPeople.value)[0]!.unread, 2, 'what was opened counts once');
+  });
+
+  test('are given to a new member of a group, and to nobody who has left', async () => {
+    const [ada, ben, cleo] = [await person('Ada'), await person('Ben'), await person('Cleo')];
+    const address = cleo.me.value!.address;
+    const id = await ada.groups.create('group', 'Harbour crew', [ben.me.value!.address]);
+    const atAda = await opened(ada, id);
+    await atAda.send({ text: 'before' });
+    await atAda.send({ text: 'also before' });
+    await sent(atAda, 2);
+    await ada.groups.add(id, [address]);
+    const atCleo = await opened(cleo, id);
+    await until(() => texts(atCleo).filter(text => text === 'closed: no_key').length === 2, 'closed messages');
+
+    await (await atAda.offerKeys(address)).give();
+    await until(() => texts(atCleo).includes('also before'), 'the keys');
+    assert.ok(texts(atCleo).includes('before'));
+    const atBen = await opened(ben, id);
+    assert.ok(!texts(atBen).some(text => text.startsWith('closed') || text === 'keys'), 'others see nothing of it');
+
+    await ada.groups.remove(id, address);
+    await (await atAda.offerKeys(address)).give();
+    await until(() => atAda.messages.value.some(({ delivery }) => delivery?.state === 'failed'), 'that it is refused');
+    const { delivery } = atAda.messages.value.find(one => one.delivery?.state === 'failed')!;
+    assert.equal(delivery?.state === 'failed' && delivery.problem.code, 'no_reader');
+  });
+
+  test('of other chats are never among them, whoever copies their names', async () => {
+    const ada = await person('Ada');
+    const [spy, member] = [mallory(), mallory()];
+    const secret = await ada.groups.create('group', 'Secret', [member.address]);
+    const shared = await ada.groups.create('group', 'Shared', [spy.address]);
+    for (const id of [secret, shared]) {
+      const chat = await opened(ada, id);
+      await chat.send({ text: 'hello' });
+      await sent(chat, 1);
+    }
+    const [target] = await member.read(secret);
+    await spy.write(shared, target!.control!);
+    const chat = await opened(ada, shared);
+    await until(() => texts(chat).some(text => text.startsWith('closed')), 'the copy');
+    assert.equal((await chat.offerKeys(spy.address)).messages, 1);
+  });
+});

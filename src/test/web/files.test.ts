@@ -1,0 +1,176 @@
+import assert from 'node:assert/strict';
+import { after, describe, test } from 'node:test';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { Api } from 'engine/api';
+import { base64, hex, random, unhex } from 'engine/bytes';
+import { bringing, brought, type FileItem, fileName, PART, PART_BYTES, partsOf } from 'engine/content';
+import { openPart, sealPart } from 'engine/e2ee/parts';
+import { dialogId, messageContent } from 'engine/records';
+import { keySigner, newPrivateKey } from 'engine/signing';
+import type { Chat, FileState, Parley } from 'model';
+import { pictureIn } from '../../main/resources/client/src/picture';
+import { closeAll, dialog, nodes, person, until } from './people';
+import { vectors } from './vectors';
+
+after(closeAll);
+
+const examples = vectors('files');
+const key = unhex(examples.key);
+const context = { chat: examples.chat, author: `0x${examples.author}` };
+const pattern = (size: number): Uint8Array => Uint8Array.from({ length: size }, (_, i) => 7 * i + (i >> 8));
+
+describe('the published examples of files', () => {
+  for (const { name, size, ts: since, width, height, sha256: hash, control, parts } of examples.files) {
+    test(`"${name}" is described and sealed byte for byte, and its parts open`, () => {
+      const bytes = pattern(size);
+      assert.equal(hex(sha256(bytes)), hash);
+      const file: FileItem = { key: examples.key, hash, size, since, width, height, name };
+      assert.equal(hex(bringing(file)), control);
+      assert.deepEqual(brought(unhex(control)), file);
+      assert.equal(partsOf(file), parts.length);
+      for (const [number, expected] of parts.entries()) {
+        const sealed = sealPart(key, context, bytes, number);
+        assert.equal(sealed.length, expected.bytes);
+        assert.equal(hex(sha256(sealed)), expected.sha256);
+        const opened = openPart(key, context, sealed)!;
+        assert.equal(opened.number, number);
+        const part = bytes.subarray(number * PART_BYTES, (number + 1) * PART_BYTES);
+        assert.deepEqual(opened.bytes.subarray(0, part.length), part);
+      }
+    });
+  }
+
+  test('what cannot be right brings no file', () => {
+    for (const [reason, control] of examples.not_files) assert.equal(brought(unhex(control)), undefined, reason);
+  });
+
+  test('parts of others, and altered ones, do not open', () => {
+    for (const [reason, control] of examples.refused_parts) assert.equal(openPart(key, context, unhex(control)), undefined, reason);
+  });
+
+  test('names lose paths, and what hides or reverses text', () => {
+    for (const [name, shown] of examples.names) assert.equal(fileName(name), shown);
+  });
+
+  test('a name that is too long keeps its end', () => {
+    const file = { ...brought(unhex(examples.files[0].control))!, name: `${'⚓'.repeat(100)}.tar.gz` };
+    const { name } = brought(bringing(file))!;
+    assert.match(name, /^⚓{50,60}\.tar\.gz$/);
+  });
+});
+
+test('the first bytes say what is a picture, and how large', () => {
+  for (const { name, bytes, type, width, height } of examples.pictures) {
+    const found = type ? { type, width, height } : undefined;
+    assert.deepEqual(pictureIn(unhex(bytes)), found, name);
+  }
+});
+
+const bytesOf = async (state: FileState): Promise<Uint8Array> => {
+  assert.equal(state.state, 'here');
+  return new Uint8Array(await (state as FileState & { state: 'here' }).file.arrayBuffer());
+};
+
+test('a file arrives whole, and its parts are seen by nobody', async () => {
+  const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
+  const chat = await dialog(ada, ben);
+  const bytes = pattern(130_000);
+  await chat.send({ text: 'the tide table', file: { name: '../tide.txt', bytes, width: 0, height: 0 } });
+  await until(() => ben.newPeople.value[0]?.last, 'the message');
+  const [request] = ben.newPeople.value;
+  assert.equal(request!.unread, 1);
+  const file = { name: 'tide.txt', size: 130_000, width: 0, height: 0 };
+  assert.deepEqual(request!.last!.content, { type: 'text', text: 'the tide table', file });
+
+  const received = await dialog(ben, ada);
+  assert.equal(received.messages.value.length, 1);
+  assert.ok(received.messages.value[0]!.encrypted);
+  const state = received.file(received.messages.value[0]!.id);
+  await until(() => state.value.state === 'here', 'the file');
+  assert.deepEqual(await bytesOf(state.value), bytes);
+  assert.equal((state.value as { file: Blob }).file.type, 'application/octet-stream');
+  const own = chat.file(chat.messages.value[0]!.id);
+  await until(() => own.value.state === 'here', 'the file of this device');
+});
+
+/** Somebody who sends whatever he likes, unencrypted. */
+class Attacker {
+  private readonly api = new Api(nodes[0]!, keySigner(newPrivateKey()));
+
+  constructor(private readonly victim: string) {}
+
+  get address(): string {
+    return this.api.signer.address;
+  }
+
+  private get context() {
+    return { chat: dialogId(this.address, this.victim), author: this.address };
+  }
+
+  private async send(type: number, text: string, control: Uint8Array): Promise<void> {
+    const message = { msg_type: type, text, control };
+    const content = messageContent({ ...message, chat_id: this.context.chat, kind: 'dm', peer: this.victim });
+    const path = `/dialogs/${this.victim}/${type === 0 ? 'messages' : 'control'}`;
+    const body = { msg_type: type, ...(type === 0 && { text }), control: base64(control) };
+    await this.api.write(await this.api.prepare('POST', path, body, 'message', content));
+  }
+
+  announce(bytes: Uint8Array, about: Partial<FileItem> = {}): FileItem {
+    const hash = hex(sha256(bytes));
+    return { key: hex(random(32)), hash, size: bytes.length, since: Date.now(), width: 0, height: 0, name: 'a', ...about };
+  }
+
+  bring = (file: FileItem): Promise<void> => this.send(0, '', bringing(file));
+  part = (file: FileItem, bytes: Uint8Array, number: number, author = this.address): Promise<void> =>
+    this.send(PART, '', sealPart(unhex(file.key), { ...this.context, author }, bytes, number));
+}
+
+async function opened(ben: Parley, attacker: Attacker, messages: number): Promise<Chat> {
+  await ben.open(await ben.people.dialog(attacker.address));
+  const chat = ben.opened.value!;
+  await until(() => chat.messages.value.length === messages, 'the messages');
+  return chat;
+}
+
+test('unfinished, altered and foreign files', async () => {
+  const ben = await person('Ben');
+  const attacker = new Attacker(ben.me.value!.address);
+  const bytes = pattern(130_000);
+  const late = attacker.announce(bytes, { name: 'late' });
+  const wrong = attacker.announce(bytes, { name: 'wrong', hash: '00'.repeat(32) });
+  const foreign = attacker.announce(bytes, { name: 'foreign' });
+  for (const number of [0, 2]) await attacker.part(late, bytes, number);
+  for (const number of [0, 1, 2, 7]) await attacker.part(wrong, bytes, number);
+  for (const number of [0, 1, 2]) await attacker.part(foreign, bytes, number, ben.me.value!.address);
+  for (const file of [late, wrong, foreign]) await attacker.bring(file);
+  const chat = await opened(ben, attacker, 3);
+  const [first, second, third] = chat.messages.value.map(({ id }) => chat.file(id));
+  await until(() => first!.value.state === 'arriving', 'a part of the first');
+  assert.deepEqual(first!.value, { state: 'arriving', parts: 2, of: 3 });
+  await until(() => second!.value.state === 'failed', 'the second');
+  assert.deepEqual(second!.value, { state: 'failed', reason: 'damaged' });
+  await until(() => third!.value.state === 'arriving', 'nothing of the third');
+  assert.deepEqual(third!.value, { state: 'arriving', parts: 0, of: 3 });
+  await attacker.part(late, bytes, 1);
+  await until(() => first!.value.state === 'here', 'the rest');
+  assert.deepEqual(await bytesOf(first!.value), bytes);
+});
+
+test('files that never come cost nothing before somebody looks', async () => {
+  const ben = await person('Ben');
+  const attacker = new Attacker(ben.me.value!.address);
+  const asked: string[] = [];
+  const { fetch } = globalThis;
+  globalThis.fetch = (input, init) => {
+    asked.push(String(input));
+    return fetch(input, init);
+  };
+  try {
+    for (let i = 0; i < 40; i++) await attacker.bring(attacker.announce(new Uint8Array([i]), { size: 2 * 1024 * 1024, width: 4000, height: 4000 }));
+    await opened(ben, attacker, 40);
+    assert.ok(asked.length > 40);
+    assert.deepEqual(asked.filter(address => address.includes('only=parts')), []);
+  } finally {
+    globalThis.fetch = fetch;
+  }
+});

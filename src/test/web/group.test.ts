@@ -1,0 +1,54 @@
+import assert from 'node:assert/strict';
+import { describe, test } from 'node:test';
+import { hex } from 'engine/bytes';
+import { type GroupState, memberSince, type Op, resolve, roleOf } from 'engine/group';
+import { groupId, KINDS, opContent, opId, OPS, ROLES, signingString } from 'engine/records';
+import { isSignedBy } from 'engine/signing';
+import { vectors } from './vectors';
+
+const examples = vectors('groups');
+
+const op = (vector: any): Op => ({ ...vector, op: OPS[vector.op_type], role: ROLES[vector.role], kind: KINDS[vector.kind] });
+
+const standings = (state: GroupState, user: string, times: string[]): string[] =>
+  times.map(time => roleOf(state, user, BigInt(time)) ?? 'none');
+
+function shuffled<T>(all: T[]): T[] {
+  return all.map(one => ({ one, at: Math.random() })).sort((a, b) => a.at - b.at).map(({ one }) => one);
+}
+
+for (const group of examples.groups) {
+  describe(`the published group "${group.name}"`, () => {
+    test('ids and signatures derive from its ops', () => {
+      const creates = group.ops.filter((vector: any) => vector.op_type === 0);
+      for (const { author, kind, nonce } of creates) assert.equal(groupId(author, KINDS[kind] as 'group', nonce), group.chat_id);
+      for (const vector of group.ops) {
+        const content = opContent(group.chat_id, op(vector));
+        assert.equal(hex(content), vector.content);
+        assert.equal(opId(vector.author, vector.ts, content), vector.op_id);
+        const text = signingString({ record: 'member', content }, vector.author, vector.ts, examples.node.peer_id);
+        assert.ok(isSignedBy(vector.author, text, vector));
+      }
+    });
+
+    test('its ops lead to the same members in any order', () => {
+      const expected = group.result;
+      const state = resolve(shuffled(group.ops.map(op)))!;
+      assert.equal(state.title, expected.title);
+      assert.deepEqual(state.heads, expected.heads);
+      assert.deepEqual([...state.counting].sort(), expected.counts);
+      const members = Object.keys(expected.standings).filter(user => roleOf(state, user)).sort();
+      assert.deepEqual(
+        members.map(address => ({ address, role: roleOf(state, address), since: String(memberSince(state, address)) })),
+        expected.members,
+      );
+      for (const [user, changes] of Object.entries<[string, string][]>(expected.standings)) {
+        assert.deepEqual(standings(state, user, changes.map(([time]) => time)), changes.map(([, role]) => role));
+      }
+    });
+  });
+}
+
+test('a group without its create is unknown', () => {
+  assert.equal(resolve(examples.groups[0].ops.slice(1).map(op)), undefined);
+});

@@ -1,0 +1,80 @@
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import type { Chat, Parley } from 'model';
+import { closeAll, person, texts, until } from './people';
+
+after(closeAll);
+
+const addressOf = (one: Parley): string => one.me.value!.address;
+
+async function openGroup(one: Parley, id: string): Promise<Chat> {
+  await until(() => [...one.conversations.value, ...one.newPeople.value].some(chat => chat.id === id && chat.role), 'the group');
+  await one.open(id);
+  return one.opened.value!;
+}
+
+test('a group talks, encrypted for its members', async () => {
+  const [ada, ben, cem] = await Promise.all([person('Ada'), person('Ben'), person('Cem')]);
+  const id = await ada.groups.create('group', 'Harbour crew', [addressOf(ben)]);
+  const [atAda, atBen] = [await openGroup(ada, id), await openGroup(ben, id)];
+  assert.equal(atBen.conversation.value.title, 'Harbour crew');
+  await until(() => atAda.members.value.every(member => member.person.name), 'the names');
+  assert.deepEqual(atAda.members.value.map(({ person: { name }, role }) => [name, role]), [['Ada', 'admin'], ['Ben', 'member']]);
+
+  await atAda.send({ text: 'one' });
+  await atAda.send({ text: 'two' });
+  await until(() => texts(atBen).includes('two'), 'both messages');
+  assert.deepEqual(texts(atBen), ['member', 'member', 'one', 'two']);
+  assert.ok(atBen.messages.value.slice(2).every(({ encrypted, warning }) => encrypted && !warning));
+
+  await ada.groups.add(id, [addressOf(cem)]);
+  const atCem = await openGroup(cem, id);
+  await until(() => atBen.members.value.length === 3, 'that Ben sees Cem');
+  await atBen.send({ text: 'welcome' });
+  await until(() => texts(atCem).includes('welcome'), 'the message to Cem');
+  assert.deepEqual(texts(atCem).filter(text => text !== 'member'), ['closed: no_key', 'closed: no_key', 'welcome']);
+
+  await ada.groups.remove(id, addressOf(ben));
+  await until(() => !atBen.conversation.value.role, 'that Ben is out');
+  await atBen.send({ text: 'still here?' });
+  await until(() => atBen.messages.value.at(-1)!.delivery?.state === 'failed', 'that Ben cannot write');
+  assert.deepEqual(atBen.messages.value.at(-1)!.delivery, { state: 'failed', problem: { code: 'not_member' } });
+});
+
+test('what an admin did can be taken back', async () => {
+  const [ada, ben, cem] = await Promise.all([person('Ada'), person('Ben'), person('Cem')]);
+  const id = await ada.groups.create('group', 'Harbour crew', [addressOf(cem)]);
+  await ada.groups.add(id, [addressOf(ben)], 'admin');
+  await openGroup(ben, id);
+  const before = Date.now();
+  await ben.groups.remove(id, addressOf(cem));
+
+  const undo = await ada.groups.undo(id, addressOf(ben), before - 1);
+  assert.deepEqual(undo.back.map(({ address }) => address), [addressOf(cem)]);
+  assert.deepEqual(undo.gone.map(({ address }) => address), [addressOf(ben)]);
+  await undo.apply();
+  const chat = await openGroup(ada, id);
+  await until(() => !chat.members.value.some(member => member.person.address === addressOf(ben)), 'that Ben is out');
+  assert.deepEqual(chat.members.value.map(member => member.person.address), [addressOf(ada), addressOf(cem)]);
+});
+
+test('a channel is read by all and written by its admins', async () => {
+  const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
+  const id = await ada.groups.create('channel', 'Node news', [addressOf(ben)]);
+  const [atAda, atBen] = [await openGroup(ada, id), await openGroup(ben, id)];
+  assert.deepEqual(atAda.conversation.value.encryption, { state: 'plain', reason: 'channel' });
+  await atAda.send({ text: '0.4 is out' });
+  await until(() => texts(atBen).includes('0.4 is out'), 'the news');
+  await atBen.send({ text: 'no' });
+  await until(() => atBen.messages.value.at(-1)!.delivery?.state === 'failed', 'that Ben cannot write');
+});
+
+test('a group goes on without its creator', async () => {
+  const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
+  const id = await ada.groups.create('group', 'Harbour crew', [addressOf(ben)]);
+  const atAda = await openGroup(ada, id);
+  await openGroup(ben, id);
+  const next = await ben.groups.moveOn(id, []);
+  await until(() => texts(atAda).includes('moved'), 'that the group has moved');
+  assert.deepEqual(atAda.messages.value.at(-1)!.content, { type: 'moved', to: next });
+});

@@ -1,0 +1,115 @@
+import assert from 'node:assert/strict';
+import { after, describe, test } from 'node:test';
+import { hex, unhex } from 'engine/bytes';
+import { readCopy, writeCopy } from 'engine/keys/copy';
+import { parseCode, showCode } from 'engine/keys/link';
+import { newPassphrase, secretOf, signingKey, wordsOf } from 'engine/keys/words';
+import { addressOf } from 'engine/signing';
+import { Refusal } from 'model';
+import { browser, closeAll, dialog, nodes, person, texts, until } from './people';
+import { vectors } from './vectors';
+
+after(closeAll);
+
+const refuses = (code: string) => (e: unknown) => e instanceof Refusal && e.problem.code === code;
+
+describe('words', () => {
+  test('give the key that Ethereum wallets and the terminal make of them', async () => {
+    const words = 'test test test test test test test test test test test junk';
+    assert.equal(addressOf(await signingKey(secretOf(words))), '0xf39fd6e51aad88f6f4ce6ab8827279cfffb92266');
+  });
+
+  test('stand for the secrets of the published examples', () => {
+    for (const { secret, words } of vectors('e2ee').users) {
+      assert.equal(wordsOf(unhex(secret)).join(' '), words);
+      assert.equal(hex(secretOf(`  ${words.toUpperCase()} `)), secret);
+    }
+  });
+
+  test('with one that is wrong are refused', () => {
+    assert.throws(() => secretOf('test '.repeat(12)), refuses('wrong_words'));
+    assert.throws(() => secretOf('parley'), refuses('wrong_words'));
+  });
+
+  test('make a passphrase', () => assert.match(newPassphrase(), /^([a-z]+ ){5}[a-z]+$/));
+});
+
+describe('a copy', () => {
+  const key = unhex('9b131221d8d9f8d0e7cac6b08d1cf043fb407d5733eb703756de46fcfc38be98');
+  const secret = { epoch: 3, secret: unhex('f70e0dcf575cc357e697d10e97e38a2f0e73030132da0fdbc832c58105f75348') };
+
+  test('gives back what was saved, only with its passphrase', async () => {
+    const file = await writeCopy({ key, secret }, 'six words');
+    assert.deepEqual(await readCopy(file, 'six words'), { key, secret });
+    await assert.rejects(readCopy(file, 'other words'), refuses('wrong_passphrase'));
+  });
+
+  test('by an Ethereum wallet can be read', async () => {
+    // The example of the specification of Web3 Secret Storage.
+    const file = {
+      version: 3,
+      crypto: {
+        cipher: 'aes-128-ctr',
+        cipherparams: { iv: '6087dab2f9fdbbfaddc31a909735c1e6' },
+        ciphertext: '5318b4d5bcd28de64ee5559e671353e16f075ecae9f99c7a79a38af5f869aa46',
+        kdf: 'pbkdf2',
+        kdfparams: { c: 262144, dklen: 32, prf: 'hmac-sha256', salt: 'ae3cd4e7013836a3df6bd7241b12db061dbe2c6785853cce422d148a624ce0bd' },
+        mac: '517ead924a9d0dc3124507e3393d175ce3ff7c1e96529c6c555ce9e51205e9b2',
+      },
+    };
+    const keys = await readCopy(JSON.stringify(file), 'testpassword');
+    assert.equal(hex(keys.key), '7a28b5ba57c53603b0b07b56bba752f7784bf506fa95edc395f5cf6c7514fe9d');
+    assert.equal(keys.secret, undefined);
+  });
+
+  test('that would take all memory or a day to open is refused at once', async () => {
+    const { crypto, ...file } = JSON.parse(await writeCopy({ key }, ''));
+    const costly = { n: 2 ** 24, r: 8, p: 1 };
+    const slow = { n: 2 ** 17, r: 8, p: 1000 };
+    for (const cost of [costly, slow, { n: 3, r: 8, p: 1 }, { n: '8', r: 8, p: 1 }]) {
+      const kdfparams = { ...crypto.kdfparams, ...cost };
+      await assert.rejects(readCopy(JSON.stringify({ ...file, crypto: { ...crypto, kdfparams } }), ''), refuses('not_a_copy'));
+    }
+    await assert.rejects(readCopy('['.repeat(20_000), ''), refuses('not_a_copy'));
+    await assert.rejects(readCopy('{}', ''), refuses('not_a_copy'));
+  });
+});
+
+test('a code for another device can be typed, or followed as a link', () => {
+  const code = unhex('000102030405060708090a0b0c0d0e0f');
+  assert.deepEqual(parseCode(showCode(code)), code);
+  assert.deepEqual(parseCode(`https://parley.example/#device=${hex(code)}`), code);
+  assert.throws(() => parseCode('0001'), refuses('code_expired'));
+});
+
+describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
+  test('reads on there with a copy', async () => {
+    const [ada, ben] = [await person('Ada'), await person('Ben')];
+    const chat = await dialog(ada, ben);
+    await chat.send({ text: 'to Ben' });
+    await until(() => chat.messages.value[0]?.delivery?.state === 'sent', 'the message is sent');
+    const file = await (await ben.account.saveCopy('six words')).text();
+
+    const second = await browser();
+    const copy = await second.account.readCopy(file, 'six words');
+    assert.equal(copy.address, ben.me.value!.address);
+    await copy.use();
+    await until(() => second.newPeople.value[0]?.last, 'the conversation');
+    await until(() => second.me.value!.name === 'Ben', 'the name');
+    assert.deepEqual(texts(await dialog(second, ada)), ['to Ben']);
+    assert.deepEqual(second.problems.value, []);
+  });
+
+  test('is let in by the first one', async () => {
+    const ada = await person('Ada');
+    const offer = await ada.account.offerDevice();
+    const second = await browser();
+    const joined = second.account.joinDevice(offer.code);
+    await until(() => offer.state.value === 'asking', 'a device asks');
+    assert.equal(second.phase.value, 'welcome');
+    await offer.confirm();
+    await joined;
+    assert.equal(second.me.value!.address, ada.me.value!.address);
+    await until(() => second.me.value!.name === 'Ada', 'the name');
+  });
+});

@@ -1,0 +1,181 @@
+import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { after, beforeEach, describe, test } from 'node:test';
+import { cable } from './cable';
+import { browser, closeAll, nodes, person, until } from './people';
+
+/** The push service of a browser, with one subscription at most. */
+class FakePushManager {
+  subscription: { endpoint: string; options: { applicationServerKey: ArrayBuffer }; unsubscribe(): Promise<boolean> } | null = null;
+  fails: DOMException | undefined;
+  private made = 0;
+
+  getSubscription = async () => this.subscription;
+
+  subscribe = async ({ applicationServerKey }: { applicationServerKey: Uint8Array<ArrayBuffer> }) => {
+    if (this.fails) throw this.fails;
+    // Browsers refuse a second key.
+    if (this.subscription) throw new DOMException('another key', 'InvalidStateError');
+    const unsubscribe = async () => {
+      this.subscription = null;
+      return true;
+    };
+    this.subscription = { endpoint: `https://push.example/${++this.made}`, options: { applicationServerKey: applicationServerKey.buffer }, unsubscribe };
+    return this.subscription;
+  };
+}
+
+/** The part of a node that pushes. */
+class FakePushes {
+  key = Buffer.from([4, 251, 255, 190, 7]);
+  readonly subscriptions = new Map<string, string>();
+  readonly requests: string[] = [];
+  /** The key is told after this. */
+  ready: Promise<void> = Promise.resolve();
+  refuses: { status: number; code: string } | undefined;
+
+  answers = (request: IncomingMessage, response: ServerResponse): boolean => {
+    if (!request.url!.startsWith('/push')) return false;
+    void this.answer(request, response);
+    return true;
+  };
+
+  private async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    assert.ok(request.headers['x-sig']);
+    const say = (status: number, body: object): void => void response.writeHead(status, { 'Content-Type': 'application/json' }).end(JSON.stringify(body));
+    this.requests.push(`${request.method} ${request.url}`);
+    let body = '';
+    for await (const part of request) body += part;
+    if (request.method === 'GET') await this.ready;
+    if (request.method === 'GET') return say(200, { key: this.key.toString('base64url'), subscriptions: [] });
+    if (request.method === 'DELETE') {
+      const id = request.url!.slice('/push/'.length);
+      return this.subscriptions.delete(id) ? say(200, { id }) : say(404, { code: 'not_found', detail: 'no such subscription' });
+    }
+    if (this.refuses) return say(this.refuses.status, { code: this.refuses.code, detail: 'no' });
+    const { endpoint } = JSON.parse(body) as { endpoint: string };
+    const id = endpoint.split('/').at(-1)!;
+    this.subscriptions.set(id, endpoint);
+    say(200, { id });
+  }
+}
+
+let push: FakePushManager;
+let pushes: FakePushes;
+
+beforeEach(() => {
+  push = new FakePushManager();
+  pushes = new FakePushes();
+  const registration = { pushManager: push, update: async () => undefined, addEventListener: () => undefined, unregister: async () => true };
+  const serviceWorker = {
+    ready: Promise.resolve(registration),
+    register: async () => registration,
+    getRegistration: async () => registration,
+    getRegistrations: async () => [registration],
+  };
+  Object.defineProperty(globalThis, 'navigator', { value: { serviceWorker }, configurable: true });
+});
+after(closeAll);
+
+/** Waits for what the node learns a moment later. */
+async function eventually(condition: () => boolean): Promise<void> {
+  while (!condition()) await new Promise(resolve => setTimeout(resolve, 10));
+}
+
+describe('notifications while no page is open', { skip: nodes.length === 0, timeout: 60_000 }, () => {
+  test('begin and end in the browser and at the node', async () => {
+    const link = await cable(nodes[0]!, pushes.answers);
+    const ada = await person('Ada', link.url);
+    assert.equal(ada.me.value!.push, undefined);
+    await ada.notifyClosed(true);
+    assert.equal(ada.me.value!.push, '1');
+    assert.deepEqual([...pushes.subscriptions], [['1', push.subscription!.endpoint]]);
+    assert.deepEqual(Buffer.from(push.subscription!.options.applicationServerKey), pushes.key);
+
+    await ada.notifyClosed(false);
+    assert.equal(ada.me.value!.push, undefined);
+    assert.equal(push.subscription, null);
+    await eventually(() => pushes.subscriptions.size === 0);
+    link.close();
+  });
+
+  test('end when everything is removed from the browser', async () => {
+    const link = await cable(nodes[0]!, pushes.answers);
+    const ada = await person('Ada', link.url);
+    await ada.notifyClosed(true);
+    await ada.account.remove();
+    assert.equal(push.subscription, null);
+    await eventually(() => pushes.subscriptions.size === 0);
+    link.close();
+  });
+
+  test('go on with the new key of a node', async () => {
+    const link = await cable(nodes[0]!, pushes.answers);
+    const name = randomUUID();
+    const tab = await browser(link.url, name);
+    await tab.account.start('Ada');
+    await tab.notifyClosed(true);
+    pushes.key = Buffer.from([4, 1, 2, 3]);
+    const next = await browser(link.url, name);
+    await until(() => next.me.value?.push === '2', 'the new subscription');
+    assert.deepEqual(Buffer.from(push.subscription!.options.applicationServerKey), pushes.key);
+    link.close();
+  });
+
+  test('stay off where the browser or the node refuses, and say why', async () => {
+    const link = await cable(nodes[0]!, pushes.answers);
+    const ada = await person('Ada', link.url);
+    push.fails = new DOMException('denied', 'NotAllowedError');
+    await assert.rejects(ada.notifyClosed(true), { message: 'push_forbidden' });
+    push.fails = new DOMException('no service', 'AbortError');
+    await assert.rejects(ada.notifyClosed(true), { message: 'push_failed' });
+    push.fails = undefined;
+    pushes.refuses = { status: 400, code: 'validation' };
+    await assert.rejects(ada.notifyClosed(true), { message: 'push_unknown' });
+    pushes.refuses = { status: 429, code: 'rate_limited' };
+    await assert.rejects(ada.notifyClosed(true), { message: 'push_full' });
+    assert.equal(push.subscription, null);
+    link.set(false);
+    await assert.rejects(ada.notifyClosed(true), { message: 'offline' });
+    assert.equal(ada.me.value!.push, undefined);
+    link.close();
+  });
+
+  test('stay off if they are switched off while another tab renews them', async () => {
+    const link = await cable(nodes[0]!, pushes.answers);
+    const name = randomUUID();
+    const tab = await browser(link.url, name);
+    await tab.account.start('Ada');
+    await tab.notifyClosed(true);
+    let tellKey = (): void => undefined;
+    pushes.ready = new Promise(resolve => (tellKey = resolve));
+    const next = await browser(link.url, name);
+    await eventually(() => pushes.requests.filter(request => request === 'GET /push').length === 2);
+    await tab.notifyClosed(false);
+    tellKey();
+    await eventually(() => pushes.requests.includes('DELETE /push/2') && pushes.subscriptions.size === 0 && push.subscription === null);
+    assert.equal(next.me.value!.push, undefined);
+    link.close();
+  });
+
+  test('are begun anew by the next page if the push service failed for a moment', async () => {
+    const link = await cable(nodes[0]!, pushes.answers);
+    const name = randomUUID();
+    const tab = await browser(link.url, name);
+    await tab.account.start('Ada');
+    await tab.notifyClosed(true);
+    push.fails = new DOMException('no service', 'AbortError');
+    pushes.key = Buffer.from([4, 1, 2, 3]);
+    const next = await browser(link.url, name);
+    await eventually(() => push.subscription === null);
+    await until(() => next.connection.value.state === 'live', 'the connection');
+    assert.equal(next.me.value!.push, '1');
+
+    push.fails = undefined;
+    const third = await browser(link.url, name);
+    await until(() => third.me.value?.push === '2', 'the new subscription');
+    assert.equal(pushes.subscriptions.get('2'), push.subscription!.endpoint);
+    link.close();
+  });
+});

@@ -1,0 +1,43 @@
+// Runs the tests of the web client: node run.mjs [FILE…]. Those that need a node find its address in PARLEY_NODES.
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, dirname, join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+
+const here = dirname(fileURLToPath(import.meta.url));
+const client = join(here, '../../main/resources/client');
+const { checkTypes, install } = await import(pathToFileURL(join(client, 'build.mjs')).href);
+
+install();
+checkTypes(here);
+const { build } = await import(pathToFileURL(join(client, 'node_modules/esbuild/lib/main.js')).href);
+const directory = mkdtempSync(join(tmpdir(), 'parley-client-'));
+const named = process.argv.slice(2).map(name => basename(name).replace(/(\.test)?(\.ts)?$/, '.test.ts'));
+const files = named.length > 0 ? named : readdirSync(here).filter(name => name.endsWith('.test.ts'));
+try {
+  await build({
+    entryPoints: files.map(name => join(here, name)),
+    outdir: directory,
+    outExtension: { '.js': '.mjs' },
+    bundle: true,
+    platform: 'node',
+    format: 'esm',
+    target: 'node20',
+    sourcemap: 'inline',
+    nodePaths: [join(client, 'node_modules')],
+    // The paths of tsconfig.json are for the compiler: they lead to another copy of some packages.
+    tsconfigRaw: '{}',
+    alias: { engine: join(client, 'src/engine'), model: join(client, 'src/model') },
+    define: { VECTORS: JSON.stringify(join(here, '../resources/vectors')) },
+    logLevel: 'warning',
+  });
+  const { status } = spawnSync(
+    process.execPath,
+    ['--enable-source-maps', '--test', ...files.map(name => join(directory, name.replace(/ts$/, 'mjs')))],
+    { stdio: 'inherit' },
+  );
+  process.exitCode = status ?? 1;
+} finally {
+  rmSync(directory, { recursive: true, force: true });
+}

@@ -1,0 +1,27 @@
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { closeAll, dialog, person, texts, until } from './people';
+
+after(closeAll);
+
+test('two people talk, encrypted and live', async () => {
+  const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
+  const chat = await dialog(ada, ben);
+  await until(() => chat.conversation.value.encryption.state === 'encrypted', 'Ben has a key');
+  await chat.send({ text: 'hello, wörld 👋' });
+
+  await until(() => ben.newPeople.value[0]?.last, 'the message');
+  const [request] = ben.newPeople.value;
+  assert.equal(request!.peer!.name, 'Ada');
+  assert.deepEqual(request!.last!.content, { type: 'text', text: 'hello, wörld 👋' });
+
+  const answer = await dialog(ben, ada);
+  assert.deepEqual(texts(answer), ['hello, wörld 👋']);
+  assert.ok(answer.messages.value[0]!.encrypted);
+  await answer.send({ text: 'good' });
+  await until(() => texts(chat).length === 2, 'the answer');
+  assert.deepEqual(texts(chat), ['hello, wörld 👋', 'good']);
+
+  answer.markRead(answer.messages.value[0]!.id);
+  await until(() => chat.messages.value[0]!.delivery?.state === 'read', 'that Ben has read it');
+});
