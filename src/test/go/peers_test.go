@@ -1,0 +1,126 @@
+package peers
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	"github.com/ipfs/go-cid"
+	"github.com/libp2p/go-libp2p"
+	dht "github.com/libp2p/go-libp2p-kad-dht"
+	"github.com/libp2p/go-libp2p/core/crypto"
+	"github.com/libp2p/go-libp2p/core/host"
+	"github.com/libp2p/go-libp2p/core/network"
+	"github.com/libp2p/go-libp2p/core/peer"
+	"github.com/libp2p/go-libp2p/p2p/discovery/mdns"
+	"github.com/multiformats/go-multihash"
+)
+
+func TestPeersWithEveryTypeOfKeyConnect(t *testing.T) {
+	node := startNode(t)
+	for name, kind := range map[string]int{"ed25519": crypto.Ed25519, "secp256k1": crypto.Secp256k1, "ecdsa": crypto.ECDSA, "rsa": crypto.RSA} {
+		t.Run(name, func(t *testing.T) {
+			key, _, err := crypto.GenerateKeyPair(kind, 2048)
+			check(t, err)
+			h := newHost(t, libp2p.Identity(key))
+
+			connect(t, h, node.AddrInfo)
+
+			time.Sleep(300 * time.Millisecond)
+			if h.Network().Connectedness(node.ID) != network.Connected {
+				t.Fatal("the node has closed the connection")
+			}
+		})
+	}
+}
+
+func kademlia(t *testing.T, mode dht.ModeOpt) (host.Host, *dht.IpfsDHT) {
+	t.Helper()
+	h := newHost(t)
+	table, err := dht.New(h, dht.ProtocolPrefix("/p2p-mes"), dht.Mode(mode))
+	check(t, err)
+	return h, table
+}
+
+func record(t *testing.T, name string) cid.Cid {
+	t.Helper()
+	hash, err := multihash.Sum([]byte(name), multihash.SHA2_256, -1)
+	check(t, err)
+	return cid.NewCidV1(cid.Raw, hash)
+}
+
+// ADD_PROVIDER has no response: go would take one for the response to its next request.
+func TestPeersAreFoundAfterProvide(t *testing.T) {
+	node := startNode(t)
+	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	defer cancel()
+	h, table := kademlia(t, dht.ModeClient)
+	connect(t, h, node.AddrInfo)
+	eventually(t, "the node is in go's table", func() bool { return table.RoutingTable().Size() == 1 })
+	check(t, table.Provide(ctx, record(t, "something"), true))
+
+	newcomer := newHost(t)
+	connect(t, newcomer, node.AddrInfo)
+
+	eventually(t, "the newcomer is found", func() bool {
+		found, err := table.FindPeer(ctx, newcomer.ID())
+		return err == nil && len(found.Addrs) > 0
+	})
+}
+
+func TestProvidersAreFoundThroughANodeThatStoresNone(t *testing.T) {
+	node := startNode(t)
+	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	defer cancel()
+	var first *dht.IpfsDHT
+	for i := 0; i < 4; i++ {
+		h, table := kademlia(t, dht.ModeServer)
+		connect(t, h, node.AddrInfo)
+		eventually(t, "the node is in go's table", func() bool { return table.RoutingTable().Size() > 0 })
+		if first == nil {
+			first = table
+		}
+	}
+	wanted := record(t, "wanted")
+	eventually(t, "others know the provider", func() bool {
+		<-first.RefreshRoutingTable()
+		return first.RoutingTable().Size() > 2 && first.Provide(ctx, wanted, true) == nil
+	})
+
+	h, client := kademlia(t, dht.ModeClient)
+	connect(t, h, node.AddrInfo)
+
+	eventually(t, "the provider is found", func() bool {
+		providers, err := client.FindProviders(ctx, wanted)
+		return err == nil && len(providers) > 0
+	})
+}
+
+type found chan peer.ID
+
+func (f found) HandlePeerFound(info peer.AddrInfo) {
+	select {
+	case f <- info.ID:
+	default:
+	}
+}
+
+func TestGoFindsANodeOnTheLocalNetwork(t *testing.T) {
+	t.Setenv("PARLEY_P2P_MDNS", "true")
+	node := startNodeOn(t, "/ip4/0.0.0.0/tcp/0")
+	peers := make(found, 16)
+	service := mdns.NewMdnsService(newHost(t, libp2p.ListenAddrStrings("/ip4/0.0.0.0/tcp/0")), "_p2p-mes._udp", peers)
+	check(t, service.Start())
+	defer service.Close()
+
+	for end := time.After(30 * time.Second); ; {
+		select {
+		case id := <-peers:
+			if id == node.ID {
+				return
+			}
+		case <-end:
+			t.Fatal("the node was not found; does this machine have multicast?")
+		}
+	}
+}
