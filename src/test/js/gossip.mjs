@@ -69,8 +69,9 @@ export class Gossip {
     return [...(this.pubsub.mesh.get(topic) ?? [])]
   }
 
+  /** The subscribers that it can send to: a subscription may arrive before its own stream to that peer is open. */
   subscribers (topic) {
-    return this.pubsub.getSubscribers(topic).map(String)
+    return this.pubsub.getSubscribers(topic).map(String).filter(peer => this.pubsub.streamsOutbound.has(peer))
   }
 
   /** Sends bytes as an RPC, whatever they say. */
