@@ -2,6 +2,7 @@ package dev.parley.libp2p.kad;
 
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.peers.Reach;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -67,7 +68,7 @@ final class ReportedAddresses {
   }
 
   private boolean isShared(Multiaddr address, Multiaddr other) {
-    AddressScope scope = AddressScope.of(address);
-    return scope.isSharedWith(shareLocal ? AddressScope.THIS_MACHINE : AddressScope.of(other));
+    Reach scope = Reach.ofAnyTransport(address);
+    return scope.isSharedWith(shareLocal ? Reach.SAME_MACHINE : Reach.ofAnyTransport(other));
   }
 }

@@ -1,9 +1,8 @@
 package dev.parley.libp2p.peers;
 
-import dev.parley.libp2p.AddressProtocol;
 import dev.parley.libp2p.Multiaddr;
+import io.netty.util.NetUtil;
 import java.net.InetAddress;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -16,13 +15,24 @@ public enum Reach {
   SAME_NETWORK,
   ANYWHERE;
 
+  /** The scope for this host, which dials TCP only. */
   public static Reach of(Multiaddr address) {
-    if (!address.isTcp() || address.port() == 0) {
+    return address.isTcp() ? ofAnyTransport(address) : NOWHERE;
+  }
+
+  /** The scope for a peer that speaks the transport of the address, such as QUIC. */
+  public static Reach ofAnyTransport(Multiaddr address) {
+    String host = address.host();
+    if (host == null || address.port() == 0) {
       return NOWHERE;
     }
-    AddressProtocol kind = address.parts().get(0).protocol();
-    boolean ip = kind == AddressProtocol.IP4 || kind == AddressProtocol.IP6;
-    return ip ? of(IpGroup.literal(address.host())) : ofName(address.host());
+    InetAddress ip = NetUtil.createInetAddressFromIpAddressString(host);
+    return ip == null ? ofName(host) : of(ip);
+  }
+
+  /** Whether an address of this scope may be told to a peer of that scope, or taken from it. */
+  public boolean isSharedWith(Reach peer) {
+    return this != NOWHERE && compareTo(peer) >= 0;
   }
 
   /**
@@ -31,14 +41,7 @@ public enum Reach {
    */
   public static List<Multiaddr> believable(Collection<Multiaddr> told, Multiaddr toldFrom) {
     Reach source = of(toldFrom);
-    List<Multiaddr> believable = new ArrayList<>();
-    for (Multiaddr address : told) {
-      Reach reach = of(address);
-      if (reach != NOWHERE && reach.compareTo(source) >= 0) {
-        believable.add(address);
-      }
-    }
-    return believable;
+    return told.stream().filter(address -> of(address).isSharedWith(source)).toList();
   }
 
   static Reach of(InetAddress ip) {

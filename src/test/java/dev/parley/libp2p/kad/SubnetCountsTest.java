@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.IpNetwork;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.peers.Reach;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,18 +64,18 @@ class SubnetCountsTest {
     "/ip4/224.0.0.1/tcp/1, NOWHERE",
     "/ip4/255.255.255.255/tcp/1, NOWHERE",
     "/ip6/ff02::1/tcp/1, NOWHERE",
-    "/ip4/127.0.0.1/tcp/1, THIS_MACHINE",
-    "/ip6/::ffff:127.0.0.1/tcp/1, THIS_MACHINE",
-    "/dns4/localhost/tcp/1, THIS_MACHINE",
-    "/ip4/172.20.0.1/tcp/1, LOCAL_NETWORK",
-    "/ip4/100.64.0.1/tcp/1, LOCAL_NETWORK",
-    "/ip6/fe80::1/tcp/1, LOCAL_NETWORK",
-    "/dns4/printer.local/tcp/1, LOCAL_NETWORK",
-    "/ip4/172.32.0.1/tcp/1, EVERYWHERE",
-    "/dns4/example.org/tcp/1, EVERYWHERE",
+    "/ip4/127.0.0.1/tcp/1, SAME_MACHINE",
+    "/ip6/::ffff:127.0.0.1/tcp/1, SAME_MACHINE",
+    "/dns4/localhost/tcp/1, SAME_MACHINE",
+    "/ip4/172.20.0.1/tcp/1, SAME_NETWORK",
+    "/ip4/100.64.0.1/tcp/1, SAME_NETWORK",
+    "/ip6/fe80::1/tcp/1, SAME_NETWORK",
+    "/dns4/printer.local/tcp/1, SAME_NETWORK",
+    "/ip4/172.32.0.1/tcp/1, ANYWHERE",
+    "/dns4/example.org/tcp/1, ANYWHERE",
   })
-  void an_address_is_reached_from_so_far(String address, AddressScope scope) {
-    assertThat(AddressScope.of(Multiaddr.parse(address))).isEqualTo(scope);
+  void an_address_is_reached_from_so_far(String address, Reach scope) {
+    assertThat(Reach.ofAnyTransport(Multiaddr.parse(address))).isEqualTo(scope);
   }
 
   private IpNetwork where(String address) {

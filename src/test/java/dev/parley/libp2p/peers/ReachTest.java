@@ -13,6 +13,7 @@ class ReachTest {
 
   @ParameterizedTest
   @CsvSource({
+    "/dns4/127.0.0.1/tcp/1, SAME_MACHINE",
     "/ip4/8.8.8.8/tcp/4001, ANYWHERE",
     "/ip4/0.0.0.0/tcp/4001, NOWHERE",
     "/ip4/0.1.2.3/tcp/4001, NOWHERE",
