@@ -2,25 +2,29 @@ package dev.parley.base;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
 import java.util.Set;
 
-/**
- * Small files with secrets. Only their owner can read them, they are never overwritten, and a crash
- * leaves no half of one.
- */
+/** Files that only their owner can read. They are written atomically and synced to the disk. */
 public final class SecretFile {
 
   private static final Set<PosixFilePermission> OWNER_ONLY =
       EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
+
+  /** Writes the content of a file. */
+  public interface Content {
+    void writeTo(FileChannel channel) throws IOException;
+  }
 
   private SecretFile() {}
 
@@ -33,7 +37,7 @@ public final class SecretFile {
     // A temporary file is its owner's alone, wherever the system knows owners.
     Path temporary = Files.createTempFile(directory, "." + file.getFileName(), ".new");
     try {
-      write(temporary, content);
+      write(temporary, bytes(content));
       publish(temporary, file);
     } finally {
       Files.deleteIfExists(temporary);
@@ -41,12 +45,38 @@ public final class SecretFile {
     makeNameDurable(directory);
   }
 
-  private static void write(Path file, byte[] content) throws IOException {
+  /** Creates or replaces a file. The caller ensures that it has one writer at a time. */
+  public static void replace(Path file, byte[] content) throws IOException {
+    replace(file, bytes(content));
+  }
+
+  /** The same for content that is written in parts. */
+  public static void replace(Path file, Content content) throws IOException {
+    // The name is fixed, so that crashes leave at most one such file.
+    Path temporary = file.resolveSibling("." + file.getFileName() + ".new");
+    Files.deleteIfExists(temporary);
+    try {
+      write(createEmpty(temporary), content);
+      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(temporary);
+    }
+    makeNameDurable(file.toAbsolutePath().getParent());
+  }
+
+  private static Path createEmpty(Path file) throws IOException {
+    return hasPermissions(file)
+        ? Files.createFile(file, PosixFilePermissions.asFileAttribute(OWNER_ONLY))
+        : Files.createFile(file);
+  }
+
+  private static Content bytes(byte[] bytes) {
+    return channel -> Channels.newOutputStream(channel).write(bytes);
+  }
+
+  private static void write(Path file, Content content) throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      ByteBuffer remaining = ByteBuffer.wrap(content);
-      while (remaining.hasRemaining()) {
-        channel.write(remaining);
-      }
+      content.writeTo(channel);
       channel.force(true);
     }
   }
@@ -62,7 +92,7 @@ public final class SecretFile {
     }
   }
 
-  /** A key that others know about must be there after a power failure too. */
+  /** Syncs the directory, so that the file is there after a power failure too. */
   private static void makeNameDurable(Path directory) {
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);
@@ -84,7 +114,10 @@ public final class SecretFile {
 
   /** Whether anybody but the owner may read or write the file, as far as the system can tell. */
   public static boolean isOpenToOthers(Path file) throws IOException {
-    return file.getFileSystem().supportedFileAttributeViews().contains("posix")
-        && !OWNER_ONLY.containsAll(Files.getPosixFilePermissions(file));
+    return hasPermissions(file) && !OWNER_ONLY.containsAll(Files.getPosixFilePermissions(file));
+  }
+
+  private static boolean hasPermissions(Path file) {
+    return file.getFileSystem().supportedFileAttributeViews().contains("posix");
   }
 }

@@ -1,5 +1,6 @@
 package dev.parley.cli;
 
+import dev.parley.base.SecretFile;
 import dev.parley.client.demos.KnownKeys;
 import dev.parley.crypto.proof.KemPublicKey;
 import io.vertx.core.Future;
@@ -8,17 +9,14 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
@@ -30,12 +28,6 @@ final class KnownKeysFile implements KnownKeys {
 
   private static final int MAX_KEYS = 4_096;
   private static final long MAX_BYTES = 64L * 1024 * 1024;
-
-  private static final Set<StandardOpenOption> NEW_CONTENT =
-      Set.of(
-          StandardOpenOption.CREATE,
-          StandardOpenOption.WRITE,
-          StandardOpenOption.TRUNCATE_EXISTING);
 
   private final Vertx vertx;
   private final Path file;
@@ -140,16 +132,8 @@ final class KnownKeysFile implements KnownKeys {
       JsonObject all = read();
       JsonObject keys = ofServer(all);
       change.accept(keys);
-      Path next = file.resolveSibling(file.getFileName() + ".new");
-      try (FileChannel written = FileChannel.open(next, NEW_CONTENT)) {
-        String text = all.put(server, keys).encodePrettily();
-        ByteBuffer content = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
-        while (content.hasRemaining()) {
-          written.write(content);
-        }
-        written.force(true);
-      }
-      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      String text = all.put(server, keys).encodePrettily();
+      SecretFile.replace(file, text.getBytes(StandardCharsets.UTF_8));
     }
   }
 }

@@ -1,12 +1,13 @@
 package dev.parley.node;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.SecretFile;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -89,11 +90,9 @@ record OperatorPeers(List<Multiaddr> bootstrap, List<PeerId> blocked) {
 
   /** Replaces the file atomically. */
   void save(Path file) throws IOException {
-    List<String> lines = new ArrayList<>();
-    bootstrap.forEach(address -> lines.add(BOOTSTRAP + address));
-    blocked.forEach(peer -> lines.add(BLOCKED + peer));
-    Path written = file.resolveSibling(file.getFileName() + ".new");
-    Files.write(written, lines);
-    Files.move(written, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+    StringBuilder text = new StringBuilder();
+    bootstrap.forEach(address -> text.append(BOOTSTRAP).append(address).append('\n'));
+    blocked.forEach(peer -> text.append(BLOCKED).append(peer).append('\n'));
+    SecretFile.replace(file, text.toString().getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -1,6 +1,7 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.SecretFile;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Bytes;
 import java.io.IOException;
@@ -11,7 +12,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.Arrays;
@@ -67,29 +67,12 @@ public final class EncryptedFile implements DeviceStore {
         Bytes before = read();
         Bytes after = change.apply(before);
         if (after != before) {
-          replace(encrypt(after));
+          SecretFile.replace(file, encrypt(after));
         }
         return after;
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    }
-  }
-
-  private void replace(byte[] content) throws IOException {
-    // A temporary file is its owner's alone.
-    Path next = Files.createTempFile(file.getParent(), "." + file.getFileName(), ".new");
-    try {
-      try (FileChannel channel = FileChannel.open(next, StandardOpenOption.WRITE)) {
-        ByteBuffer remaining = ByteBuffer.wrap(content);
-        while (remaining.hasRemaining()) {
-          channel.write(remaining);
-        }
-        channel.force(true);
-      }
-      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    } finally {
-      Files.deleteIfExists(next);
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.parley.client.history;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.SecretFile;
 import dev.parley.client.e2ee.StorageKey;
 import dev.parley.protocol.Bytes;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -182,18 +182,12 @@ final class SealedLog {
     }
     byte[] salt = new byte[SALT_BYTES];
     new SecureRandom().nextBytes(salt);
-    // A temporary file is its owner's alone.
-    Path next = Files.createTempFile(file.getParent(), "." + file.getFileName(), ".new");
-    try {
-      try (FileChannel channel = FileChannel.open(next, StandardOpenOption.WRITE)) {
-        write(channel, salt);
-        write(channel, fileKey(salt), batches);
-        channel.force(true);
-      }
-      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    } finally {
-      Files.deleteIfExists(next);
-    }
+    SecretFile.replace(
+        file,
+        channel -> {
+          write(channel, salt);
+          write(channel, fileKey(salt), batches);
+        });
   }
 
   private StorageKey fileKey(byte[] content) {

@@ -1,13 +1,10 @@
 package dev.parley.http.push;
 
+import dev.parley.base.SecretFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -30,20 +27,6 @@ final class PushFiles {
 
   /** Replaces the file atomically. */
   void write(List<String> lines) throws IOException {
-    byte[] content = String.join("\n", lines).getBytes(StandardCharsets.US_ASCII);
-    // A temporary file is its owner's alone, wherever the system knows owners.
-    Path fresh = Files.createTempFile(file.toAbsolutePath().getParent(), ".push", ".new");
-    try {
-      try (FileChannel channel = FileChannel.open(fresh, StandardOpenOption.WRITE)) {
-        ByteBuffer remaining = ByteBuffer.wrap(content);
-        while (remaining.hasRemaining()) {
-          channel.write(remaining);
-        }
-        channel.force(true);
-      }
-      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    } finally {
-      Files.deleteIfExists(fresh);
-    }
+    SecretFile.replace(file, String.join("\n", lines).getBytes(StandardCharsets.US_ASCII));
   }
 }

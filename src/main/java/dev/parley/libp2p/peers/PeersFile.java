@@ -1,28 +1,22 @@
 package dev.parley.libp2p.peers;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.SecretFile;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,9 +36,6 @@ public final class PeersFile {
 
   /** A time of at most 30 characters, a blank, an address, the mark and a line break. */
   private static final int MAX_BYTES = MAX_ENTRIES * (2 * Multiaddr.MAX_LENGTH + 34);
-
-  private static final Set<StandardOpenOption> NEW_FILE =
-      Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
 
   private final Path path;
 
@@ -81,17 +72,8 @@ public final class PeersFile {
 
   /** Replaces the file atomically. */
   public void save(Collection<Entry> entries) {
-    Path written = path.resolveSibling(path.getFileName() + ".new");
     try {
-      Files.deleteIfExists(written);
-      try (FileChannel file = FileChannel.open(written, NEW_FILE, ownerOnly())) {
-        ByteBuffer content = ByteBuffer.wrap(format(entries).getBytes(StandardCharsets.UTF_8));
-        while (content.hasRemaining()) {
-          file.write(content);
-        }
-        file.force(true);
-      }
-      replace(written);
+      SecretFile.replace(path, format(entries).getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       throw new UncheckedIOException("peers cannot be remembered in " + path, e);
     }
@@ -157,23 +139,5 @@ public final class PeersFile {
 
   private static Comparator<Entry> lastSeenFirst() {
     return Comparator.comparingLong(Entry::lastSeenMillis).reversed();
-  }
-
-  private void replace(Path written) throws IOException {
-    try {
-      Files.move(written, path, StandardCopyOption.ATOMIC_MOVE);
-    } catch (java.nio.file.AtomicMoveNotSupportedException e) {
-      Files.move(written, path, StandardCopyOption.REPLACE_EXISTING);
-    }
-  }
-
-  /** Other users must not see the peers of a node. */
-  private FileAttribute<?>[] ownerOnly() {
-    boolean posix = path.getFileSystem().supportedFileAttributeViews().contains("posix");
-    return posix
-        ? new FileAttribute<?>[] {
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-        }
-        : new FileAttribute<?>[0];
   }
 }

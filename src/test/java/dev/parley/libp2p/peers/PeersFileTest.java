@@ -79,7 +79,7 @@ class PeersFileTest {
 
   @Test
   void a_half_written_file_of_a_crash_is_in_nobodys_way() throws IOException {
-    Files.writeString(directory.resolve("peers.new"), "half");
+    Files.writeString(directory.resolve(".peers.new"), "half");
     file.save(List.of(entry(1, 10)));
 
     assertThat(file.load()).containsExactly(entry(1, 10));
