@@ -15,6 +15,7 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -115,7 +116,8 @@ class ExamplesIT {
             .directory(directory.toFile());
     shell.environment().putAll(PASSPHRASE);
     shell.environment().merge("PATH", directory.toString(), (old, own) -> own + ":" + old);
-    Process running = shell.inheritIO().start();
+    Process running =
+        shell.redirectOutput(Redirect.DISCARD).redirectError(Redirect.INHERIT).start();
     try {
       Path file = directory.resolve("messages.jsonl");
       Awaitility.await()

@@ -4,6 +4,7 @@ import dev.parley.npm.NodePrograms;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -52,7 +53,11 @@ final class ForeignPeer implements AutoCloseable {
     private static void run(String directory, String... command)
         throws IOException, InterruptedException {
       Process process =
-          new ProcessBuilder(command).directory(Path.of(directory).toFile()).inheritIO().start();
+          new ProcessBuilder(command)
+              .directory(Path.of(directory).toFile())
+              .redirectOutput(Redirect.DISCARD)
+              .redirectError(Redirect.INHERIT)
+              .start();
       if (process.waitFor() != 0) {
         throw new AssertionError(String.join(" ", command) + " failed in " + directory);
       }

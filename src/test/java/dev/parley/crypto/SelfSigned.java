@@ -3,6 +3,7 @@ package dev.parley.crypto;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -39,7 +40,13 @@ public final class SelfSigned {
                 Stream.of("-keystore", store.toString()))
             .flatMap(words -> words)
             .toList();
-    assertThat(new ProcessBuilder(command).inheritIO().start().waitFor()).isZero();
+    assertThat(
+            new ProcessBuilder(command)
+                .redirectOutput(Redirect.DISCARD)
+                .redirectError(Redirect.INHERIT)
+                .start()
+                .waitFor())
+        .isZero();
     return store;
   }
 }

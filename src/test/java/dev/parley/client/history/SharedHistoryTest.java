@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.crypto.SigningKey;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -55,7 +56,8 @@ class SharedHistoryTest {
                 directory.toString(),
                 HexFormat.of().formatHex(ann.key().privateKey()),
                 HexFormat.of().formatHex(bob.key().privateKey()))
-            .inheritIO()
+            .redirectOutput(Redirect.DISCARD)
+            .redirectError(Redirect.INHERIT)
             .start();
     List.of("here", "elsewhere").parallelStream()
         .forEach(name -> write(LocalHistory.in(directory, ann.key()), ann, bob, name));
