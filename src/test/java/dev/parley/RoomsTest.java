@@ -34,6 +34,7 @@ class RoomsTest {
           Map.entry("crypto", List.of("protocol")),
           Map.entry("bus", List.of("protocol")),
           Map.entry("store", List.of("protocol", "bus")),
+          Map.entry("mail", List.of("protocol", "bus", "store")),
           Map.entry("libp2p", List.of()),
           Map.entry("replica", List.of("protocol", "crypto", "bus")),
           Map.entry("gossip", List.of("protocol", "bus", "libp2p", "replica")),
@@ -48,6 +49,7 @@ class RoomsTest {
                   "crypto",
                   "bus",
                   "store",
+                  "mail",
                   "libp2p",
                   "replica",
                   "gossip",
@@ -64,6 +66,7 @@ class RoomsTest {
                   "crypto",
                   "bus",
                   "store",
+                  "mail",
                   "libp2p",
                   "replica",
                   "gossip",
@@ -136,9 +139,9 @@ class RoomsTest {
   }
 
   @Test
-  void only_the_store_touches_the_database() {
+  void only_the_store_and_the_mail_touch_a_database() {
     noClasses()
-        .that(notIn(inside("store")))
+        .that(notIn(inside("store"), inside("mail")))
         .should()
         .dependOnClassesThat(resideInAPackage("org.rocksdb.."))
         .allowEmptyShould(true)

@@ -1,7 +1,8 @@
 package dev.parley.cli;
 
+import dev.parley.mail.Mail;
+import dev.parley.mail.MailOptions;
 import dev.parley.node.ParleyOptions;
-import dev.parley.store.MailOptions;
 import dev.parley.store.Repair;
 import dev.parley.store.StoreOptions;
 import java.io.PrintWriter;
@@ -60,7 +61,7 @@ final class RepairCommand implements Callable<Integer> {
         };
     Repair.records(StoreOptions.at(records), rebuild, lines);
     if (hasMail) {
-      Repair.mail(StoreOptions.at(mail), rebuild, lines);
+      Mail.repair(StoreOptions.at(mail), rebuild, lines);
     }
     return 0;
   }

@@ -3,7 +3,7 @@ package dev.parley.node;
 import dev.parley.base.Records;
 import dev.parley.bridge.demos.l2ps.L2psServerOptions;
 import dev.parley.bridge.demos.signaling.SignalingServerOptions;
-import dev.parley.store.MailOptions;
+import dev.parley.mail.MailOptions;
 import java.time.Duration;
 
 /**

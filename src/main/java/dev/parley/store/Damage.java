@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * The known damage of a database: missing records and damaged tables. It is stored in a file next
  * to the tables, so that it survives restarts. Thread-safe.
  */
-final class Damage {
+public final class Damage {
 
   private static final Logger LOG = LoggerFactory.getLogger(Damage.class);
 

@@ -31,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** An open RocksDB database. Any thread may read; only the writer's thread writes. */
-final class Database implements AutoCloseable {
+public final class Database implements AutoCloseable {
 
   static final byte[] FORMAT_KEY = "format".getBytes(StandardCharsets.US_ASCII);
 
@@ -109,7 +109,7 @@ final class Database implements AutoCloseable {
   }
 
   /** Opens or creates a database. A damaged one is refused, before RocksDB deletes files. */
-  static Database open(StoreOptions options, DatabaseLayout layout) {
+  public static Database open(StoreOptions options, DatabaseLayout layout) {
     RocksLibrary.load(options.directory());
     Path directory = options.directory();
     if (Files.isSymbolicLink(directory) && !Files.exists(directory)) {
@@ -157,7 +157,7 @@ final class Database implements AutoCloseable {
   }
 
   /** Opens a snapshot of an existing database for reading, also while the node is running. */
-  static Database openReadOnly(StoreOptions options, DatabaseLayout layout) {
+  public static Database openReadOnly(StoreOptions options, DatabaseLayout layout) {
     RocksLibrary.load(options.directory());
     if (!DatabaseFiles.exist(options.directory())) {
       throw new StoreException("there is no database in " + options.directory());
@@ -216,27 +216,27 @@ final class Database implements AutoCloseable {
     return recovery == null;
   }
 
-  ColumnFamilyHandle handle(Family family) {
+  public ColumnFamilyHandle handle(Family family) {
     return handles.get(family.ordinal() + 1);
   }
 
   /** The known damage. */
-  Damage damage() {
+  public Damage damage() {
     return damage;
   }
 
   /** The logs of the last process. */
-  LogRecovery recovery() {
+  public LogRecovery recovery() {
     return recovery;
   }
 
   /** Whether acknowledged writes of the last process are missing. */
-  boolean lacksWrites() {
+  public boolean lacksWrites() {
     return lacksWrites;
   }
 
   /** The column family with this number; null for RocksDB's default one. */
-  Family family(int number) {
+  public Family family(int number) {
     for (Family family : layout.families()) {
       if (handle(family).getID() == number) {
         return family;
@@ -260,7 +260,7 @@ final class Database implements AutoCloseable {
     return tables;
   }
 
-  byte[] get(Family family, byte[] key) {
+  public byte[] get(Family family, byte[] key) {
     try {
       return rocks.get(handle(family), point, key);
     } catch (RocksDBException e) {
@@ -297,12 +297,12 @@ final class Database implements AutoCloseable {
   }
 
   /** An iterator over a column in key order. The caller closes it. */
-  RocksIterator scan(Family family) {
+  public RocksIterator scan(Family family) {
     return checked(rocks.newIterator(handle(family), ordered));
   }
 
   /** The same for a full scan, without filling the cache. */
-  RocksIterator scanOnce(Family family) {
+  public RocksIterator scanOnce(Family family) {
     return checked(rocks.newIterator(handle(family), once));
   }
 
@@ -311,7 +311,7 @@ final class Database implements AutoCloseable {
   }
 
   /** An iterator over a column including the rows of a batch. */
-  RocksIterator scan(WriteBatchWithIndex batch, Family family) {
+  public RocksIterator scan(WriteBatchWithIndex batch, Family family) {
     RocksIterator written = rocks.newIterator(handle(family), ordered);
     return checked(batch.newIteratorWithBase(handle(family), written));
   }
@@ -355,7 +355,7 @@ final class Database implements AutoCloseable {
   }
 
   /** Writes a batch of rows that are not counted. */
-  void write(WriteBatchWithIndex batch) throws RocksDBException {
+  public void write(WriteBatchWithIndex batch) throws RocksDBException {
     try {
       withPatience(() -> rocks.write(write, batch));
     } catch (RocksDBException e) {
@@ -366,7 +366,7 @@ final class Database implements AutoCloseable {
   }
 
   /** The value of a key, including the rows of a batch. */
-  byte[] get(WriteBatchWithIndex batch, Family family, byte[] key) throws RocksDBException {
+  public byte[] get(WriteBatchWithIndex batch, Family family, byte[] key) throws RocksDBException {
     return batch.getFromBatchAndDB(rocks, handle(family), point, key);
   }
 
@@ -384,7 +384,7 @@ final class Database implements AutoCloseable {
   }
 
   /** Deletes the keys from {@code begin} (inclusive) to {@code end} (exclusive). */
-  void deleteRange(Family family, byte[] begin, byte[] end) throws RocksDBException {
+  public void deleteRange(Family family, byte[] begin, byte[] end) throws RocksDBException {
     withPatience(() -> rocks.deleteRange(handle(family), write, begin, end));
   }
 
@@ -420,7 +420,7 @@ final class Database implements AutoCloseable {
     }
   }
 
-  RocksDB rocks() {
+  public RocksDB rocks() {
     return rocks;
   }
 
@@ -430,7 +430,7 @@ final class Database implements AutoCloseable {
   }
 
   /** A RocksDB property of a column family. */
-  long property(Family family, String name) {
+  public long property(Family family, String name) {
     return property(handle(family), name);
   }
 
@@ -443,7 +443,7 @@ final class Database implements AutoCloseable {
   }
 
   /** The size of tables and logs. */
-  long diskBytes() {
+  public long diskBytes() {
     return property("rocksdb.live-sst-files-size") + property("rocksdb.cur-size-all-mem-tables");
   }
 

@@ -4,15 +4,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 
-/** The kinds of database, each with its format and column families. */
-enum DatabaseLayout {
+/**
+ * The layout of one kind of database.
+ *
+ * @param format the version of keys and values; a database with another one is refused
+ */
+public record DatabaseLayout(int format, List<? extends Family> families) {
+
   /** The records of the network. */
-  RECORDS(6, List.of(Column.values())),
-  /** The mail of the Demos servers. */
-  MAIL(0x4d000001, List.of(MailColumn.values()));
+  static final DatabaseLayout RECORDS = new DatabaseLayout(6, List.of(Column.values()));
 
   /** A column family. Each database has an enum of them. */
-  interface Family {
+  public interface Family {
     String name();
 
     int ordinal();
@@ -27,23 +30,6 @@ enum DatabaseLayout {
     default byte[] nameBytes() {
       return columnName().getBytes(StandardCharsets.US_ASCII);
     }
-  }
-
-  private final int format;
-  private final List<? extends Family> families;
-
-  DatabaseLayout(int format, List<? extends Family> families) {
-    this.format = format;
-    this.families = families;
-  }
-
-  /** The version of the format of keys and values. A database with another one is refused. */
-  int format() {
-    return format;
-  }
-
-  List<? extends Family> families() {
-    return families;
   }
 
   /** The column family with this name, or null. */

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Decides whether a writer may write and when its log is synced. For the writer's thread. */
-final class DiskGuard {
+public final class DiskGuard {
 
   private static final Logger LOG = LoggerFactory.getLogger(DiskGuard.class);
 
@@ -28,7 +28,7 @@ final class DiskGuard {
   private boolean unsynced;
   private long failedAt;
 
-  DiskGuard(StoreOptions options, Database database, StoreHealth health) {
+  public DiskGuard(StoreOptions options, Database database, StoreHealth health) {
     this.options = options;
     this.database = database;
     this.health = health;
@@ -46,7 +46,7 @@ final class DiskGuard {
   }
 
   /** Starts periodic checks on the caller's context. */
-  void start(Vertx vertx) {
+  public void start(Vertx vertx) {
     check();
     vertx.setPeriodic(CHECK_MS, timer -> check());
     if (options.durability() == Durability.INTERVAL) {
@@ -60,12 +60,12 @@ final class DiskGuard {
   }
 
   /** Marks that something is written, so the next sync isn't skipped. */
-  void writing() {
+  public void writing() {
     unsynced = true;
   }
 
   /** Syncs now if the durability setting is {@link Durability#ALWAYS}. */
-  void syncIfAlways() throws RocksDBException {
+  public void syncIfAlways() throws RocksDBException {
     if (options.durability() == Durability.ALWAYS) {
       syncLog();
     }
@@ -84,7 +84,7 @@ final class DiskGuard {
     }
   }
 
-  void failed(String reason) {
+  public void failed(String reason) {
     failedAt = System.nanoTime();
     health.failed(reason);
   }

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * <p>The time is stored in the database, so that jumps while the node is off are detected, too.
  * Thread-safe.
  */
-final class ExpiryClock {
+public final class ExpiryClock {
 
   private static final Logger LOG = LoggerFactory.getLogger(ExpiryClock.class);
 
@@ -66,7 +66,7 @@ final class ExpiryClock {
    * @param newestMs the time of the newest record, 0 if there is none; used if the database has no
    *     stored time
    */
-  ExpiryClock(
+  public ExpiryClock(
       Database database,
       InstantSource wall,
       LongSupplier nanoTime,
@@ -92,7 +92,7 @@ final class ExpiryClock {
   }
 
   /** The confirmed time, by which records may be deleted. */
-  synchronized long nowMs() {
+  public synchronized long nowMs() {
     long nanos = nanoTime.getAsLong();
     long passed = TimeUnit.NANOSECONDS.toMillis(nanos - lastNanos);
     // The remainder below a millisecond is kept for the next call.
@@ -121,7 +121,7 @@ final class ExpiryClock {
   }
 
   /** The latest possible time now. Later timestamps come from a clock that was ahead. */
-  synchronized long latestMs() {
+  public synchronized long latestMs() {
     nowMs();
     return Math.max(wall.millis(), expectedMs);
   }
@@ -135,7 +135,7 @@ final class ExpiryClock {
   }
 
   /** Subscribes to the clocks of peers on the event bus. */
-  MessageConsumer<PeerClocks> listen(Vertx vertx, Addresses addresses) {
+  public MessageConsumer<PeerClocks> listen(Vertx vertx, Addresses addresses) {
     return vertx
         .eventBus()
         .<PeerClocks>consumer(addresses.clocks())
@@ -143,7 +143,7 @@ final class ExpiryClock {
   }
 
   /** Compares the time with the clocks of peers. */
-  synchronized void compare(PeerClocks clocks) {
+  public synchronized void compare(PeerClocks clocks) {
     if (clocks.mostWithin(AGREEMENT_MS)) {
       accept(wall.millis());
     } else if (unconfirmed) {
@@ -167,7 +167,7 @@ final class ExpiryClock {
   }
 
   /** Stores the time. Only for the writer's thread. */
-  void store() throws RocksDBException {
+  public void store() throws RocksDBException {
     // Not under the lock, since event loops may wait for it.
     database.metadata(NOTE, note());
   }
@@ -178,7 +178,7 @@ final class ExpiryClock {
   }
 
   /** Stores the time before the database is closed; failures are only logged. */
-  void storeBeforeClosing() {
+  public void storeBeforeClosing() {
     try {
       store();
     } catch (RocksDBException e) {

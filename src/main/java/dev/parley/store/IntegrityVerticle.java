@@ -22,12 +22,12 @@ import org.slf4j.LoggerFactory;
  * tables once a day and on request, and clears the warning about missing records when a peer has
  * the same records.
  */
-final class IntegrityVerticle extends VerticleBase {
+public final class IntegrityVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(IntegrityVerticle.class);
 
   /** The delay of the first round, since a start has enough work. */
-  static final long FIRST_ROUND_MS = 60_000;
+  public static final long FIRST_ROUND_MS = 60_000;
 
   private static final long ROUND_MS = 86_400_000;
   private static final long PEERS_MS = 5_000;
@@ -56,7 +56,8 @@ final class IntegrityVerticle extends VerticleBase {
    * @param addresses where to ask for peers; null if peers don't store the same data
    * @param startedMs the time when the database was opened
    */
-  IntegrityVerticle(Database database, Addresses addresses, long startedMs, long firstRoundMs) {
+  public IntegrityVerticle(
+      Database database, Addresses addresses, long startedMs, long firstRoundMs) {
     this.database = database;
     this.addresses = addresses;
     this.startedMs = startedMs;

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import org.rocksdb.RocksIterator;
 
 /** Keys and small values that all domains use. Numbers are big-endian. */
-final class Keys {
+public final class Keys {
 
   static final int HLC = 8;
   static final int TIMELINE = 1 + HLC + Hash.LENGTH;
@@ -56,7 +56,7 @@ final class Keys {
         .array();
   }
 
-  static long longAt(byte[] bytes, int offset) {
+  public static long longAt(byte[] bytes, int offset) {
     return ByteBuffer.wrap(bytes, offset, 8).getLong();
   }
 
@@ -68,11 +68,11 @@ final class Keys {
     return Address.of(slice(bytes, offset, Address.LENGTH));
   }
 
-  static byte[] slice(byte[] bytes, int offset, int length) {
+  public static byte[] slice(byte[] bytes, int offset, int length) {
     return Arrays.copyOfRange(bytes, offset, offset + length);
   }
 
-  static boolean startsWith(byte[] key, byte[] prefix) {
+  public static boolean startsWith(byte[] key, byte[] prefix) {
     return key.length >= prefix.length
         && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
   }

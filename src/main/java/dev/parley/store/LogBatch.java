@@ -11,10 +11,10 @@ import java.util.function.Consumer;
  * @param sequence the sequence number of its first change
  * @param count the number of changes; each has its own sequence number
  */
-record LogBatch(long sequence, int count, ByteBuffer changes) {
+public record LogBatch(long sequence, int count, ByteBuffer changes) {
 
   /** Receives each row that is written or deleted. */
-  interface Listener {
+  public interface Listener {
     /**
      * @param column the number of the column family
      * @param value null if the row is deleted
@@ -41,7 +41,7 @@ record LogBatch(long sequence, int count, ByteBuffer changes) {
   }
 
   /** Passes each row to the listener, without deletions of ranges. */
-  void each(Listener listener) {
+  public void each(Listener listener) {
     ByteBuffer in = changes.duplicate();
     try {
       while (in.hasRemaining()) {

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * damage and deletes the rest; this keeps copies of such logs, and knows which writes were
  * acknowledged.
  */
-final class LogRecovery {
+public final class LogRecovery {
 
   private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
 
@@ -124,7 +124,7 @@ final class LogRecovery {
    *
    * @return whether there are any logs
    */
-  boolean each(Consumer<LogBatch> listener) {
+  public boolean each(Consumer<LogBatch> listener) {
     List<Path> logs = DatabaseFiles.of(unread, DatabaseFiles.LOG);
     for (Path log : logs) {
       try {
@@ -137,7 +137,7 @@ final class LogRecovery {
   }
 
   /** Renames the folder of damaged logs, which are kept for analysis. */
-  void finish() {
+  public void finish() {
     try {
       int number = 1;
       while (Files.exists(unread.resolveSibling(UNREAD + "-" + number))) {

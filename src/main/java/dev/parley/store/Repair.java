@@ -12,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -29,6 +30,7 @@ public final class Repair {
 
   private final StoreOptions options;
   private final DatabaseLayout layout;
+  private final Function<Database, Rescue> rescueInto;
   private final Consumer<String> out;
   private final Path directory;
   private final RepairPaths paths;
@@ -39,9 +41,14 @@ public final class Repair {
   /** Whether records may be lost, because unreadable parts may have contained some. */
   private boolean lossy;
 
-  private Repair(StoreOptions options, DatabaseLayout layout, Consumer<String> out) {
+  private Repair(
+      StoreOptions options,
+      DatabaseLayout layout,
+      Function<Database, Rescue> rescueInto,
+      Consumer<String> out) {
     this.options = options;
     this.layout = layout;
+    this.rescueInto = rescueInto;
     this.out = out;
     this.paths = RepairPaths.of(options.directory());
     this.directory = paths.database();
@@ -62,12 +69,21 @@ public final class Repair {
    * @return whether a new database was built
    */
   public static boolean records(StoreOptions options, boolean always, Consumer<String> out) {
-    return new Repair(options, DatabaseLayout.RECORDS, out).run(always);
+    return database(options, DatabaseLayout.RECORDS, RecordRescue::new, always, out);
   }
 
-  /** Repairs the mail of the Demos servers in the same way. */
-  public static boolean mail(StoreOptions options, boolean always, Consumer<String> out) {
-    return new Repair(options, DatabaseLayout.MAIL, out).run(always);
+  /**
+   * Repairs a database of any layout in the same way.
+   *
+   * @param rescueInto creates what fills the new database
+   */
+  public static boolean database(
+      StoreOptions options,
+      DatabaseLayout layout,
+      Function<Database, Rescue> rescueInto,
+      boolean always,
+      Consumer<String> out) {
+    return new Repair(options, layout, rescueInto, out).run(always);
   }
 
   /** Whether there is a database, or remains of one. */
@@ -171,7 +187,7 @@ public final class Repair {
     StoreOptions fresh = options.in(paths.unfinished());
     try (Database database = Database.open(fresh, layout)) {
       long records;
-      try (Rescue rescue = rescue(database)) {
+      try (Rescue rescue = rescueInto.apply(database)) {
         DatabaseFiles.of(directory, DatabaseFiles.TABLE).forEach(table -> read(table, rescue));
         readLogs(rescue);
         rescue.write();
@@ -185,12 +201,6 @@ public final class Repair {
       }
       database.setRecordCount(records);
     }
-  }
-
-  private Rescue rescue(Database database) {
-    return layout == DatabaseLayout.RECORDS
-        ? new RecordRescue(database)
-        : new MailRescue(database, options.in(directory));
   }
 
   private void read(Path file, Rescue rescue) {

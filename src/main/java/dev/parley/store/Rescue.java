@@ -4,7 +4,7 @@ import dev.parley.store.DatabaseLayout.Family;
 import java.util.function.IntFunction;
 
 /** Fills a new database with rows from the files of a damaged one. For one thread. */
-interface Rescue extends AutoCloseable {
+public interface Rescue extends AutoCloseable {
 
   /** Whether the column family has to be copied, since it can't be computed from others. */
   boolean needs(Family family);

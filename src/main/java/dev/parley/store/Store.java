@@ -174,7 +174,7 @@ public final class Store implements AutoCloseable {
   }
 
   /** Undeploys in reverse order. */
-  static Future<Void> undeploy(Vertx vertx, List<String> deployments) {
+  public static Future<Void> undeploy(Vertx vertx, List<String> deployments) {
     List<Future<Void>> undeployed = new ArrayList<>();
     for (int i = deployments.size() - 1; i >= 0; i--) {
       undeployed.add(vertx.undeploy(deployments.get(i)));
@@ -187,14 +187,14 @@ public final class Store implements AutoCloseable {
    * Completes when all queued tasks of a verticle's thread have run. If its thread pool were closed
    * earlier, the next task would fail with an exception.
    */
-  static Future<Void> afterQueuedTasks(Context context) {
+  public static Future<Void> afterQueuedTasks(Context context) {
     Promise<Void> done = Promise.promise();
     context.runOnContext(turn -> done.complete());
     return done.future();
   }
 
   /** Options for a worker verticle, whose pool isn't shared with other nodes in one Vert.x. */
-  static DeploymentOptions worker(String pool, int instances) {
+  public static DeploymentOptions worker(String pool, int instances) {
     return new DeploymentOptions()
         .setThreadingModel(ThreadingModel.WORKER)
         .setWorkerPoolName(pool)

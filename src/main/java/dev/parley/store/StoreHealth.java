@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Whether the store accepts writes, and why not. Set by the writer, read by any thread. */
-final class StoreHealth {
+public final class StoreHealth {
 
   private static final Logger LOG = LoggerFactory.getLogger(StoreHealth.class);
 
@@ -21,12 +21,12 @@ final class StoreHealth {
   private volatile String lowDisk;
   private volatile String missingFiles;
 
-  boolean isWritable() {
+  public boolean isWritable() {
     return failure == null && lowDisk == null && missingFiles == null;
   }
 
   /** Warnings for the operator that don't stop writes. */
-  Warnings warnings() {
+  public Warnings warnings() {
     return warnings;
   }
 
@@ -83,7 +83,7 @@ final class StoreHealth {
     failure = reason;
   }
 
-  void recovered() {
+  public void recovered() {
     if (failure != null) {
       LOG.info("the store accepts writes again");
       failure = null;

@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The warnings of a store, at most one for each code. Thread-safe. */
-final class Warnings {
+public final class Warnings {
 
   private static final Logger LOG = LoggerFactory.getLogger(Warnings.class);
 
@@ -31,7 +31,7 @@ final class Warnings {
   }
 
   /** All warnings, including those about damaged files. */
-  List<Warning> with(Damage damage) {
+  public List<Warning> with(Damage damage) {
     return Stream.concat(raised.values().stream(), damage.warnings().stream()).toList();
   }
 }

@@ -17,14 +17,14 @@ import java.util.function.ToLongFunction;
  *
  * @param <T> a request, of one or several changes
  */
-final class WriteQueue<T> {
+public final class WriteQueue<T> {
 
   /**
    * The size of requests and the bounds of the queue.
    *
    * @param oversize whether a request above {@code maxBytes} is taken while no other waits
    */
-  record Bounds<T>(
+  public record Bounds<T>(
       ToIntFunction<T> changes,
       int maxChanges,
       ToLongFunction<T> bytes,
@@ -48,7 +48,7 @@ final class WriteQueue<T> {
   /**
    * @param queued counts the changes that wait or are being written
    */
-  WriteQueue(
+  public WriteQueue(
       Context context,
       Bounds<T> bounds,
       AtomicInteger queued,
@@ -63,7 +63,7 @@ final class WriteQueue<T> {
     this.commit = commit;
   }
 
-  void add(Message<T> request) {
+  public void add(Message<T> request) {
     if (stopped) {
       refuse(request, Refusal.UNAVAILABLE, "the node is stopping");
       return;
@@ -100,22 +100,22 @@ final class WriteQueue<T> {
   }
 
   /** Writes what waits, and refuses what comes later. */
-  void stop() {
+  public void stop() {
     drain();
     disk.syncIfNeeded();
     stopped = true;
   }
 
-  boolean isStopped() {
+  public boolean isStopped() {
     return stopped;
   }
 
   /** Tells all that nothing can be written now. A request that was answered ignores this. */
-  void refuseAll(List<Message<T>> requests) {
+  public void refuseAll(List<Message<T>> requests) {
     requests.forEach(request -> refuse(request, Refusal.UNAVAILABLE, health.reason()));
   }
 
-  static void refuse(Message<?> request, Refusal refusal, String detail) {
+  public static void refuse(Message<?> request, Refusal refusal, String detail) {
     request.fail(refusal.ordinal(), detail);
   }
 }

@@ -11,12 +11,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** What accidents do to the files of a database. */
-final class DamagedFiles {
+public final class DamagedFiles {
 
   private DamagedFiles() {}
 
   /** Files whose names match, by name. */
-  static List<Path> files(Path directory, String form) {
+  public static List<Path> files(Path directory, String form) {
     try (Stream<Path> files = Files.list(directory)) {
       return files.filter(file -> file.getFileName().toString().matches(form)).sorted().toList();
     } catch (IOException e) {
@@ -24,7 +24,7 @@ final class DamagedFiles {
     }
   }
 
-  static void delete(Path directory, String form) {
+  public static void delete(Path directory, String form) {
     try {
       for (Path file : files(directory, form)) {
         Files.delete(file);
@@ -35,7 +35,7 @@ final class DamagedFiles {
   }
 
   /** Changes eight bytes. */
-  static void alter(Path file, int at) {
+  public static void alter(Path file, int at) {
     try {
       byte[] bytes = Files.readAllBytes(file);
       for (int i = at; i < at + 8; i++) {
@@ -64,7 +64,7 @@ final class DamagedFiles {
   }
 
   /** The files of an open database as {@code kill -9} would leave them. */
-  static Path killed(Path directory, Path copy) {
+  public static Path killed(Path directory, Path copy) {
     try {
       Files.createDirectories(copy);
       for (Path file : files(directory, ".*")) {

@@ -25,9 +25,9 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /** Makes records. The store takes signatures for verified, so any bytes of the right form do. */
-final class Records {
+public final class Records {
 
-  static final long NOW = 1_767_225_600_000L;
+  public static final long NOW = 1_767_225_600_000L;
 
   private Records() {}
 
@@ -37,7 +37,7 @@ final class Records {
     return Address.of(bytes);
   }
 
-  static NodeId node(int number) {
+  public static NodeId node(int number) {
     byte[] key = new byte[33];
     new Random(1000 + number).nextBytes(key);
     key[0] = 2;

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The verticles of a {@link TestStore} in a Vert.x, with its insides in reach. */
-final class RunningStore {
+public final class RunningStore {
 
   final Vertx vertx;
   final Addresses addresses;
@@ -91,7 +91,7 @@ final class RunningStore {
     return vertx.undeploy(writer);
   }
 
-  static <T> T await(Future<T> future) {
+  public static <T> T await(Future<T> future) {
     try {
       return future.toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
     } catch (java.util.concurrent.ExecutionException e) {
@@ -102,7 +102,7 @@ final class RunningStore {
   }
 
   /** Waits for a future that fails, and returns why. */
-  static Throwable failure(Future<?> future) {
+  public static Throwable failure(Future<?> future) {
     return await(future.map(value -> (Throwable) null).recover(Future::succeededFuture));
   }
 }

@@ -1,6 +1,8 @@
-package dev.parley.store;
+package dev.parley.mail;
 
+import dev.parley.store.DatabaseLayout;
 import dev.parley.store.DatabaseLayout.Family;
+import java.util.List;
 
 /** The column families of the mail, see {@link MailKeys} for their keys. */
 enum MailColumn implements Family {
@@ -24,6 +26,8 @@ enum MailColumn implements Family {
   CHECKPOINTS(0),
   /** The {@link SignedCheckpoint} before the first remaining entry, under an empty key. */
   LOG_START(0);
+
+  static final DatabaseLayout LAYOUT = new DatabaseLayout(0x4d000001, List.of(values()));
 
   private final int prefixLength;
 

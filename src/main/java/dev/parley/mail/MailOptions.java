@@ -1,7 +1,8 @@
-package dev.parley.store;
+package dev.parley.mail;
 
 import dev.parley.base.Records;
-import dev.parley.store.SignedCheckpoint.Signer;
+import dev.parley.mail.SignedCheckpoint.Signer;
+import dev.parley.store.StoreOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 

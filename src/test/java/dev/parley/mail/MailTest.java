@@ -1,8 +1,8 @@
-package dev.parley.store;
+package dev.parley.mail;
 
-import static dev.parley.store.TestMail.REALM;
-import static dev.parley.store.TestMail.bytes;
-import static dev.parley.store.TestMail.letter;
+import static dev.parley.mail.TestMail.REALM;
+import static dev.parley.mail.TestMail.bytes;
+import static dev.parley.mail.TestMail.letter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,6 +17,13 @@ import dev.parley.bus.PostResult.Kind;
 import dev.parley.bus.Refusal;
 import dev.parley.bus.WaitingLetter;
 import dev.parley.protocol.Bytes;
+import dev.parley.store.Database;
+import dev.parley.store.Durability;
+import dev.parley.store.ExpiryClock;
+import dev.parley.store.Records;
+import dev.parley.store.RunningStore;
+import dev.parley.store.StoreHealth;
+import dev.parley.store.StoreOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -279,7 +286,7 @@ class MailTest {
     mail.postAll(letters("bob", 5), true, 200);
     mail.close();
     mail.now.addAndGet(Duration.ofDays(400).toMillis());
-    try (Database database = Database.open(mail.options.store(), DatabaseLayout.MAIL)) {
+    try (Database database = Database.open(mail.options.store(), MailColumn.LAYOUT)) {
       InstantSource clock = () -> Instant.ofEpochMilli(mail.now.get());
       ExpiryClock expiryClock =
           new ExpiryClock(database, clock, () -> 0, 0, new StoreHealth().warnings());
@@ -306,7 +313,7 @@ class MailTest {
     assertThat(next.timeMs()).isEqualTo(mail.now.get());
     mail.close();
     mail.now.addAndGet(Duration.ofDays(370).toMillis());
-    try (Database database = Database.open(mail.options.store(), DatabaseLayout.MAIL)) {
+    try (Database database = Database.open(mail.options.store(), MailColumn.LAYOUT)) {
       MailWrites writes =
           new MailWrites(
               database,
@@ -329,7 +336,7 @@ class MailTest {
     mail.close();
     mail.now.addAndGet(Duration.ofDays(31).toMillis());
 
-    try (Database database = Database.open(mail.options.store(), DatabaseLayout.MAIL)) {
+    try (Database database = Database.open(mail.options.store(), MailColumn.LAYOUT)) {
       MailWrites writes =
           new MailWrites(
               database,
@@ -483,7 +490,7 @@ class MailTest {
 
   private long count(MailColumn column) {
     mail.close();
-    try (Database database = Database.openReadOnly(mail.options.store(), DatabaseLayout.MAIL)) {
+    try (Database database = Database.openReadOnly(mail.options.store(), MailColumn.LAYOUT)) {
       return rows(database, column);
     } finally {
       mail = new TestMail(vertx, mail.options);

@@ -1,7 +1,7 @@
-package dev.parley.store;
+package dev.parley.mail;
 
-import static dev.parley.store.TestMail.REALM;
-import static dev.parley.store.TestMail.letter;
+import static dev.parley.mail.TestMail.REALM;
+import static dev.parley.mail.TestMail.letter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Letter;
@@ -9,6 +9,7 @@ import dev.parley.bus.MailStats;
 import dev.parley.bus.PostResult;
 import dev.parley.bus.WaitingLetter;
 import dev.parley.bus.Warning;
+import dev.parley.store.DamagedFiles;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ class MailRepairTest {
     }
     DamagedFiles.delete(options.store().directory(), files);
 
-    assertThat(Repair.mail(options.store(), false, line -> {})).isTrue();
+    assertThat(Mail.repair(options.store(), false, line -> {})).isTrue();
     try (TestMail mail = new TestMail(vertx, options)) {
       List<WaitingLetter> waiting = mail.get(client -> client.waiting(REALM, "bob", 0, 500));
       assertThat(waiting).hasSize(LETTERS);
@@ -77,7 +78,7 @@ class MailRepairTest {
       mail.get(client -> client.delivered(REALM, "bob", sequences));
     }
 
-    assertThat(Repair.mail(options.store(), true, line -> {})).isTrue();
+    assertThat(Mail.repair(options.store(), true, line -> {})).isTrue();
     try (TestMail mail = new TestMail(vertx, options)) {
       assertThat(mail.waiting("bob")).hasSize(LETTERS - 100);
     }

@@ -1,6 +1,6 @@
-package dev.parley.store;
+package dev.parley.mail;
 
-import static dev.parley.store.TestMail.letter;
+import static dev.parley.mail.TestMail.letter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +8,8 @@ import dev.parley.bus.Letter;
 import dev.parley.bus.LetterPage;
 import dev.parley.bus.PostResult;
 import dev.parley.protocol.Bytes;
+import dev.parley.store.Database;
+import dev.parley.store.StoreException;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.nio.charset.StandardCharsets;
@@ -118,7 +120,7 @@ class AuditLogTest {
     mail.post(letter("ann", "bob", "young", "young"), false);
     mail.close();
     mail.now.addAndGet(Duration.ofDays(200).toMillis());
-    try (Database database = Database.open(mail.options.store(), DatabaseLayout.MAIL)) {
+    try (Database database = Database.open(mail.options.store(), MailColumn.LAYOUT)) {
       MailWrites writes =
           new MailWrites(
               database,
@@ -144,7 +146,7 @@ class AuditLogTest {
     mail.postAll(letters(5), false, 200);
     mail.close();
     mail.now.addAndGet(Duration.ofDays(400).toMillis());
-    try (Database database = Database.open(mail.options.store(), DatabaseLayout.MAIL)) {
+    try (Database database = Database.open(mail.options.store(), MailColumn.LAYOUT)) {
       new AuditLogWriter(database, TestMail.SIGNER).removeBefore(mail.now.get(), mail.now.get());
     }
     mail = new TestMail(mail.vertx, mail.options);

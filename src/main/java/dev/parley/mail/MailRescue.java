@@ -1,19 +1,24 @@
-package dev.parley.store;
+package dev.parley.mail;
 
-import static dev.parley.store.MailColumn.CHECKPOINTS;
-import static dev.parley.store.MailColumn.CONVERSATIONS;
-import static dev.parley.store.MailColumn.LETTERS;
-import static dev.parley.store.MailColumn.LOG;
-import static dev.parley.store.MailColumn.LOG_START;
-import static dev.parley.store.MailColumn.QUEUE;
-import static dev.parley.store.MailColumn.REPEATS;
-import static dev.parley.store.MailColumn.VALUES;
-import static dev.parley.store.MailColumn.VALUES_BY_AGE;
+import static dev.parley.mail.MailColumn.CHECKPOINTS;
+import static dev.parley.mail.MailColumn.CONVERSATIONS;
+import static dev.parley.mail.MailColumn.LETTERS;
+import static dev.parley.mail.MailColumn.LOG;
+import static dev.parley.mail.MailColumn.LOG_START;
+import static dev.parley.mail.MailColumn.QUEUE;
+import static dev.parley.mail.MailColumn.REPEATS;
+import static dev.parley.mail.MailColumn.VALUES;
+import static dev.parley.mail.MailColumn.VALUES_BY_AGE;
 
 import dev.parley.bus.Letter;
+import dev.parley.mail.MailBatch.Counted;
+import dev.parley.mail.MailBatch.Counter;
+import dev.parley.store.Database;
 import dev.parley.store.DatabaseLayout.Family;
-import dev.parley.store.MailBatch.Counted;
-import dev.parley.store.MailBatch.Counter;
+import dev.parley.store.Keys;
+import dev.parley.store.Rescue;
+import dev.parley.store.StoreException;
+import dev.parley.store.StoreOptions;
 import java.util.Arrays;
 import java.util.Set;
 import org.rocksdb.RocksDBException;
@@ -47,7 +52,7 @@ final class MailRescue implements Rescue {
 
   private static Database openIfPossible(StoreOptions damaged) {
     try {
-      return Database.openReadOnly(damaged, DatabaseLayout.MAIL);
+      return Database.openReadOnly(damaged, MailColumn.LAYOUT);
     } catch (StoreException e) {
       return null;
     }

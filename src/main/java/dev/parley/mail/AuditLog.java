@@ -1,10 +1,14 @@
-package dev.parley.store;
+package dev.parley.mail;
 
-import static dev.parley.store.MailColumn.CHECKPOINTS;
-import static dev.parley.store.MailColumn.LOG;
+import static dev.parley.mail.MailColumn.CHECKPOINTS;
+import static dev.parley.mail.MailColumn.LOG;
 
+import dev.parley.mail.SignedCheckpoint.Kind;
 import dev.parley.protocol.Bytes;
-import dev.parley.store.SignedCheckpoint.Kind;
+import dev.parley.store.Database;
+import dev.parley.store.Keys;
+import dev.parley.store.StoreException;
+import dev.parley.store.StoreOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -53,7 +57,7 @@ public final class AuditLog implements AutoCloseable {
     StoreOptions options = StoreOptions.at(directory);
     for (int attempt = 1; ; attempt++) {
       try {
-        return new AuditLog(Database.openReadOnly(options, DatabaseLayout.MAIL));
+        return new AuditLog(Database.openReadOnly(options, MailColumn.LAYOUT));
       } catch (StoreException e) {
         if (attempt == ATTEMPTS || e.getCause() == null) {
           throw e;

@@ -1,10 +1,10 @@
-package dev.parley.store;
+package dev.parley.mail;
 
-import static dev.parley.store.MailColumn.CONVERSATIONS;
-import static dev.parley.store.MailColumn.COUNTERS;
-import static dev.parley.store.MailColumn.LETTERS;
-import static dev.parley.store.MailColumn.QUEUE;
-import static dev.parley.store.MailColumn.VALUES;
+import static dev.parley.mail.MailColumn.CONVERSATIONS;
+import static dev.parley.mail.MailColumn.COUNTERS;
+import static dev.parley.mail.MailColumn.LETTERS;
+import static dev.parley.mail.MailColumn.QUEUE;
+import static dev.parley.mail.MailColumn.VALUES;
 
 import dev.parley.bus.LetterPage;
 import dev.parley.bus.LetterPage.Kept;
@@ -13,9 +13,12 @@ import dev.parley.bus.MailClient;
 import dev.parley.bus.MailQuery;
 import dev.parley.bus.MailStats;
 import dev.parley.bus.WaitingLetter;
+import dev.parley.mail.MailBatch.Counted;
+import dev.parley.mail.MailBatch.Counter;
 import dev.parley.protocol.Bytes;
-import dev.parley.store.MailBatch.Counted;
-import dev.parley.store.MailBatch.Counter;
+import dev.parley.store.Database;
+import dev.parley.store.Keys;
+import dev.parley.store.StoreHealth;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

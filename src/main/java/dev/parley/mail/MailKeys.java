@@ -1,4 +1,4 @@
-package dev.parley.store;
+package dev.parley.mail;
 
 import dev.parley.bus.Letter;
 import dev.parley.protocol.Blake3;

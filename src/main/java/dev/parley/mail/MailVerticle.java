@@ -1,4 +1,4 @@
-package dev.parley.store;
+package dev.parley.mail;
 
 import dev.parley.bus.Addresses;
 import dev.parley.bus.MailChange;
@@ -6,6 +6,12 @@ import dev.parley.bus.MailChange.Done;
 import dev.parley.bus.MailQuery;
 import dev.parley.bus.PostResult;
 import dev.parley.bus.Refusal;
+import dev.parley.store.Database;
+import dev.parley.store.DiskGuard;
+import dev.parley.store.Store;
+import dev.parley.store.StoreHealth;
+import dev.parley.store.StoreOptions;
+import dev.parley.store.WriteQueue;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.Message;

@@ -1,15 +1,17 @@
-package dev.parley.store;
+package dev.parley.mail;
 
-import static dev.parley.store.MailColumn.CHECKPOINTS;
-import static dev.parley.store.MailColumn.LOG;
-import static dev.parley.store.MailColumn.LOG_START;
-import static dev.parley.store.TestMail.letter;
+import static dev.parley.mail.MailColumn.CHECKPOINTS;
+import static dev.parley.mail.MailColumn.LOG;
+import static dev.parley.mail.MailColumn.LOG_START;
+import static dev.parley.mail.TestMail.letter;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.mail.AuditLog.Head;
+import dev.parley.mail.SignedCheckpoint.Kind;
+import dev.parley.mail.SignedCheckpoint.Signer;
 import dev.parley.protocol.Bytes;
-import dev.parley.store.AuditLog.Head;
-import dev.parley.store.SignedCheckpoint.Kind;
-import dev.parley.store.SignedCheckpoint.Signer;
+import dev.parley.store.Database;
+import dev.parley.store.Records;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +40,7 @@ class AuditLogTamperingAttackTest {
 
   @BeforeEach
   void fill() throws RocksDBException {
-    database = Database.open(TestMail.options(data).store(), DatabaseLayout.MAIL);
+    database = Database.open(TestMail.options(data).store(), MailColumn.LAYOUT);
     AuditLogWriter log = new AuditLogWriter(database, TestMail.SIGNER);
     try (MailBatch batch = new MailBatch(database)) {
       for (int i = 1; i <= ENTRIES; i++) {

@@ -1,4 +1,4 @@
-package dev.parley.store;
+package dev.parley.mail;
 
 import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
@@ -7,9 +7,11 @@ import dev.parley.bus.MailClient;
 import dev.parley.bus.PostResult;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
+import dev.parley.mail.SignedCheckpoint.Signer;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.NodeId;
-import dev.parley.store.SignedCheckpoint.Signer;
+import dev.parley.store.Durability;
+import dev.parley.store.StoreOptions;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

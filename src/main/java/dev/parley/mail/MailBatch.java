@@ -1,5 +1,6 @@
-package dev.parley.store;
+package dev.parley.mail;
 
+import dev.parley.store.Database;
 import dev.parley.store.DatabaseLayout.Family;
 import java.nio.ByteBuffer;
 import org.rocksdb.RocksDBException;

@@ -1,7 +1,11 @@
-package dev.parley.store;
+package dev.parley.mail;
 
 import dev.parley.bus.MailChange;
+import dev.parley.store.Database;
 import dev.parley.store.DatabaseLayout.Family;
+import dev.parley.store.Keys;
+import dev.parley.store.LogBatch;
+import dev.parley.store.StoreException;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;

@@ -1,6 +1,8 @@
-package dev.parley.store;
+package dev.parley.mail;
 
 import dev.parley.protocol.Bytes;
+import dev.parley.store.Keys;
+import dev.parley.store.StoreException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

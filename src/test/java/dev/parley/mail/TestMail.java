@@ -1,4 +1,4 @@
-package dev.parley.store;
+package dev.parley.mail;
 
 import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
@@ -6,8 +6,14 @@ import dev.parley.bus.Letter;
 import dev.parley.bus.MailClient;
 import dev.parley.bus.PeerClocks;
 import dev.parley.bus.PostResult;
+import dev.parley.mail.SignedCheckpoint.Signer;
 import dev.parley.protocol.Bytes;
-import dev.parley.store.SignedCheckpoint.Signer;
+import dev.parley.store.Database;
+import dev.parley.store.ExpiryClock;
+import dev.parley.store.Records;
+import dev.parley.store.RunningStore;
+import dev.parley.store.StoreHealth;
+import dev.parley.store.StoreOptions;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -1,11 +1,13 @@
-package dev.parley.store;
+package dev.parley.mail;
 
-import static dev.parley.store.MailColumn.CHECKPOINTS;
-import static dev.parley.store.MailColumn.LOG_START;
+import static dev.parley.mail.MailColumn.CHECKPOINTS;
+import static dev.parley.mail.MailColumn.LOG_START;
 
 import dev.parley.bus.Letter;
-import dev.parley.store.SignedCheckpoint.Kind;
-import dev.parley.store.SignedCheckpoint.Signer;
+import dev.parley.mail.SignedCheckpoint.Kind;
+import dev.parley.mail.SignedCheckpoint.Signer;
+import dev.parley.store.Database;
+import dev.parley.store.Keys;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.slf4j.Logger;

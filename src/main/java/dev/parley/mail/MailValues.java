@@ -1,11 +1,12 @@
-package dev.parley.store;
+package dev.parley.mail;
 
-import static dev.parley.store.MailColumn.VALUES;
-import static dev.parley.store.MailColumn.VALUES_BY_AGE;
+import static dev.parley.mail.MailColumn.VALUES;
+import static dev.parley.mail.MailColumn.VALUES_BY_AGE;
 
 import dev.parley.bus.MailChange;
-import dev.parley.store.MailBatch.Counted;
-import dev.parley.store.MailBatch.Counter;
+import dev.parley.mail.MailBatch.Counted;
+import dev.parley.mail.MailBatch.Counter;
+import dev.parley.store.Keys;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 

@@ -1,12 +1,12 @@
-package dev.parley.store;
+package dev.parley.mail;
 
-import static dev.parley.store.MailColumn.LETTERS;
-import static dev.parley.store.MailColumn.QUEUE;
+import static dev.parley.mail.MailColumn.LETTERS;
+import static dev.parley.mail.MailColumn.QUEUE;
 
 import dev.parley.bus.Letter;
 import dev.parley.bus.PostResult;
-import dev.parley.store.MailBatch.Counted;
-import dev.parley.store.MailBatch.Counter;
+import dev.parley.mail.MailBatch.Counted;
+import dev.parley.mail.MailBatch.Counter;
 import java.util.Arrays;
 import org.rocksdb.RocksDBException;
 

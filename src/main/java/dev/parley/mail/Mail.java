@@ -1,7 +1,15 @@
-package dev.parley.store;
+package dev.parley.mail;
 
 import dev.parley.bus.Addresses;
 import dev.parley.bus.PeerClocks;
+import dev.parley.store.Database;
+import dev.parley.store.ExpiryClock;
+import dev.parley.store.IntegrityVerticle;
+import dev.parley.store.Repair;
+import dev.parley.store.Store;
+import dev.parley.store.StoreException;
+import dev.parley.store.StoreHealth;
+import dev.parley.store.StoreOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.MessageConsumer;
@@ -11,6 +19,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,13 +65,19 @@ public final class Mail implements AutoCloseable {
    * @param nanoTime a monotonic clock
    */
   static Mail open(MailOptions options, InstantSource clock, LongSupplier nanoTime) {
-    Database database = Database.open(options.store(), DatabaseLayout.MAIL);
+    Database database = Database.open(options.store(), MailColumn.LAYOUT);
     try {
       return new Mail(options, database, clock, nanoTime);
     } catch (RuntimeException e) {
       database.close();
       throw e;
     }
+  }
+
+  /** Repairs the database, as {@link Repair#records} does for records. */
+  public static boolean repair(StoreOptions options, boolean always, Consumer<String> out) {
+    return Repair.database(
+        options, MailColumn.LAYOUT, fresh -> new MailRescue(fresh, options), always, out);
   }
 
   /** Recovers messages from a damaged log, and logs an error if some are missing. */

@@ -1,16 +1,19 @@
-package dev.parley.store;
+package dev.parley.mail;
 
-import static dev.parley.store.MailColumn.CONVERSATIONS;
-import static dev.parley.store.MailColumn.LETTERS;
-import static dev.parley.store.MailColumn.REPEATS;
+import static dev.parley.mail.MailColumn.CONVERSATIONS;
+import static dev.parley.mail.MailColumn.LETTERS;
+import static dev.parley.mail.MailColumn.REPEATS;
 
 import dev.parley.bus.Letter;
 import dev.parley.bus.MailChange;
 import dev.parley.bus.PostResult;
 import dev.parley.bus.PostResult.Kind;
+import dev.parley.mail.MailBatch.Counted;
+import dev.parley.mail.MailBatch.Counter;
 import dev.parley.protocol.Hlc;
-import dev.parley.store.MailBatch.Counted;
-import dev.parley.store.MailBatch.Counter;
+import dev.parley.store.Database;
+import dev.parley.store.ExpiryClock;
+import dev.parley.store.Keys;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
