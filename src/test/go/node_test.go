@@ -40,7 +40,7 @@ func startNodeOn(t *testing.T, address string) node {
 	check(t, err)
 	check(t, command.Start())
 	t.Cleanup(func() {
-		_ = command.Process.Signal(os.Interrupt)
+		_ = command.Process.Kill()
 		_ = command.Wait()
 	})
 	lines := bufio.NewScanner(out)

@@ -2,6 +2,8 @@ package peers
 
 import (
 	"context"
+	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -12,7 +14,9 @@ import (
 	"github.com/libp2p/go-libp2p/core/host"
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/peer"
+	"github.com/libp2p/go-libp2p/core/peerstore"
 	"github.com/libp2p/go-libp2p/p2p/discovery/mdns"
+	"github.com/multiformats/go-multiaddr"
 	"github.com/multiformats/go-multihash"
 )
 
@@ -34,12 +38,22 @@ func TestPeersWithEveryTypeOfKeyConnect(t *testing.T) {
 	}
 }
 
+// kademlia starts a host that asks only when a test does: a refresh would find other peers to ask than the node.
 func kademlia(t *testing.T, mode dht.ModeOpt) (host.Host, *dht.IpfsDHT) {
 	t.Helper()
 	h := newHost(t)
-	table, err := dht.New(h, dht.ProtocolPrefix("/p2p-mes"), dht.Mode(mode))
+	table, err := dht.New(h, dht.ProtocolPrefix("/p2p-mes"), dht.Mode(mode), dht.DisableAutoRefresh())
 	check(t, err)
 	return h, table
+}
+
+// client starts a host that knows the node and nobody else.
+func client(t *testing.T, node node) *dht.IpfsDHT {
+	t.Helper()
+	h, table := kademlia(t, dht.ModeClient)
+	connect(t, h, node.AddrInfo)
+	eventually(t, "the node is in go's table", func() bool { return table.RoutingTable().Size() == 1 })
+	return table
 }
 
 func record(t *testing.T, name string) cid.Cid {
@@ -54,18 +68,20 @@ func TestPeersAreFoundAfterProvide(t *testing.T) {
 	node := startNode(t)
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
-	h, table := kademlia(t, dht.ModeClient)
-	connect(t, h, node.AddrInfo)
-	eventually(t, "the node is in go's table", func() bool { return table.RoutingTable().Size() == 1 })
-	check(t, table.Provide(ctx, record(t, "something"), true))
-
 	newcomer := newHost(t)
 	connect(t, newcomer, node.AddrInfo)
-
-	eventually(t, "the newcomer is found", func() bool {
-		found, err := table.FindPeer(ctx, newcomer.ID())
-		return err == nil && len(found.Addrs) > 0
+	other := client(t, node)
+	eventually(t, "the node knows the newcomer", func() bool {
+		_, err := other.FindPeer(ctx, newcomer.ID())
+		return err == nil
 	})
+	table := client(t, node)
+
+	check(t, table.Provide(ctx, record(t, "something"), true))
+
+	// Only once: a second request would read the response to the first.
+	_, err := table.FindPeer(ctx, newcomer.ID())
+	check(t, err)
 }
 
 func TestProvidersAreFoundThroughANodeThatStoresNone(t *testing.T) {
@@ -87,12 +103,33 @@ func TestProvidersAreFoundThroughANodeThatStoresNone(t *testing.T) {
 		return first.RoutingTable().Size() > 2 && first.Provide(ctx, wanted, true) == nil
 	})
 
-	h, client := kademlia(t, dht.ModeClient)
-	connect(t, h, node.AddrInfo)
+	providers, err := client(t, node).FindProviders(ctx, wanted)
 
-	eventually(t, "the provider is found", func() bool {
-		providers, err := client.FindProviders(ctx, wanted)
-		return err == nil && len(providers) > 0
+	check(t, err)
+	if len(providers) != 1 {
+		t.Fatalf("found %d providers instead of one", len(providers))
+	}
+}
+
+// Hosts with many transports have many addresses, so that a response with twenty of them is longer than 64 KiB.
+func TestANodeFindsThePeersInALongResponse(t *testing.T) {
+	entry, table := kademlia(t, dht.ModeServer)
+	var last host.Host
+	for range 19 {
+		last, _ = kademlia(t, dht.ModeServer)
+		connect(t, entry, *host.InfoFromHost(last))
+		for port := range 30 {
+			address := fmt.Sprintf("/dns4/%slocalhost/udp/%d/quic-v1", strings.Repeat("long.", 36), 4000+port)
+			entry.Peerstore().AddAddr(last.ID(), multiaddr.StringCast(address), peerstore.PermanentAddrTTL)
+		}
+	}
+	eventually(t, "all are in go's table", func() bool { return table.RoutingTable().Size() == 19 })
+	t.Setenv("PARLEY_P2P_BOOTSTRAP", fmt.Sprintf("%s/p2p/%s", entry.Addrs()[0], entry.ID()))
+
+	node := startNode(t)
+
+	eventually(t, "the node asks a peer of the response", func() bool {
+		return last.Network().Connectedness(node.ID) == network.Connected
 	})
 }
 

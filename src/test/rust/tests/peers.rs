@@ -187,9 +187,13 @@ async fn gossip_goes_on_over_two_connections() {
 async fn short_messages_arrive_after_many_that_are_too_long_for_rust() {
     let node = Parley::start();
     let mut swarm = connected(&node, 65_536).await;
-    let mut writing = node.write(65_536);
-    until_true(&mut swarm, "the long texts are sent", || writing.try_wait().unwrap().is_some()).await;
-    run(&mut swarm, Duration::from_secs(5)).await;
+    // With pauses, in which a node may open its stream again.
+    for _ in 0..6 {
+        let mut writing = node.write(65_536);
+        until_true(&mut swarm, "the long texts are sent", || writing.try_wait().unwrap().is_some()).await;
+        assert!(writing.wait().unwrap().success());
+        run(&mut swarm, Duration::from_secs(5)).await;
+    }
 
     node.write(200);
 
