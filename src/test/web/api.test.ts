@@ -3,6 +3,7 @@ import { createServer, type IncomingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { test } from 'node:test';
 import { Api } from 'engine/api';
+import { NodeOperator } from 'engine/operator';
 import { keySigner, newPrivateKey } from 'engine/signing';
 
 const HOUR = 3_600_000;
@@ -30,4 +31,16 @@ test('requests follow the clock of the node, but not so far that it could use th
   near(await signedAhead(HOUR), 1);
   near(await signedAhead(24 * HOUR), 2);
   near(await signedAhead(-24 * HOUR), -2);
+});
+
+test('an operator learns that the clock is why a node refuses every request', async context => {
+  const headers = { Date: new Date(Date.now() - 3 * HOUR).toUTCString() };
+  context.mock.method(globalThis, 'fetch', async (path: string) =>
+    path === '/node' ? Response.json({ peer_id: '16Uiu2' }, { headers }) : Response.json({ code: 'stale_timestamp' }, { status: 401 }));
+  const operator = new NodeOperator(new Api('', keySigner(newPrivateKey())));
+
+  await operator.refresh();
+
+  assert.equal(operator.view.value.silentSince, undefined);
+  assert.equal(Math.round(operator.view.value.clockAheadMs! / HOUR), -3);
 });

@@ -27,6 +27,8 @@ export interface View {
   readonly state?: NodeState;
   /** Since when the node has not answered. */
   readonly silentSince?: Time;
+  /** How far the node's clock is ahead of this device's, if it refuses requests for that reason. */
+  readonly clockAheadMs?: number;
 }
 
 export interface NodeState {

@@ -56,6 +56,9 @@ public record NetworkState(
       List<DomainState> domains,
       String lastSession) {
 
+    /** Begins {@code lastSession} if the peer answered, and this node could not store. */
+    public static final String NOT_STORED = "failed in this node's store: ";
+
     public Peer {
       mesh = List.copyOf(mesh);
       domains = List.copyOf(domains);

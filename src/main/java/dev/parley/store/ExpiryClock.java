@@ -9,7 +9,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -212,13 +211,17 @@ public final class ExpiryClock {
         .formatted(duration(peersAheadMs), what);
   }
 
+  /** Rounds to the nearest unit: a wrong time zone is measured as a little less than full hours. */
   private static String duration(long millis) {
-    Duration time = Duration.ofMillis(Math.abs(millis));
-    if (time.toDays() > 1) {
-      return time.toDays() + " days";
-    } else if (time.toHours() > 1) {
-      return time.toHours() + " hours";
+    long seconds = Math.round(Math.abs(millis) / 1_000.0);
+    if (seconds < 120) {
+      return seconds + " seconds";
     }
-    return time.toMinutes() > 1 ? time.toMinutes() + " minutes" : time.toSeconds() + " seconds";
+    long minutes = Math.round(seconds / 60.0);
+    if (minutes < 120) {
+      return minutes + " minutes";
+    }
+    long hours = Math.round(minutes / 60.0);
+    return hours < 48 ? hours + " hours" : Math.round(hours / 24.0) + " days";
   }
 }

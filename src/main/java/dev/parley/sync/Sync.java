@@ -10,6 +10,7 @@ import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.PeerListener;
 import dev.parley.replica.RecordVerifier;
 import io.vertx.core.Future;
+import io.vertx.core.eventbus.ReplyException;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -220,7 +221,8 @@ public final class Sync implements PeerListener {
     } else {
       scheduleUrgent(peer, peer.nextDelay(options.tickMillis()));
     }
-    peer.ended("failed: " + cause.getMessage());
+    boolean notStored = cause instanceof ReplyException;
+    peer.ended((notStored ? NetworkState.Peer.NOT_STORED : "failed: ") + cause.getMessage());
     LOG.info(
         "the comparison with {} failed after {} ms, {} new records and {} bytes: {}",
         peer.peer(),

@@ -1,4 +1,5 @@
 /** Signed requests to one node. */
+import { Refusal } from '../model';
 import { utf8 } from './bytes';
 import { type RecordKind, type Signable, signingString } from './records';
 import type { Signature, Signer } from './signing';
@@ -95,7 +96,7 @@ export class Api {
     return response.json();
   }
 
-  /** Reads something. The signature bears the node's time, so a wrong clock does not matter here. */
+  /** Reads something. The signature bears the node's time, unless the clocks differ by more than two hours. */
   async get<T>(path: string): Promise<T> {
     return (await this.request('GET', path)).json();
   }
@@ -116,7 +117,8 @@ export class Api {
         return await this.fetch(path, { method, body: body || null, ...init, headers: { ...this.headers({ ...signature, ts, node }, body), ...init.headers } });
       } catch (e) {
         const outdated = e instanceof ApiError && (e.code === 'wrong_node' || e.code === 'stale_timestamp');
-        if (!outdated || attempt > 0) throw e;
+        if (!outdated) throw e;
+        if (attempt > 0) throw correction === this.clockError ? e : new Refusal({ code: 'clock', ms: this.clockError });
       }
     }
   }

@@ -1,6 +1,6 @@
 /** Sends and fetches files. This part of the engine is loaded when there is one. */
 import { sha256 } from '@noble/hashes/sha2.js';
-import type { FileState, NewFile, Time } from '../model';
+import { type FileState, type NewFile, Refusal, type Time } from '../model';
 import { pictureIn } from '../picture';
 import { ApiError, Unreachable } from './api';
 import { base64, hex, random, unhex } from './bytes';
@@ -128,7 +128,7 @@ export async function loadFile(session: Session, source: Source, show: (state: F
       if (Date.now() - source.ts > LATE_MS) return show({ state: 'failed', reason: 'gone' });
       show({ state: 'arriving', parts, of: partsOf(source.file) });
     } catch (e) {
-      if (!(e instanceof Unreachable || e instanceof ApiError)) throw e;
+      if (!(e instanceof Unreachable || e instanceof ApiError || e instanceof Refusal)) throw e;
       return show({ state: 'failed', reason: 'offline' });
     }
     await new Promise(resolve => setTimeout(resolve, wait));

@@ -15,6 +15,8 @@ export class NodeOperator implements Operator {
     } catch (e) {
       if (e instanceof ApiError && e.code === 'not_operator') {
         this.view.value = { access: e.members['claimable'] === true ? 'claimable' : 'stranger' };
+      } else if (e instanceof Refusal && e.problem.code === 'clock') {
+        this.view.value = { access: 'unknown', clockAheadMs: e.problem.ms };
       } else {
         this.view.value = { silentSince: Date.now(), ...this.view.peek() };
       }
@@ -73,6 +75,7 @@ export class NodeOperator implements Operator {
 }
 
 function problemOf(e: unknown): Problem {
+  if (e instanceof Refusal) return e.problem;
   if (e instanceof Unreachable) return { code: 'offline' };
   if (!(e instanceof ApiError)) return { code: 'refused', detail: String(e) };
   return { code: 'refused', reason: e.code, detail: e.detail };

@@ -52,7 +52,7 @@ function Start({ inviter, onKnown }: StartProps): JSX.Element {
       }}
     >
       {inviter ? <Inviter person={inviter} /> : <h1>{t('welcome.title')}</h1>}
-      <p>{t('welcome.text')}</p>
+      <p>{t(route.value.at === 'operator' ? 'welcome.operator' : 'welcome.text')}</p>
       <label for="name">{t('welcome.name')}</label>
       <input
         id="name"

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.parley.bus.NetworkState.Peer;
 import dev.parley.cli.Jar.Result;
+import dev.parley.client.ParleyClient;
 import dev.parley.client.WriteConcern;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -122,6 +124,21 @@ class FullDiskIT {
     try (JarNode node = JarNode.start(data, minFree(0))) {
       writing.requireAllOn(node.url());
       assertThat(node.terminate()).isZero();
+    }
+  }
+
+  @Test
+  void a_node_that_cannot_store_what_it_fetches_does_not_blame_its_peer() throws Exception {
+    try (JarNode peer = JarNode.start(directory.resolve("peer"), Map.of())) {
+      assertThat(writing.isTaken(peer.url())).isTrue();
+      Map<String, String> environment = minFree(1 << 30);
+      environment.put("PARLEY_P2P_BOOTSTRAP", peer.address());
+      environment.put("PARLEY_HTTP_SHOW_PEERS", "true");
+
+      try (JarNode node = JarNode.start(directory.resolve("data"), environment)) {
+        ParleyClient client = writing.client(node.url());
+        await().until(() -> Writing.await(client.status()).encode().contains(Peer.NOT_STORED));
+      }
     }
   }
 

@@ -33,6 +33,9 @@ final class DiskForecast {
 
   /** Milliseconds until there are only {@code minFreeBytes}; null if unknown or never. */
   Long fullInMs(long nowMs, long freeBytes, long minFreeBytes) {
+    if (freeBytes < minFreeBytes) {
+      return 0L;
+    }
     if (samples.isEmpty()) {
       return null;
     }
@@ -42,6 +45,6 @@ final class DiskForecast {
     if (span < MIN_SPAN_MS || shrunk <= 0) {
       return null;
     }
-    return (long) ((double) Math.max(0, freeBytes - minFreeBytes) / shrunk * span);
+    return (long) ((double) (freeBytes - minFreeBytes) / shrunk * span);
   }
 }

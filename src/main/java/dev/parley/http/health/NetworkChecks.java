@@ -47,6 +47,10 @@ final class NetworkChecks {
               Map.of("peers", silent)));
       return;
     }
+    if (!now.condition().refusal().isEmpty()) {
+      // A node that stores nothing cannot catch up, and that is reported already.
+      return;
+    }
     if (now.network().catchingUp()) {
       found.add(Finding.of(Code.CATCHING_UP, "No peer was found to hold the same records so far."));
       return;

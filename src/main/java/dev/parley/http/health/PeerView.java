@@ -34,9 +34,11 @@ public record PeerView(Peer peer, long lostMs) {
   }
 
   public State state() {
-    if (lostMs > 0 || peer.silentMs() > SILENT_MS || peer.lastSession().startsWith("failed")) {
+    boolean notStored = peer.lastSession().startsWith(Peer.NOT_STORED);
+    boolean peerFailed = !notStored && peer.lastSession().startsWith("failed");
+    if (lostMs > 0 || peer.silentMs() > SILENT_MS || peerFailed) {
       return State.SILENT;
-    } else if (missingHere() > 0) {
+    } else if (notStored || missingHere() > 0) {
       return State.AHEAD;
     } else if (missingThere() > 0) {
       return State.BEHIND;

@@ -36,9 +36,9 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
     NOT_WRITABLE(
         Level.ERROR,
         "This node takes no messages",
-        "Free space on the disk, or look into the node's log for what fails. It looks again every"
-            + " second. Reading works meanwhile.",
-        "run/problems"),
+        "Free some disk space. If there is enough, the node's log says what fails. The node resumes"
+            + " by itself, and people can read meanwhile.",
+        "run/problems#a-node-lags-behind"),
     RECORDS_MISSING(
         Level.WARNING,
         "Records that were stored are missing",

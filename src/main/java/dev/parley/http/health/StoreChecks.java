@@ -25,12 +25,17 @@ final class StoreChecks {
 
   static void disk(Observation now, Long fullInMs, List<Finding> found) {
     StoreCondition condition = now.condition();
-    if (!condition.refusal().isEmpty()) {
-      found.add(Finding.of(Code.NOT_WRITABLE, sentence(condition.refusal())));
-      return;
-    }
     long free = condition.freeBytes();
     long min = condition.minFreeBytes();
+    if (!condition.refusal().isEmpty()) {
+      String reason =
+          free < min
+              ? "The disk of the data directory is nearly full: %s are free, and %s must be."
+                  .formatted(Words.bytes(free), Words.bytes(min))
+              : sentence(condition.refusal());
+      found.add(Finding.of(Code.NOT_WRITABLE, reason));
+      return;
+    }
     if (free > 0 && free < LOW * min) {
       found.add(
           new Finding(

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Operator as Controls, View } from '../../operator';
 import { useParley } from '../context';
-import { moment } from './figures';
+import { duration, moment } from './figures';
 import { SiteHeader } from './header';
 import { NodePage } from './node-page';
 import { Stranger } from './stranger';
@@ -56,7 +56,8 @@ export function Operator(): JSX.Element {
 }
 
 function Content({ controls, view }: { controls: Controls; view: View }): JSX.Element {
-  const { access, state, silentSince } = view;
+  const { access, state, silentSince, clockAheadMs } = view;
+  if (clockAheadMs && !silentSince) return <WrongClock aheadMs={clockAheadMs} />;
   return (
     <>
       {silentSince && (
@@ -68,5 +69,17 @@ function Content({ controls, view }: { controls: Controls; view: View }): JSX.El
       {(access === 'stranger' || access === 'claimable') && <Stranger controls={controls} claimable={access === 'claimable'} />}
       {state && <NodePage controls={controls} state={state} />}
     </>
+  );
+}
+
+function WrongClock({ aheadMs }: { aheadMs: number }): JSX.Element {
+  return (
+    <section class="health" role="alert">
+      <h1>{t(aheadMs > 0 ? 'clock.node.fast' : 'clock.node.slow', { time: duration(Math.abs(aheadMs)) })}</h1>
+      <p>{t('clock.node.text')}</p>
+      <p>
+        <strong>{t('remedy')}:</strong> {t('clock.node.remedy')} <a href="/docs/run/problems#a-node-lags-behind">{t('problem.help')}</a>
+      </p>
+    </section>
   );
 }

@@ -70,14 +70,16 @@ function Figures({ state }: { state: NodeState }): JSX.Element {
           value={disk.used === null ? UNKNOWN : bytes(disk.used)}
           more={disk.free === null ? '' : t('disk.free', { size: bytes(disk.free) })}
         />
-        <Figure
-          name={t('full')}
-          value={disk.full_in_ms === null ? t('full.never') : duration(disk.full_in_ms)}
-          more={t(disk.full_in_ms === null ? 'full.steady' : 'full.text')}
-        />
+        <Forecast fullInMs={disk.full_in_ms} />
       </dl>
     </section>
   );
+}
+
+function Forecast({ fullInMs }: { fullInMs: number | null }): JSX.Element {
+  if (fullInMs === null) return <Figure name={t('full')} value={t('full.never')} more={t('full.steady')} />;
+  if (fullInMs === 0) return <Figure name={t('full')} value={t('full.now')} more="" />;
+  return <Figure name={t('full')} value={duration(fullInMs)} more={t('full.text')} />;
 }
 
 function Figure({ name, value, more }: { name: string; value: string; more: string }): JSX.Element {

@@ -37,7 +37,7 @@ export function Nodes({ controls, state }: { controls: Operator; state: NodeStat
             </thead>
             <tbody>
               {shown.map((one) => (
-                <Row key={one.peer_id} peer={one} about={summary(one, state)} onChoose={() => setChosen(one.peer_id)} />
+                <Row key={one.peer_id} peer={one} state={state} onChoose={() => setChosen(one.peer_id)} />
               ))}
             </tbody>
           </table>
@@ -53,8 +53,8 @@ export function Nodes({ controls, state }: { controls: Operator; state: NodeStat
   );
 }
 
-function Row({ peer, about, onChoose }: { peer: Peer; about: string; onChoose: () => void }): JSX.Element {
-  const clock = clockError(peer);
+function Row({ peer, state, onChoose }: { peer: Peer; state: NodeState; onChoose: () => void }): JSX.Element {
+  const clock = clockError(peer, state);
   return (
     <tr>
       <th scope="row">
@@ -65,7 +65,7 @@ function Row({ peer, about, onChoose }: { peer: Peer; about: string; onChoose: (
       </th>
       <td>
         <span class={`line ${peer.state}`} /> <strong>{t(WORDS[peer.state])}</strong>{' '}
-        <span class="small quiet">{about}</span>
+        <span class="small quiet">{summary(peer, state)}</span>
         {clock && <span class="small alarm"> {clock}</span>}
       </td>
       <td>{peer.lost === null && peer.round_trip_ms !== null ? milliseconds(peer.round_trip_ms) : ''}</td>

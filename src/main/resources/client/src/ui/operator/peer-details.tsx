@@ -4,9 +4,9 @@ import type { Comparison, NodeState, Operator, Peer } from '../../operator';
 import { useAction } from '../action';
 import { Dialog } from '../dialog';
 import { ComparisonResult } from './comparison';
-import { duration, milliseconds, moment } from './figures';
+import { milliseconds, moment } from './figures';
 import { shortId } from './node-name';
-import { explain, isClockWrong } from './peer-words';
+import { clockError, explain } from './peer-words';
 import { Refused } from './refused';
 import { t } from './texts';
 
@@ -23,14 +23,13 @@ export function PeerDetails({ controls, state, peer, onClose }: Props): JSX.Elem
   const comparing = useAction();
   const blocking = useAction();
   const id = peer.peer_id;
+  const clock = clockError(peer, state, 'clock.text');
   const block = async (): Promise<void> => {
     if (await blocking.run(() => controls.block(id))) onClose();
   };
   return (
     <Dialog title={`${t('node')} ${shortId(id)}`} onClose={onClose}>
-      {isClockWrong(peer) && (
-        <p class="alarm">{t(peer.clock_ms! > 0 ? 'clock.text.fast' : 'clock.text.slow', { time: duration(Math.abs(peer.clock_ms!)) })}</p>
-      )}
+      {clock && <p class="alarm">{clock}</p>}
       {explain(peer, state).map((sentence) => (
         <p key={sentence}>{sentence}</p>
       ))}

@@ -15,12 +15,17 @@ export const WORDS: Record<Peer['state'], Key> = {
 /** Nodes take what is up to ten seconds from the future, so smaller differences do no harm. */
 const CLOCK_MATTERS_MS = 5_000;
 
-export const isClockWrong = ({ clock_ms: error }: Peer): boolean => error !== null && Math.abs(error) >= CLOCK_MATTERS_MS;
+const isClockWrong = ({ clock_ms: error }: Peer): boolean => error !== null && Math.abs(error) >= CLOCK_MATTERS_MS;
 
-export function clockError(peer: Peer): string | null {
+/** Whether this node's clock differs from that of most peers. */
+const isOwnClockWrong = ({ problems }: NodeState): boolean => problems.some(({ code }) => code === 'clock_differs');
+
+/** How a peer's clock differs: in a few words, or as a text with advice. */
+export function clockError(peer: Peer, state: NodeState, form: 'clock' | 'clock.text' = 'clock'): string | null {
   if (!isClockWrong(peer)) return null;
   const error = peer.clock_ms!;
-  return t(error > 0 ? 'clock.fast' : 'clock.slow', { time: duration(Math.abs(error)) });
+  const direction = error > 0 ? 'fast' : 'slow';
+  return t(`${form}.${isOwnClockWrong(state) ? 'own' : direction}`, { time: duration(Math.abs(error)) });
 }
 
 /** Never connected, as far as the node remembers. */
@@ -45,7 +50,7 @@ export function connected({ lost, since }: Peer): string {
 const lastError = (peer: Peer, { bootstrap }: NodeState) => bootstrap.find((one) => one.peer_id === peer.peer_id)?.error;
 
 /** Whether it no longer answered before the connection ended; else it ended the connection itself. */
-const stoppedAnswering = ({ last_comparison: last }: Peer): boolean => last.startsWith('failed');
+const stoppedAnswering = ({ last_comparison: last }: Peer): boolean => last.startsWith('failed:');
 
 function absence(peer: Peer, error: DialError | null | undefined): string {
   if (error) return t(`unreached.${error}`);
@@ -59,7 +64,7 @@ export function summary(peer: Peer, state: NodeState): string {
     case 'behind':
       return t('behind.short', { count: peer.to_send });
     case 'ahead':
-      return t('ahead.short', { count: peer.to_fetch });
+      return peer.to_fetch === 0 ? t('unstored.short') : t('ahead.short', { count: peer.to_fetch });
     case 'silent':
       return peer.lost === null ? t('silent.short') : absence(peer, lastError(peer, state));
     default:
@@ -75,7 +80,7 @@ export function explain(peer: Peer, state: NodeState): string[] {
     case 'behind':
       return [t('behind.text', { count: peer.to_send }), ...(isClockWrong(peer) ? [] : [t('behind.long')])];
     case 'ahead':
-      return [t('ahead.text', { count: peer.to_fetch }), t('ahead.long')];
+      return peer.to_fetch === 0 ? [t('unstored.text')] : [t('ahead.text', { count: peer.to_fetch }), t('ahead.long')];
     case 'new':
       return [t('new.text')];
     case 'silent': {

@@ -75,6 +75,19 @@ class HealthMonitorTest {
   }
 
   @Test
+  void a_node_with_a_full_disk_does_not_blame_its_peers() {
+    refusal = "the disk is nearly full: 95 MiB free, 238 MiB needed";
+    free = GB / 10;
+    catchingUp = true;
+    peers = List.of(peer("a", 0, 0, 0, Peer.NOT_STORED + refusal));
+    observe();
+    assertThat(codes()).containsExactly(Code.NOT_WRITABLE);
+    assertThat(monitor.problems().get(0).reason()).contains("100 MB are free, and 250 MB must be");
+    assertThat(monitor.peers().get(0).state()).isEqualTo(PeerView.State.AHEAD);
+    assertThat(monitor.diskFullInMs()).isZero();
+  }
+
+  @Test
   void foretells_when_the_disk_is_full() {
     for (int hour = 0; hour <= 24; hour++) {
       observe();
