@@ -3,13 +3,12 @@ package dev.parley.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.parley.FreePort;
 import dev.parley.client.LiveEvent.NewMessage;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.WriteConcern;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Vertx;
-import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,15 +35,9 @@ class EventsIT {
     Writing.await(vertx.close());
   }
 
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0)) {
-      return socket.getLocalPort();
-    }
-  }
-
   @Test
   void every_message_is_told_once_and_in_order_whatever_fails() throws Exception {
-    int port = freePort();
+    int port = FreePort.next();
     Cable cable = Writing.await(Cable.lay(vertx, port));
     CountDownLatch enough = new CountDownLatch(Integer.MAX_VALUE);
     Writing writing = new Writing(vertx, WriteConcern.ACCEPTED, 100, enough);

@@ -1,11 +1,10 @@
 package dev.parley.cli;
 
+import dev.parley.FreePort;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.keys.HostKeyFile;
 import io.vertx.core.Vertx;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +49,7 @@ final class JarNetwork implements AutoCloseable {
                       data.resolve("node.key"), KeyType.SECP256K1, new SecureRandom())
                   .peerId()
                   .toString(),
-              freePort()));
+              FreePort.next()));
     }
     for (int from = 0; from < count; from++) {
       for (int to = 0; to < count; to++) {
@@ -58,12 +57,6 @@ final class JarNetwork implements AutoCloseable {
           places.get(from).cables.put(to, Writing.await(Cable.lay(vertx, places.get(to).port)));
         }
       }
-    }
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
     }
   }
 

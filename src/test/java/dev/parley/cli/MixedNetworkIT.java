@@ -3,6 +3,7 @@ package dev.parley.cli;
 import static dev.parley.cli.Writing.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.FreePort;
 import dev.parley.cli.ForeignPeer.Language;
 import dev.parley.client.WriteConcern;
 import dev.parley.libp2p.KeyType;
@@ -11,8 +12,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -72,9 +71,7 @@ class MixedNetworkIT {
 
     Place(Path data) throws IOException {
       this.data = Files.createDirectories(data);
-      try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-        port = socket.getLocalPort();
-      }
+      port = FreePort.next();
       address =
           "/ip4/127.0.0.1/tcp/%d/p2p/%s"
               .formatted(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.parley.FreePort;
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
@@ -71,7 +72,7 @@ class HttpServiceTest {
 
   @Test
   void two_nodes_of_one_process_do_not_share_a_port() {
-    HttpOptions options = TestNode.options().listenOn("127.0.0.1", freePort());
+    HttpOptions options = TestNode.options().listenOn("127.0.0.1", FreePort.next());
     open(options);
 
     assertThatThrownBy(() -> open(options)).hasStackTraceContaining("is taken by another node");
@@ -103,13 +104,5 @@ class HttpServiceTest {
                 "test",
                 null,
                 java.util.Map.of())));
-  }
-
-  private static int freePort() {
-    try (ServerSocket socket = new ServerSocket(0)) {
-      return socket.getLocalPort();
-    } catch (java.io.IOException e) {
-      throw new java.io.UncheckedIOException(e);
-    }
   }
 }

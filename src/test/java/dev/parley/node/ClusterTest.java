@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.parley.FreePort;
 import dev.parley.bus.Committed;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
@@ -31,10 +32,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
@@ -73,9 +72,9 @@ class ClusterTest {
 
   @BeforeAll
   static void start() {
-    seed = freePort();
+    seed = FreePort.next();
     storing = await(clustered(seed, seed, SECRET));
-    serving = await(clustered(freePort(), seed, SECRET));
+    serving = await(clustered(FreePort.next(), seed, SECRET));
     ParleyOptions keeper = ParleyOptions.at(directory.resolve("store"));
     store = await(Parley.create(storing, keeper.withRoles(Set.of(NodeRole.STORE))));
     front = await(Parley.create(serving, frontOptions(keeper.keyFile())));
@@ -99,14 +98,6 @@ class ClusterTest {
     return Cluster.join(
         BlockedLoops.options(),
         new ClusterOptions(LOOPBACK, port, 0, members, Optional.of(secret)));
-  }
-
-  private static int freePort() {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   private static <T> T await(Future<T> future) {
@@ -138,7 +129,7 @@ class ClusterTest {
   void whoever_has_another_secret_stays_outside() {
     byte[] guess = new byte[32];
     guess[0] = 1;
-    Vertx stranger = await(clustered(freePort(), seed, ClusterSecret.of(guess)));
+    Vertx stranger = await(clustered(FreePort.next(), seed, ClusterSecret.of(guess)));
     try {
       assertThat(nodes(stranger)).hasSize(1);
       assertThat(nodes(storing)).hasSize(2);

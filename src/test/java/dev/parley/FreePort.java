@@ -1,0 +1,31 @@
+package dev.parley;
+
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Finds ports for servers that start later, or start again. They are below the ephemeral ports,
+ * which the system may give to any other test in the meantime.
+ */
+public final class FreePort {
+
+  private static final int FIRST_EPHEMERAL = 32_768;
+
+  /** Test processes that run at the same time begin at different ports. */
+  private static final AtomicInteger NEXT = new AtomicInteger(new Random().nextInt(10_000, 30_000));
+
+  private FreePort() {}
+
+  public static int next() {
+    while (NEXT.get() < FIRST_EPHEMERAL) {
+      try (ServerSocket socket = new ServerSocket(NEXT.getAndIncrement())) {
+        return socket.getLocalPort();
+      } catch (IOException e) {
+        // Another program uses it.
+      }
+    }
+    throw new IllegalStateException("no port is free");
+  }
+}
