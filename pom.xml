@@ -268,6 +268,16 @@
         <configuration>
           <finalName>parley-classes</finalName>
         </configuration>
+        <executions>
+          <execution>
+            <id>libp2p</id>
+            <goals><goal>jar</goal></goals>
+            <configuration>
+              <classifier>libp2p</classifier>
+              <includes><include>dev/parley/base/**</include><include>dev/parley/libp2p/**</include><include>META-INF/LICENSE</include></includes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
