@@ -20,7 +20,8 @@ export async function* readEvents(body: ReadableStream<Uint8Array>, heard: () =>
   let rest = '';
   let id = '';
   let type = '';
-  let data: string[] = [];
+  // Each line ends with a line feed, so that empty lines count towards the limit too.
+  let data = '';
   let changed = false;
   try {
     for (;;) {
@@ -29,19 +30,19 @@ export async function* readEvents(body: ReadableStream<Uint8Array>, heard: () =>
       heard();
       const lines = (rest + decoder.decode(value, { stream: true })).split(/\r?\n/);
       rest = lines.pop()!;
-      if (rest.length + data.reduce((sum, line) => sum + line.length, 0) > MAX_EVENT_CHARS) throw new Error('an event without end');
+      if (rest.length + data.length > MAX_EVENT_CHARS) throw new Error('an event without end');
       for (const line of lines) {
         if (line === '') {
-          if (changed || data.length > 0) yield { id, type: type || 'message', data: data.join('\n') };
+          if (changed || data.length > 0) yield { id, type: type || 'message', data: data.slice(0, -1) };
           type = '';
-          data = [];
+          data = '';
           changed = false;
           continue;
         }
         const colon = line.indexOf(':');
         const field = colon < 0 ? line : line.slice(0, colon);
         const content = colon < 0 ? '' : line.slice(colon + 1).replace(/^ /, '');
-        if (field === 'data') data.push(content);
+        if (field === 'data') data += `${content}\n`;
         else if (field === 'event') type = content;
         else if (field === 'id') {
           id = content;
