@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
-import { hex, unhex } from 'engine/bytes';
+import { secp256k1 } from '@noble/curves/secp256k1.js';
+import { keccak_256 } from '@noble/hashes/sha3.js';
+import { concat, hex, unhex, utf8 } from 'engine/bytes';
 import { readCopy, writeCopy } from 'engine/keys/copy';
 import { parseCode, showCode } from 'engine/keys/link';
 import { newPassphrase, secretOf, signingKey, wordsOf } from 'engine/keys/words';
-import { addressOf } from 'engine/signing';
+import { addressOf, newPrivateKey } from 'engine/signing';
 import { Refusal } from 'model';
 import { browser, closeAll, dialog, nodes, person, texts, until } from './people';
 import { vectors } from './vectors';
@@ -111,5 +113,39 @@ describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
     await joined;
     assert.equal(second.me.value!.address, ada.me.value!.address);
     await until(() => second.me.value!.name === 'Ada', 'the name');
+  });
+});
+
+describe('a wallet', { skip: nodes.length === 0 }, () => {
+  /** Offers a wallet to the page (EIP-1193) that signs as EIP-191 says. */
+  function install(key: Uint8Array, account = addressOf(key)): void {
+    const request = async ({ method, params }: { method: string; params: [string] }) => {
+      if (method === 'eth_requestAccounts') return [account];
+      const text = unhex(params[0]);
+      const digest = keccak_256(concat(utf8(`\x19Ethereum Signed Message:\n${text.length}`), text));
+      const signature = secp256k1.sign(digest, key, { prehash: false, format: 'recovered' });
+      return `0x${hex(signature.slice(1))}${(27 + signature[0]!).toString(16)}`;
+    };
+    Object.assign(globalThis, { ethereum: { request } });
+  }
+
+  test('opens the same user, and the encrypted messages, on another device', async () => {
+    install(newPrivateKey());
+    const [first, second, ben] = [await browser(), await browser(), await person('Ben')];
+    await first.account.startWithWallet('Ada');
+    await until(() => first.connection.value.state === 'live', 'Ada is connected');
+    await (await dialog(ben, first)).send({ text: 'for Ada' });
+    await until(() => first.newPeople.value[0]?.last, 'the message');
+
+    await second.account.startWithWallet('');
+
+    const chat = await dialog(second, ben);
+    await until(() => texts(chat).includes('for Ada'), 'the message on the second device');
+    assert.ok(chat.messages.value[0]!.encrypted);
+  });
+
+  test('is refused if it signs with the key of another account', async () => {
+    install(newPrivateKey(), addressOf(newPrivateKey()));
+    await assert.rejects((await browser()).account.startWithWallet('Ada'), refuses('wallet_refused'));
   });
 });

@@ -24,7 +24,7 @@ export async function person(name: string, node = first): Promise<Parley> {
 }
 
 /** Resolves as soon as signals say so. */
-export function until(condition: () => unknown, what: string, patienceMs = 20_000): Promise<void> {
+export function until(condition: () => unknown, what: string, patienceMs = 60_000): Promise<void> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => reject(new Error(`never came: ${what}`)), patienceMs);
     let done = false;

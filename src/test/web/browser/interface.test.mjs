@@ -274,7 +274,7 @@ test('the page speaks the language of the browser, and another one when asked', 
   });
 });
 
-test('a thousand conversations, and three hundred messages in one, cost little', async () => {
+test('a thousand conversations, and ten thousand messages in one, cost little', async () => {
   await visit('', {}, async page => {
     const devtools = await page.context().newCDPSession(page);
     await devtools.send('Performance.enable', { timeDomain: 'threadTicks' });
@@ -289,7 +289,7 @@ test('a thousand conversations, and three hundred messages in one, cost little',
       return (await cpu()) - before;
     };
     const list = await cost(async () => {
-      await page.evaluate(() => window.parley.crowd(1000, 300));
+      await page.evaluate(() => window.parley.crowd(1000, 10_000));
       await page.locator('.row', { hasText: 'Person 1000' }).waitFor();
     });
     const opening = await cost(() => chat('Person 1000')(page));
@@ -298,9 +298,9 @@ test('a thousand conversations, and three hundred messages in one, cost little',
   });
 });
 
-test('who scrolls back through a thousand messages never loses the place', async () => {
+test('who scrolls back in ten thousand messages never loses the place', async () => {
   await visit('', {}, async page => {
-    await page.evaluate(() => window.parley.crowd(1, 1000));
+    await page.evaluate(() => window.parley.crowd(1, 10_000));
     await chat('Person 1')(page);
     const places = await page.evaluate(async () => {
       const log = document.querySelector('.log');
@@ -316,6 +316,6 @@ test('who scrolls back through a thousand messages never loses the place', async
     });
     const steps = places.slice(1).map((place, index) => places[index] - place);
     assert.ok(steps.every(step => step >= 0 && step < 50), `went from message to message: ${places}`);
-    assert.ok(places.at(-1) < 500, `got no further than ${places.at(-1)}`);
+    assert.ok(places.at(-1) < 9500, `got no further than ${places.at(-1)}`);
   });
 });

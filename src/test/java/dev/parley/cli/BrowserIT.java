@@ -58,11 +58,22 @@ class BrowserIT {
   }
 
   @Test
-  void people_talk_through_a_node_by_its_page_by_their_own_and_in_terminals() throws Exception {
-    try (JarNode node = JarNode.start(directory.resolve("data"), JarNode.UNLIMITED)) {
+  void people_talk_on_two_nodes_in_browsers_and_in_terminals() throws Exception {
+    try (JarNode node = JarNode.start(directory.resolve("data"), JarNode.UNLIMITED);
+        JarNode second =
+            JarNode.start(
+                directory.resolve("second"), Map.of("PARLEY_P2P_BOOTSTRAP", node.address()))) {
       String url = node.url().resolve("/").toString();
       Process web =
-          Jar.process(directory, Map.of(), "web", "--node", url, "--port", "0", "--no-open")
+          Jar.process(
+                  directory,
+                  Map.of(),
+                  "web",
+                  "--node",
+                  second.url().toString(),
+                  "--port",
+                  "0",
+                  "--no-open")
               .redirectError(ProcessBuilder.Redirect.DISCARD)
               .start();
       try {
