@@ -209,7 +209,7 @@
   async function recordOf(method, [area, id, ...rest], body, group) {
     const action = rest.join('/');
     if (method === 'PUT' && area === 'identity') return ['identity', sized(base64(body.blob))];
-    if (method === 'GET' || action === 'ops') return null;
+    if (method === 'GET' || action === 'ops' || !['dialogs', 'groups'].includes(area)) return null;
     const dialog = area === 'dialogs';
     const chat = dialog ? dialogChat(id) : unhex(id);
     if (action === 'messages/read') return ['read', concat(chat, uint(body.position, 8))];
@@ -276,7 +276,7 @@
     panel.replaceChildren(element('summary', `Sent as ${address}`), ...parts.map((text, i) => element(i % 2 ? 'pre' : 'h2', text)));
   }
 
-  const SIGNED = /^\/(dialogs|groups|conversations|identity|records|events)(\/|$)/;
+  const SIGNED = /^\/(dialogs|groups|conversations|identity|records|events|push|operator)(\/|$)/;
 
   /** A response that ends after five seconds: the reference shows none before its end. */
   async function cut(response) {

@@ -47,3 +47,7 @@ assert.equal(unsent, undefined);
 const left = await client.DELETE('/groups/{chat_id}/membership', { params: { path: group, query: { prev: '0'.repeat(64) } } });
 assert.equal(left.error, undefined);
 assert.equal(await members(), undefined);
+
+// The signer also signs what makes no record.
+const { error: forbidden } = await client.POST('/operator/log', { body: { level: 'debug', minutes: 1 } });
+assert.equal(forbidden?.code, 'not_operator');
