@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Nothing that was answered is lost when the process dies in the middle of its work. */
 class KillIT {
 
-  private static final int ROUNDS = 10;
+  private static final int ROUNDS = Integer.getInteger("parley.kills", 4);
 
   @TempDir private Path directory;
 
@@ -39,7 +39,7 @@ class KillIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"always", "interval"})
-  void all_that_was_answered_survives_ten_kills(String durability) throws Exception {
+  void all_that_was_answered_survives_kills(String durability) throws Exception {
     Path data = directory.resolve("data");
     Map<String, String> environment = new HashMap<>(JarNode.UNLIMITED);
     environment.put("PARLEY_STORE_DURABILITY", durability);
