@@ -240,7 +240,8 @@
         <configuration>
           <!-- Most tests are over before the second compiler of the JVM pays off. -->
           <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${test.jvm}</argLine>
-          <forkCount>2</forkCount>
+          <!-- One more than two cores, since tests also wait. -->
+          <forkCount>3</forkCount>
           <skipTests>${skipUnitTests}</skipTests>
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -253,7 +254,6 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <argLine>-Xmx1g -XX:+UseSerialGC ${test.jvm}</argLine>
               <groups>slow</groups>
               <excludedGroups>soak</excludedGroups>
               <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
@@ -386,7 +386,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <argLine>-Xmx512m ${test.jvm}</argLine>
+          <argLine>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${test.jvm}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <properties>

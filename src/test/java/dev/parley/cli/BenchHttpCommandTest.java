@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class BenchHttpCommandTest {
 
   @TempDir static Path data;
@@ -75,7 +76,6 @@ class BenchHttpCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void reads_find_what_was_filled_in() {
     JsonObject report = measured("--mode", "reads", "--prefill", "1000", "--rate", "100");
     assertThat(answers(report, "200")).isPositive();
@@ -83,14 +83,12 @@ class BenchHttpCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void mixed_load_reads_and_writes() {
     JsonObject report = measured("--mode", "mixed", "--rate", "200");
     assertThat(report.getJsonObject("statuses").fieldNames()).containsExactly("200", "202");
   }
 
   @Test
-  @Tag("slow")
   void an_inbox_has_five_hundred_lines() {
     JsonObject report = measured("--mode", "inbox", "--users", "501", "--rate", "20");
     assertThat(answers(report, "200")).isPositive();

@@ -1,12 +1,16 @@
 package dev.parley.cli;
 
+import dev.parley.client.WriteConcern;
+import io.vertx.core.Vertx;
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** The jar that is shipped, run as its users run it: in a process of its own. */
@@ -48,13 +52,22 @@ final class Jar {
             builder(directory, Map.of(), command)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        node.inputReader().readLine();
+        use(URI.create(node.inputReader().readLine().split("[ =]")[2]));
         node.destroy();
         node.waitFor();
         return archive;
-      } catch (IOException | InterruptedException e) {
+      } catch (Exception e) {
         throw new IllegalStateException(e);
       }
+    }
+
+    /** Makes the node load the classes that requests need. */
+    private static void use(URI node) throws Exception {
+      Vertx vertx = Vertx.vertx();
+      Writing writing = new Writing(vertx, WriteConcern.COMMITTED, 1, new CountDownLatch(1));
+      Writing.await(writing.until(node, 1));
+      writing.requireAllOn(node);
+      Writing.await(vertx.close());
     }
   }
 

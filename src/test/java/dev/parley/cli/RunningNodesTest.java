@@ -30,10 +30,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code stats --node} and {@code verify --node --against}, on real nodes that do not meet. */
+@Tag("slow")
 class RunningNodesTest {
 
   private final Vertx vertx = Vertx.vertx();

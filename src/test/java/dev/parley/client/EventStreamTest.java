@@ -29,9 +29,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The events of a client, whatever happens to nodes and connections. */
+@Tag("slow")
 class EventStreamTest {
 
   private final SigningKey alice = SigningKey.random();

@@ -4,14 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** A certificate that nobody vouches for, and its key. */
 public final class SelfSigned {
 
   public static final String PASSWORD = "secret";
+
+  /** Files by subject, since keytool takes a second for each. */
+  private static final Map<String, byte[]> CREATED = new ConcurrentHashMap<>();
 
   private SelfSigned() {}
 
@@ -27,6 +33,9 @@ public final class SelfSigned {
    */
   public static Path in(Path directory, String subject) throws IOException, InterruptedException {
     Path store = directory.resolve("certificate.p12");
+    if (CREATED.containsKey(subject)) {
+      return Files.write(store, CREATED.get(subject));
+    }
     String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
     String options =
         "-genkeypair -keyalg EC -alias node -dname CN=test -ext SAN="
@@ -47,6 +56,7 @@ public final class SelfSigned {
                 .start()
                 .waitFor())
         .isZero();
+    CREATED.put(subject, Files.readAllBytes(store));
     return store;
   }
 }

@@ -18,9 +18,11 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Event streams, whatever happens to the feed and to the client. */
+@Tag("slow")
 class EventsApiTest {
 
   /** Short, so that the node looks after its streams often. */

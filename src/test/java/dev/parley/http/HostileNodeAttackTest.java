@@ -14,12 +14,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who runs a node, or stands before it, wants the keys of a page that this machine serves. */
+@Tag("slow")
 class HostileNodeAttackTest {
 
   private static final String SCRIPT = "<script>alert(1)</script>";

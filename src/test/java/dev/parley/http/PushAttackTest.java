@@ -11,12 +11,14 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Users who want the node to send requests to others, and strangers who want to be noticed. */
+@Tag("slow")
 class PushAttackTest {
 
   @TempDir private Path directory;

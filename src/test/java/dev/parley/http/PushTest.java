@@ -31,10 +31,12 @@ import java.util.Arrays;
 import java.util.Base64;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who gets notifications of what. Every response is also checked against openapi.json. */
+@Tag("slow")
 class PushTest {
 
   @TempDir private Path directory;

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The verticles that exchange records with peers, started and stopped one by one. */
+@Tag("slow")
 class P2pVerticleTest {
 
   private static final String GOSSIP = "java:dev.parley.gossip.GossipVerticle";
@@ -103,7 +104,6 @@ class P2pVerticleTest {
   }
 
   @Test
-  @Tag("slow")
   void sync_brings_records_while_the_gossip_verticle_is_stopped() {
     undeploy(GOSSIP);
     startReader();

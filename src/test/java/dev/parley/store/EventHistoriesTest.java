@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,6 +36,7 @@ import org.rocksdb.RocksIterator;
  * not show before; streams that come back are told it later. More seeds: {@code
  * -Dparley.histories=1000}.
  */
+@Tag("slow")
 class EventHistoriesTest {
 
   private static final int RECORDS = 250;

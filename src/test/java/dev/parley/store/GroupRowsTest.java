@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The rows that follow from a group's ops, one op after the other, beside a replay of all. */
+@Tag("slow")
 class GroupRowsTest {
 
   private static final int HISTORIES = Integer.getInteger("parley.histories", 300);

@@ -22,12 +22,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** Makes records. The store takes signatures for verified, so any bytes of the right form do. */
 public final class Records {
 
   public static final long NOW = 1_767_225_600_000L;
+
+  /** Each collision takes some 80 000 hashes to find. */
+  private static final Map<List<?>, List<Message>> COLLISIONS = new ConcurrentHashMap<>();
 
   private Records() {}
 
@@ -135,6 +139,10 @@ public final class Records {
    * find them: among some hundred thousand there is such a pair.
    */
   static List<Message> colliding(Address from, Address to, long hlc) {
+    return COLLISIONS.computeIfAbsent(List.of(from, to, hlc), key -> findCollision(from, to, hlc));
+  }
+
+  private static List<Message> findCollision(Address from, Address to, long hlc) {
     Map<Integer, Message> byStart = new HashMap<>();
     for (int i = 0; ; i++) {
       Message message = dialog(from, to, "c" + i, Hlc.physicalMs(hlc));

@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Days that are missing are streamed, from whoever is there. */
+@Tag("slow")
 class BootstrapTest {
 
   private static final long NOW = 1_767_225_600_000L + 12 * 3_600_000L;

@@ -244,8 +244,13 @@ final class MemoryReplica implements Replica {
 
   private static byte[] level1(byte[] leaves) {
     byte[] level1 = new byte[FAMILY];
+    byte[] empty = new byte[FAMILY];
+    byte[] ofEmpty = Blake3.hash(empty);
     for (int parent = 0; parent < 256; parent++) {
-      System.arraycopy(Blake3.hash(leaves, parent * FAMILY, FAMILY), 0, level1, 32 * parent, 32);
+      int from = parent * FAMILY;
+      boolean isEmpty = Arrays.equals(leaves, from, from + FAMILY, empty, 0, FAMILY);
+      System.arraycopy(
+          isEmpty ? ofEmpty : Blake3.hash(leaves, from, FAMILY), 0, level1, 32 * parent, 32);
     }
     return level1;
   }

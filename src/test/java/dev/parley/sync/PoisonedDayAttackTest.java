@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A peer that streams days other than it should is caught, and costs little until then. */
+@Tag("slow")
 class PoisonedDayAttackTest {
 
   private static final long NOW = 1_767_225_600_000L + 12 * 3_600_000L;

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Peers that answer with peers who are not there, not theirs, or all the same. */
+@Tag("slow")
 class PoisonedLookupAttackTest {
 
   private static final int SHARED_BITS = 14;
@@ -36,7 +37,6 @@ class PoisonedLookupAttackTest {
   }
 
   @Test
-  @Tag("slow")
   void a_liar_that_always_knows_somebody_nearer_does_not_keep_a_lookup_busy() {
     PeerId liar = Peers.near(target, 8, swarm.random);
     swarm.addLiar(liar, Peers.everywhere(5_000), any -> phantoms(2_000));

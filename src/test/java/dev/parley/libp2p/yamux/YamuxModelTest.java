@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Many streams that do anything at any time: what is read is what was written, in order, nothing is
  * lost on a stream that ended in peace, and in the end every byte of memory and credit is back.
  */
+@Tag("slow")
 class YamuxModelTest {
 
   private static final int STEPS = 3_000;
