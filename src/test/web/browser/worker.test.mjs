@@ -64,7 +64,10 @@ test('a click on a notification opens its conversation', async () => {
   await ada.locator('.strangers .row').click();
   await write(ada, 'Until noon.');
   await ada.getByRole('button', { name: 'Settings' }).click();
-  await ada.getByRole('checkbox', { name: 'Notify me of messages' }).check();
+  // The setting changes when the browser has given its permission, and check() does not wait for that.
+  await ada.getByRole('checkbox', { name: 'Notify me of messages' }).click();
+  await ada.getByRole('checkbox', { name: 'Notify me of messages', checked: true }).waitFor();
+  await ada.evaluate(async () => void (await navigator.serviceWorker.ready));
   // Tests have no other window to put in front.
   await ada.evaluate(() => Object.defineProperty(document, 'visibilityState', { get: () => 'hidden' }));
 
