@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes live events to their streams, in order. A message to thousands of members is written in
- * several turns, so that the event loop serves other clients in between.
+ * Writes live events to their streams, in order. It pauses after some writes, so that the event
+ * loop serves other clients during a burst of messages, or a message to thousands of members.
  */
 final class FanOut {
 
-  /** Writes of one turn: a few milliseconds. */
+  /** Writes between two pauses: a few milliseconds. */
   private static final int MAX_WRITES = 250;
 
   private final Vertx vertx;
@@ -26,6 +26,9 @@ final class FanOut {
   private Event event;
   private Buffer text;
   private Iterator<Long> receivers = List.<Long>of().iterator();
+
+  /** Writes since the last pause, of all batches: many small ones may come without a gap. */
+  private int writes;
 
   private record Batch(Iterator<Delivery> deliveries, Runnable onWritten) {}
 
@@ -51,10 +54,10 @@ final class FanOut {
   }
 
   private void run() {
-    int writes = 0;
     while (!waiting.isEmpty()) {
       if (receivers.hasNext()) {
         if (writes++ == MAX_WRITES) {
+          writes = 0;
           vertx.setTimer(1, timer -> run());
           return;
         }
