@@ -4,31 +4,42 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.parley.FreePort;
+import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.NewMessage;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.WriteConcern;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Vertx;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A client listens while its node is killed and while the network fails. */
+/** A client listens while its node is killed, the network fails, and the client itself restarts. */
 class EventsIT {
 
   private static final int ROUNDS = Integer.getInteger("parley.kills", 1);
-  private static final int MESSAGES = 1_500;
+  private static final int MESSAGES_PER_ROUND = Integer.getInteger("parley.events", 1_500) / ROUNDS;
 
   @TempDir private Path directory;
 
   private final Vertx vertx = Vertx.vertx();
+
+  private final List<Hash> told = Collections.synchronizedList(new ArrayList<>());
+
+  /** The client that listens now. */
+  private ParleyClient listener;
+
+  /** What a program saves to go on after a restart. */
+  private String cursor;
 
   @AfterEach
   void stop() throws Exception {
@@ -41,46 +52,64 @@ class EventsIT {
     Cable cable = Writing.await(Cable.lay(vertx, port));
     CountDownLatch enough = new CountDownLatch(Integer.MAX_VALUE);
     Writing writing = new Writing(vertx, WriteConcern.ACCEPTED, 100, enough);
-    ParleyClient listener = writing.client(URI.create("http://127.0.0.1:" + cable.port()));
-    List<Hash> told = new CopyOnWriteArrayList<>();
+    URI throughCable = URI.create("http://127.0.0.1:" + cable.port());
 
     for (int round = 1; round <= ROUNDS; round++) {
-      try (JarNode node =
-          JarNode.small(directory.resolve("data"), JarNode.UNLIMITED, "127.0.0.1:" + port)) {
+      try (JarNode node = start(port)) {
         if (round == 1) {
-          listen(listener, told);
+          restartListener(writing.client(throughCable));
         }
         var written = writing.until(node.url());
-        awaitCount(writing, round * MESSAGES - MESSAGES / 2);
+        int end = round * MESSAGES_PER_ROUND;
+        awaitCount(writing, end - MESSAGES_PER_ROUND * 3 / 4);
+        restartListener(writing.client(throughCable));
+        awaitCount(writing, end - MESSAGES_PER_ROUND / 2);
         cable.cut();
-        awaitCount(writing, round * MESSAGES);
+        awaitCount(writing, end - MESSAGES_PER_ROUND / 4);
         cable.mend();
+        awaitCount(writing, end);
         node.kill();
         Writing.await(written);
       }
     }
-    try (JarNode node =
-        JarNode.small(directory.resolve("data"), JarNode.UNLIMITED, "127.0.0.1:" + port)) {
+    try (JarNode node = start(port)) {
       List<Hash> stored = writing.storedOn(node.url());
-      assertThat(stored).hasSizeGreaterThanOrEqualTo(ROUNDS * MESSAGES);
+      assertThat(stored).hasSizeGreaterThanOrEqualTo(ROUNDS * MESSAGES_PER_ROUND);
       await().atMost(Duration.ofMinutes(1)).until(() -> told.size() >= stored.size());
       assertThat(told).isEqualTo(stored);
     }
     Writing.await(listener.close());
   }
 
-  private static void listen(ParleyClient client, List<Hash> told) throws InterruptedException {
-    CountDownLatch ready = new CountDownLatch(1);
-    client
-        .events()
-        .handler(
-            event -> {
-              ready.countDown();
-              if (event instanceof NewMessage message) {
-                told.add(message.message().key());
-              }
-            });
-    assertThat(ready.await(30, TimeUnit.SECONDS)).isTrue();
+  private JarNode start(int port) throws IOException {
+    return JarNode.at("127.0.0.1:" + port, directory.resolve("data"), JarNode.UNLIMITED);
+  }
+
+  /** Replaces the listener by one that knows only the cursor, and waits for its first event. */
+  private void restartListener(ParleyClient next) throws InterruptedException {
+    CountDownLatch connected = new CountDownLatch(1);
+    synchronized (this) {
+      if (listener != null) {
+        listener.close();
+      }
+      listener = next;
+      next.events(cursor)
+          .handler(
+              event -> {
+                handle(next, event);
+                connected.countDown();
+              });
+    }
+    assertThat(connected.await(1, TimeUnit.MINUTES)).isTrue();
+  }
+
+  private synchronized void handle(ParleyClient client, LiveEvent event) {
+    if (client == listener) {
+      cursor = event.cursor();
+      if (event instanceof NewMessage message) {
+        told.add(message.message().key());
+      }
+    }
   }
 
   private static void awaitCount(Writing writing, int count) {

@@ -43,17 +43,19 @@ final class JarNode implements AutoCloseable {
     return in(data.toAbsolutePath().getParent(), environment, "--data", data.toString());
   }
 
-  /** A node with the Java flags of the README, at {@code host:port}. */
+  /** The same at {@code host:port}. */
+  static JarNode at(String http, Path data, Map<String, String> environment) throws IOException {
+    return new JarNode(process(http, data, environment));
+  }
+
+  private static ProcessBuilder process(String http, Path data, Map<String, String> environment) {
+    Path directory = data.toAbsolutePath().getParent();
+    return Jar.process(directory, environment, "node", "--http", http, "--data", data.toString());
+  }
+
+  /** A node with the Java flags of the launcher, at {@code host:port}. */
   static JarNode small(Path data, Map<String, String> environment, String http) throws IOException {
-    ProcessBuilder starting =
-        Jar.process(
-            data.toAbsolutePath().getParent(),
-            environment,
-            "node",
-            "--http",
-            http,
-            "--data",
-            data.toString());
+    ProcessBuilder starting = process(http, data, environment);
     List<String> command = starting.command();
     command.subList(1, command.indexOf("-jar")).clear();
     command.addAll(1, List.of("-Xmx160m", "-XX:+UseSerialGC"));

@@ -39,14 +39,13 @@ final class TestStream implements AutoCloseable {
     }
   }
 
-  private final Socket socket = new Socket();
+  private final Socket socket;
   private final InputStream input;
   private String head;
   private int left;
 
-  private TestStream(int port, String request) throws IOException {
-    // Little waits in the kernel, so that the node soon notices a client that does not read.
-    socket.setReceiveBufferSize(4_096);
+  private TestStream(Socket socket, int port, String request) throws IOException {
+    this.socket = socket;
     socket.connect(new InetSocketAddress("127.0.0.1", port));
     socket.setSoTimeout(PATIENCE_MS);
     input = new BufferedInputStream(socket.getInputStream());
@@ -58,8 +57,21 @@ final class TestStream implements AutoCloseable {
    * wait for the answer.
    */
   static TestStream open(TestUser user, String after) {
-    String path = after == null ? "/events" : "/events?after=" + after;
-    return open(user.node, request(user, path, Map.of()));
+    return open(user.node, request(user, after));
+  }
+
+  /**
+   * The same with a small receive buffer, so that the node soon notices a client that does not
+   * read. Not for long streams of small events: Linux then drops segments, and TCP backs off.
+   */
+  static TestStream openWithSmallBuffer(TestUser user, String after) {
+    try {
+      Socket socket = new Socket();
+      socket.setReceiveBufferSize(4_096);
+      return new TestStream(socket, user.node.port(), request(user, after));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   static TestStream open(TestNode node, String request) {
@@ -68,10 +80,14 @@ final class TestStream implements AutoCloseable {
 
   static TestStream open(int port, String request) {
     try {
-      return new TestStream(port, request);
+      return new TestStream(new Socket(), port, request);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static String request(TestUser user, String after) {
+    return request(user, after == null ? "/events" : "/events?after=" + after, Map.of());
   }
 
   static String request(TestUser user, String path, Map<String, String> more) {

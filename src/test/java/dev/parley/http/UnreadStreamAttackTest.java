@@ -70,7 +70,7 @@ class UnreadStreamAttackTest {
       FakeFeed feed = node.feed();
       feed.add(messages(50, 60_000));
       for (int i = 0; i < 30; i++) {
-        unread.add(TestStream.open(new TestUser(node), "c0"));
+        unread.add(TestStream.openWithSmallBuffer(new TestUser(node), "c0"));
       }
       TestUser alice = new TestUser(node);
       try (TestStream read = TestStream.open(alice, "c40")) {
