@@ -91,7 +91,7 @@ public final class DuplexStream implements Stream {
     duplex.close(new Libp2pException(Reason.RESET, "the stream was reset on this side"));
   }
 
-  /** Whether the other side, or the connection, takes no more for now. */
+  /** Whether the other side, or the connection, applies backpressure. */
   @Override
   public boolean writeQueueFull() {
     return duplex.isFull();

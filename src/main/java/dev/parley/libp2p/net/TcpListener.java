@@ -71,7 +71,11 @@ final class TcpListener implements Transport.Listener {
   @Override
   public Future<Void> close() {
     Promise<Void> promise = Promise.promise();
-    channel.close().addListener(done -> context.execute(() -> promise.tryComplete()));
+    Runnable complete = () -> context.execute(() -> promise.tryComplete());
+    // NIO frees the port at the event loop's next select, which comes before a scheduled task.
+    channel
+        .close()
+        .addListener(done -> channel.eventLoop().schedule(complete, 1, TimeUnit.MILLISECONDS));
     return promise.future();
   }
 }

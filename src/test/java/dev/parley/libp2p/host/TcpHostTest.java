@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.parley.FreePort;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Host;
@@ -118,7 +119,7 @@ class TcpHostTest {
 
   @Test
   void a_host_starts_again_on_its_port() throws Exception {
-    Host bob = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
+    Host bob = host("/ip4/127.0.0.1/tcp/" + FreePort.next(), KeyType.ED25519);
     Host ann = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
     Multiaddr address = bob.addresses().get(0);
     said(ann, address);

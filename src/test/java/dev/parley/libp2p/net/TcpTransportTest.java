@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.parley.FreePort;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
@@ -99,6 +100,20 @@ class TcpTransportTest {
 
     assertThatThrownBy(() -> dial(listener.address().toString()))
         .satisfies(failure -> assertThat(reason(failure)).isEqualTo(Reason.UNREACHABLE));
+  }
+
+  @Test
+  void a_port_is_free_as_soon_as_its_listener_has_closed() throws Exception {
+    Listener first = listen("/ip4/127.0.0.1/tcp/" + FreePort.next(), TcpTransportTest::echo);
+
+    Listener second =
+        await(
+            () ->
+                first
+                    .close()
+                    .compose(closed -> transport.listen(first.address(), TcpTransportTest::echo)));
+
+    assertThat(second.address()).isEqualTo(first.address());
   }
 
   @Test
