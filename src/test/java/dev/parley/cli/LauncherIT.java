@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,6 +56,29 @@ class LauncherIT {
       assertThat(run(Map.of(), "--version")).startsWith("0 parley ").hasLineCount(1);
     }
     assertThat(archives()).singleElement().asString().matches("version-\\d+\\.jsa");
+  }
+
+  @Test
+  void a_frequent_command_writes_its_archive_when_it_first_succeeds() throws Exception {
+    // Java 17 archives no classes of a jar that has a space in its path.
+    launcher = Files.move(launcher, directory.resolve("parley"));
+    Map<String, String> environment =
+        new HashMap<>(Map.of("PARLEY_PASSPHRASE", "x", "PARLEY_KEEP_KEY", "0"));
+    String key = directory.resolve("key.json").toString();
+    try (JarNode node = JarNode.start(directory.resolve("data"), Map.of())) {
+      String[] inbox = {"chat", "--key", key, "--node", node.url().toString(), "inbox"};
+      assertThat(run(environment, inbox)).startsWith("1 parley chat inbox: ");
+      assertThat(archives()).isEmpty();
+
+      Jar.run(directory, environment, "key", "new", "--light", "--key", key);
+      assertThat(run(environment, inbox)).startsWith("0 ");
+      assertThat(archives()).singleElement().asString().matches("inbox-\\d+\\.jsa");
+
+      environment.put("JAVA_OPTS", "-Xlog:class+load");
+      assertThat(run(environment, inbox))
+          .startsWith("0 ")
+          .contains("picocli.CommandLine source: shared objects file");
+    }
   }
 
   @Test
