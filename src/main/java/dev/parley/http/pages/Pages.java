@@ -27,6 +27,8 @@ public final class Pages {
           + " sandbox allow-scripts allow-forms allow-popups allow-popups-to-escape-sandbox"
           + " allow-downloads";
 
+  private static Map<String, Page> files;
+
   private final String pageCode;
   private final Map<String, Page> pages;
   private final AtomicReference<Future<Map<String, Page>>> articles = new AtomicReference<>();
@@ -43,18 +45,29 @@ public final class Pages {
    * @param pageCode by which the node knows its own pages, though they are in a sandbox
    */
   public static Pages load(String pageCode) {
+    Map<String, Page> pages = new HashMap<>(files());
+    String reference = Resources.text("/web/api.html").replace("PAGE-CODE", pageCode);
+    pages.put("/api", Page.html(REFERENCE_POLICY, reference));
+    return new Pages(pageCode, Map.copyOf(pages));
+  }
+
+  /** The files that all nodes of a process share. */
+  private static synchronized Map<String, Page> files() {
+    if (files == null) {
+      files = readFiles();
+    }
+    return files;
+  }
+
+  private static Map<String, Page> readFiles() {
     Map<String, Page> pages = new HashMap<>(ClientFiles.load());
-    pages.put(
-        "/api",
-        Page.html(
-            REFERENCE_POLICY, Resources.text("/web/api.html").replace("PAGE-CODE", pageCode)));
     pages.put("/api/try.js", Page.file(Page.SCRIPT, Resources.bytes("/web/try.js")));
     pages.put("/docs.js", Page.file(Page.SCRIPT, Resources.bytes("/web/docs.js")));
     pages.put("/openapi.json", Page.file("application/json", Resources.bytes("/openapi.json")));
     pages.put(
         "/style.css", Page.file("text/css; charset=utf-8", Resources.bytes("/web/style.css")));
     pages.put("/favicon.svg", Page.file("image/svg+xml", Resources.bytes("/web/favicon.svg")));
-    return new Pages(pageCode, Map.copyOf(pages));
+    return pages;
   }
 
   /** The page at a decoded path, null if there is none. */
