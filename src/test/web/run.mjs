@@ -34,7 +34,7 @@ try {
   });
   const { status } = spawnSync(
     process.execPath,
-    ['--enable-source-maps', '--test', ...files.map(name => join(directory, name.replace(/ts$/, 'mjs')))],
+    ['--enable-source-maps', '--test', '--test-concurrency=3', ...files.map(name => join(directory, name.replace(/ts$/, 'mjs')))],
     { stdio: 'inherit' },
   );
   process.exitCode = status ?? 1;

@@ -1,20 +1,16 @@
 package dev.parley.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.parley.Programs;
 import io.vertx.core.json.JsonArray;
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -22,29 +18,17 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The web client in Chromium. Where there is none, these tests are skipped. */
 @Execution(ExecutionMode.SAME_THREAD)
+@Order(1)
 class BrowserIT {
 
   private static final Path TESTS = Path.of("src", "test", "web", "browser");
-  private static final long MINUTES = 10;
 
   @TempDir private Path directory;
   private String chromium;
 
   @BeforeEach
   void find_chromium() {
-    Optional<Path> found = chromium();
-    assumeTrue(found.isPresent(), "no Chromium on the path: install it to test the web client");
-    chromium = found.orElseThrow().toString();
-  }
-
-  private static Optional<Path> chromium() {
-    return Stream.of(System.getenv("PATH").split(File.pathSeparator))
-        .flatMap(
-            path ->
-                Stream.of("chromium", "chromium-browser", "google-chrome")
-                    .map(name -> Path.of(path, name)))
-        .filter(Files::isExecutable)
-        .findFirst();
+    chromium = Programs.headlessChromium();
   }
 
   @Test
@@ -101,6 +85,7 @@ class BrowserIT {
 
   @Test
   void notifications_lead_to_conversations_and_newer_pages_are_offered() throws Exception {
+    chromium = Programs.chromium();
     try (JarNode node = JarNode.start(directory.resolve("data"), JarNode.UNLIMITED)) {
       run("worker", Map.of("PARLEY_NODE", node.url().resolve("/").toString()));
     }
@@ -116,19 +101,11 @@ class BrowserIT {
   /** Runs tests that are written for Node.js; what they say is the message if one fails. */
   private void run(String tests, Map<String, String> environment)
       throws IOException, InterruptedException {
-    Path output = directory.resolve("output");
-    ProcessBuilder builder =
-        new ProcessBuilder("node", TESTS.resolve("run.mjs").toString(), tests)
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile());
+    ProcessBuilder builder = new ProcessBuilder("node", TESTS.resolve("run.mjs").toString(), tests);
     builder.environment().putAll(environment);
     builder.environment().put("CHROMIUM", chromium);
     // A kept key would outlive its test.
     builder.environment().put("PARLEY_KEEP_KEY", "0");
-    Process process = builder.start();
-    boolean ended = process.waitFor(MINUTES, TimeUnit.MINUTES);
-    process.descendants().forEach(ProcessHandle::destroyForcibly);
-    process.destroyForcibly();
-    assertThat(ended && process.exitValue() == 0).as(Files.readString(output)).isTrue();
+    Programs.run(builder);
   }
 }

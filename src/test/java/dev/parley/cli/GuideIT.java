@@ -3,6 +3,7 @@ package dev.parley.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.parley.Programs;
 import dev.parley.npm.NodePrograms;
 import java.io.File;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
@@ -31,7 +31,8 @@ class GuideIT {
   private static final Path REQUIREMENTS = Path.of("src/test/python/requirements.txt");
   private static final Path JSHELL = Path.of(System.getProperty("java.home"), "bin", "jshell");
   private static final String SEALED = "for your eyes only";
-  private static final String LIGHT = "-J-XX:TieredStopAtLevel=1 -R-XX:TieredStopAtLevel=1";
+  private static final String LIGHT =
+      "-J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -R-XX:TieredStopAtLevel=1";
 
   @TempDir private static Path directory;
   private static JarNode node;
@@ -100,26 +101,17 @@ class GuideIT {
 
   /** Runs a program to its end. All programs tell the same story. */
   private static String run(String... command) throws Exception {
-    Path output = Files.createTempFile(directory, "program", ".log");
     ProcessBuilder starting = new ProcessBuilder(command).directory(directory.toFile());
     starting
         .environment()
         .merge(
             "PATH", PYTHON.resolve("bin").toString(), (old, own) -> own + File.pathSeparator + old);
-    Process process = starting.redirectErrorStream(true).redirectOutput(output.toFile()).start();
-    try {
-      boolean ended = process.waitFor(120, TimeUnit.SECONDS);
-      String told = Files.readString(output);
-      assertThat(ended && process.exitValue() == 0).as(told).isTrue();
-      assertThat(told)
-          .containsSubsequence(
-              List.of("hello, Bob", "1", "third", "second", "accepted", "eady", "are you there?"))
-          .containsSubsequence(List.of("are you there?", "admin", "Alice"));
-      return told;
-    } finally {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
-      process.destroyForcibly().waitFor();
-    }
+    String told = Programs.run(starting);
+    assertThat(told)
+        .containsSubsequence(
+            List.of("hello, Bob", "1", "third", "second", "accepted", "eady", "are you there?"))
+        .containsSubsequence(List.of("are you there?", "admin", "Alice"));
+    return told;
   }
 
   /** The interpreter of an environment with the packages that the page names. */

@@ -1,18 +1,11 @@
 package dev.parley.http;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
+import dev.parley.Programs;
 import dev.parley.npm.NodePrograms;
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -24,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ApiClientsTest {
 
   private static final Path WEB = Path.of("src", "main", "resources").toAbsolutePath();
-  private static final List<String> BROWSERS = List.of("chromium", "chromium-browser", "chrome");
 
   @TempDir static Path data;
   private static TestNode node;
@@ -51,24 +43,14 @@ class ApiClientsTest {
 
   @Test
   void the_reference_sends_signed_requests_from_its_sandbox() throws Exception {
-    Optional<Path> browser =
-        Stream.of(System.getenv("PATH").split(File.pathSeparator))
-            .flatMap(directory -> BROWSERS.stream().map(name -> Path.of(directory, name)))
-            .filter(Files::isExecutable)
-            .findFirst();
-    assumeTrue(browser.isPresent(), "there is no Chromium on the path");
-    run("reference.mjs", node.url(""), browser.get().toString());
+    run("reference.mjs", node.url(""), Programs.headlessChromium());
   }
 
   private static void run(String... command) throws IOException, InterruptedException {
-    Path output = Files.createTempFile(data, "program", ".log");
     ProcessBuilder starting =
         new ProcessBuilder(new ArrayList<>(List.of("node"))).directory(programs.toFile());
     starting.command().addAll(List.of(command));
     starting.environment().put("SIGNER", WEB.resolve("web/try.js").toString());
-    Process process = starting.redirectErrorStream(true).redirectOutput(output.toFile()).start();
-    boolean ended = process.waitFor(120, TimeUnit.SECONDS);
-    process.destroyForcibly();
-    assertThat(ended && process.exitValue() == 0).as(Files.readString(output)).isTrue();
+    Programs.run(starting);
   }
 }

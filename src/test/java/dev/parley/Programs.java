@@ -1,0 +1,62 @@
+package dev.parley;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Finds and runs other programs for tests. */
+public final class Programs {
+
+  private static final long TIMEOUT_MINUTES = 10;
+
+  private Programs() {}
+
+  /** Runs a program and returns its output. If it fails, the test fails with that output. */
+  public static String run(ProcessBuilder program) throws IOException, InterruptedException {
+    Path file = Files.createTempFile("program", ".log");
+    try {
+      boolean succeeded = succeeds(program.redirectErrorStream(true).redirectOutput(file.toFile()));
+      String output = Files.readString(file);
+      assertThat(succeeded).as("%s: %s", program.command(), output).isTrue();
+      return output;
+    } finally {
+      Files.delete(file);
+    }
+  }
+
+  private static boolean succeeds(ProcessBuilder program) throws IOException, InterruptedException {
+    Process process = program.start();
+    try {
+      return process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES) && process.exitValue() == 0;
+    } finally {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      process.destroyForcibly().waitFor();
+    }
+  }
+
+  /** The path of Chromium. If there is none, the test is skipped. */
+  public static String chromium() {
+    return find("chromium", "chromium-browser", "google-chrome")
+        .orElseGet(() -> abort("there is no Chromium on the path"));
+  }
+
+  /** The same, but prefers the headless shell. It takes half the CPU, and has no notifications. */
+  public static String headlessChromium() {
+    return find("chromium-headless-shell").orElseGet(Programs::chromium);
+  }
+
+  private static Optional<String> find(String... names) {
+    return Stream.of(System.getenv("PATH").split(File.pathSeparator))
+        .flatMap(directory -> Stream.of(names).map(name -> Path.of(directory, name)))
+        .filter(Files::isExecutable)
+        .map(Path::toString)
+        .findFirst();
+  }
+}
