@@ -3,6 +3,7 @@ package dev.parley.cli;
 import static dev.parley.cli.Writing.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.TestSize;
 import dev.parley.cli.Jar.Result;
 import dev.parley.client.WriteConcern;
 import io.vertx.core.Vertx;
@@ -24,13 +25,15 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes, one of which has lost a part of its files: it says so, and gets it back. */
+@Order(1)
 class DamageIT {
 
-  private static final int MESSAGES = 2_000;
+  private static final int MESSAGES = TestSize.of(1_000, 2_000);
 
   @TempDir private Path directory;
 
@@ -46,7 +49,9 @@ class DamageIT {
     network.startAll();
     await(writing.until(network.url(0), MESSAGES));
     // The comparison of nodes leaves out the youngest messages.
-    Awaitility.await().until(() -> writing.missingOn(network.url(1)).isEmpty());
+    Awaitility.await()
+        .pollInterval(Duration.ofSeconds(1))
+        .until(() -> writing.missingOn(network.url(1)).isEmpty());
   }
 
   @AfterEach
@@ -76,7 +81,10 @@ class DamageIT {
     assertThat(verified.out()).contains("acknowledged records are missing");
 
     network.start(1);
-    Awaitility.await().atMost(Duration.ofMinutes(2)).until(() -> !lacksRecords());
+    Awaitility.await()
+        .pollInterval(Duration.ofSeconds(1))
+        .atMost(Duration.ofMinutes(2))
+        .until(() -> !lacksRecords());
     writing.requireAllOn(network.url(0));
     network.terminateAll();
     assertSound();
@@ -100,7 +108,10 @@ class DamageIT {
         .contains("db.damaged-1");
 
     network.startAll();
-    Awaitility.await().atMost(Duration.ofMinutes(2)).until(() -> !lacksRecords());
+    Awaitility.await()
+        .pollInterval(Duration.ofSeconds(1))
+        .atMost(Duration.ofMinutes(2))
+        .until(() -> !lacksRecords());
     writing.requireAllOn(network.url(0));
     network.terminateAll();
     assertSound();

@@ -2,6 +2,7 @@ package dev.parley.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.TestSize;
 import dev.parley.bridge.demos.TestSocket;
 import dev.parley.cli.Jar.Result;
 import dev.parley.crypto.proof.ProofAlgorithm;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class DemosKillIT {
 
-  private static final int ROUNDS = 3;
+  private static final int ROUNDS = TestSize.of(2, 3);
   private static final int LETTERS = 3_000;
 
   @TempDir private Path directory;

@@ -19,10 +19,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A disk that runs full: writes are refused with words, reads go on, nothing answered is lost. */
+@Order(1)
 class FullDiskIT {
 
   private static final int TEXT = 8_000;

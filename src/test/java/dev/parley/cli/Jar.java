@@ -1,16 +1,12 @@
 package dev.parley.cli;
 
-import dev.parley.client.WriteConcern;
-import io.vertx.core.Vertx;
 import java.io.File;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** The jar that is shipped, run as its users run it: in a process of its own. */
@@ -19,57 +15,18 @@ final class Jar {
   /** What one command left behind. */
   record Result(int code, String out, String err) {}
 
-  private static final Path FILE = Path.of(System.getProperty("parley.jar", "target/parley.jar"));
+  static final Path FILE = Path.of(System.getProperty("parley.jar", "target/parley.jar"));
 
   /** A system property with other flags for the JVM than those for processes that live briefly. */
   static final String FLAGS = "parley.jar.flags";
 
   private static final List<String> BRIEF =
-      List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xlog:disable");
-
-  /**
-   * A class data sharing archive of the classes that a node loads. Without it, each start takes
-   * half as much CPU again.
-   */
-  private static final class ClassArchive {
-
-    private static final Path ARCHIVE = create();
-
-    private static Path create() {
-      try {
-        Path directory = FILE.toAbsolutePath().resolveSibling("class-archive");
-        Path archive = directory.resolve("parley.jsa");
-        if (Files.exists(archive)
-            && Files.getLastModifiedTime(archive).compareTo(Files.getLastModifiedTime(FILE)) > 0) {
-          return archive;
-        }
-        Files.createDirectories(directory);
-        List<String> command = java(BRIEF);
-        command.add("-XX:ArchiveClassesAtExit=" + archive);
-        command.addAll(List.of("-jar", FILE.toAbsolutePath().toString()));
-        command.addAll(List.of("node", "--http", "127.0.0.1:0", "--data", "data"));
-        Process node =
-            builder(directory, Map.of(), command)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        use(URI.create(node.inputReader().readLine().split("[ =]")[2]));
-        node.destroy();
-        node.waitFor();
-        return archive;
-      } catch (Exception e) {
-        throw new IllegalStateException(e);
-      }
-    }
-
-    /** Makes the node load the classes that requests need. */
-    private static void use(URI node) throws Exception {
-      Vertx vertx = Vertx.vertx();
-      Writing writing = new Writing(vertx, WriteConcern.COMMITTED, 1, new CountDownLatch(1));
-      Writing.await(writing.until(node, 1));
-      writing.requireAllOn(node);
-      Writing.await(vertx.close());
-    }
-  }
+      List.of(
+          "-Xmx256m",
+          "-XX:TieredStopAtLevel=1",
+          "-XX:CompileThresholdScaling=5",
+          "-XX:+UseSerialGC",
+          "-Xlog:disable");
 
   private Jar() {}
 
@@ -78,6 +35,16 @@ final class Jar {
       Path workingDirectory, Map<String, String> environment, String... args) {
     return process(
         workingDirectory, environment, List.of("-jar", FILE.toAbsolutePath().toString()), args);
+  }
+
+  /** A process without the class archive, with more flags for the JVM. */
+  static ProcessBuilder withFlags(
+      List<String> flags, Path workingDirectory, Map<String, String> environment, String... args) {
+    List<String> command = java(BRIEF);
+    command.addAll(flags);
+    command.addAll(List.of("-jar", FILE.toAbsolutePath().toString()));
+    command.addAll(List.of(args));
+    return builder(workingDirectory, environment, command);
   }
 
   /** A process that runs another main class, with the jar and the tests on its class path. */
@@ -109,7 +76,7 @@ final class Jar {
       return List.of(given.split(" "));
     }
     List<String> flags = new ArrayList<>(BRIEF);
-    flags.add("-XX:SharedArchiveFile=" + ClassArchive.ARCHIVE);
+    flags.add("-XX:SharedArchiveFile=" + ClassArchive.FILE);
     return flags;
   }
 

@@ -153,7 +153,8 @@ final class JarNetwork implements AutoCloseable {
     };
     Awaitility.await()
         .atMost(Duration.ofMinutes(2))
-        .pollInterval(Duration.ofMillis(500))
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofSeconds(1))
         .until(() -> new Shell().run(command), result -> result.code() == 0);
   }
 

@@ -26,7 +26,8 @@ final class JarNode implements AutoCloseable {
   private final Path out;
   private final Path err;
 
-  private JarNode(ProcessBuilder starting) throws IOException {
+  /** Starts a node and waits until it is ready. */
+  JarNode(ProcessBuilder starting) throws IOException {
     out = Files.createTempFile("node", ".out");
     err = Files.createTempFile("node", ".err");
     process = starting.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
@@ -53,12 +54,10 @@ final class JarNode implements AutoCloseable {
     return Jar.process(directory, environment, "node", "--http", http, "--data", data.toString());
   }
 
-  /** A node with the Java flags of the launcher, at {@code host:port}. */
+  /** A node with the heap of the launcher, at {@code host:port}. */
   static JarNode small(Path data, Map<String, String> environment, String http) throws IOException {
     ProcessBuilder starting = process(http, data, environment);
-    List<String> command = starting.command();
-    command.subList(1, command.indexOf("-jar")).clear();
-    command.addAll(1, List.of("-Xmx160m", "-XX:+UseSerialGC"));
+    starting.command().replaceAll(word -> word.startsWith("-Xmx") ? "-Xmx160m" : word);
     return new JarNode(starting);
   }
 

@@ -2,6 +2,7 @@ package dev.parley.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.TestSize;
 import dev.parley.cli.Jar.Result;
 import dev.parley.client.WriteConcern;
 import dev.parley.node.ParleyOptions;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Nothing that was answered is lost when the process dies in the middle of its work. */
 class KillIT {
 
-  private static final int ROUNDS = Integer.getInteger("parley.kills", 4);
+  private static final int ROUNDS = Integer.getInteger("parley.kills", TestSize.of(2, 10));
 
   @TempDir private Path directory;
 

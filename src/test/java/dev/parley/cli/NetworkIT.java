@@ -3,6 +3,7 @@ package dev.parley.cli;
 import static dev.parley.cli.Writing.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.TestSize;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
 import dev.parley.client.MemberPage;
@@ -28,10 +29,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes, each a process of its own, and people who write on any of them. */
+@Order(1)
 class NetworkIT {
 
   /** Far more than it takes, for machines that are busy with other things. */
@@ -91,7 +94,7 @@ class NetworkIT {
     network.start(1);
     eventually(() -> holdsAll(before, 1));
     network.kill(1);
-    Writing meanwhile = write(0, 2_000);
+    Writing meanwhile = write(0, TestSize.of(500, 2_000));
     network.start(1);
     network.start(2);
 
@@ -230,7 +233,11 @@ class NetworkIT {
   }
 
   private static void eventually(Callable<Boolean> condition) {
-    Awaitility.await().atMost(SOON).pollInterval(Duration.ofMillis(100)).until(condition);
+    Awaitility.await()
+        .atMost(SOON)
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(500))
+        .until(condition);
   }
 
   /** From outside while they run, then byte for byte. */

@@ -3,6 +3,7 @@ package dev.parley.cli;
 import static dev.parley.cli.Writing.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.TestSize;
 import dev.parley.client.WriteConcern;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -24,8 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class NetworkKillIT {
 
-  private static final int SECONDS = Integer.getInteger("parley.kill.seconds", 20);
-  private static final int PAUSE_SECONDS = 10;
+  private static final int SECONDS = Integer.getInteger("parley.kill.seconds", TestSize.of(8, 20));
+  private static final int PAUSE_SECONDS = TestSize.of(4, 10);
   private static final int NODES = 3;
 
   @TempDir private Path directory;
@@ -81,7 +82,7 @@ class NetworkKillIT {
 
   private void write(JarNetwork network, int node) throws Exception {
     Writing writing = new Writing(vertx, WriteConcern.COMMITTED, 200, new CountDownLatch(1));
-    writing.pauses(Duration.ofMillis(200));
+    writing.pauses(Duration.ofMillis(TestSize.of(500, 200)));
     writings.add(writing);
     ends.add(writing.until(network.url(node)));
   }

@@ -2,6 +2,7 @@ package dev.parley.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.TestSize;
 import dev.parley.npm.OriginalDemosClient;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -21,9 +23,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * once they are connected, and send one message right after the other.
  */
 @Execution(ExecutionMode.SAME_THREAD)
+@Order(1)
 class OriginalDemosQueueIT {
 
-  private static final int RUNS = 20;
+  private static final int RUNS = TestSize.of(5, 20);
   private static final int MESSAGES = 30;
 
   @TempDir static Path data;

@@ -18,11 +18,13 @@ import io.vertx.core.Vertx;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -78,7 +80,7 @@ final class Writing {
       return;
     }
     client
-        .send(peer, Draft.text("x".repeat(textLength) + acknowledged.size()), delivery)
+        .send(peer, Draft.text(text() + acknowledged.size()), delivery)
         .onSuccess(
             receipt -> {
               acknowledged.add(receipt.key());
@@ -94,6 +96,13 @@ final class Writing {
               ended = failure;
               end.complete();
             });
+  }
+
+  /** Random letters, because the store would compress a repeated one to nothing. */
+  private String text() {
+    byte[] bytes = new byte[textLength * 3 / 4];
+    ThreadLocalRandom.current().nextBytes(bytes);
+    return Base64.getEncoder().encodeToString(bytes);
   }
 
   /** Makes each of the senders wait after an answer. */

@@ -2,6 +2,7 @@ package dev.parley.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.TestSize;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -19,7 +20,8 @@ import org.junit.jupiter.api.Test;
  */
 class GroupHistoriesTest {
 
-  private static final int HISTORIES = Integer.getInteger("parley.histories", 2_000);
+  private static final int HISTORIES =
+      Integer.getInteger("parley.histories", TestSize.of(500, 2_000));
   private static final long START = 1_767_225_600_000L;
 
   private static final Map<String, BiConsumer<GroupWorld, GroupState>> PROMISES =

@@ -2,6 +2,7 @@ package dev.parley.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.TestSize;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,7 @@ class NetworkSimulationTest {
 
   /** Each {@link Plan.Trait} occurs among them. */
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, 20);
+    return LongStream.rangeClosed(TestSize.of(11, 1), TestSize.of(18, 20));
   }
 
   @ParameterizedTest(name = "seed {0}")
@@ -28,8 +29,8 @@ class NetworkSimulationTest {
 
   @Test
   void a_seed_is_the_same_history_each_time() {
-    String first = Simulation.run(1, OPTIONS).trace();
-    assertThat(Simulation.run(1, OPTIONS).trace()).isEqualTo(first);
-    assertThat(Simulation.run(2, OPTIONS).trace()).isNotEqualTo(first);
+    String first = Simulation.run(2, OPTIONS).trace();
+    assertThat(Simulation.run(2, OPTIONS).trace()).isEqualTo(first);
+    assertThat(Simulation.run(3, OPTIONS).trace()).isNotEqualTo(first);
   }
 }

@@ -2,6 +2,7 @@ package dev.parley.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.TestSize;
 import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.SignedRecord;
@@ -12,18 +13,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("slow")
 class ConvergenceTest {
 
   @TempDir Path directory;
 
+  static LongStream seeds() {
+    return LongStream.rangeClosed(1, TestSize.of(4, 12));
+  }
+
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+  @MethodSource("seeds")
   void replicas_that_got_the_same_records_in_any_order_and_batches_hold_the_same_bytes(long seed) {
     List<SignedRecord> records = Records.random(seed, 250);
     Map<String, String> rows = null;

@@ -3,6 +3,7 @@ package dev.parley.store;
 import static dev.parley.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.TestSize;
 import dev.parley.bus.Conversation;
 import dev.parley.bus.Event;
 import dev.parley.bus.Submission.Source;
@@ -53,7 +54,7 @@ class EventHistoriesTest {
   private final Map<Hash, List<Integer>> appearances = new HashMap<>();
 
   static LongStream seeds() {
-    return LongStream.range(0, Integer.getInteger("parley.histories", 8));
+    return LongStream.range(0, Integer.getInteger("parley.histories", TestSize.of(4, 8)));
   }
 
   @ParameterizedTest

@@ -3,6 +3,7 @@ package dev.parley.base.secp256k1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.TestSize;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -17,8 +18,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class Secp256k1Test {
 
-  private static final int SIGNED = 2_000;
-  private static final int CORRUPTED = 8_000;
+  private static final int SIGNED = TestSize.of(500, 2_000);
+  private static final int CORRUPTED = TestSize.of(2_000, 8_000);
   private static final HexFormat HEX = HexFormat.of();
   private static final BigInteger ORDER =
       new BigInteger("fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141", 16);

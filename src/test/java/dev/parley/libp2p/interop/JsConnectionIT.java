@@ -3,6 +3,7 @@ package dev.parley.libp2p.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.TestSize;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.Libp2pException;
@@ -30,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class JsConnectionIT {
 
   /** Far more than a window, so that both sides must give it back. */
-  private static final long MANY_BYTES = 64 << 20;
+  private static final long MANY_BYTES = TestSize.of(20, 64) << 20;
 
   private static final Map<Kind, Meeting> MEETINGS = new LinkedHashMap<>();
 

@@ -8,10 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Connections on which nothing is said live on. The tests wait, so they run beside the others. */
+@Order(1)
 class JsIdleIT {
 
   /** Long enough for every keep-alive of js-libp2p: its muxer pings every 30 s. */

@@ -2,6 +2,7 @@ package dev.parley.libp2p.kad;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.TestSize;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.sim.Cluster;
 import dev.parley.libp2p.sim.Latency;
@@ -9,10 +10,11 @@ import dev.parley.libp2p.sim.SimOptions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,8 +26,12 @@ class KademliaNetworkTest {
   private static final SimOptions INTERNET =
       SimOptions.DEFAULT.withLatency(Latency.around(40, 0.5));
 
+  static IntStream sizes() {
+    return IntStream.of(50, TestSize.of(50, 120)).distinct();
+  }
+
   @ParameterizedTest
-  @ValueSource(ints = {50, 120})
+  @MethodSource("sizes")
   void every_lookup_finds_the_closest_k_and_asks_few(int size) {
     KadNetwork network = new KadNetwork(new Cluster(size, INTERNET)).start(size).refresh();
     int lookups = 30;
@@ -90,7 +96,7 @@ class KademliaNetworkTest {
     cluster
         .network()
         .partition(cluster.nodes().subList(20, 40).stream().map(Cluster.Node::ip).toList());
-    cluster.run(3_600_000);
+    cluster.run(TestSize.of(30, 60) * 60_000L);
     assertThat(network.find(cluster.node(1), network.anyName())).hasSizeLessThan(KadNetwork.K);
 
     cluster.network().heal();

@@ -14,6 +14,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.interfaces.RSAPublicKey;
 import java.security.spec.RSAPublicKeySpec;
@@ -83,7 +84,10 @@ class DerKeysTest {
 
   private static KeyPair pair(String family, int bits) throws GeneralSecurityException {
     KeyPairGenerator generator = KeyPairGenerator.getInstance(family);
-    generator.initialize(bits);
+    // The search for primes takes very different times, unless it has a seed.
+    SecureRandom seeded = SecureRandom.getInstance("SHA1PRNG");
+    seeded.setSeed(8);
+    generator.initialize(bits, seeded);
     return generator.generateKeyPair();
   }
 

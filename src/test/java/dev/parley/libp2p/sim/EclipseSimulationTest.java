@@ -2,6 +2,7 @@ package dev.parley.libp2p.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.TestSize;
 import dev.parley.libp2p.FramedStream;
 import dev.parley.libp2p.FramedStream.Prefix;
 import dev.parley.libp2p.PeerId;
@@ -27,8 +28,8 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class EclipseSimulationTest {
 
-  private static final int HONEST = 100;
-  private static final int SYBILS = 100;
+  private static final int HONEST = TestSize.of(60, 100);
+  private static final int SYBILS = HONEST;
   private static final int VICTIM = 0;
 
   private final List<Cluster.Node> sybils = new ArrayList<>();

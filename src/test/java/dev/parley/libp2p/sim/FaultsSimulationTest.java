@@ -2,6 +2,7 @@ package dev.parley.libp2p.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.TestSize;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.kad.KademliaOptions;
 import dev.parley.libp2p.pubsub.GossipOptions;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class FaultsSimulationTest {
 
-  private static final int HOSTS = 30;
+  private static final int HOSTS = TestSize.of(18, 30);
   private static final int SEEDS = 3;
   private static final long FAULTS_MILLIS = 300_000;
   private static final long CALM_MILLIS = 300_000;

@@ -2,6 +2,7 @@ package dev.parley.libp2p.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.TestSize;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.pubsub.GossipOptions;
 import java.lang.management.ManagementFactory;
@@ -52,11 +53,12 @@ class GossipSimulationTest {
   }
 
   @Test
-  void every_message_reaches_a_thousand_hosts_within_400_ms_and_loss_only_makes_it_later() {
+  void every_message_reaches_every_host_within_400_ms_and_loss_only_makes_it_later() {
+    int hosts = TestSize.of(250, 1_000);
     LossyStreams lossy = new LossyStreams(0, new Random(1));
-    GossipWorld world = world(1, LINKS_OF_50_MILLIS, 1_000, 20, made -> made.withSeam(lossy::over));
+    GossipWorld world = world(1, LINKS_OF_50_MILLIS, hosts, 20, made -> made.withSeam(lossy::over));
     world.chatter(20, 300, 10_000);
-    coolDown(world, "1000 hosts");
+    coolDown(world, hosts + " hosts");
     assertThat(world.deliveries().isComplete()).isTrue();
     assertThat(world.deliveries().twice()).isZero();
     assertThat(world.deliveries().percentile(0.99)).isLessThanOrEqualTo(400);
@@ -64,16 +66,16 @@ class GossipSimulationTest {
     world.forgetDeliveries();
     cluster.network().options(LINKS_OF_50_MILLIS.withLoss(0.01));
     world.chatter(15, 300, 10_000);
-    coolDown(world, "1000 hosts, 1 % of packets lost");
-    assertThat(cluster.network().packetsLost()).isGreaterThan(1_000);
+    coolDown(world, hosts + " hosts, 1 % of packets lost");
+    assertThat(cluster.network().packetsLost()).isGreaterThan(hosts);
     assertThat(world.deliveries().ratio()).isGreaterThanOrEqualTo(0.999);
 
     world.forgetDeliveries();
     cluster.network().options(LINKS_OF_50_MILLIS);
     lossy.loss(0.01);
     world.chatter(15, 300, 10_000);
-    coolDown(world, "1000 hosts, 1 % of RPCs lost for good");
-    assertThat(lossy.dropped()).isGreaterThan(1_000);
+    coolDown(world, hosts + " hosts, 1 % of RPCs lost for good");
+    assertThat(lossy.dropped()).isGreaterThan(hosts);
     assertThat(world.deliveries().ratio()).isGreaterThanOrEqualTo(0.999);
   }
 
@@ -88,7 +90,7 @@ class GossipSimulationTest {
 
   @Test
   void every_message_arrives_where_tcp_repairs_one_lost_packet_in_a_hundred() {
-    GossipWorld world = world(2, INTERNET, 200, 16);
+    GossipWorld world = world(2, INTERNET, TestSize.of(80, 200), 16);
     world.chatter(100, 1_500, 20_000);
     coolDown(world, "TCP with 1 % loss");
     assertThat(world.deliveries().ratio()).isGreaterThanOrEqualTo(0.999);
@@ -128,7 +130,7 @@ class GossipSimulationTest {
 
   @Test
   void hosts_that_come_and_go_do_not_keep_messages_from_the_others() {
-    churn(120);
+    churn(TestSize.of(45, 120));
   }
 
   @Test
@@ -196,7 +198,9 @@ class GossipSimulationTest {
 
   @Test
   void a_fifth_that_passes_nothing_on_does_not_matter() {
-    GossipWorld world = world(9, LINKS_OF_50_MILLIS, 200, 16, made -> made.withSilent(EVERY_FIFTH));
+    GossipWorld world =
+        world(
+            9, LINKS_OF_50_MILLIS, TestSize.of(100, 200), 16, made -> made.withSilent(EVERY_FIFTH));
     world.chatter(50, 300, 20_000);
     coolDown(world, "20 % silent");
     assertThat(world.deliveries().isComplete()).isTrue();
@@ -204,7 +208,9 @@ class GossipSimulationTest {
 
   @Test
   void a_fifth_that_sends_what_is_invalid_is_out_of_the_mesh_of_the_others() {
-    GossipWorld world = world(10, LINKS_OF_50_MILLIS, 150, 16, made -> made.withLying(EVERY_FIFTH));
+    GossipWorld world =
+        world(
+            10, LINKS_OF_50_MILLIS, TestSize.of(75, 150), 16, made -> made.withLying(EVERY_FIFTH));
     for (int second = 0; second < 40; second++) {
       for (int index = 4; index < cluster.size(); index += 5) {
         world.publishInvalid(index, 300);

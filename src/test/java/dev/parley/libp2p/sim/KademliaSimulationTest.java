@@ -2,6 +2,7 @@ package dev.parley.libp2p.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.TestSize;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.kad.KademliaOptions;
 import dev.parley.libp2p.peers.PeersFile;
@@ -22,6 +23,8 @@ class KademliaSimulationTest {
   private static final SimOptions INTERNET =
       SimOptions.DEFAULT.withLatency(Latency.around(50, 0.6)).withLoss(0.01);
 
+  private static final int HOSTS = TestSize.of(50, 150);
+
   private long began;
 
   @BeforeEach
@@ -37,7 +40,7 @@ class KademliaSimulationTest {
 
   @Test
   void hosts_find_each_other_through_one() {
-    discovery(150, ConnectionLimits.DEFAULT);
+    discovery(HOSTS, ConnectionLimits.DEFAULT);
   }
 
   /** Nobody keeps more than a few of the connections that lookups open. */
@@ -72,7 +75,7 @@ class KademliaSimulationTest {
               PeersFile file = new PeersFile(directory.resolve("peers-" + node.index()));
               RememberedPeers.start(node.host(), file, Runnable::run, RememberOptions.DEFAULT);
             })
-        .start(150);
+        .start(HOSTS);
     world.enterThroughTheFirst(50);
     cluster.run(120_000);
     cluster.nodes().forEach(cluster::crash);

@@ -2,6 +2,7 @@ package dev.parley.libp2p.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.TestSize;
 import dev.parley.libp2p.kad.KademliaOptions;
 import dev.parley.libp2p.pubsub.GossipOptions;
 import java.util.List;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class WholeStackSimulationTest {
 
-  private static final int HOSTS = 30;
+  private static final int HOSTS = TestSize.of(20, 30);
   private static final SimOptions POOR =
       SimOptions.DEFAULT
           .withLatency(Latency.around(60, 0.7))

@@ -1,0 +1,88 @@
+package dev.parley.cli;
+
+import static org.awaitility.Awaitility.await;
+
+import dev.parley.Programs;
+import dev.parley.client.WriteConcern;
+import io.vertx.core.Vertx;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+
+/** A class data sharing archive of the jar, since the tests start hundreds of processes. */
+final class ClassArchive {
+
+  static final Path FILE = findOrCreate();
+
+  private ClassArchive() {}
+
+  private static Path findOrCreate() {
+    Path archive = Jar.FILE.toAbsolutePath().resolveSibling("class-archive").resolve("parley.jsa");
+    if (archive.toFile().lastModified() > Jar.FILE.toFile().lastModified()) {
+      return archive;
+    }
+    try {
+      Path directory =
+          Files.createTempDirectory(Files.createDirectories(archive.getParent()), "run");
+      Path classes = Training.run(directory);
+      List<String> flags =
+          List.of(
+              "-Xshare:dump",
+              "-XX:SharedClassListFile=" + classes,
+              "-XX:SharedArchiveFile=" + archive);
+      Programs.run(Jar.withFlags(flags, directory, Map.of()));
+      return archive;
+    } catch (Exception e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Runs two nodes and a client, and lists the classes that they load. */
+  private static final class Training {
+
+    private final Path directory;
+    private final List<Path> lists = new ArrayList<>();
+
+    private Training(Path directory) {
+      this.directory = directory;
+    }
+
+    static Path run(Path directory) throws Exception {
+      Training training = new Training(directory);
+      training.talk();
+      List<String> classes = new ArrayList<>();
+      for (Path list : training.lists) {
+        // Newer Javas number the classes of each list.
+        Files.readAllLines(list).forEach(line -> classes.add(line.replaceFirst(" id: .*", "")));
+      }
+      return Files.write(directory.resolve("classes"), classes.stream().distinct().toList());
+    }
+
+    private void talk() throws Exception {
+      Vertx vertx = Vertx.vertx();
+      String node = "node --http 127.0.0.1:0 --data ";
+      try (JarNode first = new JarNode(command(node + "first"));
+          JarNode second = new JarNode(command(node + "second --bootstrap " + first.address()))) {
+        Programs.run(command("key new --light --key key.json"));
+        Programs.run(command("chat name Ann --key key.json --node " + first.url()));
+        Writing writing = new Writing(vertx, WriteConcern.COMMITTED, 1, new CountDownLatch(1));
+        Writing.await(writing.until(first.url(), 1));
+        await().until(() -> writing.missingOn(second.url()).isEmpty());
+        first.terminate();
+        second.terminate();
+      } finally {
+        Writing.await(vertx.close());
+      }
+    }
+
+    private ProcessBuilder command(String words) {
+      Path list = directory.resolve("classes-" + lists.size());
+      lists.add(list);
+      List<String> flags = List.of("-XX:DumpLoadedClassList=" + list);
+      return Jar.withFlags(flags, directory, Map.of("PARLEY_PASSPHRASE", "x"), words.split(" "));
+    }
+  }
+}
