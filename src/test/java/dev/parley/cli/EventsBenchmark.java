@@ -9,28 +9,17 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.crypto.SigningKey;
-import dev.parley.protocol.SigningString;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.stream.Stream;
 import org.HdrHistogram.ConcurrentHistogram;
 
 /**
@@ -40,7 +29,9 @@ import org.HdrHistogram.ConcurrentHistogram;
 final class EventsBenchmark {
 
   private static final int SECONDS = 20;
-  private static final int WRITES = 5_000;
+  private static final int WARM_UP_WRITES = 100_000;
+  private static final int WRITES = 10_000;
+  private static final int ROUNDS = 11;
 
   private final Path directory;
   private final Vertx vertx = Vertx.vertx();
@@ -69,74 +60,28 @@ final class EventsBenchmark {
     }
   }
 
-  /** A client that shows nothing: a user, a connection, and the last cursor. */
-  private static final class Listener {
-
-    final SigningKey key = SigningKey.random();
-    private SocketChannel socket;
-    private String last = "";
-
-    void connect(URI node, String peerId) throws IOException {
-      String path = last.isEmpty() ? "/events" : "/events?after=" + last;
-      long now = System.currentTimeMillis();
-      byte[] text = SigningString.ofRequest("GET", path, key.address(), now, peerId, new byte[0]);
-      String request =
-          "GET %s HTTP/1.1\r\nhost: localhost\r\nX-User: %s\r\nX-Ts: %d\r\nX-Node: %s\r\nX-Sig: %s\r\n"
-                  .formatted(path, key.address(), now, peerId, key.sign(1, text).toHex())
-              + "X-Sig-Version: 1\r\n\r\n";
-      socket = SocketChannel.open(new InetSocketAddress(node.getHost(), node.getPort()));
-      socket.write(ByteBuffer.wrap(request.getBytes(StandardCharsets.US_ASCII)));
-    }
-
-    /** Waits until it has missed nothing; false if the node had no place. */
-    boolean awaitReady() throws IOException {
-      StringBuilder read = new StringBuilder();
-      ByteBuffer bytes = ByteBuffer.allocate(8_192);
-      while (read.indexOf("event: ready\ndata: {}\n\n") < 0) {
-        if (socket.read(bytes.clear()) < 0 || read.indexOf("HTTP/1.1 200") < 0 && !read.isEmpty()) {
-          socket.close();
-          return false;
-        }
-        read.append(StandardCharsets.UTF_8.decode(bytes.flip()));
-      }
-      int id = read.lastIndexOf("id: ") + 4;
-      last = read.substring(id, read.indexOf("\n", id));
-      return true;
-    }
-
-    void close() throws IOException {
-      socket.close();
-    }
-  }
-
   /** Memory and CPU time with many streams, and how long it takes until all are back. */
   private void idle(int count) throws Exception {
-    Map<String, String> environment = new HashMap<>(JarNode.UNLIMITED);
-    environment.put("PARLEY_HTTP_CONNECTIONS", String.valueOf(count * 3 / 2));
-    environment.put("PARLEY_HTTP_LIMITS_IP_CONNECTIONS", String.valueOf(count * 2));
-    environment.put("PARLEY_HTTP_LIMITS_IP_STREAMS", String.valueOf(count));
-    List<Listener> listeners = Stream.generate(Listener::new).limit(count).toList();
+    Map<String, String> environment = EventListeners.settingsFor(count);
+    EventListeners listeners = new EventListeners(count);
     Path data = directory.resolve("data");
     try (JarNode node = JarNode.start(data, environment)) {
-      write(node, "warming up");
-      write(node, "without streams");
+      sendCost(node, WARM_UP_WRITES);
       long before = residentKib(node);
-      long took = connect(node, listeners);
+      long took = listeners.connect(node);
       Thread.sleep(SECONDS * 1_000);
       System.out.printf(
           "streams=%d open after=%.1f s memory before=%d MiB with them=%d MiB%n",
           count, took / 1e9, before >> 10, residentKib(node) >> 10);
-      write(node, "with streams");
+      compareSends(node, environment);
       node.terminate();
     }
-    for (Listener listener : listeners) {
-      listener.close();
-    }
+    listeners.close();
     try (JarNode node = JarNode.start(data, environment)) {
       Writing writing = new Writing(vertx, WriteConcern.ACCEPTED, 200, new CountDownLatch(0));
       writing.pauses(Duration.ofMillis(500));
       var written = writing.until(node.url());
-      long took = connect(node, listeners);
+      long took = listeners.connect(node);
       int meanwhile = writing.count();
       writing.enough();
       await(written);
@@ -147,47 +92,29 @@ final class EventsBenchmark {
     }
   }
 
-  /** Connects all at once, again and again where the node has no place; how long that took. */
-  private static long connect(JarNode node, List<Listener> listeners) throws Exception {
-    String peerId = peerId(node.url());
-    long start = System.nanoTime();
-    double cpu = ReplicationBenchmark.cpuSeconds(node);
-    int refused = 0;
-    List<Listener> waiting = listeners;
-    while (!waiting.isEmpty()) {
-      for (Listener listener : waiting) {
-        listener.connect(node.url(), peerId);
+  /** Compares the CPU time of a send with that on a node without streams, alternating. */
+  private void compareSends(JarNode node, Map<String, String> environment) throws Exception {
+    try (JarNode alone = JarNode.start(directory.resolve("alone"), environment)) {
+      sendCost(alone, WARM_UP_WRITES);
+      double[] ratios = new double[ROUNDS];
+      for (int round = 0; round < ROUNDS; round++) {
+        double without = sendCost(alone, WRITES);
+        double with = sendCost(node, WRITES);
+        ratios[round] = with / without;
+        System.out.printf("CPU a send: without streams=%.0f us with them=%.0f us%n", without, with);
       }
-      List<Listener> again = new ArrayList<>();
-      for (Listener listener : waiting) {
-        if (!listener.awaitReady()) {
-          again.add(listener);
-        }
-      }
-      refused += again.size();
-      waiting = again;
+      Arrays.sort(ratios);
+      System.out.printf("median ratio=%.2f%n", ratios[ROUNDS / 2]);
     }
-    long took = System.nanoTime() - start;
-    System.out.printf(
-        "refused for a moment=%d, CPU a stream=%.0f us%n",
-        refused, (ReplicationBenchmark.cpuSeconds(node) - cpu) * 1e6 / listeners.size());
-    return took;
   }
 
-  private static String peerId(URI node) throws Exception {
-    HttpRequest request = HttpRequest.newBuilder(node.resolve("/node")).build();
-    String answer = HttpClient.newHttpClient().send(request, BodyHandlers.ofString()).body();
-    return new JsonObject(answer).getString("peer_id");
-  }
-
-  private void write(JarNode node, String when) throws Exception {
+  /** Sends messages, and returns the node's CPU time for each in microseconds. */
+  private double sendCost(JarNode node, int count) throws Exception {
     double before = ReplicationBenchmark.cpuSeconds(node);
     await(
         new Writing(vertx, WriteConcern.ACCEPTED, 200, new CountDownLatch(0))
-            .until(node.url(), WRITES));
-    System.out.printf(
-        "%s: %.0f us of CPU a send%n",
-        when, (ReplicationBenchmark.cpuSeconds(node) - before) * 1e6 / WRITES);
+            .until(node.url(), count));
+    return (ReplicationBenchmark.cpuSeconds(node) - before) * 1e6 / count;
   }
 
   private static long residentKib(JarNode node) throws IOException {

@@ -74,6 +74,13 @@ final class TestStream implements AutoCloseable {
     }
   }
 
+  /** Opens a new stream from another address of the loopback network. */
+  static TestStream openFrom(String ip, TestUser user) throws IOException {
+    Socket socket = new Socket();
+    socket.bind(new InetSocketAddress(ip, 0));
+    return new TestStream(socket, user.node.port(), request(user, null));
+  }
+
   static TestStream open(TestNode node, String request) {
     return open(node.port(), request);
   }

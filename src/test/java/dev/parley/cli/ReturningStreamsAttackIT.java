@@ -1,0 +1,60 @@
+package dev.parley.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.parley.TestSize;
+import dev.parley.client.WriteConcern;
+import dev.parley.store.OpenFiles;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A thundering herd: all clients resume their streams at once after their node was killed. */
+class ReturningStreamsAttackIT {
+
+  private static final int CLIENTS = TestSize.of(1_000, 10_000);
+
+  private final Vertx vertx = Vertx.vertx();
+
+  @AfterEach
+  void stop() throws Exception {
+    Writing.await(vertx.close());
+  }
+
+  @Test
+  @Timeout(600)
+  void all_streams_resume_while_sends_go_on(@TempDir Path directory) throws Exception {
+    assumeTrue(OpenFiles.limit() > CLIENTS * 3 / 2 + 2_000, "ulimit -n is too low for this");
+    Map<String, String> settings = EventListeners.settingsFor(CLIENTS);
+    Path data = directory.resolve("data");
+    EventListeners listeners = new EventListeners(CLIENTS);
+    try (listeners;
+        JarNode node = JarNode.start(data, settings)) {
+      listeners.connect(node);
+      node.kill();
+    }
+
+    try (listeners;
+        JarNode node = JarNode.start(data, settings)) {
+      Writing writing = new Writing(vertx, WriteConcern.COMMITTED, 200, new CountDownLatch(0));
+      writing.oneAtATime();
+      writing.pauses(Duration.ofMillis(100));
+      Future<Void> written = writing.until(node.url());
+      listeners.connect(node);
+      writing.enough();
+      Writing.await(written);
+
+      assertThat(writing.ended()).isNull();
+      assertThat(writing.count()).isPositive();
+      assertThat(node.log()).doesNotContain("OutOfMemoryError");
+    }
+  }
+}
