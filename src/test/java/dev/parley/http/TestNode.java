@@ -44,10 +44,10 @@ final class TestNode implements AutoCloseable {
       NodeId.of(PrivateKey.generate(KeyType.SECP256K1, new SecureRandom()).peerId().bytes());
   final PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
-  /** How much later than the machine's the clock of the HTTP side is. */
   /** The newest op that was made for each group. */
   final Map<Hash, Hash> newestOps = new ConcurrentHashMap<>();
 
+  /** How much later than the machine's the clock of the HTTP side is. */
   final AtomicReference<Duration> later = new AtomicReference<>(Duration.ZERO);
 
   private final OperatorOptions operators;
