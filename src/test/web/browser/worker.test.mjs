@@ -71,17 +71,20 @@ test('a click on a notification opens its conversation', async () => {
   // Tests have no other window to put in front.
   await ada.evaluate(() => Object.defineProperty(document, 'visibilityState', { get: () => 'hidden' }));
 
-  await write(ken, 'Thank you.');
+  // Polling would be a race: getNotifications() makes Chromium forget a notification that it is just about to show.
+  await ada.evaluate(() => {
+    const { showNotification } = ServiceWorkerRegistration.prototype;
+    ServiceWorkerRegistration.prototype.showNotification = async function (...args) {
+      await showNotification.apply(this, args);
+      console.info('shown');
+    };
+  });
+  await Promise.all([ada.waitForEvent('console', message => message.text() === 'shown'), write(ken, 'Thank you.')]);
   const [worker] = ada.context().serviceWorkers();
   const told = await worker.evaluate(async () => {
-    for (;;) {
-      const [notification] = await self.registration.getNotifications();
-      if (notification) {
-        self.dispatchEvent(new NotificationEvent('notificationclick', { notification }));
-        return { title: notification.title, body: notification.body };
-      }
-      await new Promise(resolve => setTimeout(resolve, 50));
-    }
+    const [notification] = await self.registration.getNotifications();
+    self.dispatchEvent(new NotificationEvent('notificationclick', { notification }));
+    return { title: notification.title, body: notification.body };
   });
   assert.deepEqual(told, { title: 'Ken', body: 'New message' });
   await ada.locator('.text', { hasText: 'Thank you.' }).waitFor();
@@ -131,8 +134,9 @@ test('a push is told in the language of the user, unless a page is visible', asy
   assert.deepEqual(await push(), ['Neue Nachrichten'], 'the second replaces the first');
 });
 
-test('a newer page of the node is offered, and taken when the user wants it', async () => {
+test('a newer page of the node is offered, and taken when the user wants it', async t => {
   const server = await upgradable();
+  t.after(server.close);
   const page = await open(browser, server.address);
   await start(page, 'Ada');
   const isWaiting = () => page.evaluate(async () => Boolean((await navigator.serviceWorker.getRegistration()).waiting));
@@ -148,5 +152,4 @@ test('a newer page of the node is offered, and taken when the user wants it', as
   await page.locator('.connection.live').waitFor();
   assert.equal(await page.getByText('A new version is ready.').count(), 0);
   assert.ok(!await isWaiting());
-  server.close();
 });

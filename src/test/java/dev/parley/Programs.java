@@ -22,19 +22,21 @@ public final class Programs {
   public static String run(ProcessBuilder program) throws IOException, InterruptedException {
     Path file = Files.createTempFile("program", ".log");
     try {
-      boolean succeeded = succeeds(program.redirectErrorStream(true).redirectOutput(file.toFile()));
+      String end = awaitEnd(program.redirectErrorStream(true).redirectOutput(file.toFile()));
       String output = Files.readString(file);
-      assertThat(succeeded).as("%s: %s", program.command(), output).isTrue();
+      assertThat(end).as("%s: %s", program.command(), output).isEqualTo("exit code 0");
       return output;
     } finally {
       Files.delete(file);
     }
   }
 
-  private static boolean succeeds(ProcessBuilder program) throws IOException, InterruptedException {
+  private static String awaitEnd(ProcessBuilder program) throws IOException, InterruptedException {
     Process process = program.start();
     try {
-      return process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES) && process.exitValue() == 0;
+      return process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES)
+          ? "exit code " + process.exitValue()
+          : "timeout after " + TIMEOUT_MINUTES + " minutes";
     } finally {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly().waitFor();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -97,14 +99,15 @@ class LargeInputAttackTest {
         senders.add(new RawConnection(node.port()).write(unfinished));
       }
 
-      org.awaitility.Awaitility.await()
-          .until(() -> senders.stream().anyMatch(RawConnection::hasAnswer));
+      Awaitility.await().until(() -> senders.stream().anyMatch(RawConnection::hasAnswer));
       RawConnection refused =
           senders.stream().filter(RawConnection::hasAnswer).findFirst().orElseThrow();
-      RawConnection heard =
-          senders.stream().filter(sender -> !sender.hasAnswer()).findFirst().orElseThrow();
       assertThat(refused.readAnswer()).startsWith("HTTP/1.1 503");
-      assertThat(finish(heard)).startsWith("HTTP/1.1 400");
+      // A sender without an answer can still be refused, but not all of them.
+      Stream<RawConnection> waiting =
+          senders.stream().filter(sender -> sender != refused && !sender.hasAnswer());
+      assertThat(waiting.map(LargeInputAttackTest::finish))
+          .anyMatch(answer -> answer.startsWith("HTTP/1.1 400"));
     } finally {
       senders.forEach(RawConnection::close);
     }
