@@ -119,6 +119,9 @@ public final class Main {
       StandardOutput.writer(Terminal.charset()).println("parley " + Parley.version());
       return 0;
     }
+    // No option has these types, and picocli would load all their classes.
+    System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
+    System.setProperty("picocli.disable.closures", "true");
     CommandLine line = commandLine(Terminal.system(), List.of(words));
     line.setExecutionStrategy(Main::prepareAndExecute);
     line.setOut(StandardOutput.writer(Terminal.charset()));

@@ -5,8 +5,11 @@ import dev.parley.node.NodeFiles;
 import dev.parley.store.NativeDirectory;
 import io.netty.channel.epoll.Epoll;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import org.conscrypt.Conscrypt;
 
 /**
@@ -22,40 +25,60 @@ final class NativeLibraries {
       List.of(
           "fr.acinq.secp256k1.tmpdir", "io.netty.native.workdir", "org.conscrypt.native.workdir");
 
+  private static final String SECP256K1_PATH = "fr.acinq.secp256k1.lib.path";
+
   private NativeLibraries() {}
 
   /** Loads what every command needs that signs or verifies. */
   static void loadSignatures() {
-    loadFrom(TEMPORARY, Secp256k1::load);
+    loadFrom(TEMPORARY, () -> {});
   }
 
   /** Loads all, from {@code data} if nothing can be executed in the temporary directory. */
   static void loadAll(Path data) {
-    Runnable all =
+    Runnable others =
         () -> {
-          Secp256k1.load();
           Epoll.isAvailable();
           Conscrypt.isAvailable();
         };
-    if (!loadFrom(TEMPORARY, all)) {
+    if (!loadFrom(TEMPORARY, others)) {
       NodeFiles.requireDirectory(data);
-      loadFrom(data, all);
+      loadFrom(data, others);
     }
   }
 
   /** Whether libraries can be loaded from {@code parent}, or an operator chose another place. */
-  private static boolean loadFrom(Path parent, Runnable loading) {
+  private static boolean loadFrom(Path parent, Runnable others) {
     if (PROPERTIES.stream().anyMatch(name -> System.getProperty(name) != null)) {
       return true;
     }
     try (NativeDirectory directory = NativeDirectory.in(parent)) {
       PROPERTIES.forEach(name -> System.setProperty(name, directory.path().toString()));
-      loading.run();
+      loadSecp256k1(directory.path());
+      others.run();
       return true;
     } catch (IOException e) {
       return false;
     } finally {
       PROPERTIES.forEach(System::clearProperty);
     }
+  }
+
+  /**
+   * Unpacks libsecp256k1 for Linux. Its own loader, which does that for other systems, compares the
+   * copy byte by byte and so takes several times as long.
+   */
+  private static void loadSecp256k1(Path directory) throws IOException {
+    String system = System.getProperty("os.name").toLowerCase(Locale.ROOT);
+    String processor = System.getProperty("os.arch").replace("amd64", "x86_64");
+    String name = "libsecp256k1-jni.so";
+    String resource = "/fr/acinq/secp256k1/jni/native/" + system + "-" + processor + "/" + name;
+    try (InputStream library = NativeLibraries.class.getResourceAsStream(resource)) {
+      if (library != null && System.getProperty(SECP256K1_PATH) == null) {
+        Files.copy(library, directory.resolve(name));
+        System.setProperty(SECP256K1_PATH, directory.toString());
+      }
+    }
+    Secp256k1.load();
   }
 }
