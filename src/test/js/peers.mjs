@@ -26,6 +26,8 @@ function commandsOf (node) {
   const member = new Member(stack, node)
   const identified = new Map()
   node.addEventListener('peer:identify', ({ detail }) => identified.set(detail.peerId.toString(), detail))
+  const disconnected = new Set()
+  node.addEventListener('peer:disconnect', ({ detail }) => disconnected.add(detail.toString()))
 
   return {
     stop: () => node.stop(),
@@ -39,6 +41,8 @@ function commandsOf (node) {
 
     connections: () => node.getConnections().map(one => one.remotePeer.toString()),
 
+    connected: ({ peer }) => until(() => node.getConnections(peerIdFromString(peer)).length > 0),
+    disconnected: ({ peer }) => until(() => disconnected.has(peer)),
     alone: () => until(() => node.getConnections().length === 0),
 
     async ping ({ peer, count }) {

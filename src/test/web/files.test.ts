@@ -169,7 +169,10 @@ test('files that never come cost nothing before somebody looks', async () => {
     for (let i = 0; i < 40; i++) await attacker.bring(attacker.announce(new Uint8Array([i]), { size: 2 * 1024 * 1024, width: 4000, height: 4000 }));
     await opened(ben, attacker, 40);
     assert.ok(asked.length > 40);
-    assert.deepEqual(asked.filter(address => address.includes('only=parts')), []);
+    // People of earlier tests still ask for their own files.
+    const ofThisChat = asked.filter(address => address.includes(attacker.address));
+    assert.ok(ofThisChat.some(address => address.includes('/messages?')));
+    assert.deepEqual(ofThisChat.filter(address => address.includes('only=parts')), []);
   } finally {
     globalThis.fetch = fetch;
   }

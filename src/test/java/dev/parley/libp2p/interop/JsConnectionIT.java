@@ -295,7 +295,7 @@ class JsConnectionIT {
           .java()
           .async(() -> meeting.java().host().connection(meeting.js().id()).close("enough"));
 
-      meeting.js().awaitNoConnections();
+      meeting.js().awaitDisconnect(meeting.java().id());
     }
   }
 }

@@ -77,6 +77,16 @@ public final class JsPeer implements AutoCloseable {
     return strings(command("connections")).stream().map(PeerId::parse).toList();
   }
 
+  /** Waits until it has a connection with a peer. */
+  public void awaitConnection(PeerId peer) {
+    command("connected", "peer", peer.toString());
+  }
+
+  /** Waits until it has lost a peer, even if it has dialled that peer again since. */
+  public void awaitDisconnect(PeerId peer) {
+    command("disconnected", "peer", peer.toString());
+  }
+
   /** Waits until nobody is connected. */
   public void awaitNoConnections() {
     command("alone");
