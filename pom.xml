@@ -116,7 +116,7 @@
       <exclusions><exclusion><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>4.3.0</version><scope>test</scope></dependency>
-    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>1.5.0</version><scope>test</scope></dependency>
+    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>1.5.0</version><scope>test</scope></dependency>
     <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><version>0.30.0</version><scope>test</scope></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version><scope>test</scope></dependency>
   </dependencies>
@@ -154,6 +154,8 @@
           <compilerArgs>
             <arg>-Xlint:all,-processing,-classfile,-serial,-options</arg>
             <arg>-Werror</arg>
+            <!-- With invokedynamic, each start would generate classes to concatenate strings. -->
+            <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
           <proc>none</proc>
         </configuration>
@@ -256,6 +258,9 @@
             </goals>
             <configuration>
               <groups>slow</groups>
+              <!-- Mixes the rooms: the tests of some mostly wait, and those of others only compute. -->
+              <runOrder>random</runOrder>
+              <runOrderRandomSeed>1</runOrderRandomSeed>
               <excludedGroups>soak</excludedGroups>
               <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             </configuration>
@@ -391,13 +396,13 @@
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <properties>
-            <!-- These tests mostly wait: six run at once. The longest have an @Order and start first. -->
+            <!-- These tests mostly wait: four run at once. The longest have an @Order and start first. -->
             <configurationParameters>
               junit.jupiter.execution.parallel.enabled = true
               junit.jupiter.execution.parallel.mode.default = concurrent
               junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = 6
-              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 6
+              junit.jupiter.execution.parallel.config.fixed.parallelism = 4
+              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 4
               junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
             </configurationParameters>
           </properties>

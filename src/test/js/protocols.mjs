@@ -125,7 +125,7 @@ async function sendPattern (channel, total) {
     const part = piece.subarray(0, Math.min(PIECE, total - sent))
     part.writeUInt32BE(sent % 2 ** 32)
     hash.update(part)
-    await channel.write(Uint8Array.from(part))
+    await channel.write(new Uint8Array(part))
     sent += part.length
   }
   return hash.digest()

@@ -34,7 +34,7 @@ export class Requests {
       if (head === undefined) {
         throw new Error('the stream ended before the answer')
       }
-      answers.push(Uint8Array.from(await this.reader.take(head.readUInt32BE())))
+      answers.push(new Uint8Array(await this.reader.take(head.readUInt32BE())))
       this.bytes += 4 + answers.at(-1).length
     }
     return answers

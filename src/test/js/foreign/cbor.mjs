@@ -68,7 +68,7 @@ class Reader {
       case UINT:
         return argument <= Number.MAX_SAFE_INTEGER ? Number(argument) : argument
       case BYTES:
-        return Uint8Array.from(this.take(argument))
+        return new Uint8Array(this.take(argument))
       case TEXT:
         return this.text(this.take(argument))
       case ARRAY:

@@ -11,13 +11,13 @@ const PERSONAL_SIGN = 2
 const ALPHABET = '123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz'
 
 export const hex = bytes => Buffer.from(bytes).toString('hex')
-export const unhex = text => Uint8Array.from(Buffer.from(text, 'hex'))
+export const unhex = text => new Uint8Array(Buffer.from(text, 'hex'))
 export const utf8 = text => new TextEncoder().encode(text)
 export const equal = (a, b) => Buffer.compare(a, b) === 0
 
 /** One behind the other: bytes, or lists of them. */
 export function concat (...parts) {
-  return Uint8Array.from(Buffer.concat(parts.map(part => Array.isArray(part) ? Uint8Array.from(part) : part)))
+  return new Uint8Array(Buffer.concat(parts.map(part => Array.isArray(part) ? new Uint8Array(part) : part)))
 }
 
 /** A number of so many bytes, big-endian. */

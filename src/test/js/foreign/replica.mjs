@@ -108,7 +108,9 @@ class Tree {
       blake3(item).forEach((byte, i) => { this.leaves[bucket * HASH + i] ^= byte })
       this.items.set(bucket, [...this.items.get(bucket) ?? [], item])
     }
-    this.level1 = concat(...Array.from({ length: CHILDREN }, (_, i) => blake3(this.leavesUnder(i))))
+    const used = new Set(entries.map(({ key }) => key[0]))
+    const empty = blake3(new Uint8Array(CHILDREN * HASH))
+    this.level1 = concat(...Array.from({ length: CHILDREN }, (_, i) => used.has(i) ? blake3(this.leavesUnder(i)) : empty))
     this.root = blake3(this.level1)
   }
 

@@ -1,7 +1,10 @@
 // A Chromium for tests, and pages whose errors are failures.
 import { chromium } from 'playwright-core';
 
-export const launch = () => chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium' });
+// No page uses WebGL, and to emulate a GPU takes CPU time.
+const args = ['--disable-gpu', '--disable-software-rasterizer'];
+
+export const launch = () => chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args });
 
 export const DESKTOP = { width: 1280, height: 800 };
 export const PHONE = { width: 360, height: 740 };

@@ -14,11 +14,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A room knows the rooms above it that it needs, and no others. */
+@TestInstance(Lifecycle.PER_CLASS)
 class RoomsTest {
 
   private static final String ROOT = "dev.parley.";
@@ -78,7 +81,8 @@ class RoomsTest {
                   "load",
                   "rxjava3")));
 
-  private static final JavaClasses CLASSES =
+  /** Not static: it is large, and would slow down the garbage collection of all later tests. */
+  private final JavaClasses classes =
       new ClassFileImporter()
           .withImportOption(location -> !location.contains("/test-classes/"))
           .importPackages("dev.parley");
@@ -100,14 +104,14 @@ class RoomsTest {
         .should()
         .dependOnClassesThat(resideInAPackage("dev.parley..").and(notIn(allowed)))
         .allowEmptyShould(true)
-        .check(CLASSES);
+        .check(classes);
   }
 
   @Test
   void every_class_lives_in_a_room() {
     Set<String> rooms = ROOMS.keySet();
 
-    assertThat(CLASSES)
+    assertThat(classes)
         .isNotEmpty()
         .allSatisfy(
             one -> {
@@ -129,7 +133,7 @@ class RoomsTest {
         .that(resideInAnyPackage(BASE, inside("protocol")))
         .should()
         .dependOnClassesThat(notIn("java..", BASE, inside("protocol")))
-        .check(CLASSES);
+        .check(classes);
   }
 
   @Test
@@ -145,7 +149,7 @@ class RoomsTest {
         .should()
         .dependOnClassesThat(resideInAPackage("org.rocksdb.."))
         .allowEmptyShould(true)
-        .check(CLASSES);
+        .check(classes);
   }
 
   @Test
@@ -154,13 +158,13 @@ class RoomsTest {
         inside("libp2p"), "io.vertx.ext..", "io.vertx.core.http..", "io.vertx.core.eventbus..");
   }
 
-  private static void nobodyIn(String room, String... strangers) {
+  private void nobodyIn(String room, String... strangers) {
     noClasses()
         .that(resideInAPackage(room))
         .should()
         .dependOnClassesThat(resideInAnyPackage(strangers))
         .allowEmptyShould(true)
-        .check(CLASSES);
+        .check(classes);
   }
 
   private static DescribedPredicate<JavaClass> notIn(String... packages) {

@@ -58,6 +58,8 @@ final class ClassArchive {
         // Newer Javas number the classes of each list.
         Files.readAllLines(list).forEach(line -> classes.add(line.replaceFirst(" id: .*", "")));
       }
+      // As in the launcher: these lines would keep the command line parser out of the archive.
+      classes.removeIf(line -> line.matches("@(cp |.*picocli).*"));
       return Files.write(directory.resolve("classes"), classes.stream().distinct().toList());
     }
 

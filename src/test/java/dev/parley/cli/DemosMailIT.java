@@ -2,6 +2,7 @@ package dev.parley.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.TestSize;
 import dev.parley.bridge.demos.SocketLimits;
 import dev.parley.bridge.demos.SocketOptions;
 import dev.parley.bridge.demos.l2ps.L2psServerOptions;
@@ -40,12 +41,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Messages wait for ten people, who run every command of {@code parley demos} before they read
+ * Messages wait for several people, who run every command of {@code parley demos} before they read
  * them. All of them arrive, once and in order, from this node's servers and from the original ones.
  */
 class DemosMailIT {
 
-  private static final int PEOPLE = 10;
+  private static final int PEOPLE = TestSize.of(4, 10);
   private static final int MESSAGES = 4;
   private static final int MANY = 200;
   private static final IntFunction<String> MESSAGE = number -> "message " + number;

@@ -58,7 +58,9 @@ final class Jar {
 
   /** A process that compiles and runs a source file with the jar, as its readers do. */
   static ProcessBuilder source(Path workingDirectory, String file, String... args) {
-    List<String> what = List.of("-cp", FILE.toAbsolutePath().toString(), file);
+    List<String> what =
+        List.of(
+            "--enable-native-access=ALL-UNNAMED", "-cp", FILE.toAbsolutePath().toString(), file);
     return process(workingDirectory, Map.of(), what, args);
   }
 
@@ -97,6 +99,7 @@ final class Jar {
     builder.environment().put("PARLEY_P2P_MDNS", "false");
     // A kept key would outlive its test.
     builder.environment().put("PARLEY_KEEP_KEY", "0");
+    builder.environment().put(UnpackedRocksDb.VARIABLE, UnpackedRocksDb.DIRECTORY.toString());
     builder.environment().putAll(environment);
     return builder;
   }

@@ -91,7 +91,7 @@ final class JarNode implements AutoCloseable {
       if (!process.isAlive() || System.nanoTime() - start > STARTUP_NANOS) {
         throw new AssertionError("the node did not start: " + log());
       }
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
     }
   }
 

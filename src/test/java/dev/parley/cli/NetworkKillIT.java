@@ -91,7 +91,7 @@ class NetworkKillIT {
   private static long awaitEqualCounts(JarNetwork network) {
     return Awaitility.await()
         .atMost(Duration.ofMinutes(3))
-        .pollInterval(Duration.ofMillis(250))
+        .pollInterval(Duration.ofMillis(500))
         .until(() -> counts(network), counts -> Set.copyOf(counts).size() == 1)
         .get(0);
   }

@@ -36,7 +36,7 @@ class TemporaryDirectoryIT {
   }
 
   private static Map<String, String> temporary(Path path) {
-    return Map.of("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + path);
+    return Map.of("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + path, UnpackedRocksDb.VARIABLE, "");
   }
 
   @ParameterizedTest

@@ -1,15 +1,12 @@
 package dev.parley.crypto;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import dev.parley.Programs;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /** A certificate that nobody vouches for, and its key. */
 public final class SelfSigned {
@@ -18,6 +15,11 @@ public final class SelfSigned {
 
   /** Files by subject, since keytool takes a second for each. */
   private static final Map<String, byte[]> CREATED = new ConcurrentHashMap<>();
+
+  static {
+    // Each server encrypts the key anew, by default with 10 000 rounds of key derivation.
+    System.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
+  }
 
   private SelfSigned() {}
 
@@ -37,25 +39,15 @@ public final class SelfSigned {
       return Files.write(store, CREATED.get(subject));
     }
     String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
+    ProcessBuilder creating =
+        new ProcessBuilder(keytool, "-genkeypair", "-keystore", store.toString());
     String options =
-        "-genkeypair -keyalg EC -alias node -dname CN=test -ext SAN="
-            + subject
-            + " -storetype PKCS12 -storepass "
-            + PASSWORD;
-    List<String> command =
-        Stream.of(
-                Stream.of(keytool),
-                Stream.of(options.split(" ")),
-                Stream.of("-keystore", store.toString()))
-            .flatMap(words -> words)
-            .toList();
-    assertThat(
-            new ProcessBuilder(command)
-                .redirectOutput(Redirect.DISCARD)
-                .redirectError(Redirect.INHERIT)
-                .start()
-                .waitFor())
-        .isZero();
+        "-keyalg EC -alias node -dname CN=test -ext SAN=%s -storetype PKCS12 -storepass %s";
+    creating.command().addAll(List.of(options.formatted(subject, PASSWORD).split(" ")));
+    for (String part : List.of("keyPbe", "certPbe", "mac")) {
+      creating.command().add("-J-Dkeystore.pkcs12." + part + "IterationCount=1");
+    }
+    Programs.run(creating);
     CREATED.put(subject, Files.readAllBytes(store));
     return store;
   }

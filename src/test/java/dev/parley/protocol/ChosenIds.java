@@ -10,7 +10,6 @@ public final class ChosenIds {
   /** The times at which a content of an author has an id in bucket 0. */
   public static LongStream timesInBucket0(Address author, Hash digest, long from, long to) {
     return LongStream.range(from, to)
-        .parallel()
         .filter(
             ts -> {
               byte[] id = Ids.message(author, ts, digest).view();

@@ -2,6 +2,8 @@ package dev.parley.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.parley.TestSize;
 import dev.parley.node.Author;
 import dev.parley.node.PeerNetwork;
 import dev.parley.node.PeerNetwork.Peer;
@@ -11,6 +13,8 @@ import dev.parley.protocol.Domain;
 import dev.parley.protocol.Fingerprint;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Message;
+import java.io.File;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -38,6 +42,7 @@ class XorForgeryAttackTest {
   /** Of one id in 65 536 the first two bytes are zero. */
   private static final long TRIALS = CHOSEN * 80_000L;
 
+  private static final File AGES = new File("src/test/resources/vectors/xor-forgery.json");
   private static final long MINUTE = 60_000;
 
   private static final String TEXT = "spam";
@@ -51,18 +56,26 @@ class XorForgeryAttackTest {
   private Peer victim;
   private List<Message> forged;
 
-  /** When the spam of mallory has an id in bucket 0, found as an attacker would: by trying. */
+  /**
+   * When the spam of mallory has an id in bucket 0. An attacker finds these times by brute force.
+   * That takes 17 million hashes, so they are in a file, and only the large run finds all again.
+   */
   @BeforeAll
-  static void search(@TempDir Path elsewhere) {
+  static void search(@TempDir Path elsewhere) throws IOException {
     try (PeerNetwork same = new PeerNetwork(elsewhere, 1)) {
       Peer node = same.start();
       Author mallory = node.author(666);
       Hash digest = mallory.message(node.author(2).address(), TEXT, 0).digest();
       long last = same.nowMs();
       times =
-          ChosenIds.timesInBucket0(mallory.address(), digest, last - TRIALS, last)
-              .limit(CHOSEN)
+          new ObjectMapper()
+              .readTree(AGES)
+              .get("ages")
+              .valueStream()
+              .mapToLong(age -> last - age.asLong())
               .toArray();
+      LongStream found = ChosenIds.timesInBucket0(mallory.address(), digest, last - TRIALS, last);
+      assertThat(times).hasSize(CHOSEN).startsWith(found.limit(TestSize.of(4, CHOSEN)).toArray());
     }
   }
 

@@ -1,7 +1,9 @@
 package dev.parley.libp2p.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.parley.Heap;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.HostOptions;
@@ -16,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +35,7 @@ class ConnectFloodAttackTest {
 
   private static final int CONNECTS = 10_000;
   private static final int KEPT = 500;
+  private static final int ADMITTED_PER_SECOND = 8;
   private static final long MAX_HEAP_GROWTH = 16 << 20;
 
   @Test
@@ -42,11 +46,16 @@ class ConnectFloodAttackTest {
       Host honest = start(vertx);
       Multiaddr address = victim.addresses().get(0);
       long before = Heap.used();
+      long start = System.nanoTime();
       ArrayDeque<Socket> open = new ArrayDeque<>();
       for (int i = 0; i < CONNECTS; i++) {
         open.add(connectFromElsewhere(address.port()));
         if (open.size() > KEPT) {
           open.poll().close();
+        }
+        if (i % 16 == 0) {
+          // Lets the victim accept. Behind a full backlog, each connect would wait for a second.
+          get(stats(victim));
         }
         if (i == CONNECTS / 2) {
           assertThat(connect(honest, address).remotePeer()).isEqualTo(victim.peerId());
@@ -61,11 +70,16 @@ class ConnectFloodAttackTest {
       assertThat(growth).isLessThan(MAX_HEAP_GROWTH);
       assertThat(stats.inbound()).isEqualTo(1);
       assertThat(stats.upgrading()).isLessThanOrEqualTo(32);
-      assertThat(stats.refused().values().stream().mapToLong(Long::longValue).sum())
-          .isGreaterThan(CONNECTS - 200);
+      // The token bucket is refilled during the flood, and the last sockets can be in the backlog.
+      long refilled = ADMITTED_PER_SECOND * Duration.ofNanos(System.nanoTime() - start).toSeconds();
+      await().until(() -> refusedBy(victim), refused -> refused > CONNECTS - 200 - refilled);
     } finally {
       vertx.close().toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
     }
+  }
+
+  private static long refusedBy(Host host) throws Exception {
+    return get(stats(host)).refused().values().stream().mapToLong(Long::longValue).sum();
   }
 
   /** The loopback network has many addresses, so the attacker has another than the honest host. */

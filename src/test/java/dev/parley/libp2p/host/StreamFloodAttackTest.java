@@ -2,6 +2,7 @@ package dev.parley.libp2p.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Heap;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Host;

@@ -32,6 +32,7 @@ final class Swarm {
   final Set<PeerId> dead = new LinkedHashSet<>();
   final List<PeerId> asked = new ArrayList<>();
   private final Map<PeerId, Multiaddr> addresses = new LinkedHashMap<>();
+  private final Map<PeerId, List<Contact>> met = new LinkedHashMap<>();
   private final Map<PeerId, RoutingTable> tables = new LinkedHashMap<>();
   private final Map<PeerId, Function<byte[], List<PeerAddresses>>> liars = new LinkedHashMap<>();
 
@@ -44,11 +45,8 @@ final class Swarm {
     }
     List<Contact> everyone = new ArrayList<>(contacts(peers));
     for (PeerId peer : peers) {
-      RoutingTable table = new RoutingTable(KademliaKey.of(peer), K, IpLimits.DEFAULT);
-      // Everyone knows its neighbours, and of those far away as many as have a place.
       Collections.shuffle(everyone, random);
-      everyone.forEach(contact -> table.add(contact, 0));
-      tables.put(peer, table);
+      met.put(peer, List.copyOf(everyone));
     }
   }
 
@@ -74,7 +72,14 @@ final class Swarm {
   }
 
   RoutingTable table(PeerId peer) {
-    return tables.get(peer);
+    return tables.computeIfAbsent(peer, this::newTable);
+  }
+
+  /** A peer knows its neighbours, and of those far away as many as have a place. */
+  private RoutingTable newTable(PeerId peer) {
+    RoutingTable table = new RoutingTable(KademliaKey.of(peer), K, IpLimits.DEFAULT);
+    met.get(peer).forEach(contact -> table.add(contact, 0));
+    return table;
   }
 
   /** The truth: who is nearest among all that live. */
@@ -132,7 +137,7 @@ final class Swarm {
     if (liars.containsKey(peer)) {
       return liars.get(peer).apply(name);
     }
-    return tables.get(peer).closest(KademliaKey.of(name), K, contact -> true).stream()
+    return table(peer).closest(KademliaKey.of(name), K, contact -> true).stream()
         .map(contact -> new PeerAddresses(contact.peer, contact.addresses()))
         .toList();
   }

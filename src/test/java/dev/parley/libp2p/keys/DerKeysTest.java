@@ -14,10 +14,10 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.interfaces.RSAPublicKey;
 import java.security.spec.RSAPublicKeySpec;
+import org.conscrypt.Conscrypt;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,11 +83,12 @@ class DerKeysTest {
   }
 
   private static KeyPair pair(String family, int bits) throws GeneralSecurityException {
-    KeyPairGenerator generator = KeyPairGenerator.getInstance(family);
-    // The search for primes takes very different times, unless it has a seed.
-    SecureRandom seeded = SecureRandom.getInstance("SHA1PRNG");
-    seeded.setSeed(8);
-    generator.initialize(bits, seeded);
+    // Native code finds the primes of a large key several times faster.
+    KeyPairGenerator generator =
+        Conscrypt.isAvailable()
+            ? KeyPairGenerator.getInstance(family, Conscrypt.newProvider())
+            : KeyPairGenerator.getInstance(family);
+    generator.initialize(bits);
     return generator.generateKeyPair();
   }
 

@@ -2,6 +2,7 @@ package dev.parley.libp2p.noise;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Heap;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.PrivateKey;
@@ -103,19 +104,11 @@ class MemoryAttackTest {
   private static long bytesEach(Supplier<Object> link) {
     link.get();
     List<Object> links = new ArrayList<>(LINKS);
-    long before = used();
+    long before = Heap.used();
     for (int i = 0; i < LINKS; i++) {
       links.add(link.get());
     }
-    long each = (used() - before) / links.size();
+    long each = (Heap.used() - before) / links.size();
     return each;
-  }
-
-  private static long used() {
-    Runtime runtime = Runtime.getRuntime();
-    for (int i = 0; i < 3; i++) {
-      System.gc();
-    }
-    return runtime.totalMemory() - runtime.freeMemory();
   }
 }

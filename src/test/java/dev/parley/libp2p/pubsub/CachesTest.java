@@ -2,6 +2,7 @@ package dev.parley.libp2p.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Heap;
 import dev.parley.base.SipHash;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PeerId;

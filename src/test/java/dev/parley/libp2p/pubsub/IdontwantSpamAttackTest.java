@@ -2,6 +2,7 @@ package dev.parley.libp2p.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Heap;
 import dev.parley.libp2p.Validation;
 import dev.parley.libp2p.sim.VirtualTime;
 import io.vertx.core.Promise;

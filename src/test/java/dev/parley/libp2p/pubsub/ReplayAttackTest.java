@@ -2,6 +2,7 @@ package dev.parley.libp2p.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Heap;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.sim.VirtualTime;
 import java.util.Random;

@@ -2,6 +2,7 @@ package dev.parley.libp2p.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Heap;
 import dev.parley.libp2p.sim.VirtualTime;
 import dev.parley.libp2p.wire.ProtoWriter;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package dev.parley.node.interop;
 import static dev.parley.node.interop.WholeNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.TestSize;
 import dev.parley.libp2p.interop.JsStack;
 import dev.parley.node.interop.Foreigner.Session;
 import dev.parley.protocol.Domain;
@@ -14,8 +15,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node and a foreigner compare what they hold: each asks, each answers, in both versions. */
@@ -113,8 +116,18 @@ class ForeignSyncIT {
     }
   }
 
+  /** Each stack and each version; in the large run, all four pairs. */
+  static Stream<Arguments> stacksAndVersions() {
+    return Stream.of(
+            Arguments.of(JsStack.JS3, "1.0.0"),
+            Arguments.of(JsStack.JS2, "2.0.0"),
+            Arguments.of(JsStack.JS2, "1.0.0"),
+            Arguments.of(JsStack.JS3, "2.0.0"))
+        .limit(TestSize.of(2, 4));
+  }
+
   @ParameterizedTest
-  @CsvSource({"JS2, 1.0.0", "JS3, 1.0.0", "JS2, 2.0.0", "JS3, 2.0.0"})
+  @MethodSource("stacksAndVersions")
   void more_than_fits_into_an_answer_comes_in_several(JsStack stack, String version) {
     int records = 80;
     String text = "x".repeat(60_000);

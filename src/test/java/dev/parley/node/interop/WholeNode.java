@@ -32,6 +32,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -140,7 +141,12 @@ final class WholeNode implements AutoCloseable {
   }
 
   static void eventually(ThrowingRunnable holds) {
-    Awaitility.await().atMost(PATIENCE_SECONDS, TimeUnit.SECONDS).untilAsserted(holds);
+    // To list the records takes a seek for each bucket, so it is not done often.
+    Awaitility.await()
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(500))
+        .atMost(PATIENCE_SECONDS, TimeUnit.SECONDS)
+        .untilAsserted(holds);
   }
 
   static <T> T await(Future<T> future) {

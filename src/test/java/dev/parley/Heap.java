@@ -1,18 +1,18 @@
-package dev.parley.libp2p.pubsub;
+package dev.parley;
 
 import java.lang.management.ManagementFactory;
 import java.lang.ref.Reference;
 import java.util.function.Supplier;
 
 /** How much memory something keeps. */
-final class Heap {
+public final class Heap {
 
   private static final int COLLECTIONS = 4;
 
   private Heap() {}
 
   /** Bytes that are still in use after a task; what it returns is kept alive meanwhile. */
-  static long keptBy(Supplier<?> task) {
+  public static long keptBy(Supplier<?> task) {
     long before = used();
     Object kept = task.get();
     long after = used();
@@ -21,7 +21,7 @@ final class Heap {
   }
 
   /** Bytes that this thread allocated for a task, kept or not. */
-  static long allocatedBy(Runnable task) {
+  public static long allocatedBy(Runnable task) {
     var threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
     long before = threads.getCurrentThreadAllocatedBytes();
     task.run();
@@ -29,7 +29,7 @@ final class Heap {
   }
 
   /** The least after some collections: other threads of the JVM allocate meanwhile. */
-  private static long used() {
+  public static long used() {
     long least = Long.MAX_VALUE;
     for (int i = 0; i < COLLECTIONS; i++) {
       System.gc();
