@@ -396,7 +396,7 @@
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <properties>
-            <!-- These tests mostly wait: four run at once. The longest have an @Order and start first. -->
+            <!-- These tests often wait: four run at once. The longest have an @Order and start first. -->
             <configurationParameters>
               junit.jupiter.execution.parallel.enabled = true
               junit.jupiter.execution.parallel.mode.default = concurrent

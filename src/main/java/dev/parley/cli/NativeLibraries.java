@@ -74,11 +74,14 @@ final class NativeLibraries {
     String name = "libsecp256k1-jni.so";
     String resource = "/fr/acinq/secp256k1/jni/native/" + system + "-" + processor + "/" + name;
     try (InputStream library = NativeLibraries.class.getResourceAsStream(resource)) {
-      if (library != null && System.getProperty(SECP256K1_PATH) == null) {
-        Files.copy(library, directory.resolve(name));
-        System.setProperty(SECP256K1_PATH, directory.toString());
+      if (library == null || System.getProperty(SECP256K1_PATH) != null) {
+        Secp256k1.load();
+        return;
       }
+      Files.copy(library, directory.resolve(name));
     }
+    System.setProperty(SECP256K1_PATH, directory.toString());
     Secp256k1.load();
+    System.clearProperty(SECP256K1_PATH);
   }
 }
