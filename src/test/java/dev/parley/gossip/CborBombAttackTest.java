@@ -3,11 +3,10 @@ package dev.parley.gossip;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.management.ThreadMXBean;
+import dev.parley.Heap;
 import dev.parley.base.Malformed;
 import dev.parley.protocol.CborWriter;
 import java.io.ByteArrayOutputStream;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
@@ -92,9 +91,6 @@ class CborBombAttackTest {
 
   private static long allocatedBy(Runnable work) {
     work.run();
-    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    long before = threads.getCurrentThreadAllocatedBytes();
-    work.run();
-    return threads.getCurrentThreadAllocatedBytes() - before;
+    return Heap.allocatedBy(work);
   }
 }

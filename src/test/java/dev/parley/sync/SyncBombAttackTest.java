@@ -3,7 +3,7 @@ package dev.parley.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.management.ThreadMXBean;
+import dev.parley.Heap;
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.FramedStream;
 import dev.parley.libp2p.FramedStream.Prefix;
@@ -11,7 +11,6 @@ import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Stream;
 import dev.parley.protocol.CborWriter;
 import io.vertx.core.buffer.Buffer;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
@@ -152,9 +151,6 @@ class SyncBombAttackTest {
 
   private static long allocatedBy(Runnable work) {
     work.run();
-    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    long before = threads.getCurrentThreadAllocatedBytes();
-    work.run();
-    return threads.getCurrentThreadAllocatedBytes() - before;
+    return Heap.allocatedBy(work);
   }
 }

@@ -64,7 +64,6 @@ class JsIdleIT {
     JsPeer js = peers.js(options);
     JavaPeer java = peers.java(KeyType.SECP256K1);
     dialler.connect(java, js);
-    java.until(() -> java.host().connection(js.id()) != null);
     return new Pair(java, js, java.connectionTo(js.id()));
   }
 }

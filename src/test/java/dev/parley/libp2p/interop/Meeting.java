@@ -25,9 +25,6 @@ record Meeting(Peers peers, JavaPeer java, JsPeer js) implements AutoCloseable {
       JsPeer js = peers.js(more.apply(JsOptions.of(kind.stack).withKey(kind.key)));
       JavaPeer java = peers.java(kind.key == KeyType.ED25519 ? kind.key : KeyType.SECP256K1);
       kind.dialler.connect(java, js);
-      java.until(() -> java.host().connection(js.id()) != null);
-      // The side that dials has finished the handshake before the other one has.
-      js.awaitConnection(java.id());
       return new Meeting(peers, java, js);
     } catch (RuntimeException | Error e) {
       peers.close();
