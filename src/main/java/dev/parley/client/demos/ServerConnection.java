@@ -50,6 +50,7 @@ final class ServerConnection {
   private boolean closed;
   private boolean progress;
   private int silentTicks;
+  private int resumes;
 
   ServerConnection(
       Vertx vertx, Context context, DemosOptions options, WebSocket socket, Owner owner) {
@@ -89,16 +90,21 @@ final class ServerConnection {
     busy = false;
     progress = true;
     silentTicks = 0;
+    resumes++;
     socket.resume();
     finishIfIdle();
   }
 
-  /** Received frames are still delivered after the connection has ended. */
+  /**
+   * Received frames are still delivered after the connection has ended. A resumed socket delivers
+   * its next frame in a later task, so a check that was scheduled before the resume is out of date.
+   */
   private void finishIfIdle() {
     if (closed) {
+      int resumesBefore = resumes;
       context.runOnContext(
           go -> {
-            if (!busy) {
+            if (!busy && resumes == resumesBefore) {
               drained.tryComplete();
             }
           });
