@@ -12,10 +12,14 @@ import { ping } from '@libp2p/ping'
 import { tcp } from '@libp2p/tcp'
 import { multiaddr } from '@multiformats/multiaddr'
 import { secp256k1 } from '@noble/curves/secp256k1.js'
-import { blake3 } from '@noble/hashes/blake3.js'
 import { keccak_256 as keccak256 } from '@noble/hashes/sha3.js'
 import * as cbor from 'cborg'
+import { createBLAKE3 } from 'hash-wasm'
 import { createLibp2p } from 'libp2p'
+
+// The tests hash many megabytes, which is slow in JavaScript.
+const hasher = await createBLAKE3()
+const blake3 = bytes => hasher.init().update(bytes).digest('binary')
 
 export const libraries = {
   blake3, bootstrap, cbor, createLibp2p, generateKeyPair, gossipsub, identify, identifyPush, kadDHT, keccak256,
