@@ -122,6 +122,8 @@ public final class Main {
     // No option has these types, and picocli would load all their classes.
     System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
     System.setProperty("picocli.disable.closures", "true");
+    // Netty would initialize Java Flight Recorder at its first write, on an event loop.
+    System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
     CommandLine line = commandLine(Terminal.system(), List.of(words));
     line.setExecutionStrategy(Main::prepareAndExecute);
     line.setOut(StandardOutput.writer(Terminal.charset()));

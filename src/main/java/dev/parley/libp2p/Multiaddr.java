@@ -149,7 +149,8 @@ public final class Multiaddr {
 
   /** The address without the peer at its end. */
   public Multiaddr withoutPeer() {
-    boolean named = parts.size() > 1 && peer() != null;
+    boolean named =
+        parts.size() > 1 && parts.get(parts.size() - 1).protocol() == AddressProtocol.P2P;
     return named ? new Multiaddr(parts.subList(0, parts.size() - 1)) : this;
   }
 

@@ -20,8 +20,8 @@ import org.rocksdb.WriteBufferManager;
 final class DatabaseSettings implements AutoCloseable {
 
   /**
-   * Of one column family, whose bloom takes a tenth of it from the start. The blooms of all would
-   * fill a small write buffer alone, and each write would flush it.
+   * The limit for one column family. A memtable allocates its bloom filter at once, in proportion
+   * to this size, and the filters count towards the write buffer.
    */
   private static final long LARGEST_MEMTABLE = 16 << 20;
 
@@ -29,6 +29,9 @@ final class DatabaseSettings implements AutoCloseable {
   private static final int BLOCK_BYTES = 8 << 10;
 
   private static final int BLOOM_BITS = 10;
+
+  /** This share of a memtable gives 10 bits to each row of 64 bytes. */
+  private static final double MEMTABLE_BLOOM_RATIO = 0.02;
 
   /** A number of level-0 tables that is never reached, so writes never wait for compaction. */
   private static final int NEVER = 1 << 30;
@@ -114,7 +117,9 @@ final class DatabaseSettings implements AutoCloseable {
             .setCompressionType(CompressionType.LZ4_COMPRESSION)
             .setBottommostCompressionType(CompressionType.ZSTD_COMPRESSION);
     if (prefixLength > 0) {
-      column.useFixedLengthPrefixExtractor(prefixLength).setMemtablePrefixBloomSizeRatio(0.1);
+      column
+          .useFixedLengthPrefixExtractor(prefixLength)
+          .setMemtablePrefixBloomSizeRatio(MEMTABLE_BLOOM_RATIO);
     }
     return own(column);
   }

@@ -18,13 +18,17 @@ public final class MerkleTree {
   /** The size of all children of a node. */
   public static final int FAMILY_BYTES = PARENTS * HASH;
 
+  private static final byte[] EMPTY_PARENT = Blake3.hash(new byte[FAMILY_BYTES]);
+
   private final byte[] leaves = new byte[BUCKETS * HASH];
   private final byte[] parents = new byte[PARENTS * HASH];
   private final BitSet dirty = new BitSet(PARENTS);
   private long count;
 
   public MerkleTree() {
-    dirty.set(0, PARENTS);
+    for (int i = 0; i < PARENTS; i++) {
+      System.arraycopy(EMPTY_PARENT, 0, parents, i * HASH, HASH);
+    }
   }
 
   /** Inserts or removes an element, which is the same XOR. */
