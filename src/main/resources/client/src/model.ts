@@ -1,6 +1,6 @@
 /**
- * What the page sees of the engine: signals to show, and functions to call. The engine knows no HTML and no language, so
- * everything here that people read is a code, a number, or their own text.
+ * The interface between the UI and the engine: signals to show, and functions to call. The engine has no HTML and no translations, so
+ * it returns only codes, numbers and texts that users wrote.
  */
 import type { ReadonlySignal } from '@preact/signals';
 import type { Operator } from './operator';
@@ -9,13 +9,13 @@ import type { Operator } from './operator';
 export type Address = string;
 /** 64 lowercase hex digits. */
 export type ChatId = string;
-/** 64 lowercase hex digits, the same from before a message is sent. */
+/** 64 lowercase hex digits. The id does not change when the message is sent. */
 export type MessageId = string;
 /** Unix milliseconds. */
 export type Time = number;
 
 export interface Parley {
-  /** `welcome`: nobody has started here. `locked`: `account.unlock` needs the passphrase. `removed`: all data was deleted. */
+  /** `welcome`: there is no account yet. `locked`: `account.unlock` needs the passphrase. `removed`: all data was deleted. */
   readonly phase: ReadonlySignal<'loading' | 'welcome' | 'locked' | 'ready' | 'removed'>;
   readonly me: ReadonlySignal<Me | undefined>;
   readonly connection: ReadonlySignal<Connection>;
@@ -24,15 +24,15 @@ export interface Parley {
   /** Conversations that others began and the user has neither accepted nor blocked. They cause no notifications. */
   readonly newPeople: ReadonlySignal<readonly Conversation[]>;
   readonly blocked: ReadonlySignal<readonly Person[]>;
-  /** Groups to which somebody who is blocked has added the user, until he accepts them. */
+  /** Groups to which a blocked person has added the user, until the user accepts them. */
   readonly hidden: ReadonlySignal<readonly Conversation[]>;
   readonly opened: ReadonlySignal<Chat | undefined>;
   readonly found: ReadonlySignal<Found | undefined>;
   readonly settings: ReadonlySignal<Settings>;
-  /** What is wrong now and concerns the whole page. Each code is there once. */
+  /** Current problems that concern the whole page, at most one for each code. */
   readonly problems: ReadonlySignal<readonly Problem[]>;
 
-  /** Loads a newer version of the page, where one is ready. */
+  /** Loads a newer version of the page; undefined if none is ready. */
   readonly update: ReadonlySignal<(() => void) | undefined>;
 
   readonly account: Account;
@@ -46,15 +46,15 @@ export interface Parley {
   /** Searches names, titles and messages on this device. The answer is `found`; an empty text ends the search. */
   search(text: string): void;
   change(settings: Partial<Settings>): void;
-  /** Begins or ends notifications while no page is open; `me.push` says whether there are any. */
+  /** Turns notifications on or off for the time when no page is open; `me.push` is set while they are on. */
   notifyClosed(on: boolean): Promise<void>;
-  /** Calls `listener` for each message of others that arrives live, in the one tab that should announce or notify it. */
+  /** Calls `listener` for each incoming live message, only in the tab that should announce it. */
   onArrival(listener: (arrival: Arrival) => void): () => void;
   /** Text of a bug report, without contents, names and keys. */
   report(): string;
 }
 
-/** Functions that cannot do what was asked reject with this error. */
+/** The error with which the engine's functions reject. */
 export class Refusal extends Error {
   constructor(readonly problem: Problem) {
     super(problem.code);
@@ -65,50 +65,53 @@ export class Refusal extends Error {
 export type Problem =
   /** The device's clock is off by `ms`; positive if it is slow. */
   | { readonly code: 'clock'; readonly ms: number }
-  /** The node takes it later. The engine repeats it by itself at `until`. */
+  /** The node is busy. The engine retries by itself at `until`. */
   | { readonly code: 'busy'; readonly until: Time }
   | { readonly code: 'offline' | 'node_full' | 'not_member' | 'not_admin' | 'group_changed' | 'wallet_refused' }
-  /** It was for one person, who has no key or is not in the group any more. */
+  /** The message was for one person, who has no key or is no longer in the group. */
   | { readonly code: 'no_reader' }
   | { readonly code: 'too_long'; readonly bytes: number; readonly limit: number }
-  /** It would leave without encryption: ask, and call again with `plain`. `withdrawn` if there was a key before. */
+  /** The message would be sent unencrypted: ask the user, then retry with `plain`. `withdrawn`: there was a key before. */
   | { readonly code: 'no_key'; readonly withdrawn: boolean; readonly people: readonly Person[] }
   /** The group has too many members to encrypt: ask, and call again with `plain`. */
   | { readonly code: 'too_many' }
   /** The user's encryption keys were replaced on another device: `account.useWords` or `account.beginAnew`. */
   | { readonly code: 'keys_replaced'; readonly time: Time }
-  /** The node has no encryption key of the user, or hides it. `account.beginAnew` announces that of this device. */
+  /** The node has no encryption key of the user, or hides it. `account.beginAnew` announces this device's key. */
   | { readonly code: 'keys_unknown' }
-  /** The node keeps back a part of what happened in this group. */
+  /** The node withholds some ops of this group. */
   | { readonly code: 'node_withholds'; readonly chat: ChatId }
-  /** Secrets are taken in only over HTTPS or on this machine. */
+  /** Secrets can be entered only over HTTPS or on this machine. */
   | { readonly code: 'exposed' }
   | { readonly code: 'file_too_large' | 'file_unreadable' }
-  /** The browser forbids notifications, or its push service fails. The node does not know that service, or serves enough browsers. */
+  /**
+   * In order: the browser forbids notifications, its push service failed, the node does not know that service, or the node's limit is
+   * reached.
+   */
   | { readonly code: 'push_forbidden' | 'push_failed' | 'push_unknown' | 'push_full' }
   | { readonly code: 'wrong_passphrase' | 'wrong_words' | 'not_a_copy' | 'code_expired' | 'storage_failed' }
-  /** A copy or another device has another user's key than this browser. */
+  /** A key file or another device has the key of a different user than this browser. */
   | { readonly code: 'other_user'; readonly address: Address }
-  /** `reason`: the code of the node's error, where the page knows more words for it. */
+  /** `reason` is the node's error code, for which the page may have its own text. */
   | { readonly code: 'refused'; readonly detail: string; readonly requestId?: string; readonly reason?: string };
 
 export interface Me {
   readonly address: Address;
   readonly name: string;
-  /** Where the signing key is. A wallet is asked for each write. */
+  /** Where the keys come from. A wallet signs once, and the keys are derived from that signature. */
   readonly key: 'browser' | 'wallet';
   readonly locked: boolean;
-  /** Why the user should keep a copy now: others have answered, or this browser may forget. */
+  /** Why the user should back up the keys now: others have answered, or the browser may delete its data. */
   readonly copyDue?: 'answered' | 'may_forget';
-  /** The node's name for this browser, which it wakes for new messages while no page is open. */
+  /** The id of this browser's push subscription at the node; undefined if push is off. */
   readonly push?: string | undefined;
-  /** For others to begin a conversation: a link, or the address alone where a link would lead them to their own machine. */
+  /** The user's invitation: a link, or only the address if the link would point to localhost. */
   readonly invitation: string;
 }
 
 export interface Connection {
   readonly state: 'connecting' | 'live' | 'offline';
-  /** The node and those that it knows to hold the same. */
+  /** The number of nodes known to have the same messages, including this node. */
   readonly nodes: number;
   /** The node is still fetching messages of its network. */
   readonly catchingUp: boolean;
@@ -118,7 +121,7 @@ export interface Connection {
 
 export interface Person {
   readonly address: Address;
-  /** What this person calls itself, without characters that could hide or reverse text. Empty if unknown. */
+  /** The person's chosen name, without characters that could hide or reverse text. Empty if unknown. */
   readonly name: string;
   /** Somebody else, known for longer, has a name that looks alike: show more of the address. */
   readonly lookalike: boolean;
@@ -131,9 +134,9 @@ export type Role = 'member' | 'admin';
 export interface Conversation {
   readonly id: ChatId;
   readonly kind: 'dialog' | 'group' | 'channel';
-  /** The other one of a dialog. */
+  /** The other user of a dialog. */
   readonly peer?: Person;
-  /** Of a group or channel, cleaned like a name. */
+  /** The title of a group or channel, sanitized like a name. */
   readonly title: string;
   /** The user's own role in a group or channel, absent after leaving it. */
   readonly role?: Role;
@@ -147,7 +150,7 @@ export interface Conversation {
   readonly draft: string;
 }
 
-/** A conversation's last message, cut for the list. */
+/** A conversation's last message, shortened for the list. */
 export interface Line {
   readonly author: Person;
   readonly own: boolean;
@@ -162,7 +165,7 @@ export type Encryption =
   | { readonly state: 'unknown' }
   | { readonly state: 'plain'; readonly reason: 'no_key' | 'key_withdrawn' | 'channel' | 'too_many' };
 
-/** The conversation that is open. Signals change one by one, so that a new message draws itself alone. */
+/** The open conversation. It has separate signals, so that a new message is rendered without the others. */
 export interface Chat {
   readonly id: ChatId;
   readonly conversation: ReadonlySignal<Conversation>;
@@ -179,40 +182,40 @@ export interface Chat {
   showEarlier(): Promise<void>;
   showLater(): Promise<void>;
   showNewest(): Promise<void>;
-  /** Moves the window to a message that was found, or that another one answers. */
+  /** Moves the window to a message, such as a search result or a quoted message. */
   show(message: MessageId): Promise<void>;
-  /** Brings the file of a message, or tries it again if that has failed. */
+  /** Loads the file of a message, or retries after a failure. */
   file(message: MessageId): ReadonlySignal<FileState>;
 
   /** Searches the messages of this conversation on this device. The answer is `found`; an empty text ends the search. */
   search(text: string): void;
   readonly found: ReadonlySignal<Found | undefined>;
 
-  /** Resolves when the message is kept on this device; what becomes of it is its `delivery`. */
+  /** Resolves when the message is stored on this device; its `delivery` shows the further progress. */
   send(message: Draft): Promise<MessageId>;
   /** By how many bytes a text is too long for one message; 0 if it fits. */
   excess(text: string): number;
-  /** Tries again what failed; `plain` after the user agreed to send it without encryption. */
+  /** Retries a failed message; `plain` if the user agreed to send it without encryption. */
   retry(message: MessageId, plain?: boolean): Promise<void>;
-  /** Deletes an own message that was not sent, or whose file is on its way. */
+  /** Deletes a message of the user that failed, or whose file is still being sent. */
   discard(message: MessageId): Promise<void>;
-  /** Who asks for the keys of earlier messages of this conversation. */
+  /** The people who ask for the keys of earlier messages of this conversation. */
   readonly asking: ReadonlySignal<readonly Person[]>;
-  /** Asks somebody for the keys of everything here that this device cannot open. */
+  /** Asks somebody for the keys of all messages here that this device cannot decrypt. */
   askForKeys(of: Address): Promise<void>;
-  /** What somebody could read if the user gave the keys: what was asked for, or everything. */
+  /** Prepares the keys that somebody asked for, or all keys if there is no request. Sends nothing yet. */
   offerKeys(to: Address): Promise<KeyOffer>;
-  /** Gives no answer, and asks the user no more. */
+  /** Dismisses a key request without an answer. */
   refuseKeys(to: Address): Promise<void>;
   keepDraft(text: string): void;
-  /** The user has seen everything up to this message. Accepts nobody: new people learn of it only after `people.accept`. */
+  /** Marks all messages up to this one as read. New people get no read receipt before `people.accept`. */
   markRead(message: MessageId): void;
   mute(muted: boolean): void;
 }
 
-/** Keys of earlier messages. They leave this device with `give` only. */
+/** Keys of earlier messages. Only `give` sends them. */
 export interface KeyOffer {
-  /** How many texts they open. */
+  /** The number of messages that the keys decrypt. */
   readonly messages: number;
   /** When the first of them was written. */
   readonly since: Time;
@@ -228,13 +231,13 @@ export interface Draft {
   readonly plain?: boolean;
 }
 
-/** A file that a message brings. */
+/** A file attached to a message. */
 export interface Attachment {
   /** Without paths, and without characters that could hide or reverse text. May be empty. */
   readonly name: string;
   /** In bytes. */
   readonly size: number;
-  /** Of a picture, as its author says; 0 of any other file. */
+  /** The size of a picture as its author states it; 0 for other files. */
   readonly width: number;
   readonly height: number;
 }
@@ -247,7 +250,7 @@ export type FileState =
   | { readonly state: 'loading' }
   /** The node has some of its parts. */
   | { readonly state: 'arriving'; readonly parts: number; readonly of: number }
-  /** `picture` if it can be shown. Anything else is to be saved, and never opened: it would have the rights of this page. */
+  /** `picture` is set if the file can be shown. Other files must only be saved: if opened, they would run with this page's origin. */
   | { readonly state: 'here'; readonly file: Blob; readonly picture?: Pick<Attachment, 'width' | 'height'> }
   /** `gone`: nodes keep files for 30 days. */
   | { readonly state: 'failed'; readonly reason: 'gone' | 'damaged' | 'offline' };
@@ -259,7 +262,7 @@ export interface Message {
   readonly time: Time;
   readonly content: Content;
   readonly encrypted: boolean;
-  /** Only of own messages. */
+  /** Set only for the user's own messages. */
   readonly delivery?: Delivery;
   readonly warning?: Warning;
 }
@@ -267,18 +270,18 @@ export interface Message {
 export type Content =
   | { readonly type: 'text'; readonly text: string; readonly replyTo?: Quote; readonly file?: Attachment }
   /**
-   * `waiting`: the key may still come. `no_key`: written for a key that this device does not have. `ask` is who may have it,
-   * and whether the user has asked.
+   * `waiting`: the key may still arrive. `no_key`: encrypted for a key that this device does not have. `ask`: a person who may have the
+   * key, and whether the user has asked already.
    */
   | { readonly type: 'closed'; readonly reason: 'waiting' | 'no_key' | 'newer_version' | 'damaged'; readonly ask?: { readonly person: Person; readonly asked: boolean } }
   /** The author asked for the keys of earlier messages, or gave them. */
   | { readonly type: 'keys'; readonly change: 'asked' | 'gave' }
-  /** The group goes on as another one, says the author. */
+  /** The author says that the group continues as another group. */
   | { readonly type: 'moved'; readonly to: ChatId }
-  /** Something happened in a group. `whom` is absent if the author did it to himself. */
+  /** A membership change. `whom` is absent if it concerns the author. */
   | { readonly type: 'member'; readonly change: 'created' | 'added' | 'removed' | 'left' | 'made_admin' | 'made_member'; readonly whom?: Person }
   | { readonly type: 'title'; readonly title: string }
-  /** The person goes by another name now. */
+  /** The person has changed their name. */
   | { readonly type: 'renamed'; readonly from: string; readonly to: string };
 
 export interface Quote {
@@ -289,9 +292,9 @@ export interface Quote {
 }
 
 export type Delivery =
-  /** For a connection, or for its turn. */
+  /** Waits for a connection, or for earlier messages. */
   | { readonly state: 'waiting' }
-  /** So many parts of its file have been sent. */
+  /** This many parts of its file have been sent. */
   | { readonly state: 'sending'; readonly parts: number; readonly of: number }
   | { readonly state: 'sent' }
   | { readonly state: 'on_nodes'; readonly nodes: number }
@@ -299,15 +302,15 @@ export type Delivery =
   | { readonly state: 'failed'; readonly problem: Problem };
 
 export type Warning =
-  /** Others than the known members could or could not read it. */
+  /** The readers of the message differ from the known members. */
   | { readonly type: 'readers'; readonly more: readonly Person[]; readonly fewer: readonly Person[] }
-  /** Sealed to a key that its reader had already replaced. */
+  /** Encrypted for a key that its reader had already replaced. */
   | { readonly type: 'old_key' };
 
 export interface Member {
   readonly person: Person;
   readonly role: Role;
-  /** Of an admin: 1 for the most senior one, who can remove all others. */
+  /** An admin's rank: 1 for the most senior one, who can remove all others. */
   readonly rank?: number;
   readonly since: Time;
   readonly addedBy: Person;
@@ -337,19 +340,19 @@ export interface Settings {
   readonly singleKeys: boolean;
   readonly notify: boolean;
   readonly notifyWithText: boolean;
-  /** Whether others learn how far the user has read. */
+  /** Whether to send read receipts. */
   readonly tellReads: boolean;
 }
 
-/** The user's keys: where they come from, and where else they are. */
+/** Creates, imports, exports and locks the user's keys. */
 export interface Account {
-  /** Makes a key, and the user with it. */
+  /** Creates a new user with a new key. */
   start(name: string): Promise<void>;
   readonly hasWallet: boolean;
   startWithWallet(name: string): Promise<void>;
   rename(name: string): Promise<void>;
 
-  /** Reads whose key a copy holds. */
+  /** Decrypts a key file to find out whose key it holds. */
   readCopy(file: string, passphrase: string): Promise<Copy>;
   /** A file with the keys, encrypted with `passphrase`. */
   saveCopy(passphrase: string): Promise<Blob>;
@@ -359,18 +362,18 @@ export interface Account {
   /** The words of the signing key and of the encryption key, 24 each. */
   words(): Promise<{ readonly address: readonly string[]; readonly encryption: readonly string[] }>;
   startWithWords(address: string, encryption: string): Promise<void>;
-  /** Takes the encryption key that another device uses now. */
+  /** Imports the encryption key that another device uses now. */
   useWords(encryption: string): Promise<void>;
-  /** Replaces the encryption key: what was written for the lost one stays closed. */
+  /** Replaces the encryption key. Messages encrypted for the lost key stay unreadable. */
   beginAnew(): Promise<void>;
 
-  /** Encrypts keys and history on this device; an empty passphrase takes that back. */
+  /** Encrypts keys and history on this device; an empty passphrase removes the encryption. */
   lock(passphrase: string): Promise<void>;
   unlock(passphrase: string): Promise<void>;
 
-  /** Lets another device of the user in. */
+  /** Starts to link another device of the user. */
   offerDevice(): Promise<DeviceOffer>;
-  /** The other side: `code` is what the first device shows, or the link with it. */
+  /** Links this device as the new one. `code` is the code that the first device shows, or a link that contains it. */
   joinDevice(code: string): Promise<void>;
 
   /** Deletes everything of Parley in this browser, in all tabs. */
@@ -379,7 +382,7 @@ export interface Account {
 
 export interface Copy {
   readonly address: Address;
-  /** Whether this browser has another user's key, which would be gone. */
+  /** Whether this browser already has another user's key; `use` then fails with `other_user`. */
   readonly replaces: boolean;
   use(): Promise<void>;
 }
@@ -398,13 +401,13 @@ export interface DeviceOffer {
 export interface People {
   /** The address in an invitation or a text, undefined if there is none. */
   readInvitation(text: string): Address | undefined;
-  /** Asks the node who that is. Tells the other one nothing. */
+  /** Looks up a person at the node. The person is not notified. */
   look(address: Address): Promise<Person>;
   /** The conversation with this person, which may have no message yet. */
   dialog(address: Address): Promise<ChatId>;
   /** Moves a conversation from `newPeople` to the others. */
   accept(chat: ChatId): Promise<void>;
-  /** Hides all that this person writes, and groups that it adds the user to: these are in `hidden`. */
+  /** Hides this person's messages, and moves groups to which the person adds the user to `hidden`. */
   block(address: Address): Promise<void>;
   unblock(address: Address): Promise<void>;
   /** 12 groups of 5 digits, the same on both sides. */
@@ -417,11 +420,11 @@ export interface Groups {
   add(chat: ChatId, people: readonly Address[], role?: Role): Promise<void>;
   setRole(chat: ChatId, member: Address, role: Role): Promise<void>;
   remove(chat: ChatId, member: Address): Promise<void>;
-  /** What it would change to remove an admin and take back what it did since `since`. Nothing happens before `apply`. */
+  /** Previews the removal of an admin that also reverts the admin's ops since `since`. Nothing changes before `apply`. */
   undo(chat: ChatId, admin: Address, since: Time): Promise<Undo>;
   rename(chat: ChatId, title: string): Promise<void>;
   leave(chat: ChatId): Promise<void>;
-  /** Founds the group again with the same people but `without`, and tells the old one. */
+  /** Creates a new group with the same members except `without`, and announces it in the old group. */
   moveOn(chat: ChatId, without: readonly Address[]): Promise<ChatId>;
 }
 

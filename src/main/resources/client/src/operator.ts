@@ -4,7 +4,7 @@ import type { Time } from './model';
 
 export interface Operator {
   readonly view: ReadonlySignal<View>;
-  /** Asks the node how it is. */
+  /** Fetches the node's current state. */
   refresh(): Promise<void>;
   /** Makes the user the operator, with the code that the node prints in its terminal. */
   enterCode(code: string): Promise<void>;
@@ -14,7 +14,7 @@ export interface Operator {
   removeBootstrap(peer: string): Promise<void>;
   block(peer: string): Promise<void>;
   unblock(peer: string): Promise<void>;
-  /** Begins to read everything that is stored; the result stands in the state. */
+  /** Starts a check that reads all stored data; the result appears in `state.check`. */
   checkStore(): Promise<void>;
   log(level: LogLevel, minutes: number): Promise<void>;
   /** The text for a bug report. */
@@ -22,7 +22,7 @@ export interface Operator {
 }
 
 export interface View {
-  /** `stranger`: the user is no operator here. `claimable`: the node waits for its code. */
+  /** `stranger`: the user is not an operator of this node. `claimable`: the node waits for its code. */
   readonly access: 'unknown' | 'stranger' | 'claimable' | 'operator';
   readonly state?: NodeState;
   /** Since when the node has not answered. */
@@ -55,7 +55,7 @@ export interface NodeState {
 export const LOG_LEVELS = ['error', 'warn', 'info', 'debug', 'trace'] as const;
 export type LogLevel = (typeof LOG_LEVELS)[number];
 
-/** Who named a peer: the settings, which the page cannot change, or an operator. */
+/** Where a peer was configured: in the settings, which the page cannot change, or by an operator. */
 export type Origin = 'settings' | 'operator';
 
 export interface NodeProblem {
@@ -74,7 +74,7 @@ export interface Peer {
   readonly address: string | null;
   readonly direction: 'inbound' | 'outbound' | null;
   readonly agent: string | null;
-  /** `behind`: it lacks records of this node. `ahead`: this node lacks records of it. */
+  /** `behind`: the peer lacks records of this node. `ahead`: this node lacks records of the peer. */
   readonly state: 'same' | 'behind' | 'ahead' | 'silent' | 'new';
   readonly since: Time | null;
   readonly round_trip_ms: number | null;
@@ -87,7 +87,7 @@ export interface Peer {
   readonly last_comparison: string;
 }
 
-/** Why a node cannot be reached: `other` also where the node must not tell more. */
+/** Why a node cannot be reached; `other` also if the node must not reveal the reason. */
 export type DialError = 'refused' | 'timeout' | 'wrong_peer' | 'denied' | 'other';
 
 export interface Bootstrap {
@@ -119,7 +119,7 @@ export interface Comparison {
     readonly days: readonly { readonly day: string; readonly here: number; readonly there: number }[];
   }[];
   readonly records: readonly Difference[];
-  /** Whether `records` are all that differ. */
+  /** Whether `records` lists all differences. */
   readonly complete: boolean;
 }
 
@@ -127,6 +127,6 @@ export interface Difference {
   readonly domain: Domain;
   readonly id: string;
   readonly time: Time;
-  /** `null`: both have it, in different copies. */
+  /** `null`: both nodes have the record, but their copies differ. */
   readonly missing: 'here' | 'there' | null;
 }

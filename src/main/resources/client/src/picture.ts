@@ -1,16 +1,16 @@
-/** What the first bytes of a file say, before anybody decodes it: whether it is a picture, and how large. */
+/** The type and size of a picture, read from its header without decoding it. */
 export interface Picture {
   readonly type: 'image/png' | 'image/jpeg' | 'image/gif' | 'image/webp';
   readonly width: number;
   readonly height: number;
 }
 
-/** A picture of a few kilobytes can take a gigabyte of memory: larger ones are files to save. */
+/** Limit against decompression bombs: a few kilobytes can decode to a gigabyte. Larger pictures can only be saved. */
 const MAX_PIXELS = 40_000_000;
 
 const text = (bytes: Uint8Array, from: number, to: number): string => String.fromCharCode(...bytes.subarray(from, to));
 
-/** The picture in a file; undefined if it has none that is shown. */
+/** Reads a picture's header; undefined if the file is not a picture that may be shown. */
 export function pictureIn(bytes: Uint8Array, maxPixels = MAX_PIXELS): Picture | undefined {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   try {
@@ -18,7 +18,7 @@ export function pictureIn(bytes: Uint8Array, maxPixels = MAX_PIXELS): Picture | 
     const pixels = found ? found.width * found.height : 0;
     return pixels > 0 && pixels <= maxPixels ? found : undefined;
   } catch {
-    return undefined; // It ends too early.
+    return undefined; // The file is truncated.
   }
 }
 
@@ -32,14 +32,14 @@ function read(bytes: Uint8Array, view: DataView): Picture | undefined {
 }
 
 /**
- * Looks for the header of the frame, which is behind tables and metadata. It is strict: a decoder must not find another
- * frame, by reading as a marker what was taken here for a length.
+ * Finds the frame header, which follows tables and metadata. Parsing is strict: otherwise a decoder could find another frame, by
+ * reading a marker where this code reads a length.
  */
 function jpeg(view: DataView): Picture | undefined {
   for (let at = 2; view.getUint8(at) === 0xff; ) {
     const marker = view.getUint8(at + 1);
     if (marker === 0xff) {
-      at++; // Filling.
+      at++; // A fill byte.
       continue;
     }
     if (marker < 0xc0 || (marker >= 0xd0 && marker <= 0xda)) return undefined;
@@ -51,7 +51,7 @@ function jpeg(view: DataView): Picture | undefined {
   return undefined;
 }
 
-/** A block of a GIF: a frame, or something else beside the frames. */
+/** A block of a GIF: a frame or an extension. */
 interface Block {
   readonly start: number;
   readonly end: number;
@@ -75,7 +75,7 @@ export function* gifBlocks(bytes: Uint8Array): Generator<Block> {
   }
 }
 
-/** Browsers make room for the largest frame, whatever the header says. */
+/** Browsers allocate memory for the largest frame, whatever the header says. */
 function gif(bytes: Uint8Array, view: DataView): Picture {
   const short = (at: number): number => view.getUint16(at, true);
   let [width, height] = [short(6), short(8)];

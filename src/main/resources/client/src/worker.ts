@@ -1,10 +1,7 @@
-/**
- * The service worker: it keeps the page and its files, so that both are there without a connection. It never touches the API,
- * and never keeps an answer of it.
- */
+/** The service worker: it caches the page and its files for offline use. It never intercepts or caches API requests. */
 declare const FILES: readonly string[];
 
-/** The part of the worker's global scope that is used here: its types exclude those of pages. */
+/** The used part of the worker's global scope. It is declared here, because the worker types conflict with the DOM types. */
 interface Scope {
   addEventListener(type: string, listener: (event: WorkerEvent) => void): void;
   skipWaiting(): void;
@@ -36,7 +33,7 @@ const isKept = ({ method, mode, url }: Request): boolean => {
   return method === 'GET' && origin === location.origin && (FILES.includes(pathname) || (mode === 'navigate' && pathname === PAGE));
 };
 
-/** The page as the node has it now, or as it was kept together with its files. */
+/** Fetches the page from the node; falls back to the cached page, which matches the cached files. */
 async function page(): Promise<Response> {
   const kept = await caches.match(PAGE, { ignoreVary: true });
   try {
@@ -54,7 +51,7 @@ async function file(request: Request): Promise<Response> {
 
 scope.addEventListener('install', event => event.waitUntil(caches.open(CACHE).then(cache => cache.addAll([PAGE, ...FILES]))));
 
-// No page of an earlier version is open any more.
+// Deletes the files of earlier versions: no page that needs them is open any more.
 scope.addEventListener('activate', event =>
   event.waitUntil(
     caches.open(CACHE).then(async cache => {
@@ -77,10 +74,10 @@ scope.addEventListener('message', event => {
   }
 });
 
-/** The conversation that a page shall show which is being opened. */
+/** The conversation to show once the new page has loaded. */
 let wanted: string | undefined;
 
-/** The page opens the conversation that a notification is about; its tag is the id. */
+/** Opens the conversation of a notification; the notification's tag is the chat id. */
 async function show(chat: string): Promise<void> {
   const [client] = await scope.clients.matchAll({ type: 'window', includeUncontrolled: true });
   if (client) {
@@ -98,15 +95,15 @@ scope.addEventListener('notificationclick', event => {
   event.waitUntil(show(tag === SOMETHING_NEW ? '' : tag));
 });
 
-/** The tag of the notification that is about no conversation. */
+/** The tag of the push notification, which belongs to no conversation. */
 const SOMETHING_NEW = 'new';
 
-/** Says that there is something new: from whom and what, only the page can read. */
+/** Shows a generic notification, since only the page can read the sender and the text. */
 async function announce(): Promise<void> {
   const pages = await scope.clients.matchAll({ type: 'window', includeUncontrolled: true });
   if (pages.some(({ visibilityState }) => visibilityState === 'visible')) return;
   const title = await caches.match('/notification');
-  // It replaces the last one, and sounds again.
+  // Replaces the previous notification, and alerts the user again.
   const options = { tag: SOMETHING_NEW, renotify: true };
   await scope.registration.showNotification(title ? await title.text() : 'New messages', options);
 }

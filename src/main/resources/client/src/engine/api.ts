@@ -5,9 +5,12 @@ import { type RecordKind, type Signable, signingString } from './records';
 import type { Signature, Signer } from './signing';
 
 const TIMEOUT_MS = 20_000;
-/** The node accepts signatures that are 30 seconds old. */
+/** The node accepts signatures that are up to 30 seconds old. */
 const MAX_CLOCK_ERROR_MS = 20_000;
-/** Enough for a clock that missed the change to summer time. A dishonest node could use requests that are dated further ahead later on. */
+/**
+ * The largest clock correction, enough for a missed change to daylight saving time. It is limited because a dishonest node could keep
+ * requests dated in the future and replay them later.
+ */
 const MAX_CORRECTION_MS = 2 * 3_600_000;
 
 export interface NodeInfo {
@@ -31,7 +34,7 @@ export class ApiError extends Error {
     readonly retryAfterMs: number,
     readonly requestId: string | undefined,
     readonly results: readonly OpResult[],
-    /** All that the answer says, also what only some errors have. */
+    /** All members of the error response, including those that only some errors have. */
     readonly members: { readonly [name: string]: unknown } = {},
   ) {
     super(`${status} ${code}: ${detail}`);
@@ -48,7 +51,7 @@ export interface OpResult {
 /** No node answered. */
 export class Unreachable extends Error {}
 
-/** A write can be repeated as it is: the node stores it once. */
+/** A signed write. It is idempotent: if it is sent again, the node stores it only once. */
 export interface SignedWrite extends Signature {
   readonly method: 'POST' | 'PUT' | 'DELETE';
   readonly path: string;
@@ -75,7 +78,7 @@ export class Api {
     return Math.abs(this.clockError) > MAX_CLOCK_ERROR_MS;
   }
 
-  /** What the node says of itself, asked once unless `fresh`. */
+  /** The node's info, cached unless `fresh`. */
   node(fresh = false): Promise<NodeInfo> {
     if (!this.info || fresh) {
       const asked = this.ask();
@@ -91,22 +94,22 @@ export class Api {
     const sent = Date.now();
     const response = await this.fetch('/node', {});
     const date = Date.parse(response.headers.get('date') ?? '');
-    // The header has whole seconds.
+    // The Date header has a resolution of one second.
     if (date) this.clockError = Math.abs(date - sent) < 2_000 ? 0 : date + 500 - (sent + Date.now()) / 2;
     return response.json();
   }
 
-  /** Reads something. The signature bears the node's time, unless the clocks differ by more than two hours. */
+  /** Sends a signed GET. It is signed with the node's time, unless the clocks differ by more than two hours. */
   async get<T>(path: string): Promise<T> {
     return (await this.request('GET', path)).json();
   }
 
-  /** Sends what is no record itself. */
+  /** Sends a signed POST whose body is not itself a record. */
   async post<T>(path: string, body: unknown): Promise<T> {
     return (await this.request('POST', path, JSON.stringify(body))).json();
   }
 
-  /** The response to a signed request, before its body is there. */
+  /** Sends a signed request; resolves when the headers of the response have arrived. */
   async request(method: 'GET' | 'POST' | 'DELETE', path: string, body = '', init: RequestInit = {}): Promise<Response> {
     for (let attempt = 0; ; attempt++) {
       const { peer_id: node } = await this.node(attempt > 0);
@@ -123,7 +126,7 @@ export class Api {
     }
   }
 
-  /** Signs a record, which every node will ask for: with the time of this device, whatever the node says. */
+  /** Signs a record, which every node will verify. It uses this device's time, never the node's. */
   async prepare(method: SignedWrite['method'], path: string, body: unknown, record: RecordKind, content: Uint8Array): Promise<SignedWrite> {
     const { peer_id: node } = await this.node();
     const ts = Date.now();
@@ -136,7 +139,7 @@ export class Api {
     return (await this.fetch(write.path, init)).json();
   }
 
-  /** Signs for a group op, which has its signature in the body. */
+  /** Creates a signature. Group ops need it directly, because their signature is in the body. */
   sign(signed: Signable, ts: number, node: string): Promise<Signature> {
     return this.signer.sign(signingString(signed, this.signer.address, ts, node));
   }
@@ -172,7 +175,7 @@ export class Api {
 
 async function errorOf(response: Response): Promise<ApiError | Unreachable> {
   const problem = await response.json().catch(() => ({}));
-  // A proxy in between answers without a code.
+  // An error without a code comes from a proxy.
   if (typeof problem.code !== 'string') return new Unreachable(`a status of ${response.status}`);
   const seconds = Number(response.headers.get('retry-after')) || 1;
   const requestId = response.headers.get('x-request-id') ?? undefined;

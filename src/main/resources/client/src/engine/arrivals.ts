@@ -1,4 +1,4 @@
-/** Tells the user of new messages once, however many tabs there are. */
+/** Notifies the user of new messages once, however many tabs are open. */
 import type { Address, Arrival, ChatId } from '../model';
 import type { People } from './people';
 import type { Message } from './store/documents';
@@ -7,7 +7,7 @@ import type { Tabs } from './tabs';
 import type { Conversations } from './views/conversations';
 import { messageOf } from './views/contents';
 
-/** So long a tab that the user sees may take to say so. */
+/** How long to wait for a visible tab to answer. */
 const ANSWER_MS = 150;
 
 const isVisible = (): boolean => globalThis.document?.visibilityState !== 'hidden';
@@ -31,7 +31,7 @@ export class Arrivals {
     });
   }
 
-  /** The tab that talks with the node has got messages. It speaks itself if nobody looks at another one. */
+  /** Passes new messages from the leader tab to the others. The leader announces them itself if it is visible or no other tab is. */
   async announce(chat: ChatId, messages: readonly Message[]): Promise<void> {
     const seenElsewhere = new Promise<boolean>(resolve => {
       this.seen = () => resolve(true);
@@ -41,7 +41,7 @@ export class Arrivals {
     if (isVisible() || !(await seenElsewhere)) this.show(chat, messages);
   }
 
-  /** People who are new cause no notifications. */
+  /** Messages of new people cause no notifications. */
   private show(id: ChatId, messages: readonly Message[]): void {
     const chat = this.conversations.accepted.peek().find(one => one.id === id);
     if (!chat) return;

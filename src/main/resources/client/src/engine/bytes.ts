@@ -3,7 +3,7 @@ import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/
 export { bytesToHex as hex, concatBytes as concat, utf8ToBytes as utf8 };
 export { randomBytes as random } from '@noble/hashes/utils.js';
 
-/** Bytes that are not what they should be. */
+/** The error for malformed data. */
 export class Malformed extends Error {}
 
 export const unhex = (text: string): Uint8Array => hexToBytes(text.startsWith('0x') ? text.slice(2) : text);
@@ -13,7 +13,7 @@ export function uint(value: number | bigint | string, length: number): Uint8Arra
   return hexToBytes(BigInt(value).toString(16).padStart(2 * length, '0'));
 }
 
-/** The length in four bytes, and the bytes. */
+/** Prefixes bytes with their length in four bytes. */
 export const sized = (bytes: Uint8Array): Uint8Array => concatBytes(uint(bytes.length, 4), bytes);
 
 export const equal = (a: Uint8Array, b: Uint8Array): boolean => a.length === b.length && a.every((byte, i) => byte === b[i]);
@@ -57,7 +57,7 @@ export class Reader {
     return this.take(length).reduce((value, byte) => value * 256 + byte, 0);
   }
 
-  /** What {@link sized} wrote. */
+  /** Reads bytes written by {@link sized}. */
   sized(): Uint8Array {
     return this.take(this.uint(4));
   }

@@ -1,4 +1,4 @@
-/** A map that forgets what was put first when it has too many entries. */
+/** A cache with a size limit; it evicts the entry that was written longest ago. */
 export class Cache<K, V> extends Map<K, V> {
   constructor(private readonly limit: number) {
     super();
@@ -11,7 +11,7 @@ export class Cache<K, V> extends Map<K, V> {
     return this;
   }
 
-  /** The value of a key, made when it is asked for first. */
+  /** Returns the value of a key, and computes it if it is missing. */
   of(key: K, make: () => V): V {
     if (!this.has(key)) this.set(key, make());
     return this.get(key)!;

@@ -1,4 +1,4 @@
-/** The list of conversations: what each is about, its newest message, and how far people have read. */
+/** The list of conversations, with their details, newest messages and read positions. */
 import type { Address, ChatId, Role } from '../model';
 import { ASKS_FOR_KEYS, GIVES_KEYS } from './e2ee/earlier';
 import { membersOf } from './group';
@@ -16,9 +16,9 @@ import { controlOf, type WireConversation, type WireRead, type WireReading } fro
 
 const PREVIEW_CHARS = 140;
 const MAX_UNREAD = 1_000;
-/** Positions of so many people are kept for a group. */
+/** The maximum number of read positions kept for a group. */
 const MAX_READINGS = 256;
-/** Says that a group goes on as another one. */
+/** The type of a message that says that a group continues as another one. */
 export const MOVED = 10;
 
 const newChat = (id: ChatId, about: Pick<Chat, 'kind' | 'peer'>): Chat => ({
@@ -38,7 +38,7 @@ const newChat = (id: ChatId, about: Pick<Chat, 'kind' | 'peer'>): Chat => ({
 
 const SHOWN: readonly number[] = [0, MOVED, ASKS_FOR_KEYS, GIVES_KEYS];
 
-/** Whether people see anything of a message. What is no text and cannot be opened was for others. */
+/** Whether a message is displayed. An undecryptable message that is not a text was meant for others. */
 export const isShown = ({ type, closed }: Pick<Message, 'type' | 'closed'>): boolean => (closed ? type === 0 : SHOWN.includes(type));
 
 const later = (a: string, b: string): string => (compareHlc(a, b) < 0 ? b : a);
@@ -54,13 +54,13 @@ export class Chats {
     return this.session.store.tables.chat;
   }
 
-  /** The dialog with somebody, made where there is none yet. */
+  /** Returns the dialog with a person, and creates it if necessary. */
   async dialog(peer: Address): Promise<Chat> {
     const id = dialogId(this.session.self, peer);
     return (await this.table.change(id, old => old ?? newChat(id, { kind: 'dm', peer })))!;
   }
 
-  /** A group as its ops describe it; undefined if they are not there. */
+  /** Updates a group from its ops; undefined if the group is unknown and has no ops. */
   async group(id: ChatId): Promise<Chat | undefined> {
     const state = await this.groups.state(id);
     if (!state) return this.table.at(id).peek();
@@ -75,7 +75,7 @@ export class Chats {
     });
   }
 
-  /** Whether the user talks with somebody, or is it himself. */
+  /** Whether the address is the user's own, or belongs to an unblocked person with an accepted dialog. */
   private isFriend(address: Address): boolean {
     const talks = this.table.at(dialogId(this.session.self, address)).peek()?.accepted === true;
     return address === this.session.self || (talks && !this.isBlocked(address));
@@ -85,7 +85,7 @@ export class Chats {
     return this.session.store.tables.person.at(address).peek()?.blocked === true;
   }
 
-  /** Takes a conversation from the node's list. */
+  /** Stores a conversation from the node's list. */
   async list(listed: WireConversation): Promise<void> {
     const { chat_id: id, kind, peer } = listed;
     if (kind === 'dm' ? dialogId(this.session.self, peer!) !== id : !(await this.group(id))) return;
@@ -116,7 +116,7 @@ export class Chats {
     return previewOf(this.opener.preview({ chat: id, author, dialog }, message));
   }
 
-  /** New messages are on this device; `live` ones count as unread. */
+  /** Updates a conversation after new messages were stored; `live` ones count as unread. */
   async received(id: ChatId, messages: readonly Message[], live: boolean): Promise<void> {
     const shown = messages.filter(message => isShown(message) && !this.isBlocked(message.author));
     const newest = shown.reduce<Message | undefined>((a, b) => (a && compareHlc(a.hlc, b.hlc) >= 0 ? a : b), undefined);
@@ -137,7 +137,7 @@ export class Chats {
     });
   }
 
-  /** Somebody has read up to a position, perhaps the user on another device. */
+  /** Applies a read position of another person, or of the user on another device. */
   read({ chat_id: id, author, position, hlc }: WireRead): Promise<void> {
     return author === this.session.self ? this.moveTo(id, position, false) : this.readBy(id, new Map([[author, { position, ts: timeOf(hlc) }]]));
   }
@@ -159,7 +159,7 @@ export class Chats {
     await this.readBy(id, new Map(readings));
   }
 
-  /** The user has read up to a position; `untold` if others shall learn it from this device. */
+  /** Advances the user's read position; `untold` if this device still has to send it to the node. */
   async moveTo(id: ChatId, position: string, untold: boolean): Promise<void> {
     const chat = this.table.at(id).peek();
     if (!chat || compareHlc(chat.position, position) >= 0) return;
@@ -176,7 +176,7 @@ export class Chats {
     return after.filter(({ author, type }) => author !== this.session.self && type === 0 && !this.isBlocked(author)).length;
   }
 
-  /** Tells the node how far the user has read, in conversations that he takes part in. */
+  /** Sends the pending read positions of accepted conversations to the node. */
   async tellReads(): Promise<void> {
     for (const id of this.table.ids.peek()) {
       const chat = this.table.at(id).peek();

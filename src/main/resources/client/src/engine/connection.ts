@@ -1,11 +1,11 @@
-/** Connects again and again, later after each failure. */
+/** Reconnects with exponential backoff. */
 
 const FIRST_PAUSE_MS = 1_000;
 const LONGEST_PAUSE_MS = 30_000;
-/** The node says something every 15 seconds: after such a silence nobody is there. */
+/** The idle timeout. The node sends something every 15 seconds. */
 const SILENCE_MS = 40_000;
 
-/** Works as long as the connection holds; calls `heard` whenever the node says something. */
+/** Runs one connection until it ends; calls `heard` whenever data arrives from the node. */
 export type Connect = (signal: AbortSignal, heard: () => void) => Promise<void>;
 
 export class Connection {
@@ -28,7 +28,7 @@ export class Connection {
         if (!end.aborted) this.lost(e);
       }
       pause = Date.now() - began > SILENCE_MS ? FIRST_PAUSE_MS : Math.min(LONGEST_PAUSE_MS, 2 * pause);
-      // Those who lost a node together do not come back together.
+      // Jitter, so that clients that lost a node together do not reconnect together.
       await this.wait(pause * (0.5 + Math.random() / 2), end);
     }
   }
@@ -38,7 +38,7 @@ export class Connection {
     this.wake();
   }
 
-  /** Ends a connection that does not carry any more, as others have found out, and tries another one. */
+  /** Closes a connection that a failed request has shown to be dead, and reconnects. */
   renew(): void {
     this.stop();
   }

@@ -1,4 +1,4 @@
-/** What clients add to a text in its `control`: items of a type, a length and a value. */
+/** The items that clients add to a text in its `control`, encoded as type, length and value (TLV). */
 import type { Attachment, MessageId, Time } from '../model';
 import { concat, fromUtf8, hex, Malformed, Reader, uint, unbase64, unhex, utf8 } from './bytes';
 import { MAX_CONTENT } from './e2ee/sealed';
@@ -6,10 +6,10 @@ import { clean } from './names';
 
 const MAX_ITEM = 255;
 
-/** The longest text that can be encrypted, with an answer, a file, and what surrounds them. */
+/** The longest text that can be encrypted, leaving room for a reply item, a file item and the framing. */
 export const MAX_TEXT = MAX_CONTENT - 64 - (2 + MAX_ITEM);
 
-/** The id of the message that this one answers. */
+/** The item with the id of the message that this one replies to. */
 const ANSWERS = 1;
 const FILE = 2;
 
@@ -32,7 +32,7 @@ export const partsOf = ({ size }: Pick<Attachment, 'size'>): number => Math.ceil
 
 const encode = (type: number, value: Uint8Array): Uint8Array => concat(uint(type, 1), uint(value.length, 1), value);
 
-/** The value of the first item of a type. What is no item is ignored. */
+/** The value of the first item of a type. Malformed trailing bytes are ignored. */
 function find(control: Uint8Array, wanted: number): Uint8Array | undefined {
   const reader = new Reader(control);
   try {
@@ -49,7 +49,7 @@ function find(control: Uint8Array, wanted: number): Uint8Array | undefined {
 
 export const answering = (id: MessageId | undefined): Uint8Array => (id ? encode(ANSWERS, unhex(id)) : new Uint8Array());
 
-/** The message that a text answers, undefined if it answers none. */
+/** The id of the message that a text replies to; undefined if it is not a reply. */
 export function answered(control: Uint8Array): MessageId | undefined {
   const value = find(control, ANSWERS);
   return value?.length === 32 ? hex(value) : undefined;
@@ -57,10 +57,10 @@ export function answered(control: Uint8Array): MessageId | undefined {
 
 const FIXED_BYTES = 80;
 
-/** A name as it can be shown, and be that of a file anywhere: without paths, and without what hides or reverses text. */
+/** Sanitizes a file name: removes path separators, reserved characters, and characters that hide or reverse text. */
 export const fileName = (name: string): string => clean(name.replace(/[/\\:*?"<>|]/g, ' ')).replace(/^[. ]+|[. ]+$/g, '');
 
-/** A name is cut where it is too long, but keeps its end, which says what kind of file it is. */
+/** Encodes a name. A long name is shortened in the middle, to keep its extension. */
 function nameBytes(name: string): Uint8Array {
   const letters = Array.from(name);
   while (utf8(letters.join('')).length > MAX_ITEM - FIXED_BYTES) letters.splice(Math.max(0, letters.length - 12), 1);
@@ -70,13 +70,13 @@ function nameBytes(name: string): Uint8Array {
 export const bringing = ({ key, hash, size, since, width, height, name }: FileItem): Uint8Array =>
   encode(FILE, concat(unhex(key), unhex(hash), uint(size, 4), uint(since, 8), uint(Math.min(width, 0xffff), 2), uint(Math.min(height, 0xffff), 2), nameBytes(name)));
 
-/** What everybody may know of the file that a message brings. */
+/** The description of a message's file, without its key and hash. */
 export function attachmentIn(control: string): Attachment | undefined {
   const file = brought(unbase64(control));
   return file && { name: file.name, size: file.size, width: file.width, height: file.height };
 }
 
-/** The file that a message brings, undefined if it brings none that can be right. */
+/** The file attached to a message; undefined if there is none, or its item is invalid. */
 export function brought(control: Uint8Array): FileItem | undefined {
   const value = find(control, FILE);
   if (!value || value.length < FIXED_BYTES) return undefined;

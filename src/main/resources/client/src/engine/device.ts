@@ -1,4 +1,4 @@
-/** This browser: what it keeps, whether that is locked, and who uses it. */
+/** The state of this browser: its storage, its lock and its user. */
 import { effect, type Signal, signal } from '@preact/signals';
 import { deleteDB } from 'idb';
 import type { Arrival } from '../model';
@@ -13,10 +13,10 @@ import { User } from './user';
 
 export type Phase = 'loading' | 'welcome' | 'locked' | 'ready' | 'removed';
 
-// Not needed by those who have no passphrase.
+// Loaded lazily: only users with a passphrase need it.
 const passphrases = () => import('./store/passphrase');
 
-/** How long other tabs may take to give the key of what is encrypted. */
+/** How long to wait for another tab to send the key of the encrypted database. */
 const KEY_ANSWER_MS = 300;
 
 export class Device {
@@ -42,7 +42,7 @@ export class Device {
     });
     effect(() => {
       const account = store.tables.account.get('me');
-      // What was being written when everything was removed must not bring the user back.
+      // A write that finishes after the removal must not restore the user.
       if (account && !this.user.peek() && this.phase.peek() !== 'removed') this.begin(account);
     });
   }
@@ -101,7 +101,7 @@ export class Device {
     await this.store.load();
   }
 
-  /** Encrypts everything with a new key; an empty passphrase takes that back. */
+  /** Encrypts everything with a new key; an empty passphrase removes the encryption. */
   async lock(passphrase: string): Promise<void> {
     const key = passphrase ? newVaultKey() : undefined;
     await this.db.seal(key ? lockedVault(key) : openVault, key && (await (await passphrases()).lockWith(passphrase, key)));

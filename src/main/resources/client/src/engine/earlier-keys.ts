@@ -1,4 +1,4 @@
-/** Asks others for the keys of earlier messages, and gives them to who asks. Only the user decides who gets them. */
+/** Requests and shares the keys of earlier messages. Only the user decides who gets them. */
 import type { Address, ChatId, KeyOffer, Time } from '../model';
 import { base64, concat, hex, random } from './bytes';
 import { ASKS_FOR_KEYS, encodePeriod, GIVES_KEYS, type Period } from './e2ee/earlier';
@@ -26,11 +26,11 @@ export class EarlierKeys {
     return this.session.store.tables.chat;
   }
 
-  /** Asks somebody for the keys of what this device cannot open in a chat. */
+  /** Asks somebody for the keys of the messages in a chat that this device cannot decrypt. */
   async ask(id: ChatId, of: Address): Promise<void> {
     const times = (await this.session.store.closedMessages(id)).filter(({ type }) => type === 0).map(({ hlc }) => timeOf(hlc));
     if (times.length === 0) return;
-    // What lies before the messages of this device is closed too.
+    // Older messages that this device has not fetched yet need keys too.
     const isComplete = this.history.completeFrom(this.chats.at(id).peek()!) === null;
     const bounds = times.reduce(({ from, to }, time) => ({ from: Math.min(from, time), to: Math.max(to, time) }), { from: Infinity, to: 0 });
     await this.send(id, of, ASKS_FOR_KEYS, encodePeriod({ ...bounds, ...(!isComplete && { from: 0 }) }));
@@ -48,7 +48,7 @@ export class EarlierKeys {
     await this.chats.change(id, old => old && { ...old, asking: old.asking?.filter(({ by }) => by !== whom) });
   }
 
-  /** Collects the keys that somebody asks for, or all; none that has not opened a message of this chat. */
+  /** Collects the requested keys, or all keys if there is no request. Only keys that decrypt a message of this chat are included. */
   async offer(id: ChatId, to: Address): Promise<KeyOffer> {
     const chat = this.chats.at(id).peek()!;
     const period = chat.asking?.find(({ by }) => by === to) ?? { from: 0, to: Date.now() };
@@ -65,7 +65,7 @@ export class EarlierKeys {
     return { messages, since, give: () => this.give(id, to, [...keys.values()]) };
   }
 
-  /** The encrypted texts of a period, as the node has them. */
+  /** Fetches the encrypted texts of a period from the node. */
   private async *texts(chat: Chat, { from, to }: Period): AsyncGenerator<WireMessage> {
     const place = chat.kind === 'dm' ? `/dialogs/${chat.peer}` : `/groups/${chat.id}`;
     for (let pages = 0, next: string | undefined = ''; pages < MAX_PAGES && next !== undefined; pages++) {

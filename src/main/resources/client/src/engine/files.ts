@@ -1,4 +1,4 @@
-/** Sends and fetches files. This part of the engine is loaded when there is one. */
+/** Sends and fetches files. This module is loaded lazily. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { type FileState, type NewFile, Refusal, type Time } from '../model';
 import { pictureIn } from '../picture';
@@ -12,24 +12,24 @@ import type { Chat, OutgoingFile } from './store/documents';
 import { controlOf, type WireMessage } from './wire';
 
 const MINUTE = 60_000;
-/** The parts are signed at most so long before the message, so that readers find them. */
+/** The parts are signed at most this long before the message, so that readers find them. */
 const TOGETHER_MS = 60 * MINUTE;
-/** A node has stamped a message within so much of its signed time. */
+/** The largest difference between a message's stamp and its signed time. */
 const STAMP_ERROR_MS = 40_000;
-/** Other files of the same time may lie in between, but not without end. */
+/** Limits the search, since parts of other files from the same period may be in between. */
 const MAX_PAGES = 64;
 /** Nodes may get the parts later than the message. */
 const LATE_MS = 10 * MINUTE;
 const MAX_WAIT_MS = 30_000;
 
-/** Keeps a file on this device, and gives it a key. */
+/** Stores a file on this device, and creates its key. */
 export async function keepFile({ store }: Session, { name, bytes, width, height }: NewFile): Promise<OutgoingFile> {
   const hash = hex(sha256(bytes));
   await store.db.addFile(hash, bytes);
   return { key: hex(random(32)), hash, size: bytes.length, since: 0, width, height, name: fileName(name), sent: 0 };
 }
 
-/** Sends what is missing of a file. Resolves to the file as its message describes it. */
+/** Sends the remaining parts of a file. Resolves to the file item for its message. */
 export async function sendParts({ api, store, self }: Session, chat: Chat, outgoing: string, begun: OutgoingFile): Promise<FileItem> {
   const bytes = await store.db.file(begun.hash);
   if (!bytes) throw new Error('the browser has deleted the file');
@@ -47,10 +47,10 @@ export async function sendParts({ api, store, self }: Session, chat: Chat, outgo
   return file;
 }
 
-/** Where a file is looked for. */
+/** The data needed to find a file's parts. */
 export interface Source {
   readonly chat: Chat;
-  /** The message that brings it. */
+  /** The author and signed time of the message with the file. */
   readonly author: string;
   readonly ts: Time;
   readonly file: FileItem;
@@ -84,14 +84,14 @@ async function fetchParts({ api }: Session, { chat, author, ts, file }: Source):
   return { parts: partsOf(file) - missing.size, bytes: missing.size === 0 ? bytes : undefined };
 }
 
-/** Only what is a picture by its first bytes can be shown; all else can be saved, and nothing else. */
+/** A file is shown only if its header says that it is a picture; other files can only be saved. */
 function here(bytes: Uint8Array): FileState {
   const picture = pictureIn(bytes);
   const file = new Blob([bytes as Uint8Array<ArrayBuffer>], { type: picture?.type ?? 'application/octet-stream' });
   return { state: 'here', file, ...(picture && { picture }) };
 }
 
-/** Fetches one file after the other, that which was asked for last first: it is what the user sees. */
+/** Runs downloads one at a time, in LIFO order: the file requested last is the one on the screen. */
 class Turns {
   private readonly waiting: (() => void)[] = [];
   private busy = false;
@@ -111,7 +111,7 @@ class Turns {
 
 const turns = new Turns();
 
-/** Brings a file from this device or from the node. `show` gets each state, the last one too. */
+/** Loads a file from this device or from the node. `show` gets each state, including the final one. */
 export async function loadFile(session: Session, source: Source, show: (state: FileState) => void, isWanted: () => boolean): Promise<void> {
   const { hash } = source.file;
   const kept = await session.store.db.file(hash);
@@ -121,7 +121,7 @@ export async function loadFile(session: Session, source: Source, show: (state: F
       const { parts, bytes } = await turns.take(() => fetchParts(session, source));
       if (bytes) {
         if (hex(sha256(bytes)) !== hash) return show({ state: 'failed', reason: 'damaged' });
-        // A full disk must not keep the user from seeing it.
+        // The file is shown even if the disk is full.
         await session.store.db.addFile(hash, bytes).catch(() => undefined);
         return show(here(bytes));
       }

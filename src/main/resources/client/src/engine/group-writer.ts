@@ -9,11 +9,11 @@ import type { Signature } from './signing';
 
 const ATTEMPTS = 4;
 const PAUSE_MS = 1_000;
-/** So many ops fit into one request. */
+/** The maximum number of ops in one request. */
 const BATCH = 100;
 
 type SignedOp = OpFields & Signature & { readonly ts: number };
-/** What somebody wants to change; what it builds on is filled in. */
+/** A requested change; `prev` is added when it is signed. */
 export type Change = Omit<OpFields, 'prev'>;
 
 export class GroupWriter {
@@ -22,12 +22,12 @@ export class GroupWriter {
     private readonly groups: Groups,
   ) {}
 
-  /** Founds a group; `changes` begin with the create. */
+  /** Creates a group; the first of the `changes` is the create op. */
   create(chat: ChatId, changes: readonly Change[]): Promise<void> {
     return this.send(chat, changes, []);
   }
 
-  /** Changes a group as its ops say it is now. */
+  /** Fetches the current state of a group, and applies changes to it. */
   async change(chat: ChatId, changesOf: (state: GroupState) => readonly Change[]): Promise<void> {
     for (let attempt = 0; ; attempt++) {
       const { ops } = await this.groups.refresh(chat);
@@ -36,13 +36,13 @@ export class GroupWriter {
       try {
         return await this.send(chat, changesOf(state), this.seen(state, ops));
       } catch (e) {
-        // Somebody else was faster.
+        // Retries once if somebody else changed the group in the meantime.
         if (!(e instanceof ApiError && e.code === 'stale_prev') || attempt > 0) throw e;
       }
     }
   }
 
-  /** The heads and, if there is room, the user's own newest op: then no node can lead him back behind it. */
+  /** The `prev` of a new op: the heads and, if there is room, the user's newest op, so that a node cannot roll that op back. */
   private seen(state: GroupState, ops: readonly Op[]): string[] {
     const own = ops.filter(({ author, op_id }) => author === this.session.self && state.counting.has(op_id)).sort((a, b) => b.ts - a.ts)[0];
     const heads = state.heads.slice(0, MAX_HEADS);
@@ -50,7 +50,7 @@ export class GroupWriter {
     return [...all].sort();
   }
 
-  /** Sends ops of which each names the one before. */
+  /** Signs and sends a chain of ops: each has the previous one as its `prev`. */
   async send(chat: ChatId, changes: readonly Change[], seen: readonly string[], undo = false): Promise<void> {
     const { peer_id: node } = await this.session.api.node();
     let prev = seen;
@@ -68,7 +68,7 @@ export class GroupWriter {
     await this.groups.refresh(chat);
   }
 
-  /** The same signed ops again if no answer comes: new ones would be others, and both might turn up. */
+  /** Sends ops, and retries with the same signed ops. Newly signed ones would have other ids, and both sets might be stored. */
   private async post(chat: ChatId, body: { readonly ops: readonly SignedOp[] }): Promise<void> {
     for (let attempt = 1; ; attempt++) {
       try {

@@ -1,4 +1,4 @@
-/** Who is in a group: a pure function of the set of its signed ops, by the rules of the protocol. */
+/** Group membership: a pure function of the set of a group's signed ops, by the rules of the protocol. */
 import type { Address, Role } from '../model';
 import type { OpFields } from './records';
 
@@ -9,7 +9,7 @@ export interface Op extends OpFields {
   readonly hlc: string;
 }
 
-/** A user's membership by one add; `until` is when it was taken back. */
+/** A user's membership from one add op; `until` is when it was revoked. */
 export interface Membership {
   readonly user: Address;
   readonly role: Role;
@@ -21,34 +21,34 @@ export interface Membership {
 export interface GroupState {
   readonly create: Op;
   readonly title: string;
-  /** The newest ops, for the next one to name, ascending. */
+  /** The ids of the newest ops, sorted; the next op has them as its `prev`. */
   readonly heads: readonly string[];
   readonly memberships: readonly Membership[];
-  /** Admins who have their power, the most senior one first. */
+  /** The admins whose rights are in effect, the most senior one first. */
   readonly admins: readonly Address[];
   /** The ids of the ops that count. */
   readonly counting: ReadonlySet<string>;
 }
 
-/** An op names at most so many others. */
+/** The maximum number of ids in an op's `prev`. */
 export const MAX_HEADS = 16;
-/** More would take a page seconds. */
+/** Resolving more ops would block the page for seconds. */
 export const MAX_OPS = 20_000;
 
 const NOTHING = 0;
 const AS_MEMBER = 1;
 const AS_ADMIN = 2;
 
-/** An op in its place: all that it names, directly or not, is in `past` and before it. */
+/** An op in topological order; `past` holds the indexes of all its ancestors. */
 interface Placed {
   readonly op: Op;
   readonly time: bigint;
   readonly past: Bits;
-  /** What it leaves its target with, undefined if it is not about a user. */
+  /** The target's role after this op; undefined if the op is not about a user. */
   readonly gives: typeof NOTHING | typeof AS_MEMBER | typeof AS_ADMIN | undefined;
 }
 
-/** A set of places. */
+/** A bit set of op indexes. */
 class Bits {
   private readonly words: Uint32Array;
 
@@ -73,7 +73,7 @@ class Bits {
   }
 }
 
-/** Resolves the ops of one group; undefined without its create, or if they are too many. */
+/** Resolves the ops of one group; undefined if the create op is missing or there are too many ops. */
 export function resolve(ops: readonly Op[]): GroupState | undefined {
   const placed = ops.length > MAX_OPS ? [] : place(ops);
   const create = placed[0];
@@ -105,7 +105,7 @@ function append<K, V>(map: Map<K, V[]>, key: K, value: V): void {
   else map.set(key, [value]);
 }
 
-/** The ops whose whole past is there, the oldest first, with a single create. */
+/** Sorts the ops whose ancestors are all present in topological order. Only one create op is kept. */
 function place(ops: readonly Op[]): Placed[] {
   const creates = ops.filter(({ op }) => op === 'create').sort(byId);
   const waiting = new Map<string, Op[]>();
@@ -141,7 +141,7 @@ function pastsOf(order: readonly Op[]): Bits[] {
   order.forEach((op, i) => {
     const past = new Bits(order.length);
     if (i > 0) past.add(0);
-    // Of several creates only one has a place.
+    // Skips the create ops that were dropped.
     for (const named of (op.prev ?? []).map(id => places.get(id)).filter(at => at !== undefined)) {
       past.add(named);
       past.addAll(pasts[named]!);
@@ -159,14 +159,12 @@ function givesOf({ op, role }: Op): Placed['gives'] {
 
 const lowers = ({ gives }: Placed): boolean => gives === NOTHING || gives === AS_MEMBER;
 
-/** Whether the author gives up what he is: he leaves, or adds himself as member. */
+/** Whether the author steps down, by leaving or by taking the member role. */
 const stepsDown = (placed: Placed): boolean => placed.op.author === placed.op.target && lowers(placed);
 
 /**
- * Finds for each op the oldest add of its author by which it counts. Whether an op counts by an add depends on older adds
- * alone, so one pass over them is enough.
- *
- * @returns also the adds as admin that somebody more senior has ended
+ * Finds for each op the oldest add of its author by which it counts. That depends only on older adds, so one pass is enough.
+ * @returns also the admin adds that a more senior admin has ended
  */
 function countOps(placed: readonly Placed[]): { countsBy: (number | undefined)[]; ended: Set<number> } {
   const countsBy: (number | undefined)[] = placed.map((_, i) => (i === 0 ? -1 : undefined));
@@ -189,7 +187,7 @@ function countOps(placed: readonly Placed[]): { countsBy: (number | undefined)[]
   return { countsBy, ended };
 }
 
-/** When each of `adds` was taken back, undefined if it stands. */
+/** When each of `adds` was revoked; undefined if it is still in effect. */
 function endsOfAdds(placed: readonly Placed[], adds: readonly number[], countsBy: readonly (number | undefined)[]): (bigint | undefined)[] {
   const takers = new Map<Address, number[]>();
   placed.forEach((one, i) => {
@@ -209,7 +207,7 @@ function endsOfAdds(placed: readonly Placed[], adds: readonly number[], countsBy
   });
 }
 
-/** A user's role at a time, or now; undefined if he was not in. */
+/** A user's role at a time, or now; undefined if the user was not a member. */
 export function roleOf(state: GroupState, user: Address, at?: bigint): Role | undefined {
   const held = state.memberships.filter(
     one => one.user === user && (at === undefined ? one.until === undefined : one.from <= at && (one.until === undefined || at < one.until)),
@@ -218,7 +216,7 @@ export function roleOf(state: GroupState, user: Address, at?: bigint): Role | un
   return held.some(one => one.role === 'admin') ? 'admin' : 'member';
 }
 
-/** Who is in now. */
+/** The current members with their roles. */
 export function membersOf(state: GroupState): Map<Address, Role> {
   const members = new Map<Address, Role>();
   for (const { user, role, until } of state.memberships) {
@@ -227,7 +225,7 @@ export function membersOf(state: GroupState): Map<Address, Role> {
   return members;
 }
 
-/** When the unbroken membership of a present member began. */
+/** When the uninterrupted membership of a current member began. */
 export function memberSince(state: GroupState, user: Address): bigint {
   const own = state.memberships.filter(one => one.user === user).sort((a, b) => (a.from > b.from ? -1 : 1));
   let since = own.find(one => one.until === undefined)!.from;

@@ -1,4 +1,4 @@
-/** Groups as their signed ops prove them, whatever the node says about their members. */
+/** The state of groups, computed from their signed ops. The node's member lists are not trusted. */
 import type { ChatId } from '../model';
 import { type GroupState, type Op, resolve } from './group';
 import { keepValid } from './pace';
@@ -21,7 +21,7 @@ export class Groups {
 
   constructor(private readonly session: Session) {}
 
-  /** What the ops on this device lead to; undefined if there are none, or too many to tell. */
+  /** The state computed from the ops on this device; undefined if there are none or too many. */
   async state(chat: ChatId): Promise<GroupState | undefined> {
     const known = await this.session.store.tables.group.read(chat);
     return this.resolve((known ?? (await this.fetch(chat))).ops);
@@ -46,7 +46,7 @@ export class Groups {
     return under;
   }
 
-  /** The same, begun now: what was asked before may not have the latest op. */
+  /** Like `fetch`, but waits for a running request and starts a new one: the running one may miss the latest op. */
   async refresh(chat: ChatId): Promise<Group> {
     await this.fetching.get(chat)?.catch(() => undefined);
     return this.fetch(chat);
@@ -55,7 +55,7 @@ export class Groups {
   private async fetchNew(chat: ChatId): Promise<Group> {
     const { peer_id: node } = await this.session.api.node();
     const known = (await this.session.store.tables.group.read(chat)) ?? NOTHING;
-    // Each node has an order of its own.
+    // A cursor is valid only at the node that issued it.
     let next = known.next.startsWith(`${node} `) ? known.next.slice(node.length + 1) : '';
     let heads: readonly string[] = [];
     const ops: WireOp[] = [];
@@ -73,7 +73,7 @@ export class Groups {
     });
   }
 
-  /** Takes ops that their authors signed; others are left out. */
+  /** Stores the ops with valid signatures, and drops the others. */
   async add(chat: ChatId, ops: readonly WireOp[], edit: (group: Group) => Group = group => group): Promise<Group> {
     const known = new Set((await this.session.store.tables.group.read(chat))?.ops.map(op => op.op_id));
     const proven = (await keepValid(ops.filter(op => !known.has(op.op_id)), op => checkOp(op, chat))).map(opOf);

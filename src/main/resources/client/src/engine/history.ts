@@ -1,4 +1,4 @@
-/** The messages of a chat on this device, filled up with those of the node. */
+/** The message history of a chat on this device; missing messages are fetched from the node. */
 import type { ChatId } from '../model';
 import type { Opener } from './opener';
 import type { Reader } from './reader';
@@ -23,7 +23,7 @@ export class History {
     private readonly opener: Opener,
   ) {}
 
-  /** How far back this device has all that the node has: a cursor, null for everything, undefined for nothing. */
+  /** How far back the local history is complete: a cursor, null if it is all here, undefined if nothing was fetched yet. */
   completeFrom(chat: Chat): string | null | undefined {
     return chat.complete?.era === this.era ? chat.complete.from : undefined;
   }
@@ -33,7 +33,7 @@ export class History {
     return node.at('current').peek()?.era ?? '';
   }
 
-  /** Fetches the next page back, beginning with the newest messages; does nothing if all is here. */
+  /** Fetches the next older page, beginning with the newest messages; does nothing if the history is complete. */
   fetchEarlier(id: ChatId): Promise<void> {
     let under = this.fetching.get(id);
     if (!under) {
@@ -53,7 +53,7 @@ export class History {
     await this.session.store.tables.chat.change(id, old => old && { ...old, complete: { era, from: page.next ?? null } });
   }
 
-  /** Opens what was closed until now, after the user's own keys have changed. */
+  /** Retries the undecrypted messages after the user's keys have changed. */
   async openAgain(): Promise<void> {
     const { chat } = this.session.store.tables;
     for (const id of chat.ids.peek()) {
@@ -61,7 +61,7 @@ export class History {
     }
   }
 
-  /** Stores what is genuine. Returns what was new. */
+  /** Verifies and stores messages. Returns the new ones. */
   async take(id: ChatId, wires: readonly WireMessage[]): Promise<Message[]> {
     const own = new Map<string, string>();
     const { outgoing } = this.session.store.tables;

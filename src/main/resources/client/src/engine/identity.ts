@@ -1,4 +1,4 @@
-/** What a user says of himself in the blob of his identity: a key for encrypted messages, and his name. */
+/** The content of a user's identity blob: an encryption key and a name. */
 import { concat, equal, fromUtf8, Malformed, Reader, uint, utf8 } from './bytes';
 import { isUsable } from './e2ee/keys';
 import { isName } from './names';
@@ -17,7 +17,7 @@ interface Item {
 }
 
 export interface Identity {
-  /** Counts the user's keys, from 1; 0 if there was none yet. */
+  /** The number of the user's key, from 1; 0 if there was none yet. */
   readonly epoch: number;
   readonly key: Uint8Array;
   readonly items: readonly Item[];
@@ -25,7 +25,7 @@ export interface Identity {
 
 export const NO_IDENTITY: Identity = { epoch: 0, key: NO_KEY, items: [] };
 
-/** Undefined if the blob has another format. What is no item at its end is left out. */
+/** Parses a blob; undefined if it has another format. An incomplete item at its end is ignored. */
 export function parseIdentity(blob: Uint8Array): Identity | undefined {
   const reader = new Reader(blob);
   const items: Item[] = [];
@@ -46,11 +46,11 @@ const itemBytes = ({ type, value }: Item): Uint8Array => concat(uint(type, 1), u
 export const encodeIdentity = ({ epoch, key, items }: Identity): Uint8Array =>
   concat(PREFIX, uint(epoch, 4), key, ...items.map(itemBytes));
 
-/** The key to encrypt to; undefined if this user takes no encrypted messages. */
+/** The key to encrypt to; undefined if this user accepts no encrypted messages. */
 export const keyOf = (identity: Identity | undefined): Uint8Array | undefined =>
   identity && isUsable(identity.key) ? identity.key : undefined;
 
-/** The user's name, empty if he has none that can be shown. */
+/** The user's name; empty if it is missing or invalid. */
 export function nameOf(identity: Identity | undefined): string {
   const value = identity?.items.find(item => item.type === NAME)?.value;
   if (!value || value.length > MAX_NAME_BYTES) return '';

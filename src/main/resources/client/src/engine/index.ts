@@ -21,10 +21,9 @@ const DEFAULTS: Settings = {
 };
 
 /**
- * Opens what this browser has.
- *
- * @param page its address, which is that of the node too
- * @param name of the database
+ * Opens the engine with the data in this browser.
+ * @param page the page's URL, whose origin is the node
+ * @param name the name of the database
  */
 export async function openParley(page = new URL(location.href), name = 'parley'): Promise<Parley> {
   const listeners = new Set<(arrival: Arrival) => void>();

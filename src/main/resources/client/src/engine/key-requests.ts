@@ -1,13 +1,13 @@
-/** Who asks for the keys of earlier messages. */
+/** Tracks requests for the keys of earlier messages. */
 import type { Address } from '../model';
 import { Malformed, unbase64 } from './bytes';
 import { ASKS_FOR_KEYS, GIVES_KEYS, parsePeriod } from './e2ee/earlier';
 import type { Chat, KeyRequest, Message } from './store/documents';
 
-/** So many people can ask in one chat. */
+/** The maximum number of open requests in one chat. */
 const MAX_REQUESTS = 16;
 
-/** Who still waits for an answer after these messages. */
+/** The requests that are still open after these messages. */
 export function requestsAfter(messages: readonly Message[], { asking = [], peer }: Chat, self: Address): readonly KeyRequest[] {
   let open = asking;
   for (const { author, type, control, closed, readers = [peer] } of messages) {

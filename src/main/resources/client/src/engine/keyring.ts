@@ -1,18 +1,18 @@
-/** The user's secrets for encrypted messages, as his devices keep and renew them. */
+/** The user's encryption secrets, and their rotation on the user's devices. */
 import { equal, hex, random, unhex } from './bytes';
 import { Cache } from './cache';
 import { type InboxKey, inboxKey, next, type UserSecret } from './e2ee/keys';
 import type { SecretLine } from './store/documents';
 
 const DAY = 86_400_000;
-/** Messages are kept for 30 days and up to the end of one, and a sender may have been offline for a week. */
+/** Messages are kept for 30 days plus up to one day, and a sender may have been offline for a week. */
 const FORGET_AFTER = 38 * DAY;
 export const RENEW_AFTER = 7 * DAY;
 const MAX_STEPS = 1_000;
 
 const secretOf = ({ epoch, secret }: SecretLine): UserSecret => ({ epoch, secret: unhex(secret) });
 
-/** Begins a line of secrets; `epoch` is that of the secret. */
+/** Starts a line (a chain of secrets) with this secret and its epoch. */
 export const lineOf = ({ epoch, secret }: UserSecret): SecretLine => ({ epoch, secret: hex(secret), latest: epoch, announced: [] });
 
 export const newLine = (epoch: number): SecretLine => lineOf({ epoch, secret: random(32) });
@@ -25,7 +25,7 @@ interface Announced {
 
 const derived = new Cache<string, readonly InboxKey[]>(100);
 
-/** The keys of all epochs that the line still opens. */
+/** The keys of all epochs that the line still has. */
 export const keysOf = (line: SecretLine): readonly InboxKey[] =>
   derived.of(`${line.secret} ${line.latest - line.epoch}`, () => {
     const keys: InboxKey[] = [];
@@ -36,7 +36,7 @@ export const keysOf = (line: SecretLine): readonly InboxKey[] =>
 /** The newest key of the line: the one that is announced. */
 export const presentKey = (line: SecretLine): InboxKey => keysOf(line).at(-1)!;
 
-/** How many epochs lie between a secret and the one that has this public key; undefined if it does not follow. */
+/** The number of epochs from a secret to the one with this public key; undefined if the key is not derived from it. */
 function stepsTo(key: Uint8Array, from: UserSecret): number | undefined {
   let secret = from;
   for (let step = 0; step <= MAX_STEPS; step++) {
@@ -46,12 +46,12 @@ function stepsTo(key: Uint8Array, from: UserSecret): number | undefined {
   return undefined;
 }
 
-/** The line moved on to the key that was announced at `ts`, with its number; undefined if that does not follow from it. */
+/** Advances the line to the key announced at `ts`, and adopts its epoch; undefined if that key is not derived from the line. */
 export function follow(line: SecretLine, { epoch, key }: Announced, ts: number): SecretLine | undefined {
   const steps = stepsTo(key, secretOf(line));
   if (steps === undefined) return undefined;
   const moved = steps > line.latest - line.epoch ? passed(line, steps - (line.latest - line.epoch), ts) : line;
-  // Words don't tell of which epoch they are.
+  // Recovery words don't contain the epoch, so it may need a correction.
   const shift = epoch - steps - line.epoch;
   return shift === 0 ? moved : { ...moved, epoch: moved.epoch + shift, latest: moved.latest + shift };
 }
@@ -65,7 +65,7 @@ const passed = (line: SecretLine, epochs: number, ts: number): SecretLine => ({
 /** The line as it is after the next epoch was announced. */
 export const renewed = (line: SecretLine, ts: number): SecretLine => passed(line, 1, ts);
 
-/** The secrets that messages can still need; `now` is a time that a node has just confirmed. */
+/** Drops the secrets that no message needs any more; `now` is a time that a node has just confirmed. */
 export function forgetOld(lines: readonly SecretLine[], now: number): SecretLine[] {
   return lines
     .filter(({ replaced }) => replaced === undefined || now - replaced < FORGET_AFTER)
@@ -79,6 +79,6 @@ export function forgetOld(lines: readonly SecretLine[], now: number): SecretLine
     });
 }
 
-/** Whether a message was sealed to a key that a new beginning had replaced more than a day before. */
+/** Whether a message was encrypted for a key that a key reset had replaced more than a day earlier. */
 export const isOutdated = (lines: readonly SecretLine[], key: Uint8Array, time: number): boolean =>
   lines.some(line => line.replaced !== undefined && time - line.replaced > DAY && keysOf(line).some(own => equal(own.public, key)));

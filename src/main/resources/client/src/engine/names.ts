@@ -1,12 +1,12 @@
-/** Names and titles: what is shown of them, and whether two look alike. */
+/** Sanitizes names and titles, and detects lookalikes. */
 
 /** Control characters, invisible ones, and those that reverse text; the joiners U+200C and U+200D are part of some scripts. */
 const HIDDEN = /[\p{Cc}\p{Cs}\p{Co}\p{Zl}\p{Zp}]|(?![\u200c\u200d])\p{Cf}/gu;
 
-/** Other writers' text on one line, without characters that could hide or reverse what stands beside it. */
+/** Makes untrusted text a single line, without characters that could hide or reverse the text around it. */
 export const clean = (text: string): string => text.replace(HIDDEN, ' ').replace(/\s+/gu, ' ').trim();
 
-/** A name of an identity counts only as it is: undefined if anything would have to be removed. */
+/** Whether a name is valid: not empty, trimmed, and without hidden characters. */
 export const isName = (text: string): boolean => text !== '' && text === text.trim() && !text.match(HIDDEN);
 
 /** Letters of other alphabets that look like Latin ones, in lower case. */
@@ -17,7 +17,7 @@ const TWINS = new Map(
   ].flatMap(([latin, ...others]) => others.map((other): [string, string] => [other, latin!])),
 );
 
-/** Two names with the same skeleton can be taken for each other. */
+/** The skeleton of a name: names that look alike have the same one. */
 export function skeleton(name: string): string {
   const letters = name.normalize('NFKD').replace(/[\p{M}\p{Cf}\s]/gu, '').toLowerCase();
   return Array.from(letters, letter => TWINS.get(letter) ?? letter).join('').replace(/rn/g, 'm').replace(/vv/g, 'w');

@@ -1,4 +1,4 @@
-/** Keeps the page itself in the browser, by a service worker. Over plain HTTP from another machine browsers have none. */
+/** Caches the page for offline use with a service worker. Browsers don't allow one over plain HTTP from another machine. */
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
 
 const WORKER = '/worker.js';
@@ -7,7 +7,7 @@ interface Policies {
   createPolicy(name: string, rules: { createScriptURL: () => string }): { createScriptURL(input: string): string };
 }
 
-/** The page's policy allows no address of a script but this one. */
+/** The worker's URL as a Trusted Type; the page's policy allows no other script URL. */
 function workerAddress(): string {
   const policies = (globalThis as { trustedTypes?: Policies }).trustedTypes;
   return policies ? policies.createPolicy('parley-worker', { createScriptURL: () => WORKER }).createScriptURL('') : WORKER;
@@ -15,7 +15,7 @@ function workerAddress(): string {
 
 const workers = (): ServiceWorkerContainer | undefined => globalThis.navigator?.serviceWorker;
 
-/** Installs the worker. The result loads a newer version, as soon as the browser has one. */
+/** Installs the worker. The signal gets a function that loads a newer version, as soon as the browser has one. */
 export function keepPage(isConnected: ReadonlySignal<boolean>): ReadonlySignal<(() => void) | undefined> {
   const update = signal<(() => void) | undefined>(undefined);
   const container = workers();
@@ -30,7 +30,7 @@ export function keepPage(isConnected: ReadonlySignal<boolean>): ReadonlySignal<(
     ?.register(workerAddress())
     .then(registration => {
       offer(registration.waiting);
-      // A node that comes back may have a newer page.
+      // Checks for an update after each reconnect: the node may have been upgraded.
       effect(() => {
         if (isConnected.value) registration.update().catch(() => undefined);
       });
@@ -39,7 +39,7 @@ export function keepPage(isConnected: ReadonlySignal<boolean>): ReadonlySignal<(
         worker?.addEventListener('statechange', () => offer(worker));
       });
     })
-    // Without it, the page needs a connection.
+    // The page works without the worker, but not offline.
     .catch(() => undefined);
   return update;
 }

@@ -1,4 +1,4 @@
-/** Opens encrypted messages with the user's keys, those of earlier messages, and those that others gave him. */
+/** Decrypts messages with the user's keys, the keys of earlier messages, and keys that others have shared. */
 import type { ChatId } from '../model';
 import { base64, hex, Malformed, unbase64, unhex } from './bytes';
 import { Cache } from './cache';
@@ -11,7 +11,7 @@ import { controlOf, type WireMessage } from './wire';
 
 const GIVEN_FOR = 31 * 86_400_000;
 const MAX_GIVEN = 2_048;
-/** The node has stamped a message within so much of its signed time. */
+/** The largest difference between a message's stamp and its signed time. */
 const STAMP_ERROR_MS = 40_000;
 
 /** A message whose `control` is still encrypted. */
@@ -20,13 +20,13 @@ export type Closed = Message & { readonly closed: NonNullable<Message['closed']>
 const isClosed = (message: Message): message is Closed => message.closed !== undefined;
 
 export class Opener {
-  /** What has opened a message, by chat and key id. It is forgotten with the page. */
+  /** An in-memory cache of message keys, by chat and key id. */
   private readonly known = new Cache<string, MessageKey>(10_000);
-  /** What waits for a key, by the key's id. */
+  /** The messages that wait for a key, by key id. */
   private readonly waiting = new Cache<string, readonly { readonly context: Context; readonly message: Closed }[]>(1_000);
-  /** Where keys were looked for: once is enough, as they are learnt when they come. */
+  /** The key lookups already made. One is enough, since a key that arrives later is learned then. */
   private readonly asked = new Cache<string, true>(1_000);
-  /** Keys that were seen to be for others, by chat and key id. */
+  /** Keys known to be meant only for others, by chat and key id. */
   private readonly foreign = new Cache<string, true>(10_000);
 
   constructor(private readonly session: Session) {}
@@ -35,7 +35,7 @@ export class Opener {
     return this.session.store.tables.account.at('me').peek()!;
   }
 
-  /** Opens a message, and those that waited for its key. What cannot be opened says why. */
+  /** Decrypts a message, and those that waited for its key. If that fails, `closed` has the reason. */
   async open(context: Context, message: Closed): Promise<Message[]> {
     try {
       const sealed = parse(unbase64(message.control), context);
@@ -49,7 +49,7 @@ export class Opener {
     }
   }
 
-  /** Opens the newest message for the list, with the keys that are there. Nobody has checked its signature. */
+  /** Decrypts the newest message for the list, with known keys only. Its signature has not been verified. */
   preview(context: Context, message: Closed): Message {
     try {
       const sealed = parse(unbase64(message.control), context);
@@ -80,7 +80,7 @@ export class Opener {
     return closed;
   }
 
-  /** Remembers a key, and opens what has waited for it. */
+  /** Caches a key, and decrypts the messages that waited for it. */
   private async learn(context: Context, id: string, key: MessageKey): Promise<Message[]> {
     this.known.set(`${context.chat} ${id}`, key);
     const waiting = this.waiting.get(id) ?? [];
@@ -102,7 +102,7 @@ export class Opener {
     return found && unhex(found.key);
   }
 
-  /** Takes keys of earlier messages that somebody gave, for this chat alone. A wrong one opens nothing. */
+  /** Stores keys of earlier messages that somebody shared, for this chat only. A wrong key decrypts nothing. */
   private async take(context: Context, keys: readonly MessageKey[]): Promise<Message[]> {
     const now = Date.now();
     const given = new Map(keys.map(key => [keyId(key), { id: keyId(key), key: hex(key), until: now + GIVEN_FOR }]));
@@ -113,7 +113,7 @@ export class Opener {
     return this.openStored(context.chat, context.dialog, id => given.has(id));
   }
 
-  /** Opens what is on this device and was closed until now, with the keys that are there. */
+  /** Retries the stored undecrypted messages with the known keys. */
   async openStored(chat: ChatId, dialog: boolean, mayOpen: (keyId: string) => boolean = () => true): Promise<Message[]> {
     const closed = (await this.session.store.closedMessages(chat)).filter(isClosed).filter(one => one.closed === 'no_key' || one.closed === 'waiting');
     return closed.flatMap(message => {
@@ -124,12 +124,12 @@ export class Opener {
     });
   }
 
-  /** The key with which a message opens; undefined if this user cannot read it. */
+  /** The key that decrypts a message; undefined if this user cannot read it. */
   async keyOf(context: Context, control: Uint8Array): Promise<MessageKey | undefined> {
     try {
       const sealed = parse(control, context);
       const key = this.find(sealed, context) ?? (await this.findEarlier(sealed, context));
-      // Anybody can copy the id of another chat's key.
+      // Verifies the key by decrypting, since anybody can copy a key id from another chat.
       if (key) open(sealed, key, context);
       if (key) this.known.set(`${context.chat} ${sealed.keyId}`, key);
       return key;
@@ -139,7 +139,7 @@ export class Opener {
     }
   }
 
-  /** Looks for the author's message that had this key for each reader. */
+  /** Fetches the author's earlier message with the slots for this key, and recovers the key from it. */
   private async findEarlier({ keyId: id, source }: Sealed, context: Context): Promise<MessageKey | undefined> {
     if (source.way !== 3) return undefined;
     const { ts } = source;

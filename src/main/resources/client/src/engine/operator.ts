@@ -59,7 +59,7 @@ export class NodeOperator implements Operator {
     return this.ask('GET', '/operator/report').then(response => response.text());
   }
 
-  /** Changes something, and shows at once what has come of it. */
+  /** Sends a change, then refreshes the view. */
   private async change(method: 'POST' | 'DELETE', path: string, body?: object): Promise<void> {
     await this.ask(method, path, body);
     await this.refresh();

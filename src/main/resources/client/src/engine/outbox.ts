@@ -1,4 +1,4 @@
-/** Sends what the user wrote, also long after he wrote it, and never twice. */
+/** The outbox: sends the user's messages, even much later, and never twice. */
 import type { Problem } from '../model';
 import { Refusal } from '../model';
 import { ApiError, Unreachable } from './api';
@@ -13,7 +13,7 @@ import type { Chat, Outgoing, OutgoingFile, Signed } from './store/documents';
 /** The type of records whose encrypted content does not count as unread. */
 const NOT_FOR_READING = 3;
 
-/** How soon somebody may have set the clock. */
+/** How often to check whether the device's clock was corrected. */
 const CLOCK_CHECK_MS = 30_000;
 
 interface Sent {
@@ -21,11 +21,11 @@ interface Sent {
 }
 
 export type Outcome =
-  /** Nothing is left but what failed. */
+  /** Only failed messages are left. */
   | 'done'
-  /** The node answers no more. */
+  /** The node does not answer. */
   | 'unreachable'
-  /** The node takes nothing now, or the device's clock is wrong: try again later. */
+  /** The node accepts nothing now, or the device's clock is wrong: try again later. */
   | { readonly problem: Problem; readonly retryMs: number };
 
 export class Outbox {
@@ -39,7 +39,7 @@ export class Outbox {
     return this.session.store.tables.outgoing;
   }
 
-  /** Sends everything that waits, in the order in which it was written. */
+  /** Sends all waiting messages, in the order in which they were written. */
   async send(): Promise<Outcome> {
     for (const id of this.table.ids.peek()) {
       const outgoing = this.table.at(id).peek();
@@ -64,7 +64,7 @@ export class Outbox {
     let hlc = signed && (await this.sendAgain(signed));
     if (!hlc) {
       const fresh = await this.sign(chat, outgoing);
-      // Another tab may have been faster: what it signed is sent.
+      // If another tab has signed the message first, its version is sent.
       const stored = await this.table.change(outgoing.id, old => old && (old.signed?.id === outgoing.signed?.id ? { ...old, signed: fresh } : old));
       if (!stored) return;
       signed = stored.signed!;
@@ -73,7 +73,7 @@ export class Outbox {
     await this.keep(outgoing, signed!, hlc);
   }
 
-  /** Sends what was signed before. Gives its hlc if a node has it, undefined if it has to be signed anew. */
+  /** Resends a signed message. Returns its hlc if a node has it, undefined if it must be signed again. */
   private async sendAgain({ write, id }: Signed): Promise<string | undefined> {
     try {
       return (await this.session.api.write<Sent>(write)).hlc;
@@ -82,7 +82,7 @@ export class Outbox {
     }
     await this.session.api.node(true);
     try {
-      // Another node may have got it, and passed it on.
+      // Another node may have received and forwarded it.
       return (await this.session.api.get<Sent>(`/records/${id}`)).hlc;
     } catch (e) {
       if (e instanceof ApiError && e.code === 'not_found') return undefined;
@@ -103,14 +103,14 @@ export class Outbox {
     return { write, id: messageId(this.session.self, write.ts, bytes), control: base64(control), encrypted: sealed !== undefined };
   }
 
-  /** The parts of a file go before the message that brings it. */
+  /** Sends the parts of a file, which must precede its message. */
   private async sendFile(chat: Chat, id: string, file: OutgoingFile, plain: boolean): Promise<FileItem> {
-    // Refused at once if nobody could read the message.
+    // A trial encryption, to fail before the upload if the message cannot be encrypted.
     await this.sealer.seal(chat, { type: 0, text: '', control: new Uint8Array() }, plain);
     return (await import('./files')).sendParts(this.session, chat, id, file);
   }
 
-  /** Moves the message from the outbox to the others of the chat. */
+  /** Moves a sent message from the outbox to the chat's history. */
   private async keep({ id: local, chat, type, text, to }: Outgoing, { write: { ts }, id, control, encrypted }: Signed, hlc: string): Promise<void> {
     if (!to) this.sealer.accepted(chat, ts);
     const message = { id, author: this.session.self, ts, hlc, type, text, control, encrypted, local };
@@ -123,13 +123,13 @@ export class Outbox {
   }
 }
 
-/** Whether a request has to be signed anew. */
+/** Whether a request must be signed again. */
 const isOutdated = ({ code }: ApiError): boolean => code === 'stale_timestamp' || code === 'wrong_node';
 
 /** Whether the same request can succeed later. */
 export const isPassing = (e: ApiError): boolean => isOutdated(e) || ['rate_limited', 'overloaded', 'unavailable', 'internal'].includes(e.code);
 
-/** What the page can say about an error. */
+/** Converts an error to a problem that the page can show. */
 export function problemOf(e: unknown): Problem {
   if (e instanceof Refusal) return e.problem;
   if (e instanceof Unreachable) return { code: 'offline' };

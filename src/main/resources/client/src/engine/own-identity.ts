@@ -1,4 +1,4 @@
-/** The user's own identity: his name and his key for encrypted messages, kept up by all of his devices. */
+/** The user's own identity (name and encryption key), maintained by all of the user's devices. */
 import type { Problem } from '../model';
 import { Refusal } from '../model';
 import { base64 } from './bytes';
@@ -12,7 +12,7 @@ import type { Account, SecretLine } from './store/documents';
 const ME = 'me';
 
 export class OwnIdentity {
-  /** Whether a first key could not be published, because the node may not know yet that there is one. */
+  /** Whether publishing the first key was postponed: the node is still catching up, and may not have an existing key yet. */
   isPostponed = false;
 
   constructor(
@@ -33,10 +33,9 @@ export class OwnIdentity {
   }
 
   /**
-   * Compares the identity that the node has with the secrets of this device, and publishes what is due. Never replaces a
+   * Compares the identity at the node with the secrets of this device, and publishes a new key or name if one is due. Never replaces a
    * key that was made elsewhere: that is the user's decision.
-   *
-   * @returns what the user has to decide
+   * @returns a problem that the user has to decide on
    */
   async check(): Promise<Problem | undefined> {
     this.isPostponed = false;
@@ -74,7 +73,7 @@ export class OwnIdentity {
     const { name } = this.account;
     const next = { ...identity, epoch: line.latest, key: presentKey(line).public };
     const blob = encodeIdentity(name === undefined ? next : withName(next, name));
-    // Kept first: what is encrypted to a key that is announced must be readable.
+    // Stores the secret first, so that messages encrypted for the announced key are always readable.
     await this.change(old => ({ ...old, secrets: replaceLast(old.secrets, line) }));
     const write = await this.session.api.prepare('PUT', '/identity', { blob: base64(blob) }, 'identity', identityContent(blob));
     await this.session.api.write(write);
@@ -88,7 +87,7 @@ export class OwnIdentity {
     await this.check();
   }
 
-  /** Takes the secret that another device uses now. */
+  /** Imports the secret that another device uses now. */
   async use(secret: Uint8Array): Promise<void> {
     const known = await this.people.ask(this.session.self, 0);
     const identity = identityOf(known);
@@ -97,7 +96,7 @@ export class OwnIdentity {
     await this.change(old => ({ ...old, secrets: [...retired(old.secrets, known!.ts), line], identityTs: known!.ts }));
   }
 
-  /** Replaces the announced key by new ones; where there is none, by those of this device. Old messages stay readable here. */
+  /** Replaces the announced key with a new one; if none is announced, announces this device's key. Old messages stay readable here. */
   async beginAnew(): Promise<void> {
     const identity = identityOf(await this.people.ask(this.session.self, 0)) ?? NO_IDENTITY;
     const own = this.account.secrets.at(-1);

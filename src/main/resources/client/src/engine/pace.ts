@@ -1,7 +1,9 @@
-/** About the time between two pictures. */
+/** About the time of one animation frame. */
 const SLICE_MS = 12;
 
-/** Keeps those items that pass a check which may throw, and lets the page answer in between: a signature takes about a millisecond. */
+/**
+ * Keeps the items for which `check` does not throw. Yields to the event loop in between, since a signature takes about a millisecond.
+ */
 export async function keepValid<T>(items: readonly T[], check: (item: T) => void): Promise<T[]> {
   const valid: T[] = [];
   let began = performance.now();
@@ -10,7 +12,7 @@ export async function keepValid<T>(items: readonly T[], check: (item: T) => void
       check(item);
       valid.push(item);
     } catch {
-      // Nobody honest sends it.
+      // Invalid items are dropped: no honest node sends them.
     }
     if (performance.now() - began > SLICE_MS) {
       await nextTask();
@@ -20,7 +22,7 @@ export async function keepValid<T>(items: readonly T[], check: (item: T) => void
   return valid;
 }
 
-/** Unlike a timeout, it does not wait for a second where the page is hidden. */
+/** Yields to the event loop. Unlike `setTimeout`, this is not throttled to one second in a hidden page. */
 function nextTask(): Promise<void> {
   const { port1, port2 } = new MessageChannel();
   return new Promise(resolve => {

@@ -1,4 +1,4 @@
-/** Other users as this device knows them: by what they signed, never by what a node says of them. */
+/** This device's knowledge of other users. It trusts only what they signed, never the node's claims. */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Address, Person } from '../model';
 import { ApiError } from './api';
@@ -26,7 +26,7 @@ const UNKNOWN: Omit<Known, 'address' | 'since'> = { blob: '', ts: 0, asked: 0, h
 export class People {
   private readonly shown = new Cache<Address, ReadonlySignal<Person>>(10_000);
 
-  /** Who has each name, and others that look like it, for the longest time. */
+  /** For each name skeleton, the best-known person with such a name. All others with it are lookalikes. */
   private readonly owners = computed(() => {
     const { ids } = this.session.store.tables.person;
     const owners = new Map<string, Known>();
@@ -60,7 +60,7 @@ export class People {
     return this.session.store.tables.person.at(address).peek()?.blocked === true;
   }
 
-  /** Takes an identity that a node gave, if the user signed it and none that is newer is known. */
+  /** Stores an identity from a node, if its user signed it and no newer one is known. */
   async learn(identity: WireIdentity): Promise<void> {
     checkIdentity(identity, Date.now());
     const parsed = parseIdentity(unbase64(identity.blob));
@@ -84,7 +84,9 @@ export class People {
     return this.session.store.tables.person.change(address, old => edit(old ?? { ...UNKNOWN, address, since: Date.now() }));
   }
 
-  /** What is known of somebody, at most `maxAge` old if the node answers. Who has no key may get one any moment. */
+  /**
+   * Returns a person, fetched again if older than `maxAge`. People without a key are fetched sooner: they may get one at any moment.
+   */
   async ask(address: Address, maxAge = DAY): Promise<Known | undefined> {
     const known = this.session.store.tables.person.at(address).peek();
     const patience = keyOf(identityOf(known)) ? maxAge : Math.min(maxAge, WITHOUT_KEY_MS);
@@ -99,6 +101,6 @@ export class People {
   }
 }
 
-/** Whom the user has compared a number with comes before all others, then who was met first. */
+/** A person with a verified safety number ranks first; otherwise the one who was met first. */
 const isKnownBetter = (one: Known, other: Known): boolean =>
   Boolean(one.checked) === Boolean(other.checked) ? one.since < other.since : Boolean(one.checked);

@@ -9,7 +9,7 @@ export function originOf({ protocol, hostname }: Pick<URL, 'protocol' | 'hostnam
   return protocol === 'https:' ? 'https' : 'exposed';
 }
 
-/** What others need to begin a conversation: a link, unless that would lead them to their own machine. */
+/** The user's invitation: a link, or only the address if the link would point to localhost. */
 export const invitationOf = (address: Address, page: URL): string =>
   originOf(page) === 'this_machine' ? address : `${page.origin}/#${address}`;
 

@@ -1,4 +1,4 @@
-/** Web Push: the push service of the browser's maker wakes the service worker, also while no page is open. A push has no content. */
+/** Web Push: the browser's push service wakes the service worker, even while no page is open. A push has no content. */
 import type { Problem } from '../model';
 import { Refusal } from '../model';
 import { type Api, ApiError } from './api';
@@ -6,7 +6,7 @@ import { equal, unbase64 } from './bytes';
 import { problemOf } from './outbox';
 import type { Session } from './session';
 
-/** The browser's subscription for the node with this key. Those for other keys are worth nothing any more. */
+/** The browser's subscription for the node with this key. A subscription for another key is replaced. */
 async function subscription(applicationServerKey: Uint8Array<ArrayBuffer>): Promise<PushSubscription> {
   const { pushManager: push } = await navigator.serviceWorker.ready;
   const old = await push.getSubscription();
@@ -16,7 +16,7 @@ async function subscription(applicationServerKey: Uint8Array<ArrayBuffer>): Prom
   return push.subscribe({ userVisibleOnly: true, applicationServerKey });
 }
 
-/** Subscribes, or finds out that everything is as it should be: the node gives the same id to the same subscription. */
+/** Subscribes. This is idempotent: the node returns the same id for the same subscription. */
 async function subscribe(api: Api): Promise<string> {
   const { key } = await api.get<{ key: string }>('/push');
   const { endpoint } = await subscription(Uint8Array.from(unbase64(key.replaceAll('-', '+').replaceAll('_', '/'))));
@@ -40,8 +40,8 @@ export async function start(session: Session): Promise<void> {
 }
 
 /**
- * Browsers and nodes may have dropped the subscription, and another node has another key. What fails for a moment is tried
- * again by the next page.
+ * Renews the subscription: the browser or the node may have dropped it, and another node has another key. After a temporary failure the
+ * next page load retries.
  */
 export async function renew(session: Session): Promise<void> {
   const { api, store } = session;
@@ -60,7 +60,7 @@ export async function stop({ api, store }: Session): Promise<void> {
   await store.tables.account.change('me', old => old && { ...old, push: undefined });
 }
 
-/** Nobody waits for the node, which may be gone: the push service refuses its next push. */
+/** Unsubscribes without waiting for the node, which may be down. The push service then refuses the node's next push. */
 export async function end(api: Api, id: string | undefined): Promise<void> {
   if (id) api.request('DELETE', `/push/${encodeURIComponent(id)}`, '', { keepalive: true }).catch(() => undefined);
   const registration = await navigator.serviceWorker.getRegistration();

@@ -1,4 +1,4 @@
-/** Turns records into what the user reads: only what their authors wrote, and were allowed to. */
+/** Verifies and decrypts message records. Only authentic messages from allowed authors pass. */
 import type { ChatId } from '../model';
 import { PART } from './content';
 import { isSealed } from './e2ee/sealed';
@@ -17,7 +17,7 @@ export class Reader {
     private readonly opener: Opener,
   ) {}
 
-  /** The genuine ones of these messages, and earlier ones that can be opened thanks to them. */
+  /** Returns the authentic messages, and earlier ones that their keys decrypt. */
   async read(chat: ChatId, wires: readonly WireMessage[]): Promise<Message[]> {
     const genuine = await keepValid(wires.filter(wire => wire.chat_id === chat && wire.msg_type !== PART), wire => checkMessage(wire, this.session.self));
     const messages: Message[] = [];
@@ -35,7 +35,7 @@ export class Reader {
       : [{ ...message, encrypted: false }];
   }
 
-  /** Leaves out what strangers wrote, which a node could show. */
+  /** Drops messages of non-members, which a dishonest node could deliver. */
   private async byMembers(chat: ChatId, wires: WireMessage[]): Promise<WireMessage[]> {
     if (wires.length === 0 || wires[0]!.kind === 'dm') return wires;
     let state = await this.groups.state(chat);

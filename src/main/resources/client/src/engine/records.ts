@@ -9,7 +9,7 @@ export type GroupKind = Exclude<Kind, 'dm'>;
 
 export type RecordKind = 'message' | 'member' | 'identity' | 'read';
 
-/** What a signature is about: a record, or a request that stores nothing. */
+/** The subject of a signature: a record, or a request that stores nothing. */
 export type Signable =
   | { readonly record: RecordKind; readonly content: Uint8Array }
   | { readonly method: string; readonly path: string; readonly body: Uint8Array };
@@ -40,7 +40,7 @@ export interface MessageFields {
   readonly control: Uint8Array;
 }
 
-/** Where the API has a chat. */
+/** The API path of a chat. */
 export const pathOf = ({ id, kind, peer }: { readonly id: ChatId; readonly kind: Kind; readonly peer?: Address | undefined }): string =>
   kind === 'dm' ? `/dialogs/${peer}` : `/groups/${id}`;
 

@@ -1,4 +1,4 @@
-/** Encrypts what the user writes, for those who shall read it. */
+/** Encrypts the user's messages for their readers. */
 import type { Address, ChatId } from '../model';
 import { Refusal } from '../model';
 import { hex, random, utf8 } from './bytes';
@@ -18,7 +18,7 @@ const MAX_USES = 200;
 /** A key that the members of a group have from an earlier message. */
 interface SharedKey {
   readonly key: MessageKey;
-  /** The signed time of the message with the key; unknown until the node has taken it. */
+  /** The signed time of the message with the key; unknown until the node has accepted it. */
   readonly ts?: number;
   /** The heads of the group, its members and their keys. */
   readonly readers: string;
@@ -35,10 +35,9 @@ export class Sealer {
   ) {}
 
   /**
-   * The control of an encrypted record, undefined if it goes out as it is.
-   *
-   * @param plain whether the user agreed to that for this message
-   * @param reader the only one who shall read it, besides the user
+   * Returns the `control` of the encrypted record; undefined if the message is sent unencrypted.
+   * @param plain whether the user agreed to send this message unencrypted
+   * @param reader the only reader besides the user
    */
   async seal(chat: Chat, content: Content, plain: boolean, reader?: Address): Promise<Uint8Array | undefined> {
     const length = utf8(content.text).length + content.control.length + 9;
@@ -64,10 +63,10 @@ export class Sealer {
     return seal(pairKey(own, own.public, to, context), pairSource(own.public, to), context, content);
   }
 
-  /** Never in the clear, and for nobody who is not in this chat now. */
+  /** Encrypts for one reader, who must be in this chat now. Never falls back to plaintext. */
   private async sealForOne(chat: Chat, context: Context, content: Content, reader: Address): Promise<Uint8Array> {
     const isHere = context.dialog ? chat.peer === reader : await this.isMember(chat.id, reader);
-    // Who lost his keys has new ones since a moment ago.
+    // Bypasses the cache: a reader who lost their keys has just published new ones.
     await this.people.ask(reader, 0);
     const keys = await this.keysOf([reader]);
     const to = keys.get(reader);
@@ -107,7 +106,7 @@ export class Sealer {
     return seal(key, slotSource(key, this.own, keys, context), context, content);
   }
 
-  /** The keys of those who have one, the user among them. */
+  /** The public keys of the members who have one, including the user. */
   async keysOf(members: readonly Address[]): Promise<Map<Address, Uint8Array>> {
     const keys = new Map([[this.session.self, this.own.public]]);
     const others = members.filter(member => member !== this.session.self).sort();
@@ -119,7 +118,7 @@ export class Sealer {
     return keys;
   }
 
-  /** The node has taken a message with the group's key: later ones can refer to it. */
+  /** Notes that the node has accepted the message with the group's key, so later messages can refer to it. */
   accepted(chat: ChatId, ts: number): void {
     const known = this.shared.get(chat);
     if (known && known.ts === undefined) this.shared.set(chat, { ...known, ts });

@@ -2,12 +2,12 @@ import type { Address } from '../model';
 import type { Api } from './api';
 import type { Store } from './store/store';
 
-/** What every part of the engine works with once the user's keys are there. */
+/** The context that all parts of the engine share once the user's keys are loaded. */
 export interface Session {
   readonly self: Address;
   readonly store: Store;
   readonly api: Api;
-  /** For work that nobody waits for. A page that cannot store says so; what a node refuses is tried again. */
+  /** Runs work in the background. A storage failure is shown to the user; requests that the node refused are retried. */
   readonly background: (work: Promise<unknown>) => void;
 }
 

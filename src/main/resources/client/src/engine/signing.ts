@@ -12,7 +12,7 @@ export interface Signature {
   readonly sig_version: SigVersion;
 }
 
-/** Whoever can sign for a user: a key in this browser, or a wallet. */
+/** Signs for a user. */
 export interface Signer {
   readonly address: Address;
   sign(text: string): Promise<Signature>;
@@ -26,7 +26,7 @@ export const newPrivateKey = (): Uint8Array => secp256k1.utils.randomSecretKey()
 
 export const isPrivateKey = (key: Uint8Array): boolean => secp256k1.utils.isValidSecretKey(key);
 
-/** What version 2 hashes: the string as wallets show and sign it (EIP-191). */
+/** The hash to sign. Version 2 adds the prefix that wallets use (EIP-191). */
 function digest(text: string, version: SigVersion): Uint8Array {
   const bytes = utf8(text);
   return keccak_256(version === 1 ? bytes : concat(utf8(`\x19Ethereum Signed Message:\n${bytes.length}`), bytes));
@@ -42,7 +42,7 @@ export function keySigner(privateKey: Uint8Array): Signer {
   };
 }
 
-/** Whether `user` signed the text. A signature with the wrong recovery id, or the wallets' 27 and 28, is his as well. */
+/** Whether `user` signed the text. A wrong recovery id is accepted, and so are the values 27 and 28 of wallets. */
 export function isSignedBy(user: Address, text: string, { sig, sig_version }: Signature): boolean {
   const bytes = unhex(sig);
   if (bytes.length !== 65) throw new Malformed('a signature has 65 bytes');

@@ -1,11 +1,11 @@
-/** What the leading tab knows of the connection. All tabs show the same. */
+/** The connection status, which the leader tab shares with all tabs. */
 import type { Problem, Time } from '../model';
 import type { NodeInfo } from './api';
 
 export interface Status {
   readonly state: 'connecting' | 'live' | 'offline';
   readonly catchingUp: boolean;
-  /** For each other node, until when both are known to hold the same messages. */
+  /** For each other node, the time up to which it is known to have the same messages. */
   readonly equal: readonly Time[];
   readonly problems: readonly Problem[];
 }

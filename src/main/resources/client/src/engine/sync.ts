@@ -17,7 +17,7 @@ import type { Message } from './store/documents';
 import type { WireConversation, WireIdentity, WireMember, WireMessage, WireRead } from './wire';
 
 const DAY = 86_400_000;
-/** So many conversations are read beforehand, to be there without a connection. */
+/** This many conversations are prefetched for offline use. */
 const PREFETCHED = 30;
 const CHECK_AGAIN_MS = 5_000;
 
@@ -78,7 +78,7 @@ export class Sync {
     this.tell(this.status);
   }
 
-  /** Shows a problem, and no longer those with which it began. */
+  /** Adds a problem, after removing the `solved` ones. */
   private report(problem: Problem | undefined, ...solved: Problem['code'][]): void {
     solved.forEach(code => this.problems.delete(code));
     if (problem) this.problems.set(problem.code, problem);
@@ -98,7 +98,7 @@ export class Sync {
     }
   }
 
-  /** What this device had compared with the node has to be compared again. */
+  /** Starts a new era: everything that was compared with the node must be compared again. */
   private async beginEra(peer: string): Promise<void> {
     this.listed = false;
     await this.node.change('current', () => ({ peer, era: hex(random(8)) }));
@@ -123,7 +123,8 @@ export class Sync {
           return await this.takeIdentity(JSON.parse(data) as WireIdentity);
       }
     } catch (e) {
-      // What a hostile node makes up must not end the stream. What failed for a moment comes again with the next one.
+      // Invalid events of a hostile node must not end the stream. Temporary failures do end it, so that the next stream repeats the
+      // event.
       if (e instanceof Unreachable || (e instanceof ApiError && isPassing(e))) throw e;
     }
   }
@@ -135,7 +136,7 @@ export class Sync {
     const chat = kind === 'dm' ? await chats.dialog(author === session.self ? peer! : author) : await chats.group(id);
     if (chat?.id !== id) return;
     const added = await history.take(id, [wire]);
-    // What was closed until now is no news.
+    // Old messages that were only decrypted now don't count as new.
     const opensOthers = added.some(({ type }) => type === GIVES_KEYS);
     await chats.received(id, added, !opensOthers);
     const news = added.filter(message => message.author !== session.self && isShown(message) && (!opensOthers || message.id === wire.msg_id));
@@ -155,9 +156,9 @@ export class Sync {
     if (identity.address === this.parts.session.self) await this.checkKeys();
   }
 
-  /** Everything that was missed is here. */
+  /** Called when the stream has delivered all missed events. */
   private async ready(): Promise<void> {
-    // Whoever gets a message wants to answer it encrypted.
+    // Publishes the user's key before anything is sent, so that recipients can encrypt their replies.
     await this.attempt(() => this.checkKeys());
     this.change({ state: 'live' });
     if (!this.listed) {
@@ -169,7 +170,7 @@ export class Sync {
     this.change({});
   }
 
-  /** Does what can wait for the next connection. */
+  /** Runs work that can be retried on the next connection; returns whether it succeeded. */
   private async attempt(work: () => Promise<void>): Promise<boolean> {
     try {
       await work();
@@ -216,7 +217,7 @@ export class Sync {
     return info;
   }
 
-  /** Sends what waits, until nothing does or the node is gone. */
+  /** Sends the outbox until it is empty or the node is unreachable. */
   async send(): Promise<void> {
     this.sendAgain = true;
     if (this.sending) return;

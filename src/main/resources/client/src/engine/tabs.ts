@@ -1,9 +1,9 @@
-/** The tabs of one browser: they tell each other what changes, and one of them talks with the node. */
+/** The tabs of one browser: they broadcast their changes, and elect a leader that talks with the node. */
 
-/** What one tab tells the others. */
+/** A message between tabs. */
 export type Telling = { readonly [type: string]: unknown };
 
-/** A place where all tabs hear what one of them says. */
+/** A broadcast channel between all tabs. */
 export class Tabs<T extends Telling> {
   private readonly channel: BroadcastChannel;
   private readonly listeners = new Set<(telling: Partial<T>) => void>();
@@ -22,8 +22,8 @@ export class Tabs<T extends Telling> {
   }
 
   /**
-   * Resolves when this tab is the one that talks with the node, until it closes. Over plain HTTP from another machine
-   * browsers have no locks: there every tab is one, and what they store is the same.
+   * Leader election: resolves when this tab becomes the leader, which it stays until it closes. Over plain HTTP from another machine
+   * browsers have no locks. Then every tab is a leader, and all store the same data.
    */
   lead(end: AbortSignal): Promise<void> {
     const locks = globalThis.navigator?.locks;

@@ -1,4 +1,4 @@
-/** Everything that works for one user, from his keys to the views of the page. */
+/** Wires up all parts of the engine for one user, from the keys to the views. */
 import { computed, effect, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { Arrival, ChatId, Me } from '../model';
 import { Api } from './api';
@@ -36,16 +36,16 @@ export class User {
   readonly groups: Groups;
   readonly chats: Chats;
   readonly history: History;
-  /** Few ever need it, so it is loaded later. */
+  /** Loaded lazily, since few users need it. */
   readonly earlierKeys: () => Promise<EarlierKeys>;
   readonly identity: OwnIdentity;
   readonly conversations: Conversations;
   readonly opened: Signal<ChatView | undefined> = signal(undefined);
   readonly status: Signal<Status> = signal(CONNECTING);
-  /** Whether this browser keeps what it is given. */
+  /** False after a storage error. */
   readonly stores: Signal<boolean> = signal(true);
 
-  /** Whether the browser promises to keep what is stored. */
+  /** Whether the browser has granted persistent storage. */
   private readonly persists: Signal<boolean> = signal(true);
   private readonly end = new AbortController();
   private readonly sync: Sync;
@@ -99,7 +99,7 @@ export class User {
     };
   });
 
-  /** There is something to lose once others know the user, or at once if the browser may forget it. */
+  /** A backup is due once a conversation has a reply, or with the first conversation if the storage is not persistent. */
   private copyDue(): Pick<Me, 'copyDue'> {
     const { chat } = this.session.store.tables;
     const talks = chat.ids.value.map(id => chat.get(id)!).filter(({ accepted, last }) => accepted && last);
@@ -113,7 +113,7 @@ export class User {
     this.session.store.tabs.tell({ status });
   }
 
-  /** Talks with the node as soon as no other tab does. */
+  /** Waits until this tab is the leader, then syncs with the node. */
   private async run(): Promise<void> {
     const storage = globalThis.navigator?.storage;
     if (storage) this.persists.value = (await storage.persisted?.()) ?? false;
@@ -164,7 +164,7 @@ export class User {
     session.background(this.meet(chat));
   }
 
-  /** Asks who the people of a conversation are, and whether they have keys. */
+  /** Fetches the identities of a conversation's people, and the read positions of a group. */
   private async meet({ id, peer }: Chat): Promise<void> {
     const state = peer ? undefined : await this.groups.state(id);
     const people = peer ? [peer] : state ? [...membersOf(state).keys()] : [];

@@ -1,4 +1,4 @@
-/** Records as a node gives them, and the checks that make them worth believing. */
+/** Records as a node sends them, and their verification. */
 import type { Address, ChatId, MessageId } from '../model';
 import { Malformed, unbase64 } from './bytes';
 import type { Op } from './group';
@@ -88,7 +88,7 @@ export function checkIdentity(identity: WireIdentity, now: number): void {
   require(identity.ts <= now + MINUTE, 'an identity of the future');
 }
 
-/** The fields that are kept of an op that was checked. */
+/** The fields of a verified op that are stored. */
 export function opOf({ op_id, op, target, role, kind, nonce, title, prev, author, ts, hlc }: WireOp): Op {
   return { op_id, op, target, role, kind, author, ts, hlc, ...(nonce && { nonce }), ...(title && { title }), ...(prev && { prev }) };
 }

@@ -6,11 +6,11 @@ import { say } from './words';
 export interface Action {
   readonly busy: boolean;
   readonly problem: Problem | null;
-  /** True if it was done. What was refused is `problem`, until the next try. */
+  /** Returns true on success. After a failure, `problem` is set until the next run. */
   run(work: () => Promise<unknown>): Promise<boolean>;
 }
 
-/** Something that takes a while and may be refused, one at a time. */
+/** The state of an async action that may fail. Only one runs at a time. */
 export function useAction(): Action {
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<Problem | null>(null);

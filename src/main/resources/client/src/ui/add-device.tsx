@@ -8,7 +8,7 @@ import { QrCode } from './qr-code';
 import { t } from './texts';
 import { clock } from './time';
 
-/** Lets another device of the user in: it shows a code once, and the user confirms here. */
+/** Links another device of the user: shows a one-time code, and asks the user to confirm. */
 export function AddDevice({ onClose }: { onClose: () => void }): JSX.Element {
   const parley = useParley();
   const [offer, setOffer] = useState<DeviceOffer | null>(null);

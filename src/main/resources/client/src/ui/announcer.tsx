@@ -19,7 +19,7 @@ async function tell(title: string, body: string, chat: ChatId): Promise<void> {
   };
 }
 
-/** Tells the system of a message while the page is in the background: who wrote, and the text only if the user wants it. */
+/** Shows a system notification while the page is in the background: the chat's name, and the text only if the user wants it. */
 function notify(parley: Parley, { chat, message }: Arrival): void {
   const { notify: wanted, notifyWithText } = parley.settings.value;
   if (!wanted || chat.muted || document.visibilityState === 'visible') return;
@@ -29,7 +29,7 @@ function notify(parley: Parley, { chat, message }: Arrival): void {
   void tell(titleOf(chat), body, chat.id);
 }
 
-/** Screen readers hear what arrives, and nothing of the history. */
+/** A live region: screen readers announce new messages, but not the history. */
 export function Announcer(): JSX.Element {
   const parley = useParley();
   const [said, setSaid] = useState('');

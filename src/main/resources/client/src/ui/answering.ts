@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
 import type { ChatId, Message } from '../model';
 
-/** The message that the composer answers. */
+/** The message that the user is replying to. */
 export const answering = signal<{ readonly chat: ChatId; readonly message: Message } | null>(null);

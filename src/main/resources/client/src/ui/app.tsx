@@ -39,7 +39,7 @@ function App({ parley }: { parley: Parley }): JSX.Element | null {
   }
 }
 
-/** What a link to the page carries after `#`: an invitation, or the code of another device. It does nothing by itself. */
+/** Routes by the URL fragment: the operator's page, an invitation, or a device code. It only navigates, and changes no data. */
 function openLink(parley: Parley): void {
   if (!location.hash) return;
   const by = parley.people.readInvitation(location.href);

@@ -9,7 +9,7 @@ import { route } from './route';
 import { t } from './texts';
 import { WordField } from './word-field';
 
-/** For who has a key already: from another device, a copy, words or a wallet. */
+/** Sign-in for users who already have a key: from another device, a copy, words or a wallet. */
 export function Arrive({ onBack }: { onBack: () => void }): JSX.Element {
   const parley = useParley();
   return (
@@ -41,7 +41,7 @@ interface WayProps {
   children?: ComponentChildren;
 }
 
-/** One of several ways; opening one closes the others. */
+/** One sign-in method; opening one closes the others. */
 function Way({ title, text, action, onSubmit, open, children }: WayProps): JSX.Element {
   return (
     <details name="way" open={open}>

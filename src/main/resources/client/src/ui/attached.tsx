@@ -6,7 +6,7 @@ import { t } from './texts';
 import { bytes } from './units';
 import { usePicture } from './use-picture';
 
-/** What goes along with the next message, as the others will see it. */
+/** A preview of the files attached to the next message. */
 export function Attached({ files, onRemove }: { files: readonly NewFile[]; onRemove: (file: NewFile) => void }): JSX.Element {
   return (
     <ul class="attached">

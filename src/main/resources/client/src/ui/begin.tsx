@@ -14,7 +14,7 @@ import { usePerson } from './use-person';
 
 const QrCode = later(async () => (await import('./qr-code')).QrCode);
 
-/** Everything that begins a conversation: others' invitations, the user's own, groups and channels. */
+/** The page for starting a conversation: others' invitations, the user's own, new groups and channels. */
 export function Begin(): JSX.Element {
   const parley = useParley();
   const me = parley.me.value;
@@ -57,7 +57,7 @@ function Paste(): JSX.Element {
   );
 }
 
-/** Who an invitation is from. Nothing is sent before the user writes. */
+/** Shows the sender of an invitation. Nothing is sent before the user writes. */
 function Card({ address }: { address: Address }): JSX.Element | null {
   const parley = useParley();
   const person = usePerson(address);
@@ -93,7 +93,7 @@ export function Invited({ by }: { by: Address }): JSX.Element {
 function Invitation({ me }: { me: Me }): JSX.Element {
   const [code, setCode] = useState(false);
   const share = async (): Promise<void> => {
-    // Who closes the system's own dialog has changed his mind: nothing to say.
+    // Sharing rejects if the user cancels the system dialog; that needs no error message.
     await navigator.share({ text: me.invitation }).catch(() => undefined);
   };
   return (

@@ -74,7 +74,7 @@ function size(chat: Chat, { kind, encryption: now }: Conversation): string {
   return t(now.state === 'encrypted' ? 'group.subtitle' : 'members', { count });
 }
 
-/** Who is new waits here: nothing tells them that their message was seen, until they are answered. */
+/** Asks whether to accept or block a new contact. The sender gets no read receipt until the user accepts. */
 function Stranger({ chat }: { chat: Chat }): JSX.Element | null {
   const parley = useParley();
   const isHidden = parley.hidden.value.some((other) => other.id === chat.id);

@@ -9,11 +9,11 @@ import { t } from './texts';
 interface Props {
   chosen: readonly Address[];
   onChange: (chosen: readonly Address[]) => void;
-  /** Who is there already. */
+  /** People to leave out, because they are members already. */
   without?: readonly Address[];
 }
 
-/** Chooses among the people whom the user knows, or by an invitation. */
+/** Selects people from the user's contacts, or by an invitation. */
 export function Choose({ chosen, onChange, without = [] }: Props): JSX.Element {
   const parley = useParley();
   const id = useId();

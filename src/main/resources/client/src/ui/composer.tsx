@@ -16,7 +16,7 @@ const Attached = later(async () => (await import('./attached')).Attached);
 
 const MOST_LINES = 8;
 
-/** Why nobody can write here, or null. */
+/** Why the user cannot write here; null if writing is allowed. */
 function closed({ kind, role }: Conversation): string | null {
   if (kind === 'dialog') return null;
   if (!role) return t('problem.not_member');
@@ -39,7 +39,7 @@ function Field({ chat, conversation }: { chat: Chat; conversation: Conversation 
   const isEmpty = !text.trim() && files.files.length === 0 && !files.busy;
   const enterSends = hasMouse && parley.settings.value.enterSends;
   useEffect(() => {
-    // Who came for a certain message is there already.
+    // Leaves the focus on a message that the user has jumped to.
     if (hasMouse && !document.activeElement?.closest('.message')) focusComposer();
   }, []);
 
@@ -55,7 +55,7 @@ function Field({ chat, conversation }: { chat: Chat; conversation: Conversation 
     let taken: readonly NewFile[] = [];
     const sent = await run(async () => {
       taken = await files.take();
-      // What was chosen could not be read.
+      // The chosen files could not be read.
       if (!text.trim() && taken.length === 0) return;
       if (parley.newPeople.value.some((other) => other.id === chat.id)) await parley.people.accept(chat.id);
       const [first, ...others] = taken;
@@ -128,7 +128,7 @@ function Field({ chat, conversation }: { chat: Chat; conversation: Conversation 
         onKeyDown={press}
         onPaste={(event) => {
           const pasted = event.clipboardData?.files;
-          // What comes with text, as from a text processor, is only a picture of it.
+          // If the clipboard also has text, as from a word processor, the file is only a picture of that text.
           if (!pasted?.length || event.clipboardData?.getData('text')) return;
           event.preventDefault();
           files.add(pasted);

@@ -8,7 +8,7 @@ import { Page } from './page';
 import { replace } from './route';
 import { t } from './texts';
 
-/** Founds a group or a channel. */
+/** The form that creates a group or a channel. */
 export function Create({ kind }: { kind: 'group' | 'channel' }): JSX.Element {
   const parley = useParley();
   const id = useId();

@@ -11,7 +11,7 @@ import { t } from './texts';
 import { date } from './time';
 import { encryption } from './words';
 
-/** What there is to know about a conversation, and what can be changed. */
+/** The details and settings of a conversation. */
 export function Details({ chat }: { chat: Chat }): JSX.Element {
   const conversation = chat.conversation.value;
   return (
@@ -37,7 +37,7 @@ function Encryption({ conversation }: { conversation: Conversation }): JSX.Eleme
   return <p class={warns ? 'alarm' : 'quiet'}>{text}</p>;
 }
 
-/** Whether the person is who it seems: the flags are a hint, the number is the proof. */
+/** Lets the user verify a person: the flags are only a hint, the safety number is the proof. */
 function Identity({ person }: { person: Person }): JSX.Element {
   const parley = useParley();
   const number = parley.people.safetyNumber(person.address);

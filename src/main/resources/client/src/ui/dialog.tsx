@@ -9,7 +9,7 @@ interface Props {
   children: ComponentChildren;
 }
 
-/** A dialog above the page. Escape, the browser's "back" on phones and a click beside it close it. */
+/** A modal dialog. It closes on Escape, on the browser's "back" on phones, and on a click outside it. */
 export function Dialog({ title, onClose, children }: Props): JSX.Element {
   const element = useRef<HTMLDialogElement>(null);
   const heading = useId();
@@ -37,8 +37,8 @@ export function Dialog({ title, onClose, children }: Props): JSX.Element {
 const CALM_MS = 500;
 
 /**
- * False for half a second after the component appeared or the window came to the front: a click that another page has
- * borrowed must not reveal or delete a key.
+ * Clickjacking protection: false for half a second after the component appeared or the window got the focus. A click meant for another
+ * page must not reveal or delete a key.
  */
 export function useCalm(): boolean {
   const [calm, setCalm] = useState(false);

@@ -15,7 +15,7 @@ function useOffer(chat: Chat, person: Person): Action & { offer: KeyOffer | null
   return { ...action, offer };
 }
 
-/** Somebody lacks the keys of earlier messages. Whoever has a stolen key can ask too, so the user should be sure. */
+/** Asks the user whether to share the keys of earlier messages. An attacker with a stolen key can request them too. */
 export function Asking({ chat, person }: { chat: Chat; person: Person }): JSX.Element {
   const { busy, offer, problem, run } = useOffer(chat, person);
   const calm = useCalm();
@@ -37,7 +37,7 @@ export function Asking({ chat, person }: { chat: Chat; person: Person }): JSX.El
   );
 }
 
-/** Lets a member of a group read what was written before it came. */
+/** Lets a group member read the messages from before they joined. */
 export function GiveKeys({ chat, person, onClose }: { chat: Chat; person: Person; onClose: () => void }): JSX.Element {
   const { busy, offer, problem, run } = useOffer(chat, person);
   const calm = useCalm();

@@ -3,7 +3,7 @@ import type { Chat, Message, Problem } from '../model';
 import { t } from './texts';
 import { say } from './words';
 
-/** Why an own message was not sent, and what can be done about it. */
+/** Shows why the user's message was not sent, with buttons to retry or delete it. */
 export function Failed({ chat, message, problem }: { chat: Chat; message: Message; problem: Problem }): JSX.Element {
   const plain = problem.code === 'no_key' || problem.code === 'too_many';
   return (

@@ -17,17 +17,17 @@ interface Props {
   chat: Chat;
   message: Message;
   file: Attachment;
-  /** What the message says, which describes a picture best. */
+  /** The message's text, used as the picture's alt text. */
   text: string;
 }
 
-/** The file of a message: a picture in its place, anything else to be saved. */
+/** The file of a message: a picture is shown inline, any other file can be saved. */
 export function File({ chat, message, file, text }: Props): JSX.Element {
   const parley = useParley();
   const [state, setState] = useState<ReadonlySignal<FileState>>();
   const [saving, setSaving] = useState(false);
   const load = (): void => setState(chat.file(message.id));
-  // Pictures of people who are new are shown when the user wants it.
+  // Pictures from new people are loaded only on request.
   const shows = file.width > 0 && (message.own || !parley.newPeople.value.some((other) => other.id === chat.id));
   useEffect(() => {
     if (shows) load();
@@ -67,14 +67,14 @@ function Progress({ now }: { now: FileState | undefined }): JSX.Element | null {
 
 interface PictureProps {
   now: FileState | undefined;
-  /** Its size, which others have chosen. */
+  /** The picture's size, which is untrusted input. */
   box: { readonly width: number; readonly height: number };
   name: string;
   text: string;
   onSave: () => void;
 }
 
-/** Takes its room before it is there, so that nothing jumps. */
+/** Reserves its space before it has loaded, to avoid a layout shift. */
 function Picture({ now, box, name, text, onSave }: PictureProps): JSX.Element {
   const [open, setOpen] = useState(false);
   const address = usePicture(now?.state === 'here' ? now.file : undefined);

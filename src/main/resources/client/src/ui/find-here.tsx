@@ -8,7 +8,7 @@ import { Name } from './person';
 import { HitRow, Nothing } from './results';
 import { t } from './texts';
 
-/** Searches one conversation, in the place of its messages. */
+/** The search in one conversation, shown instead of its messages. */
 export function FindHere({ chat, onClose }: { chat: Chat; onClose: () => void }): JSX.Element {
   const found = chat.found.value;
   const input = useRef<HTMLInputElement>(null);

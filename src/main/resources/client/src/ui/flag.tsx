@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 
 /**
- * A flag is a picture made of an address: one of nine patterns in one of twelve pairs of colours. It shows who is who at a
- * glance; proof is the safety number alone.
+ * A flag is an identicon of an address: one of nine patterns in one of twelve pairs of colours. It helps to recognize people at a
+ * glance; only the safety number is proof.
  */
 interface Flag {
   pattern: string;
@@ -16,7 +16,7 @@ const YELLOW = '#ffc83d';
 const WHITE = '#ffffff';
 const BLACK = '#14233b';
 
-/** Pairs that are easy to tell apart, also for who sees few colours. Each is used both ways round. */
+/** Pairs that colour-blind people can tell apart too. Each is used in both orders. */
 const PAIRS = [
   [BLUE, WHITE],
   [RED, WHITE],
@@ -26,7 +26,7 @@ const PAIRS = [
   [BLACK, YELLOW],
 ] as const;
 
-/** On a square of 12 by 12. Nations' stripes, crosses and saltires are left out. */
+/** SVG paths on a square of 12 by 12. The stripes and crosses of national flags are avoided. */
 const PATTERNS = [
   'M3.5 3.5h5v5h-5z',
   'M0 0h12L0 12z',
@@ -41,7 +41,7 @@ const PATTERNS = [
 
 const FLAGS = PATTERNS.length * PAIRS.length * 2;
 
-/** Taken from the middle of the address: its short form shows the ends, so who imitates both has twice the work. */
+/** Flags use the middle of the address, and its short form shows the ends, so an attacker has to imitate both. */
 const FIRST_DIGIT = 12;
 const DIGITS = 16;
 
@@ -57,7 +57,7 @@ function flags(address: string, count: number): Flag[] {
   });
 }
 
-/** People fly square flags, groups swallowtails, channels pennants. Nodes are round, like buoys. */
+/** People have square flags, groups forked ones, channels tapered ones, and nodes round ones. */
 const SHAPES = {
   dialog: 'M0 0h12v12H0z',
   group: 'M0 0h12L9 6l3 6H0z',
@@ -93,7 +93,7 @@ export function Hoist({ address }: { address: string }): JSX.Element {
   );
 }
 
-/** The sign of Parley: the flag P, the Blue Peter. */
+/** Parley's logo: the signal flag P, called the Blue Peter. */
 export function BluePeter(): JSX.Element {
   return (
     <svg class="flag peter" viewBox="0 0 12 12" aria-hidden="true">

@@ -1,8 +1,8 @@
-/** Where the keyboard goes next, for parts of the page that are far from each other. */
+/** Moves the keyboard focus between distant parts of the page. */
 import { signal } from '@preact/signals';
 import type { MessageId } from '../model';
 
-/** The message to go to as soon as it is drawn. */
+/** The message to focus as soon as it is rendered. */
 export const wanted = signal<MessageId>('');
 
 /** Devices without a mouse mostly have a keyboard on the screen, which hides half of a conversation. */

@@ -7,7 +7,7 @@ import { nameOf } from './person';
 import { replace } from './route';
 import { t } from './texts';
 
-/** Founds the group again without an admin whom nobody can remove: who was admin first stays. */
+/** Creates the group again without a more senior admin, whom the user cannot remove. */
 export function GoOn({ chat, member, onClose }: { chat: Chat; member: Member; onClose: () => void }): JSX.Element {
   const parley = useParley();
   const { busy, problem, run } = useAction();

@@ -75,7 +75,7 @@ function Add({ chat, onClose }: { chat: Chat; onClose: () => void }): JSX.Elemen
   );
 }
 
-/** Says before what the last admin takes along. */
+/** Leaves the group after a confirmation, which has a special warning for the last admin. */
 function Leave({ chat }: { chat: Chat }): JSX.Element {
   const parley = useParley();
   const [asking, setAsking] = useState(false);

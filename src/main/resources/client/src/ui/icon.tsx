@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 
-/** Lines on a square of 24 by 24. Those that point somewhere turn round in languages written from right to left. */
+/** SVG paths on a square of 24 by 24. Directional icons are mirrored in right-to-left languages. */
 const ICONS = {
   back: 'M15 4l-8 8 8 8',
   add: 'M12 4v16M4 12h16',

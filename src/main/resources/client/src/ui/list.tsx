@@ -10,7 +10,7 @@ import { t } from './texts';
 
 const Results = later(async () => (await import('./results')).Results);
 
-/** The left side: search, conversations, and how the connection is. */
+/** The left side: search, conversations and connection status. */
 export function List(): JSX.Element {
   const parley = useParley();
   const found = parley.found.value;

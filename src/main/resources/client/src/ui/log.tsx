@@ -11,7 +11,7 @@ import { day, isSameDay } from './time';
 import { useReading } from './use-reading';
 import { useSteady } from './use-steady';
 
-/** Messages of one author within this time hang on one line. */
+/** Messages of one author within this time are grouped. */
 const TOGETHER_MS = 5 * 60_000;
 
 const isTalk = (message: Message | undefined): boolean =>
@@ -33,7 +33,7 @@ export function Log({ chat }: { chat: Chat }): JSX.Element {
   const active = useMemo(() => signal(''), []);
   const messages = chat.messages.value;
   const earlier = chat.earlier.value;
-  // Alone, or each letter of a draft would draw all messages again.
+  // A separate signal: otherwise each keystroke in a draft would render all messages again.
   const kind = useComputed(() => chat.conversation.value.kind).value;
   const lastOwn = messages.findLast((message) => message.own && isTalk(message))?.id;
   useReading(scroller, chat);
@@ -114,7 +114,7 @@ export function Log({ chat }: { chat: Chat }): JSX.Element {
   );
 }
 
-/** Promises secrecy only where there is some. */
+/** The text for an empty conversation. It mentions encryption only if the conversation is encrypted. */
 function Nothing({ chat }: { chat: Chat }): JSX.Element {
   const conversation = chat.conversation.value;
   const { kind, encryption } = conversation;
@@ -122,7 +122,7 @@ function Nothing({ chat }: { chat: Chat }): JSX.Element {
   return <>{t(`empty.${state}`, { name: titleOf(conversation) })}</>;
 }
 
-/** Arrows go from message to message; behind the last one is the composer. */
+/** Arrow keys move the focus from message to message, and from the last one to the composer. */
 function walk(event: KeyboardEvent): void {
   if (event.altKey || (event.key !== 'ArrowUp' && event.key !== 'ArrowDown')) return;
   const from = document.activeElement?.closest('.message');

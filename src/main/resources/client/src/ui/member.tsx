@@ -13,7 +13,7 @@ import { t } from './texts';
 import { date } from './time';
 import { TakeBack } from './take-back';
 
-/** A member. Opened, it says who added it, and offers what the user may do. */
+/** A member's row. When expanded, it shows who added the member, and the available actions. */
 export function MemberRow({ chat, member }: { chat: Chat; member: Member }): JSX.Element {
   const parley = useParley();
   const [open, setOpen] = useState<'remove' | 'undo' | 'goOn' | 'keys' | null>(null);
@@ -84,7 +84,7 @@ export function MemberRow({ chat, member }: { chat: Chat; member: Member }): JSX
   );
 }
 
-/** Whom the removed one had added, and those whom they had added. */
+/** The members that `by` has added, directly or indirectly. */
 function brought(members: readonly Member[], by: Address): readonly Member[] {
   const found = new Set<Member>();
   const search = (address: Address): void => {
@@ -98,7 +98,7 @@ function brought(members: readonly Member[], by: Address): readonly Member[] {
   return [...found];
 }
 
-/** Removes a member. Who was added by it stays, unless the user says otherwise. */
+/** Removes a member. The people that this member added stay, unless the user selects them too. */
 function Remove({ chat, member, onClose }: { chat: Chat; member: Member; onClose: () => void }): JSX.Element {
   const parley = useParley();
   const { busy, problem, run } = useAction();

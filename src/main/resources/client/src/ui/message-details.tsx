@@ -9,7 +9,7 @@ import { t } from './texts';
 import { exact } from './time';
 import { delivery, names, say } from './words';
 
-/** Who wrote a message, when, and what became of it. */
+/** The author, time and delivery state of a message. */
 export function MessageDetails({ message, onClose }: { message: Message; onClose: () => void }): JSX.Element {
   const { author, delivery: state } = message;
   return (

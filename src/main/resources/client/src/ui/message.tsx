@@ -23,18 +23,18 @@ interface Props {
   chat: Chat;
   kind: Conversation['kind'];
   message: Message;
-  /** The message under the pointer or the keyboard. */
+  /** The id of the hovered or focused message. */
   active: Signal<string>;
-  /** Stands above the first message of a day. */
+  /** The date heading above the first message of a day. */
   day?: string;
   firstUnread: boolean;
-  /** It hangs on one line with the message before it, or the next one. */
+  /** Whether the message is grouped with the previous one (`follows`) or the next one (`followed`). */
   follows: boolean;
   followed: boolean;
   newestOwn: boolean;
 }
 
-/** A message as a pennant, or something that happened as a line of text. */
+/** An entry of the log: a message bubble, or an event as a line of text. */
 export function Entry(props: Props): JSX.Element {
   const { message, day, firstUnread } = props;
   const happened = event(message.content, nameOf(message.author), message.own);
@@ -51,7 +51,7 @@ export function Entry(props: Props): JSX.Element {
   );
 }
 
-/** Something that happened. What the user wanted to happen may have failed. */
+/** An event, such as a membership change. If it is the user's own and was not sent, the failure is shown. */
 function Event({ chat, message, text }: Props & { text: string }): JSX.Element {
   const { delivery: state } = message;
   return (
@@ -162,7 +162,7 @@ function Body({ chat, message }: { chat: Chat; message: Message }): JSX.Element 
   );
 }
 
-/** A message that this device cannot open, and who may have its key. */
+/** A message that this device cannot decrypt, with a button to ask for its key. */
 function Closed({ chat, content: { reason, ask } }: { chat: Chat; content: Extract<Message['content'], { type: 'closed' }> }): JSX.Element {
   const { busy, run } = useAction();
   const name = ask ? nameOf(ask.person) : '';
@@ -211,7 +211,7 @@ function Tools({ act }: { act: Actions }): JSX.Element {
       <button type="button" class="bare" aria-label={t('reply')} title={`${t('reply')} (R)`} onClick={act.reply}>
         <Icon name="reply" />
       </button>
-      {/* Browsers give the clipboard to pages from this machine or over HTTPS only. */}
+      {/* Browsers offer the clipboard only on localhost or over HTTPS. */}
       {navigator.clipboard && (
         <button type="button" class="bare" aria-label={t('copy')} title={`${t('copy')} (C)`} onClick={act.copy}>
           <Icon name="copy" />

@@ -6,7 +6,7 @@ const TAIL = 4;
 
 export const short = (address: Address): string => `${address.slice(0, HEAD)}…${address.slice(-TAIL)}`;
 
-/** For texts and labels. Where somebody else has a name that looks alike, the end of the address tells them apart. */
+/** A person's name as plain text. For a lookalike name, the end of the address is added. */
 export function nameOf(person: Person): string {
   if (!person.name) return short(person.address);
   return person.lookalike ? `${person.name} (…${person.address.slice(-TAIL)})` : person.name;
@@ -14,7 +14,7 @@ export function nameOf(person: Person): string {
 
 export const titleOf = (chat: Conversation): string => (chat.peer ? nameOf(chat.peer) : chat.title);
 
-/** What the flag of a conversation is made of. */
+/** The address or id from which a conversation's flag is derived. */
 export const flagOf = (chat: Conversation): string => chat.peer?.address ?? chat.id;
 
 export function Name({ person }: { person: Person }): JSX.Element {

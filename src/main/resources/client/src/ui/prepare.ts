@@ -1,21 +1,21 @@
-/** Makes a file that the user chose ready to be sent. */
+/** Prepares a chosen file for sending. */
 import { type NewFile, Refusal } from '../model';
 import { gifBlocks, gifStart, pictureIn } from '../picture';
 
 const MAX_BYTES = 2 * 1024 * 1024;
-/** Of a picture before it is made smaller. */
+/** The size limit of a picture before it is scaled down. */
 const MAX_PICTURE_BYTES = 100 * 1024 * 1024;
-/** Own pictures may be larger than those that others send: phones take them. */
+/** Higher than the limit for received pictures, since phone cameras take very large photos. */
 const MAX_PIXELS = 200_000_000;
-/** Enough for a large screen, in some hundred kilobytes. */
+/** Enough for a large screen, in a few hundred kilobytes. */
 const MAX_SIDE = 1600;
-/** Drawings and screenshots stay exact up to here. */
+/** Drawings and screenshots stay lossless (PNG) up to this size. */
 const MAX_EXACT_BYTES = 400 * 1024;
 const QUALITY = 0.85;
 
 const ENDINGS: Record<string, string> = { 'image/jpeg': '.jpg', 'image/png': '.png', 'image/webp': '.webp' };
 
-/** A picture is drawn anew, as small as a screen needs it. So it loses what cameras write into it: when and where it was taken. */
+/** Pictures are scaled down and re-encoded. That also strips their metadata, such as when and where they were taken. */
 export async function prepare(file: File): Promise<NewFile> {
   if (file.size > MAX_PICTURE_BYTES) throw new Refusal({ code: 'file_too_large' });
   const bytes = await read(file);
@@ -36,7 +36,7 @@ async function read(file: File): Promise<Uint8Array> {
   return bytes;
 }
 
-/** The picture as this browser shows it; undefined if it cannot. */
+/** Re-encodes a picture with a canvas; undefined if this browser cannot decode it. */
 async function draw(file: File): Promise<NewFile | undefined> {
   const bitmap = await createImageBitmap(file).catch(() => undefined);
   if (!bitmap) return undefined;
@@ -69,7 +69,7 @@ async function encode(canvas: HTMLCanvasElement, context: CanvasRenderingContext
   return as('image/jpeg');
 }
 
-/** What a GIF needs to be shown: its frames, their times, and how often they are repeated. */
+/** Strips the metadata of a GIF: keeps only its frames, their timing and the loop count. */
 function framesOf(bytes: Uint8Array): Uint8Array {
   const isNeeded = (label: number | undefined, start: number): boolean =>
     label === undefined || label === 0xf9 || (label === 0xff && String.fromCharCode(...bytes.subarray(start + 3, start + 14)) === 'NETSCAPE2.0');

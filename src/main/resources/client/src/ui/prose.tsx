@@ -10,7 +10,7 @@ interface Link {
   text: string;
 }
 
-/** A link says where it leads: one with a user name, or a host in disguise, is not shown as it was written. */
+/** Protects against misleading links: a URL with credentials is not linked, and a disguised host is shown in its real form. */
 export function link(written: string): Link | null {
   if (!URL.canParse(written)) return null;
   const url = new URL(written);
@@ -19,7 +19,7 @@ export function link(written: string): Link | null {
   return { href: url.href, text: sameHost ? written : url.href };
 }
 
-/** What somebody wrote: text stays text, only addresses of pages become links. */
+/** Renders a message as plain text; only http(s) URLs become links. */
 export function Prose({ text }: { text: string }): JSX.Element {
   const parts: ComponentChildren[] = [];
   let end = 0;

@@ -6,7 +6,7 @@ import { Dialog, useCalm } from './dialog';
 import { t } from './texts';
 import { WordField } from './word-field';
 
-/** This device's encryption key is not the user's current one: take that from its words, or begin anew with this device's. */
+/** Shown when this device's encryption key is not the user's current one: import the current key from its words, or reset the key. */
 export function RenewKeys({ onClose }: { onClose: () => void }): JSX.Element {
   const parley = useParley();
   const calm = useCalm();

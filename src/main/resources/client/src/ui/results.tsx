@@ -10,10 +10,10 @@ import { t } from './texts';
 import { brief, date } from './time';
 import { line } from './words';
 
-/** How much of a long message stands before the word that was found. */
+/** The number of characters shown before the match. */
 const BEFORE = 24;
 
-/** What a search on this device has found: people and groups first, then messages. */
+/** The results of a local search: people and groups first, then messages. */
 export function Results({ found }: { found: Found }): JSX.Element {
   const empty = found.conversations.length === 0 && found.messages.length === 0;
   return (

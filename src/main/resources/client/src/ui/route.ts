@@ -2,8 +2,8 @@ import { signal } from '@preact/signals';
 import type { Address, ChatId } from '../model';
 
 /**
- * What the page shows. It is kept in the state of the browser's history and not in the address, which would write down who
- * talks with whom. Only the operator's page has an address of its own.
+ * The current route. It is kept in `history.state` and not in the URL, which would record who talks with whom. Only the operator's page
+ * has its own URL.
  */
 export type Route =
   | { readonly at: 'list' }
@@ -19,7 +19,7 @@ export type Route =
 
 interface Place {
   readonly route: Route;
-  /** How many steps back stay in the page. */
+  /** The number of earlier history entries that belong to this page. */
   readonly depth: number;
 }
 
@@ -45,7 +45,7 @@ export function go(next: Route): void {
   route.value = next;
 }
 
-/** Goes on without a step that leads back here. */
+/** Navigates without adding a history entry. */
 export function replace(next: Route): void {
   history.replaceState({ route: next, depth: here().depth } satisfies Place, '', addressOf(next));
   route.value = next;

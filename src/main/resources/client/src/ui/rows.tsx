@@ -5,7 +5,7 @@ import { Row } from './row';
 
 const STEP = 100;
 
-/** Conversations under each other. Those further down are drawn when the reader comes near. */
+/** A list of conversations. More rows are rendered when the user scrolls to the end. */
 export function Rows({ chats, open }: { chats: readonly Conversation[]; open: ChatId | undefined }): JSX.Element {
   const [limit, setLimit] = useState(STEP);
   const end = useRef<HTMLLIElement>(null);

@@ -12,7 +12,7 @@ import { Rows } from './rows';
 import { languages, t } from './texts';
 import { WhenClosed } from './when-closed';
 
-/** The user's name, keys and wishes. */
+/** The user's name, keys and preferences. */
 export function Settings(): JSX.Element {
   const parley = useParley();
   const me = parley.me.value;
@@ -39,7 +39,7 @@ export function Settings(): JSX.Element {
   );
 }
 
-/** Whom the user has blocked, and the groups to which they have added him. */
+/** The blocked people, and the groups to which they have added the user. */
 function Blocked(): JSX.Element | null {
   const parley = useParley();
   const blocked = parley.blocked.value;

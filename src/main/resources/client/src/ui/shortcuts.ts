@@ -2,7 +2,7 @@ import type { ChatId, Parley } from '../model';
 import { focusSearch } from './focus';
 import { back, go, replace, route } from './route';
 
-/** The conversation before or after the open one; with `unread`, the next one that has news. */
+/** The conversation before or after the open one; with `unread`, the next one with unread messages. */
 function neighbour(parley: Parley, step: 1 | -1, unread: boolean): ChatId | undefined {
   const all = parley.conversations.value;
   const open = 'chat' in route.value ? route.value.chat : undefined;
@@ -14,7 +14,7 @@ function neighbour(parley: Parley, step: 1 | -1, unread: boolean): ChatId | unde
 const isField = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement && target.matches('input, textarea, select, [contenteditable]');
 
-/** Keys that work everywhere on the page. Single letters do so outside of fields only, and can be switched off. */
+/** Global keyboard shortcuts. Single-letter ones work only outside of input fields, and can be switched off. */
 export function listenToKeys(parley: Parley, help: () => void): () => void {
   const escape = (): void => {
     if (parley.found.value) parley.search('');
@@ -23,7 +23,7 @@ export function listenToKeys(parley: Parley, help: () => void): () => void {
   const letters: Record<string, () => void> = { '/': focusSearch, n: () => go({ at: 'begin' }), '?': help };
 
   const press = (event: KeyboardEvent): void => {
-    // What is open above the page has the keys.
+    // An open dialog handles the keys itself.
     if (event.defaultPrevented || document.querySelector('dialog[open]')) return;
     const { key } = event;
     if (event.altKey && (key === 'ArrowUp' || key === 'ArrowDown')) {

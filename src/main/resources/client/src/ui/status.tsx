@@ -18,7 +18,7 @@ function state({ state: now, catchingUp, nodes }: Connection): string {
   return nodes > 1 ? t('connection.live', { count: nodes }) : t('connection.alone');
 }
 
-/** Below the list: what is wrong, whether the key needs a copy, and how the connection is. */
+/** The footer of the list: problems, the backup reminder and the connection status. */
 export function Status(): JSX.Element {
   const parley = useParley();
   const connection = parley.connection.value;
@@ -54,7 +54,7 @@ export function Status(): JSX.Element {
   );
 }
 
-/** What concerns the whole page; where the user can do something about it, with a button. */
+/** A problem that concerns the whole page, with a button if the user can fix it. */
 function Notice({ problem }: { problem: Problem }): JSX.Element {
   const [renewing, setRenewing] = useState(false);
   const isAboutKeys = problem.code === 'keys_replaced' || problem.code === 'keys_unknown';

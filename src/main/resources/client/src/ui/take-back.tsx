@@ -8,7 +8,7 @@ import { nameOf } from './person';
 import { t } from './texts';
 import { names } from './words';
 
-/** Removes an admin together with all that it did since a day; shows first who comes back and who goes. */
+/** Removes an admin and reverts the admin's changes since a day. A preview shows who is restored and who is removed. */
 export function TakeBack({ chat, member, onClose }: { chat: Chat; member: Member; onClose: () => void }): JSX.Element {
   const parley = useParley();
   const id = useId();

@@ -23,7 +23,7 @@ export const language = signal<Language>('en');
 /** For dates and numbers: the user's country may write them in its own way. */
 export const locale = computed(() => navigator.languages.find((tag) => tag.startsWith(language.value)) ?? language.value);
 
-/** Made once for each language, since that costs much more than to use them. */
+/** Cached for each language, since creating them costs much more than using them. */
 const numbers = computed(() => new Intl.NumberFormat(locale.value));
 const plurals = computed(() => new Intl.PluralRules(language.value));
 
@@ -38,14 +38,14 @@ export async function speak(next: Language): Promise<void> {
   document.documentElement.lang = next;
 }
 
-/** What is put into a text keeps its own direction, and cannot turn round the rest. */
+/** Bidi isolation: an inserted value keeps its own direction, and cannot reverse the text around it. */
 const isolate = (value: string | number): string =>
   typeof value === 'number' ? numbers.value.format(value) : `\u2068${value}\u2069`;
 
 export const fill = (text: string, values: Record<string, string | number>): string =>
   text.replace(/\{(\w+)\}/g, (_, name: string) => isolate(values[name] ?? ''));
 
-/** A function that gives the text with a key in the user's language. `count` chooses between one and many. */
+/** Creates a translation function, which looks up a key in the user's language. `count` selects singular or plural. */
 export const speaker =
   <T extends { [K in keyof T]: string | Plural }>(texts: ReadonlySignal<T>) =>
   (key: keyof T, values: Record<string, string | number> = {}): string => {

@@ -16,7 +16,7 @@ const STYLES = {
 
 type Style = keyof typeof STYLES;
 
-/** Made once for each language: that costs far more than to use them. */
+/** Cached for each language, since creating them costs much more than using them. */
 const formats = computed(() => {
   const made: Partial<Record<Style, Intl.DateTimeFormat>> = {};
   const language = locale.value;
@@ -44,7 +44,7 @@ export function brief(time: number): string {
   return format(time, isThisYear(time) ? 'day' : 'date');
 }
 
-/** Above the messages of a day. */
+/** The heading above the messages of a day. */
 export function day(time: number): string {
   const days = daysAgo(time);
   if (days <= 0) return t('today');

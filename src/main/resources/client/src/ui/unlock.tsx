@@ -4,7 +4,7 @@ import { Trouble, useAction } from './action';
 import { useParley } from './context';
 import { t } from './texts';
 
-/** Keys and messages are encrypted on this device until the passphrase is there. */
+/** Asks for the passphrase that decrypts the keys and messages on this device. */
 export function Unlock(): JSX.Element {
   const parley = useParley();
   const id = useId();

@@ -5,17 +5,17 @@ const MOST = 10;
 
 interface Files {
   readonly files: readonly NewFile[];
-  /** Whether others are still being made smaller. */
+  /** Whether some files are still being prepared. */
   readonly busy: boolean;
   readonly problem: Problem | null;
   add(chosen: Iterable<File> | null | undefined): void;
   remove(file: NewFile): void;
-  /** Takes all away, also those that are not ready yet. */
+  /** Waits until all files are prepared, then removes and returns them. */
   take(): Promise<readonly NewFile[]>;
   putBack(files: readonly NewFile[]): void;
 }
 
-/** The files that go along with the next message: chosen, pasted, or dropped anywhere on the page. */
+/** The files attached to the next message: chosen, pasted, or dropped anywhere on the page. */
 export function useFiles(): Files {
   const [files, setFiles] = useState<readonly NewFile[]>([]);
   const [preparing, setPreparing] = useState(0);

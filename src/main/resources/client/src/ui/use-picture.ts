@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 
-/** An address under which the browser shows a picture, as long as the component is there. */
+/** An object URL for a picture, valid while the component is mounted. */
 export function usePicture(file: Blob | undefined): string | undefined {
   const [address, setAddress] = useState<string>();
   useEffect(() => {

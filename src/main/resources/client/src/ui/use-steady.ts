@@ -8,14 +8,13 @@ function firstVisible(scroller: HTMLElement): Element | undefined {
 }
 
 /**
- * Keeps what the reader looks at in its place while the window of messages moves around it. Who is at the newest message
- * stays there.
+ * Scroll anchoring: keeps the visible messages in place while the window of messages changes. A user at the newest message stays there.
  */
 export function useSteady(scroller: RefObject<HTMLElement | null>, messages: readonly Message[], endsAtNewest: boolean): void {
   const drawn = useRef({ messages, endsAtNewest });
   const element = scroller.current;
   const follows = drawn.current.endsAtNewest && element !== null && element.scrollTop > -2;
-  // While this is rendered, the document still shows the messages of before.
+  // During rendering, the DOM still has the previous messages.
   const anchor = element && drawn.current.messages !== messages && !follows ? firstVisible(element) : undefined;
   const before = anchor?.getBoundingClientRect().top;
   useLayoutEffect(() => {

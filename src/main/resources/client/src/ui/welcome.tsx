@@ -39,7 +39,7 @@ function Start({ inviter, onKnown }: StartProps): JSX.Element {
   const start = useAction();
   const begin = async (): Promise<void> => {
     await parley.account.start(name.trim());
-    // Who is faster than the node's answer about the inviter gets there too.
+    // Uses the route, not `inviter`, so that it also works before the node has answered about the inviter.
     const at = route.value;
     if (at.at === 'invited') replace({ at: 'chat', chat: await parley.people.dialog(at.by) });
     else if (at.at !== 'operator') replace({ at: 'list' });

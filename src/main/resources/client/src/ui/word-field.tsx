@@ -6,7 +6,7 @@ interface Props {
   onChange: (words: string) => void;
 }
 
-/** A field for secret words, without the browser's spelling and translation, which may send the words away. */
+/** A field for secret words. Spell checking and translation are off, since they may send the words to a server. */
 export function WordField({ label, value, onChange }: Props): JSX.Element {
   return (
     <label>

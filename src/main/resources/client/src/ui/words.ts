@@ -7,7 +7,7 @@ import { clock, date, isSameDay } from './time';
 export const names = (people: readonly Person[]): string =>
   new Intl.ListFormat(language.value).format(people.map(nameOf));
 
-/** What happened, as a line of text. `author` is "You" in the words of the caller if it was the user. */
+/** An event as a line of text; null for other content. If `own` is set, the text says "You" instead of `author`. */
 export function event(content: Content, author: string, own: boolean): string | null {
   switch (content.type) {
     case 'member': {
@@ -54,7 +54,7 @@ export function delivery(state: Delivery, inGroup: boolean): string {
   }
 }
 
-/** Who can read a conversation. It warns where others than its members can, or some of them can't. */
+/** Describes who can read a conversation. It warns if non-members can read it, or some members can't. */
 export function encryption({ kind, peer, encryption: now }: Conversation): { text: string; warns: boolean } {
   if (kind === 'channel') return { text: t('plain.channel'), warns: false };
   if (now.state === 'plain') return { text: t(`plain.${now.reason}`), warns: true };

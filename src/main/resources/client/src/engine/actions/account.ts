@@ -10,20 +10,20 @@ import { addressOf } from '../signing';
 import type { Account as Stored } from '../store/documents';
 import { offerDevice } from './offer';
 
-/** Keys that come from elsewhere. */
+/** Imported keys. */
 interface Keys {
   readonly key: Uint8Array;
   readonly entropy?: Uint8Array;
   readonly secret?: UserSecret | undefined;
 }
 
-// Not needed by those who have started already.
+// Loaded lazily: users who already have an account rarely need these.
 const words = () => import('../keys/words');
 const copies = () => import('../keys/copy');
 const wallets = () => import('../keys/wallet');
 const links = () => import('../keys/link');
 
-/** Where the user's keys come from, and where else they are. */
+/** Creates, imports, exports and locks the user's keys. */
 export class AccountActions implements Account {
   constructor(private readonly device: Device) {}
 
@@ -39,7 +39,7 @@ export class AccountActions implements Account {
     await this.begin({ key, entropy }, { madeHere: true, secrets: [newLine(1)], name: clean(name) });
   }
 
-  /** Keeps the first keys of this browser; another tab may have been faster. */
+  /** Stores the first keys of this browser, unless another tab was faster. */
   private async begin({ key, entropy, secret }: Keys, about: Partial<Stored> = {}): Promise<void> {
     const address = addressOf(key);
     const account: Stored = {
@@ -57,7 +57,7 @@ export class AccountActions implements Account {
     void globalThis.navigator?.storage?.persist?.().catch(() => false);
   }
 
-  /** Others in the network could take what is typed or opened here. */
+  /** Refuses plain HTTP from another machine: others in the network could steal the secrets entered here. */
   private requireSafePage(): void {
     if (originOf(this.device.page) === 'exposed') throw new Refusal({ code: 'exposed' });
   }
@@ -68,7 +68,7 @@ export class AccountActions implements Account {
     const key = await (await words()).signingKey(entropy);
     await this.begin({ key, entropy, secret: { epoch: 1, secret } }, { wallet: true, madeHere: true });
     const { identity, me, people, session } = this.device.user.peek()!;
-    // Whoever comes back has a name.
+    // A returning user already has a name.
     await people.ask(session.self, 0).catch(() => undefined);
     if (!me.peek().name) await identity.rename(clean(name)).catch(() => undefined);
   }

@@ -9,7 +9,7 @@ import { problemOf } from '../outbox';
 import { groupId, type GroupKind, hlcAt } from '../records';
 import type { User } from '../user';
 
-/** What the user does in groups and channels. Whoever may not do it gets a refusal from the node. */
+/** The user's actions in groups and channels. The node checks the permissions. */
 export class GroupActions implements Groups {
   constructor(private readonly user: () => User | undefined) {}
 
@@ -35,7 +35,7 @@ export class GroupActions implements Groups {
     return chat;
   }
 
-  /** Does it, and shows what has come of it. */
+  /** Runs a write, then updates the group on the page. */
   private async write(chat: ChatId, work: () => Promise<void>): Promise<void> {
     try {
       await work();
@@ -74,10 +74,10 @@ export class GroupActions implements Groups {
     const { groups, people, session } = this.present;
     const { ops } = await groups.refresh(chat);
     const now = groups.resolve(ops);
-    // An add that the removal did not see would bring him back.
+    // An add that is not an ancestor of the removal would make the admin a member again.
     const added = ops.filter(({ op, target, op_id }) => op === 'add' && target === admin && now?.counting.has(op_id)).map(({ hlc }) => BigInt(hlc));
     const from = [...added, BigInt(hlcAt(since))].reduce((latest, time) => (time > latest ? time : latest));
-    // Without what the admin did since, and whatever builds on it.
+    // The group without the admin's ops since then, and without their descendants.
     const kept = resolve(ops.filter(op => op.author !== admin || BigInt(op.hlc) < from));
     if (!now || !kept || !membersOf(kept).has(admin)) throw new Refusal({ code: 'group_changed' });
     const seen = kept.heads.slice(0, MAX_HEADS);
@@ -113,7 +113,7 @@ export class GroupActions implements Groups {
   }
 }
 
-/** An op as it would be if it were signed now. */
+/** An unsigned op for a preview, dated now. */
 const asIfDone = (change: Change, author: Address, prev: readonly string[]): Op => ({
   ...change,
   op_id: 'f'.repeat(64),

@@ -11,7 +11,7 @@ import { checkIdentity, type WireIdentity } from '../wire';
 
 const FRESH_MS = 60_000;
 
-/** What the user does with other people. */
+/** The user's actions that concern other people. */
 export class PeopleActions implements People {
   constructor(
     private readonly user: () => User | undefined,
@@ -32,7 +32,7 @@ export class PeopleActions implements People {
     return this.present.people.at(address).peek();
   }
 
-  /** Who is invited has no key yet, and nodes answer signed requests only: one that is forgotten will do. */
+  /** Looks up a person with a throwaway key: an invited visitor has no key yet, and nodes answer only signed requests. */
   private async lookAsNobody(address: Address): Promise<Person> {
     const api = new Api(this.page.origin, keySigner(newPrivateKey()));
     const identity = await api.get<WireIdentity>(`/identity/${address}`).catch(() => undefined);
@@ -47,7 +47,7 @@ export class PeopleActions implements People {
     return id;
   }
 
-  /** Reading something accepts a conversation, on all devices. */
+  /** Accepts a conversation by sending a read position, so that it is accepted on all devices. */
   async accept(id: ChatId): Promise<void> {
     const { chats, session } = this.present;
     await this.change(id);

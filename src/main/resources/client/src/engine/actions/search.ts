@@ -10,13 +10,13 @@ import { messageOf } from '../views/contents';
 const MAX_MESSAGES = 100;
 const PAUSE_MS = 150;
 
-/** Without case and accents. */
+/** Removes case and accents. */
 const plain = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
 
-/** What a message says, and what its file is called. */
+/** The searchable text of a message: its text and its file name. */
 const wordsOf = ({ text, control }: Message): string => (control ? `${text} ${attachmentIn(control)?.name ?? ''}` : text);
 
-/** Searches what is on this device, the latest conversations first. */
+/** Searches the data on this device, the latest conversations first. */
 export class Search {
   readonly found: Signal<Found | undefined> = signal(undefined);
   private run = 0;

@@ -1,4 +1,4 @@
-/** Messages about the keys of earlier ones: who lacks them asks, and gets them if the other user agrees. */
+/** Messages that request and share the keys of earlier messages. Keys are shared only if their holder agrees. */
 import type { Time } from '../../model';
 import { concat, hex, Malformed, Reader, uint } from '../bytes';
 import type { MessageKey } from './sealed';
@@ -9,10 +9,10 @@ export const GIVES_KEYS = 2;
 export const ASKS_FOR_KEYS = 3;
 
 const KEY_BYTES = 32;
-/** No stamp is later. */
+/** The largest possible time of a stamp. */
 const LATEST = 2 ** 47 - 1;
 
-/** When the messages were stamped, in Unix milliseconds. Both ends belong to it. */
+/** A range of stamp times in Unix milliseconds, both ends inclusive. */
 export interface Period {
   readonly from: Time;
   readonly to: Time;

@@ -1,4 +1,4 @@
-/** The keys of a user for encrypted messages: one secret that moves on, and an X25519 key of each of its epochs. */
+/** A user's encryption keys: a secret that is ratcheted forward, and an X25519 key for each epoch. */
 import { x25519 } from '@noble/curves/ed25519.js';
 import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha256 } from '@noble/hashes/sha2.js';
@@ -21,7 +21,7 @@ export interface InboxKey {
   readonly public: Uint8Array;
 }
 
-/** The secret of the next epoch; there is no way back. */
+/** Derives the secret of the next epoch with a one-way function. */
 export const next = ({ epoch, secret }: UserSecret): UserSecret => ({
   epoch: epoch + 1,
   secret: derive(EMPTY, secret, 'next', [], 32),
@@ -32,7 +32,7 @@ export function inboxKey({ secret }: UserSecret): InboxKey {
   return { private: key, public: x25519.getPublicKey(key) };
 }
 
-/** What two key pairs have in common; undefined for a public key with which everybody has the same. */
+/** The X25519 shared secret; undefined for a low-order public key, which gives everybody the same result. */
 export function agree(privateKey: Uint8Array, publicKey: Uint8Array): Uint8Array | undefined {
   try {
     return x25519.getSharedSecret(privateKey, publicKey);

@@ -1,4 +1,4 @@
-/** Parts of files. Each is encrypted with the file's own key, which is in the message that brings the file. */
+/** Parts of files. Each is encrypted with the file's own key, which is in the message that the file is attached to. */
 import { concat, equal, Reader, uint, unhex } from '../bytes';
 import { PART_BYTES } from '../content';
 import { derive } from './keys';
@@ -22,7 +22,7 @@ export function sealPart(key: MessageKey, context: Omit<Context, 'dialog'>, file
   return concat(header, partCipher(key, context, index, header).encrypt(padded));
 }
 
-/** Opens a part; undefined if it is of another file, or not what the author of this one has sealed. */
+/** Decrypts a part; undefined if it belongs to another file or fails authentication. */
 export function openPart(key: MessageKey, context: Omit<Context, 'dialog'>, control: Uint8Array): { readonly number: number; readonly bytes: Uint8Array } | undefined {
   try {
     const reader = new Reader(control);
@@ -32,6 +32,6 @@ export function openPart(key: MessageKey, context: Omit<Context, 'dialog'>, cont
     if (!equal(beginning, header.subarray(0, beginning.length))) return undefined;
     return { number: new Reader(index).uint(2), bytes: partCipher(key, context, index, header).decrypt(reader.rest()) };
   } catch {
-    return undefined; // Cut off, or altered.
+    return undefined; // Truncated or altered.
   }
 }

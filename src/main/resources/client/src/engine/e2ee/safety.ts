@@ -2,7 +2,7 @@ import type { Address } from '../../model';
 import { Reader, unhex } from '../bytes';
 import { derive } from './keys';
 
-/** 30 digits for each address: two people who see the same number have nobody between them. */
+/** The safety number: 30 digits for each address. If two people see the same number, there is no man in the middle. */
 export function safetyNumber(...addresses: Address[]): string {
   return [...addresses].sort().flatMap(digits).join(' ');
 }

@@ -1,4 +1,4 @@
-/** Encrypted messages: what is in the `control` of a record, and what only its readers see of it. */
+/** The format of encrypted messages: the `control` of the record, and the plaintext inside it. */
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
 import type { Address, ChatId } from '../../model';
 import { concat, equal, fromUtf8, hex, Malformed, random, Reader, sized, uint, unhex, utf8 } from '../bytes';
@@ -13,21 +13,21 @@ const NAMED_BYTES = 4;
 export const MAX_READERS = 256;
 export const MAX_CONTENT = 45_056;
 
-/** Where a message stands. It is part of every key, so that no copy opens elsewhere. */
+/** The chat and author of a message. Every key derivation includes them, so a copy cannot be decrypted elsewhere. */
 export interface Context {
   readonly chat: ChatId;
   readonly author: Address;
   readonly dialog: boolean;
 }
 
-/** A message as its readers see it. */
+/** The plaintext of a message. */
 export interface Content {
   readonly type: number;
   readonly text: string;
   readonly control: Uint8Array;
 }
 
-/** The 32 bytes that open a message. */
+/** The 32 bytes that decrypt a message. */
 export type MessageKey = Uint8Array;
 
 interface Slot {
@@ -36,11 +36,11 @@ interface Slot {
   readonly box: Uint8Array;
 }
 
-/** How a reader comes to the message key. */
+/** How a reader obtains the message key. */
 export type KeySource =
   | { readonly way: typeof PAIR; readonly from: Uint8Array; readonly to: Uint8Array }
   | { readonly way: typeof SLOTS; readonly from: Uint8Array; readonly slots: readonly Slot[] }
-  /** The author's message of that signed time had the slots. */
+  /** The slots are in the author's earlier message with this signed time. */
   | { readonly way: typeof EARLIER; readonly ts: number };
 
 export interface Sealed {
@@ -51,7 +51,7 @@ export interface Sealed {
   readonly box: Uint8Array;
 }
 
-/** The message was encrypted by a version that does not exist yet. */
+/** The message was encrypted in a newer format that this client does not know. */
 export class NewerVersion extends Malformed {}
 
 export const contextBytes = ({ chat, author }: Omit<Context, 'dialog'>): Uint8Array => concat(unhex(chat), unhex(author));
@@ -64,7 +64,7 @@ export const cipher = (key: Uint8Array, aad?: Uint8Array) => chacha20poly1305(ke
 const bodyCipher = (key: MessageKey, salt: Uint8Array, context: Context, header: Uint8Array) =>
   cipher(derive(salt, key, 'message', [contextBytes(context)], 44), header);
 
-/** The key of what the owner of `from` writes to that of `to` in this chat; `own` is the key pair of either. */
+/** Derives the key for messages from `from` to `to` in this chat; `own` is the key pair of either side. */
 export function pairKey(own: InboxKey, from: Uint8Array, to: Uint8Array, context: Context): MessageKey {
   const shared = agree(own.private, equal(own.public, from) ? to : from);
   if (!shared) throw new Malformed('a key on which every secret agrees');
@@ -77,7 +77,7 @@ const slotCipher = (own: InboxKey, from: Uint8Array, to: Uint8Array, id: string,
 export const isSealed = (text: string, control: Uint8Array): boolean =>
   text === '' && control.length > 4 && equal(control.subarray(0, 2), PREFIX);
 
-/** What is padded to this length hides how long it was. */
+/** The length after padding, which hides the exact length of a message. */
 export function padded(length: number): number {
   if (length > 1024) return Math.ceil(length / 1024) * 1024;
   let step = 64;
@@ -157,7 +157,7 @@ function readSource(way: number, reader: Reader): KeySource {
   return { way: SLOTS, from, slots };
 }
 
-/** Finds the key by the message and the reader's own keys; undefined if it was not written for them. */
+/** Recovers the message key with the reader's own keys; undefined if the message was not encrypted for them. */
 export function findKey({ keyId: id, source }: Sealed, context: Context, self: Address, keys: readonly InboxKey[]): MessageKey | undefined {
   if (source.way === PAIR) {
     const own = keys.find(key => equal(key.public, source.from) || equal(key.public, source.to));
@@ -170,13 +170,13 @@ export function findKey({ keyId: id, source }: Sealed, context: Context, self: A
     try {
       return slotCipher(own, source.from, own.public, id, context).decrypt(slot.box);
     } catch {
-      // Another key that begins alike.
+      // Another key with the same prefix.
     }
   }
   return undefined;
 }
 
-/** Decrypts a message; throws {@link Malformed} if it was not sealed like this. */
+/** Decrypts a message; throws {@link Malformed} if the key or context is wrong, or the message was altered. */
 export function open(sealed: Sealed, key: MessageKey, context: Context): Content {
   if (keyId(key) !== sealed.keyId) throw new Malformed('not the key that the message names');
   let content: Uint8Array;

@@ -1,4 +1,7 @@
-/** The user's keys in a file that a passphrase opens: the key file of the terminal, which Ethereum wallets can read too. */
+/**
+ * The backup of the user's keys, encrypted with a passphrase. It is the terminal client's key file, which Ethereum wallets can read
+ * too.
+ */
 import { ctr } from '@noble/ciphers/aes.js';
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { pbkdf2Async } from '@noble/hashes/pbkdf2.js';
@@ -15,7 +18,7 @@ const MAX_SALT_BYTES = 256;
 const KEY_BYTES = 32;
 const SALT_BYTES = 16;
 const COST = { n: 2 ** 17, r: 8, p: 1 };
-/** What a file may ask for: 256 MiB of memory, and some seconds. */
+/** Limits for a file's KDF parameters: 256 MiB of memory and a few seconds. */
 const MAX_BLOCKS = 2 ** 21;
 const MAX_WORK = 2 ** 22;
 const MAX_ITERATIONS = 5_000_000;
@@ -61,7 +64,7 @@ export async function writeCopy({ key, secret }: Keys, passphrase: string): Prom
   return JSON.stringify(file);
 }
 
-/** Opens a copy; rejects with a refusal if that is not possible, or would take too much. */
+/** Decrypts a key file; rejects with a refusal if that fails or would be too expensive. */
 export async function readCopy(text: string, passphrase: string): Promise<Keys> {
   const file = parse(text);
   const { ciphertext, cipherparams, kdf, kdfparams, mac } = file.crypto;
@@ -109,7 +112,7 @@ function isScrypt(n: unknown, r: unknown, p: unknown): boolean {
   return n * r <= MAX_BLOCKS && n * r * p <= MAX_WORK;
 }
 
-/** Only who has opened the signing key can open the secret for encryption. */
+/** The cipher for the encryption secret; its key is derived from the signing key. */
 const secretCipher = (key: Uint8Array, salt: Uint8Array, epoch: number) => {
   const derived = derive(salt, key, 'copy', [], 44);
   return chacha20poly1305(derived.subarray(0, 32), derived.subarray(32), concat(unhex(addressOf(key)), uint(epoch, 4)));

@@ -1,7 +1,6 @@
 /**
- * Brings the user's keys to another device. Both know a code; the rest goes through their nodes, as messages between two
- * addresses that are made for this and never used again. The code alone opens nothing: the keys are encrypted for a key pair
- * that only the new device has.
+ * Transfers the user's keys to another device. Both devices know a code, and exchange messages between two single-use addresses through
+ * their nodes. The code alone decrypts nothing: the keys are encrypted for a key pair that only the new device has.
  */
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { x25519 } from '@noble/curves/ed25519.js';
@@ -17,13 +16,13 @@ import type { WireConversation, WireMessage } from '../wire';
 export const CODE_BYTES = 16;
 const LIFETIME_MS = 5 * 60_000;
 const LOOK_MS = 2_000;
-/** An encryption matter, which does not count as unread. */
+/** A message type for encryption, which does not count as unread. */
 const TYPE = 9;
 const PROOF_BYTES = 32;
 
 const NONE = new Uint8Array();
 
-/** The address at which the new device knocks: both derive it from the code. */
+/** The key of the address that the new device writes to; both devices derive it from the code. */
 const doorKey = (code: Uint8Array): Uint8Array => derive(NONE, code, 'device address', [], 32);
 const proof = (code: Uint8Array, key: Uint8Array): Uint8Array => derive(NONE, code, 'device proof', [key], PROOF_BYTES);
 
@@ -41,7 +40,7 @@ export function parseCode(text: string): Uint8Array {
 
 export const showCode = (code: Uint8Array): string => hex(code).replace(/(.{4})(?=.)/g, '$1 ');
 
-/** A user that exists only for this. */
+/** A throwaway user for one transfer. */
 class Messenger {
   readonly address: Address;
   private readonly api: Api;
@@ -68,7 +67,7 @@ class Messenger {
   }
 }
 
-/** Looks again and again, until there is something or the code has expired. */
+/** Polls until there is a result or the code has expired. */
 async function lookFor<T>(look: () => Promise<T | undefined>, end: AbortSignal, until: number): Promise<T> {
   while (!end.aborted && Date.now() < until) {
     const found = await look();
@@ -79,7 +78,7 @@ async function lookFor<T>(look: () => Promise<T | undefined>, end: AbortSignal, 
 }
 
 export interface Knock {
-  /** Gives the keys to the device that has knocked. */
+  /** Sends the keys to the requesting device. */
   answer(keys: string): Promise<void>;
 }
 
@@ -114,7 +113,7 @@ async function answer(door: Messenger, to: Address, code: Uint8Array, key: Uint8
   await door.send(to, concat(own.publicKey, box));
 }
 
-/** The new device: knocks, and waits until the user has agreed on the other one. */
+/** Requests the keys for the new device, and waits until the user has agreed on the other one. */
 export async function join(origin: string, code: Uint8Array, end: AbortSignal): Promise<string> {
   const own = x25519.keygen();
   const self = new Messenger(origin, newPrivateKey());

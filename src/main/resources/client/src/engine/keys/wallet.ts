@@ -1,4 +1,4 @@
-/** Keys that a browser wallet brings back: it signs one text, always the same. */
+/** Keys derived from a browser wallet's signature of a fixed text. */
 import type { Address } from '../../model';
 import { Refusal } from '../../model';
 import { hex, unhex, utf8 } from '../bytes';
@@ -20,7 +20,10 @@ const providerOf = (page: object): Provider | undefined => (page as { ethereum?:
 
 export const hasWallet = (): boolean => providerOf(globalThis) !== undefined;
 
-/** Everything that the user needs, from one signature. Every request has to be signed: a wallet would ask all the time. */
+/**
+ * Derives all keys of the user from one signature. Every request is signed, so signing with the wallet itself would prompt the user all
+ * the time.
+ */
 export async function askWallet(): Promise<{ readonly entropy: Uint8Array; readonly secret: Uint8Array }> {
   const wallet = providerOf(globalThis);
   let address: Address | undefined;
@@ -32,7 +35,7 @@ export async function askWallet(): Promise<{ readonly entropy: Uint8Array; reado
   } catch {
     throw new Refusal({ code: 'wallet_refused' });
   }
-  // Wallets that are contracts sign in another way, and not always the same.
+  // Smart contract wallets are refused: their signatures have another form and are not deterministic.
   const isOrdinary = isAddress(address) && /^0x[0-9a-f]{130}$/i.test(signature) && isSignedBy(address, TEXT, { sig: signature, sig_version: 2 });
   if (!isOrdinary) throw new Refusal({ code: 'wallet_refused' });
   const bytes = unhex(signature).subarray(0, 64);

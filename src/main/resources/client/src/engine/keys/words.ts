@@ -8,7 +8,7 @@ import { Refusal } from '../../model';
 import { concat, random, uint, utf8 } from '../bytes';
 
 const HARDENED = 0x8000_0000;
-/** Where Ethereum wallets have their first key: m/44'/60'/0'/0/0. */
+/** The derivation path of the first key in Ethereum wallets: m/44'/60'/0'/0/0. */
 const PATH = [44 + HARDENED, 60 + HARDENED, HARDENED, 0, 0];
 
 export const wordsOf = (secret: Uint8Array): string[] => entropyToMnemonic(secret, wordlist).split(' ');
@@ -22,7 +22,7 @@ export function secretOf(words: string): Uint8Array {
   }
 }
 
-/** The signing key that belongs to the words of these bytes. */
+/** Derives the signing key from the entropy of the words. */
 export async function signingKey(secret: Uint8Array): Promise<Uint8Array> {
   const seed = await mnemonicToSeed(wordsOf(secret).join(' '));
   let node: Uint8Array = hmac(sha512, utf8('Bitcoin seed'), seed);

@@ -16,7 +16,7 @@ interface StoredMessage {
   /** The number of the chat's document. */
   readonly chat: number;
   readonly order: string;
-  /** The same number if the message could not be opened yet. */
+  /** The chat's number again, set only while the message is undecrypted (for the index). */
   readonly closed?: number;
   readonly tag: string;
   readonly data: unknown;
@@ -45,18 +45,18 @@ export interface Found<T extends DocumentType> {
   readonly value: Documents[T];
 }
 
-/** Another tab has encrypted the database, or taken that back. */
+/** Another tab has changed or removed the encryption of the database. */
 export class VaultChanged extends Error {}
 
 const LOCK = 'lock';
 const PAGE = 500;
-/** With more, those that were stored first are deleted. */
+/** Above this number, the oldest files are deleted. */
 const MAX_FILES = 300;
 
 /** Sorts messages as the node does. */
 export const orderOf = ({ hlc, id }: Pick<Message, 'hlc' | 'id'>): string => `${hlc.padStart(19, '0')}-${id.slice(0, 8)}`;
 export const LAST = '~';
-/** The place behind all messages with this hlc. */
+/** The sort position after all messages with this hlc. */
 export const behind = (hlc: string): string => hlc.padStart(19, '0') + LAST;
 
 export class Database {
@@ -103,7 +103,7 @@ export class Database {
     return this.vault.tag(`${type} ${id}`);
   }
 
-  /** Documents with their ids inside, as the tag does not tell them. */
+  /** Decodes a document. Its id is stored inside it, because the tag may be a hash. */
   private found<T extends DocumentType>(stored: StoredDocument): Found<T> {
     const [id, value] = this.vault.open(stored.data) as [string, Documents[T]];
     return { number: stored.number!, id, value };
@@ -120,9 +120,8 @@ export class Database {
   }
 
   /**
-   * Changes a document, whatever other tabs do at the same time.
-   *
-   * @param edit gets what is stored, and returns what shall be; the same object changes nothing, undefined deletes
+   * Changes a document in a transaction, so concurrent tabs cannot interfere.
+   * @param edit maps the stored value to the new one; the same object changes nothing, undefined deletes
    */
   async change<T extends DocumentType>(
     type: T,
@@ -146,7 +145,7 @@ export class Database {
     });
   }
 
-  /** Stores messages. One that is there stays, unless it could not be opened until now. Returns what is new. */
+  /** Stores messages and returns the new ones. A stored message is replaced only by its decrypted version. */
   async addMessages(chat: number, messages: readonly Message[]): Promise<Message[]> {
     return this.write(async tx => {
       const store = tx.objectStore('messages');
@@ -163,7 +162,7 @@ export class Database {
     });
   }
 
-  /** The messages of a chat that could not be opened yet. */
+  /** The messages of a chat that could not be decrypted yet. */
   async closedMessages(chat: number): Promise<Message[]> {
     return (await this.db.getAllFromIndex('messages', 'closed', chat)).map(({ data }) => this.vault.open(data) as Message);
   }
@@ -189,7 +188,7 @@ export class Database {
     });
   }
 
-  /** Up to `limit` messages of a chat before a place, oldest first. */
+  /** Up to `limit` messages of a chat before a position, oldest first. */
   async messagesBefore(chat: number, before: string, limit: number): Promise<Message[]> {
     const messages: Message[] = [];
     const range = IDBKeyRange.bound([chat, ''], [chat, before], false, true);
@@ -201,7 +200,7 @@ export class Database {
     return messages.reverse();
   }
 
-  /** Up to `limit` messages of a chat behind a place, oldest first. */
+  /** Up to `limit` messages of a chat after a position, oldest first. */
   async messagesAfter(chat: number, after: string, limit: number): Promise<Message[]> {
     const range = IDBKeyRange.bound([chat, after], [chat, LAST], true);
     return (await this.db.getAll('messages', range, limit)).map(({ data }) => this.vault.open(data) as Message);
@@ -218,7 +217,7 @@ export class Database {
     }
   }
 
-  /** Encrypts everything anew for another vault. */
+  /** Re-encrypts everything for another vault. */
   async seal(vault: Vault, lock: Lock | undefined): Promise<void> {
     const old = this.vault;
     const tags = (type: DocumentType | 'message' | 'file', id: string): string => vault.tag(`${type} ${id}`);
@@ -240,7 +239,7 @@ export class Database {
     this.vault = vault;
   }
 
-  /** Never writes with a vault that another tab has replaced: that could be in the clear. */
+  /** Runs a write transaction. It fails if another tab has replaced the vault, since the old one might write plaintext. */
   private async write<T>(work: (tx: Writing) => Promise<T>): Promise<T> {
     const tx = this.db.transaction(STORES, 'readwrite');
     try {
@@ -254,7 +253,7 @@ export class Database {
       try {
         tx.abort();
       } catch {
-        // It has ended by itself.
+        // The transaction has already ended.
       }
       throw e;
     }

@@ -1,4 +1,4 @@
-/** What a device keeps. Everything is JSON: bytes are hex or base64. */
+/** The documents that a device stores. Everything is JSON: bytes are hex or base64. */
 import type { Address, Attachment, ChatId, MessageId, Problem, Settings, Time } from '../../model';
 import type { SignedWrite } from '../api';
 import type { FileItem } from '../content';
@@ -6,7 +6,7 @@ import type { Period } from '../e2ee/earlier';
 import type { Op } from '../group';
 import type { Kind } from '../records';
 
-/** The types of documents, and what each is found by. */
+/** The document types; the comment on each names its id. */
 export interface Documents {
   /** `me`; the first tab that writes it decides. */
   account: Account;
@@ -30,25 +30,25 @@ export interface Account {
   readonly address: Address;
   /** The private key. */
   readonly key: string;
-  /** What its words stand for; absent if the key came without words. */
+  /** The entropy of the key's recovery words; absent if the key was imported without words. */
   readonly entropy?: string | undefined;
-  /** Whether a browser wallet brings the keys back. */
+  /** Whether the keys are derived from a browser wallet. */
   readonly wallet: boolean;
   /** Whether the signing key was made here, so no other device can have announced an encryption key. */
   readonly madeHere: boolean;
-  /** The secrets for encryption, the present one last. */
+  /** The secrets for encryption, the current one last. */
   readonly secrets: readonly SecretLine[];
   /** The signed time of the newest identity that this device has seen or published. */
   readonly identityTs: Time;
   /** The name that the user has chosen, until it is published. */
   readonly name?: string | undefined;
-  /** When the user has saved a copy of his keys. */
+  /** When the user last saved a copy of the keys. */
   readonly copied?: Time | undefined;
   /** The node's id of this browser's push subscription. */
   readonly push?: string | undefined;
 }
 
-/** A secret and those that follow from it. */
+/** A chain of secrets: the oldest one that is kept, from which the later ones are derived. */
 export interface SecretLine {
   readonly epoch: number;
   readonly secret: string;
@@ -56,13 +56,13 @@ export interface SecretLine {
   readonly latest: number;
   /** When each epoch after `epoch` was announced, so that the secrets before can be forgotten. */
   readonly announced: readonly Time[];
-  /** When a new beginning replaced the line. */
+  /** When a key reset replaced the line. */
   readonly replaced?: Time | undefined;
 }
 
 export interface NodeState {
   readonly peer: string;
-  /** Where the stream of events goes on. */
+  /** The cursor at which the event stream resumes. */
   readonly cursor?: string | undefined;
   /** Changes when events were missed: what was compared with the node before must be compared again. */
   readonly era: string;
@@ -80,27 +80,27 @@ export interface Chat {
   readonly last?: Preview | undefined;
   /** Whether both sides have written. */
   readonly answered?: boolean | undefined;
-  /** Places the conversation in the list. */
+  /** The sort key of the conversation in the list. */
   readonly time: Time;
   readonly unread: number;
   readonly unreadCapped: boolean;
   /** The hlc up to which the user has read. */
   readonly position: string;
-  /** Whether the node has yet to learn that. */
+  /** Whether the read position still has to be sent to the node. */
   readonly untold?: boolean | undefined;
   /** How far others have read. */
   readonly reads: { readonly [address: Address]: Reading };
-  /** All messages of the node from here on are on this device; valid in one era. */
+  /** The local history is complete from this cursor on; valid only in this era. */
   readonly complete?: { readonly era: string; readonly from: string | null } | undefined;
   readonly muted: boolean;
   readonly draft: string;
   /** The user agreed to write here without encryption. */
   readonly plain: boolean;
-  /** Keys of messages that others gave to this device, for this chat alone, and when they are forgotten. */
+  /** Message keys that others shared with this device, for this chat only, with their expiry times. */
   readonly given?: readonly { readonly id: string; readonly key: string; readonly until: Time }[] | undefined;
-  /** Who asks for the keys of earlier messages, and has no answer yet. */
+  /** The unanswered requests for the keys of earlier messages. */
   readonly asking?: readonly KeyRequest[] | undefined;
-  /** Whom the user has asked for such keys, and when. */
+  /** The people whom the user has asked for keys, and when. */
   readonly asked?: { readonly [address: Address]: Time } | undefined;
 }
 
@@ -110,7 +110,7 @@ export interface KeyRequest extends Period {
 
 export interface Reading {
   readonly position: string;
-  /** When the reader said so. */
+  /** When the reader reported it. */
   readonly time: Time;
 }
 
@@ -132,11 +132,11 @@ export interface Message {
   readonly hlc: string;
   readonly type: number;
   readonly text: string;
-  /** In base64; what is inside if the message was encrypted and could be opened. */
+  /** In base64; the decrypted `control` if the message was encrypted and could be decrypted. */
   readonly control: string;
   readonly encrypted: boolean;
   readonly closed?: Closed | undefined;
-  /** Who could open it, if the author named others than the members. */
+  /** The readers named in the message's slots, if it has slots. */
   readonly readers?: readonly Address[] | undefined;
   readonly oldKey?: boolean | undefined;
   /** The id that the message had on this device before it was sent. */
@@ -147,12 +147,12 @@ export interface Person {
   readonly address: Address;
   /** The identity's blob, in base64. */
   readonly blob: string;
-  /** The signed time of the identity; an older one is never taken back. */
+  /** The signed time of the identity; an older identity never replaces it. */
   readonly ts: Time;
   /** When the node was asked last. */
   readonly asked: Time;
   readonly hadKey: boolean;
-  /** When this device met the name for the first time. */
+  /** When this device first saw the person. */
   readonly since: Time;
   readonly formerName?: { readonly name: string; readonly until: Time } | undefined;
   readonly checked?: Time | undefined;
@@ -161,9 +161,9 @@ export interface Person {
 
 export interface Group {
   readonly ops: readonly Op[];
-  /** Where the list of ops goes on. */
+  /** The cursor for fetching more ops. */
   readonly next: string;
-  /** Whether the node names heads that its ops do not lead to. */
+  /** Whether the node reports heads that don't follow from the ops that it delivered. */
   readonly withheld: boolean;
 }
 
@@ -175,7 +175,7 @@ export interface Outgoing {
   readonly text: string;
   readonly control: string;
   readonly replyTo?: MessageId | undefined;
-  /** The only one who can read it, besides the user. */
+  /** The only reader besides the user. */
   readonly to?: Address | undefined;
   readonly plain: boolean;
   readonly file?: OutgoingFile | undefined;
@@ -190,11 +190,11 @@ export interface OutgoingFile extends FileItem {
   readonly sent: number;
 }
 
-/** A message as it goes to a node. */
+/** A signed message, ready to send. */
 export interface Signed {
   readonly write: SignedWrite;
   readonly id: MessageId;
   readonly encrypted: boolean;
-  /** What is inside of it, in base64. */
+  /** The `control` before encryption, in base64. */
   readonly control: string;
 }

@@ -1,4 +1,4 @@
-/** The key of an encrypted vault, as a passphrase locks it. */
+/** Encrypts and decrypts the vault's key with a passphrase. */
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { scryptAsync } from '@noble/hashes/scrypt.js';
 import { random, utf8 } from '../bytes';
@@ -11,7 +11,7 @@ const passphraseKey = (passphrase: string, salt: Uint8Array): Promise<Uint8Array
 
 export async function lockWith(passphrase: string, key: Uint8Array): Promise<Lock> {
   const salt = random(32);
-  // The key of the cipher is used once.
+  // A zero nonce is safe, because this cipher key is used only once.
   const box = chacha20poly1305(await passphraseKey(passphrase, salt), new Uint8Array(NONCE_BYTES)).encrypt(key);
   return { generation: lockedVault(key).generation, salt, box };
 }

@@ -1,4 +1,4 @@
-/** What this device keeps, in memory as signals, on the disk, and the same in all tabs. */
+/** This device's data: stored on disk, mirrored in memory as signals, and synchronized between tabs. */
 import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { ChatId } from '../../model';
 import type { Status } from '../status';
@@ -6,22 +6,22 @@ import type { Tabs } from '../tabs';
 import { Database, type Found } from './database';
 import type { Documents, DocumentType, Message } from './documents';
 
-/** Groups have all their ops: they are read when needed. */
+/** The types loaded at the start. Groups contain all their ops, so they are loaded on demand. */
 const LOADED: readonly DocumentType[] = ['account', 'settings', 'node', 'chat', 'person', 'outgoing'];
 
-/** What a tab tells the others when it has written something. */
+/** The messages that tabs broadcast to each other. */
 export type Written = {
   readonly document: { readonly type: DocumentType; readonly id: string; readonly found: Found<DocumentType> | undefined };
   readonly messages: { readonly chat: ChatId; readonly messages: readonly Message[] };
   readonly arrived: { readonly chat: ChatId; readonly messages: readonly Message[] };
-  /** A tab in front of the user shows what has arrived. */
+  /** A visible tab has announced the new messages. */
   readonly seen: true;
   readonly status: Status;
-  /** Asks for the status, and for the key of the encrypted database, and gives it. */
+  /** Asks other tabs for the status and for the key of the encrypted database; they answer with `status` and `key`. */
   readonly ask: true;
   readonly key: Uint8Array;
   readonly vault: Uint8Array | null;
-  /** Asks the tab that talks with the node to compare keys. */
+  /** Asks the leader tab to check the keys. */
   readonly check: true;
   readonly removed: true;
 };
@@ -31,7 +31,7 @@ export class Table<T extends DocumentType> {
   private readonly entries = new Map<string, Signal<Documents[T] | undefined>>();
   private readonly numbers = new Map<string, number>();
   private readonly changes = signal(0);
-  /** The ids of what is in memory, in the order in which it was created. */
+  /** The ids of the loaded documents, in the order of their creation. */
   readonly ids: ReadonlySignal<readonly string[]> = computed(() => {
     this.changes.value;
     const present = [...this.entries.keys()].filter(id => this.entries.get(id)!.peek() !== undefined);
@@ -57,7 +57,7 @@ export class Table<T extends DocumentType> {
     return this.at(id).peek();
   }
 
-  /** A signal of the document, also if there is none yet. */
+  /** The signal of a document, even if the document does not exist yet. */
   at(id: string): ReadonlySignal<Documents[T] | undefined> {
     let entry = this.entries.get(id);
     if (!entry) {
@@ -75,7 +75,7 @@ export class Table<T extends DocumentType> {
     return this.numbers.get(id);
   }
 
-  /** Changes a document by what is stored now, as {@link Database#change} does. */
+  /** Changes a document in a transaction, as {@link Database#change} does. */
   async change(id: string, edit: (old: Documents[T] | undefined) => Documents[T] | undefined): Promise<Documents[T] | undefined> {
     const found = await this.db.change(this.type, id, edit);
     this.put(id, found);
@@ -83,7 +83,7 @@ export class Table<T extends DocumentType> {
     return found?.value;
   }
 
-  /** Takes what is on the disk. */
+  /** Updates the in-memory copy of a stored document. */
   put(id: string, found: Found<T> | undefined): void {
     const entry = this.at(id) as Signal<Documents[T] | undefined>;
     batch(() => {
@@ -120,7 +120,7 @@ export class Store {
     });
   }
 
-  /** Reads into memory what the page begins with. */
+  /** Loads the documents that the page needs at the start. */
   async load(): Promise<void> {
     await Promise.all(LOADED.map(type => this.tables[type].load()));
   }
@@ -137,7 +137,7 @@ export class Store {
     return added;
   }
 
-  /** The messages of a chat that this device could not open yet. */
+  /** The messages of a chat that this device could not decrypt yet. */
   async closedMessages(chat: ChatId): Promise<Message[]> {
     const number = this.tables.chat.numberOf(chat);
     return number === undefined ? [] : this.db.closedMessages(number);

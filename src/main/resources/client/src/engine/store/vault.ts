@@ -3,15 +3,15 @@ import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { blake3 } from '@noble/hashes/blake3.js';
 import { concat, fromUtf8, hex, random, utf8 } from '../bytes';
 
-/** How documents are stored: as they are, or encrypted with a key that lies on no disk. */
+/** How documents are stored: as plaintext, or encrypted with a key that is never stored unencrypted. */
 export interface Vault {
-  /** Another one for each passphrase. Who finds another generation in the database has the wrong vault. */
+  /** Identifies the vault's key. If the database has another generation, this vault is outdated. */
   readonly generation: string;
   seal(value: unknown): unknown;
   open(stored: unknown): unknown;
   sealBytes(bytes: Uint8Array): Uint8Array;
   openBytes(stored: Uint8Array): Uint8Array;
-  /** What a document is found by. */
+  /** The index key of a document: its id, or a keyed hash of it. */
   tag(id: string): string;
 }
 

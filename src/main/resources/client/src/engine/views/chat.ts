@@ -18,7 +18,7 @@ import { contentOf, idOf, messageOf } from './contents';
 import type { GroupView } from './group';
 import { Window } from './window';
 
-/** After that an answer is not likely, and the user can ask again. */
+/** After this time an answer to a key request is unlikely, and the user can ask again. */
 const ASKED_FOR_MS = 86_400_000;
 
 interface Parts {
@@ -30,9 +30,9 @@ interface Parts {
   readonly status: ReadonlySignal<Status>;
   readonly conversation: ReadonlySignal<Conversation>;
   readonly group: GroupView | undefined;
-  /** Whether the user lets others know how far he has read. */
+  /** Whether the user sends read receipts. */
   readonly tellsReads: () => boolean;
-  /** Tells the node how far the user has read. */
+  /** Sends the user's read positions to the node. */
   readonly tellReads: () => void;
 }
 
@@ -136,7 +136,7 @@ export class ChatView implements Chat {
     };
   }
 
-  /** Who may have the key of a message: its author, or whoever else is there. */
+  /** Chooses whom to ask for a message's key: its author, or else any other member. */
   private whomToAsk(author: Address): { person: Person; asked: boolean } | undefined {
     const { peer, role } = this.conversation.value;
     const people = peer ? [peer] : role ? this.members.value.map(({ person }) => person) : [];
@@ -177,7 +177,7 @@ export class ChatView implements Chat {
     return nodes > 1 ? { state: 'on_nodes', nodes } : { state: 'sent' };
   }
 
-  /** What a message answers; its text comes from the disk if it is not in the window. */
+  /** The quote for a reply; its text is read from disk if the message is not in the window. */
   private quote(id: MessageId): Quote {
     const message = this.window.messages.value.find(one => one.id === id) ?? this.quotes.value.get(id);
     if (!message) this.parts.session.background(this.fetchQuote(id));

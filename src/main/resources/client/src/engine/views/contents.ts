@@ -1,4 +1,4 @@
-/** What stored messages say, as the page shows it. */
+/** Converts stored messages to the form that the page shows. */
 import type { Attachment, Content, Message, Quote } from '../../model';
 import { hex, unbase64 } from '../bytes';
 import { MOVED } from '../chats';
@@ -15,15 +15,15 @@ export function contentOf({ type, text, control, closed, file }: Said, replyTo?:
   if (type === MOVED && control) return { type: 'moved', to: hex(unbase64(control)) };
   if (type === ASKS_FOR_KEYS || type === GIVES_KEYS) return { type: 'keys', change: type === GIVES_KEYS ? 'gave' : 'asked' };
   const brings = file ?? (control ? attachmentIn(control) : undefined);
-  // What it says is in a form that this version does not know.
+  // The content has a format that this version does not know.
   if (!text && !brings) return { type: 'closed', reason: 'newer_version' };
   return { type: 'text', text, ...(replyTo && { replyTo }), ...(brings && { file: brings }) };
 }
 
-/** The id that a message has had on this device from the beginning. */
+/** The stable id of a message on this device, which does not change when it is sent. */
 export const idOf = ({ id, local }: Stored): string => local ?? id;
 
-/** A message without what depends on its conversation. */
+/** Converts a message, without the fields that depend on its conversation. */
 export const messageOf = (message: Stored, people: People, self: string, replyTo?: Quote): Message => ({
   id: idOf(message),
   author: people.at(message.author).value,

@@ -18,10 +18,10 @@ export class Conversations {
 
   /** Conversations that the user takes part in, the latest first. */
   readonly accepted = computed(() => this.sorted(chat => chat.accepted));
-  /** Those that others began. */
+  /** Conversations that others began and the user has not accepted. */
   readonly requests = computed(() => this.sorted(chat => !chat.accepted && (chat.last !== undefined || chat.role !== undefined)));
 
-  /** Groups to which the user was added by who is blocked. */
+  /** Groups to which a blocked person added the user. */
   readonly hidden = computed(() => this.sorted(chat => !chat.peer, true));
 
   /** The newest message of each chat that waits to be sent. */
@@ -47,13 +47,13 @@ export class Conversations {
       .sort((a, b) => b.time - a.time);
   }
 
-  /** A dialog with who is blocked, and a group that he added the user to. */
+  /** Whether this is a dialog with a blocked person, or an unaccepted group to which a blocked person added the user. */
   private isBlocked(chat: Chat): boolean {
     const who = chat.peer ?? (chat.accepted ? undefined : chat.addedBy);
     return who !== undefined && this.session.store.tables.person.get(who)?.blocked === true;
   }
 
-  /** A conversation that has a document. */
+  /** The view of a conversation, whose document must exist. */
   at(id: ChatId): ReadonlySignal<Conversation> {
     return this.views.of(id, () => computed(() => this.show(this.chats.get(id)!)));
   }

@@ -44,7 +44,7 @@ export class GroupView {
     private readonly chat: ChatId,
   ) {}
 
-  /** Who could read a message and was no member, and the other way round. */
+  /** Finds the readers of a message who were not members (`more`), and the members who were not readers (`fewer`). */
   unexpected(readers: readonly Address[], hlc: string): { more: Address[]; fewer: Address[] } {
     const state = this.state.value;
     if (!state) return { more: [], fewer: [] };
@@ -60,7 +60,7 @@ export class GroupView {
     };
   }
 
-  /** What happened in the group, from a message on; from the beginning if the window has it. */
+  /** The group's events from a message on; all events if the window includes the beginning. */
   events(from: string | undefined, isBeginning: boolean, cutOff: boolean): Message[] {
     const state = this.state.value;
     if (!state || cutOff) return [];

@@ -8,7 +8,7 @@ import type { Message } from '../store/documents';
 
 const STEP = 50;
 const MAX = 300;
-/** Pages that are fetched for one step back, if most of them has nothing to show. */
+/** The maximum number of pages fetched for one step back. */
 const MAX_PAGES = 5;
 
 export class Window {
@@ -86,7 +86,7 @@ export class Window {
     this.before.value = 'more';
   }
 
-  /** Fetches what lies before the window, if this device may lack some. Returns whether nothing is missing. */
+  /** Fetches the messages before the window, if this device may lack some. Returns whether nothing more can be fetched. */
   private async fill(): Promise<boolean> {
     const { chat } = this.session.store.tables;
     for (let pages = 0; pages < MAX_PAGES; pages++) {
@@ -96,7 +96,7 @@ export class Window {
       try {
         await this.history.fetchEarlier(this.chat);
       } catch {
-        return true; // Without a connection, what is here is all there is.
+        return true; // Offline: only the stored messages are available.
       }
     }
     return false;
@@ -116,10 +116,10 @@ export class Window {
 
 }
 
-/** A cursor as a place among the messages. */
+/** Converts a cursor to a sort position. */
 const place = (cursor: string): string => cursor.replace(/^\d+/, hlc => hlc.padStart(19, '0'));
 
-/** Both in order; what is there twice is taken from `others`. */
+/** Merges two lists in order; for duplicates, `others` wins. */
 function merge(messages: readonly Message[], others: readonly Message[]): Message[] {
   const all = new Map([...messages, ...others].map(message => [message.id, message]));
   return [...all.values()].sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));

@@ -12,7 +12,7 @@ interface Props {
   state: NodeState;
 }
 
-/** The nodes through which this one enters the network. */
+/** The bootstrap nodes, through which this node joins the network. */
 export function Bootstrap({ controls, state: { bootstrap } }: Props): JSX.Element {
   return (
     <Fold title={t('bootstrap')}>

@@ -7,7 +7,7 @@ const MINUTE = 60 * SECOND;
 const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
 
-/** Largest first: a time is told in the first one that it reaches. */
+/** Largest first: a duration is shown in the first unit that it reaches. */
 const TIMES = [
   ['year', 365 * DAY],
   ['month', 30 * DAY],

@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact';
 
-/** Something to open. */
+/** A collapsible section. */
 export function Fold({ title, children }: { title: string; children: ComponentChildren }): JSX.Element {
   return (
     <details>

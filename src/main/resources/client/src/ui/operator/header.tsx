@@ -3,7 +3,7 @@ import { BluePeter } from '../flag';
 import { replace } from '../route';
 import { t } from './texts';
 
-/** The same as above the documentation. */
+/** The same header as on the documentation pages. */
 export function SiteHeader(): JSX.Element {
   const toChat = (event: Event): void => {
     event.preventDefault();

@@ -10,7 +10,7 @@ import { t } from './texts';
 
 const PAUSE_MS = 5_000;
 
-/** Asks again and again as long as somebody looks at the page. */
+/** Polls the node while the page is visible. */
 function keepFresh(controls: Controls): () => void {
   let timer = 0;
   let ended = false;
@@ -30,7 +30,7 @@ function keepFresh(controls: Controls): () => void {
   };
 }
 
-/** The screen for those who run the node. */
+/** The screen for the node's operators. */
 export function Operator(): JSX.Element {
   const parley = useParley();
   const [controls, setControls] = useState<Controls | null>(null);

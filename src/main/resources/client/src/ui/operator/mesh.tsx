@@ -4,22 +4,22 @@ import { Buoy } from './node-name';
 import { WORDS } from './peer-words';
 import { t } from './texts';
 
-/** So many have room for a word. */
+/** The maximum number of peers in the picture; more labels would not fit. */
 const MOST = 8;
 const CENTRE = { x: 50, y: 50 };
 const RADIUS = { x: 38, y: 36 };
 const NEAREST = 0.7;
 const FARTHEST_MS = 1_000;
 
-/** Near is who answers fast. */
+/** The distance in the picture: peers with a shorter round trip are closer. */
 function distance({ round_trip_ms: time, lost }: Peer): number {
   if (lost !== null || time === null) return 1;
   return NEAREST + ((1 - NEAREST) * Math.log(1 + Math.min(time, FARTHEST_MS))) / Math.log(1 + FARTHEST_MS);
 }
 
-/** In percent of the picture. */
+/** A peer's position, in percent of the picture. */
 function place(peer: Peer, index: number, count: number): { x: number; y: number } {
-  // An even number begins beside the node, an odd one above it: so nobody's word covers a line.
+  // With an even count the first peer is beside the node, with an odd count above it, so that no label covers a line.
   const angle = 2 * Math.PI * (index / count - (count % 2) / 4);
   const far = distance(peer);
   return { x: CENTRE.x + RADIUS.x * far * Math.cos(angle), y: CENTRE.y + RADIUS.y * far * Math.sin(angle) };
@@ -27,7 +27,7 @@ function place(peer: Peer, index: number, count: number): { x: number; y: number
 
 const at = ({ x, y }: { x: number; y: number }): CSSProperties => ({ insetInlineStart: `${x}%`, insetBlockStart: `${y}%` });
 
-/** This node among the others. The table beside it says the same in words. */
+/** A diagram of this node and its peers. The table beside it has the same information as text. */
 export function Mesh({ self, peers }: { self: string; peers: readonly Peer[] }): JSX.Element {
   const shown = peers.slice(0, MOST).map((peer, index, all) => ({ peer, to: place(peer, index, all.length) }));
   return (

@@ -4,12 +4,12 @@ import { FlagOf } from '../flag';
 const BASE58 = '123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz';
 const TAIL = 8;
 
-/** All peer ids begin alike. */
+/** Shows the end of a peer id, since all have the same prefix. */
 export const shortId = (peer: string): string => `…${peer.slice(-TAIL)}`;
 
 export const ShortId = ({ peer }: { peer: string }): JSX.Element => <bdi dir="ltr">{shortId(peer)}</bdi>;
 
-/** Flags are made of the middle of an address, in hex digits. */
+/** Converts a peer id to hex digits, placed where flags read them: in the middle of an address. */
 function digitsOf(peer: string): string {
   const end = [...peer.slice(-10)].reduce((sum, letter) => sum * 58n + BigInt(Math.max(0, BASE58.indexOf(letter))), 0n);
   return '0'.repeat(12) + end.toString(16).padStart(16, '0');

@@ -9,7 +9,7 @@ import { Problems } from './problems';
 import { t } from './texts';
 import { Tools } from './tools';
 
-/** From what matters at a glance down to what is needed once a year. */
+/** The operator's page, with the most important information first. */
 export function NodePage({ controls, state }: { controls: Operator; state: NodeState }): JSX.Element {
   return (
     <>
@@ -47,7 +47,7 @@ function company({ peers, peer_count: count }: NodeState): string {
   return same === count ? t('all', { count }) : t('some', { count, same });
 }
 
-/** What the node doesn't know yet. */
+/** The placeholder for a value that the node doesn't know yet. */
 const UNKNOWN = '–';
 
 function Figures({ state }: { state: NodeState }): JSX.Element {

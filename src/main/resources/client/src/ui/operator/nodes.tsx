@@ -8,7 +8,7 @@ import { PeerDetails } from './peer-details';
 import { clockError, connected, nodesOf, summary, WORDS } from './peer-words';
 import { t } from './texts';
 
-/** More of them are shown when asked for. */
+/** The number of rows shown at first. */
 const FIRST = 12;
 
 /** The nodes that this one knows, as a picture and as a table. */

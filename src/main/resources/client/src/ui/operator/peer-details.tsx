@@ -17,7 +17,7 @@ interface Props {
   onClose: () => void;
 }
 
-/** Why another node is as it is, and what can be done. */
+/** The details of a peer: an explanation of its state, and the available actions. */
 export function PeerDetails({ controls, state, peer, onClose }: Props): JSX.Element {
   const [found, setFound] = useState<Comparison | null>(null);
   const comparing = useAction();

@@ -1,4 +1,4 @@
-/** What the page says of another node. */
+/** The texts that describe a peer. */
 import type { DialError, NodeState, Peer } from '../../operator';
 import { ago, duration, moment } from './figures';
 import { type Key, t } from './texts';
@@ -12,7 +12,7 @@ export const WORDS: Record<Peer['state'], Key> = {
   new: 'new',
 };
 
-/** Nodes take what is up to ten seconds from the future, so smaller differences do no harm. */
+/** Nodes accept records dated up to ten seconds in the future, so smaller differences do no harm. */
 const CLOCK_MATTERS_MS = 5_000;
 
 const isClockWrong = ({ clock_ms: error }: Peer): boolean => error !== null && Math.abs(error) >= CLOCK_MATTERS_MS;
@@ -31,7 +31,7 @@ export function clockError(peer: Peer, state: NodeState, form: 'clock' | 'clock.
 /** Never connected, as far as the node remembers. */
 const NEVER = 0;
 
-/** All nodes that this one has to do with: also those that it looks for and doesn't find. */
+/** All peers, including the bootstrap nodes that this node cannot reach. */
 export function nodesOf({ peers, bootstrap }: NodeState): readonly Peer[] {
   const missing = bootstrap.filter(({ connected, peer_id: id }) => !connected && !peers.some((peer) => peer.peer_id === id));
   const absent = missing.map(({ peer_id, addresses }): Peer => {
@@ -41,7 +41,7 @@ export function nodesOf({ peers, bootstrap }: NodeState): readonly Peer[] {
   return [...absent, ...peers];
 }
 
-/** Since when the connection is there, or until when it was. */
+/** The text "connected since" or "connected until", with the time. */
 export function connected({ lost, since }: Peer): string {
   if (lost === NEVER) return '';
   return lost === null ? t('connected.since', { time: moment(since ?? 0) }) : t('connected.until', { time: moment(lost) });
@@ -49,7 +49,7 @@ export function connected({ lost, since }: Peer): string {
 
 const lastError = (peer: Peer, { bootstrap }: NodeState) => bootstrap.find((one) => one.peer_id === peer.peer_id)?.error;
 
-/** Whether it no longer answered before the connection ended; else it ended the connection itself. */
+/** Whether the peer stopped answering before the connection ended; otherwise it closed the connection itself. */
 const stoppedAnswering = ({ last_comparison: last }: Peer): boolean => last.startsWith('failed:');
 
 function absence(peer: Peer, error: DialError | null | undefined): string {
@@ -58,7 +58,7 @@ function absence(peer: Peer, error: DialError | null | undefined): string {
   return t(stoppedAnswering(peer) ? 'lost.silent' : 'lost.left');
 }
 
-/** Next to the word: how many records are missing, or why nothing comes. */
+/** The short text next to the state: how many records are missing, or why the peer is silent. */
 export function summary(peer: Peer, state: NodeState): string {
   switch (peer.state) {
     case 'behind':
@@ -72,7 +72,7 @@ export function summary(peer: Peer, state: NodeState): string {
   }
 }
 
-/** What the word means here, and what to do about it. */
+/** Explains the peer's state, and what to do about it. */
 export function explain(peer: Peer, state: NodeState): string[] {
   switch (peer.state) {
     case 'same':

@@ -11,12 +11,12 @@ interface Words {
   readonly remedy: string;
 }
 
-/** The node itself speaks English. */
+/** Translations of the node's problem texts, which are in English. */
 const TRANSLATIONS: { readonly [L in Language]?: { readonly [code: string]: Words } } = { de: german };
 
 const SIZES = new Set(['free', 'min_free']);
 
-/** The figures of a problem with their units, which their names tell. */
+/** Formats the values of a problem; the unit follows from each value's name. */
 function figures(values: NodeProblem['values']): Record<string, string | number> {
   const write = (name: string, value: number): string | number => {
     if (name === 'port') return String(value);

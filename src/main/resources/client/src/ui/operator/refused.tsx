@@ -5,7 +5,7 @@ import { t } from './texts';
 
 const REASONS = ['wrong_code', 'exists', 'peer_failed', 'not_found', 'in_settings'] as const;
 
-/** Why the node didn't do it: in the user's language where the reason is known, else in the node's own words. */
+/** Shows why the node refused: translated if the reason is known, otherwise in the node's own words. */
 export function Refused({ of: problem }: { of: Problem | null }): JSX.Element {
   return (
     <p class="trouble alarm" role="alert">

@@ -7,7 +7,7 @@ import { CopyButton } from '../copy-button';
 import { Refused } from './refused';
 import { t } from './texts';
 
-/** What somebody sees who has no rights here: how to get them, or whom to ask. */
+/** The page for users who are not operators: how to become one, or whom to ask. */
 export function Stranger({ controls, claimable }: { controls: Operator; claimable: boolean }): JSX.Element {
   return (
     <div class="stranger-here">

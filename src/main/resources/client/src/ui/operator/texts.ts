@@ -3,7 +3,7 @@ import de from '../../texts/operator.de.json';
 import en from '../../texts/operator.en.json';
 import { language, speaker, type Translation } from '../texts';
 
-/** These texts are apart, since few users ever see them. */
+/** The operator's texts are in separate files, since few users ever see them. */
 const LANGUAGES: Record<typeof language.value, Translation<typeof en>> = { en, de };
 
 export type Key = keyof typeof en;

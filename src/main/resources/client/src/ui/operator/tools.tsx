@@ -19,7 +19,7 @@ interface Props {
   state: NodeState;
 }
 
-/** What an operator does now and then: closed until then. */
+/** Rarely used tools, collapsed by default. */
 export function Tools(props: Props): JSX.Element {
   return (
     <section class="tools-list">
@@ -90,7 +90,7 @@ function Checked({ at, damaged }: { at: number; damaged: readonly string[] }): J
   );
 }
 
-/** More lines for a while, so that nobody has to think of taking it back. */
+/** Changes the log level for a limited time, so that nobody has to remember to reset it. */
 function Log({ controls, state }: Props): JSX.Element {
   const [level, setLevel] = useState<LogLevel>('debug');
   const [minutes, setMinutes] = useState(10);
