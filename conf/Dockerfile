@@ -10,7 +10,7 @@ WORKDIR /build
 COPY .mvn .mvn
 COPY pom.xml LICENSE ./
 COPY src src
-# Tests need more than an image build should have; run them with .ci/run.
+# Tests need tools that this image lacks; run them with .ci/run.
 RUN --mount=type=cache,target=/root/.m2 mvn -B -ntp -DskipTests package
 
 FROM eclipse-temurin:17-jre
@@ -26,7 +26,7 @@ EXPOSE 3000 4001
 # In a container the listener must be reachable from outside of it; publish the port where you want it.
 # The class archive, which makes starts faster, is kept with the data.
 ENV PARLEY_DATA=/data PARLEY_HTTP_HOST=0.0.0.0 XDG_CACHE_HOME=/data/cache
-# The image has no curl; bash can ask on its own.
+# The image has no curl; bash sends the request itself.
 HEALTHCHECK --interval=10s --timeout=3s --start-period=15s CMD \
     ["bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/${PARLEY_HTTP_PORT:-3000} && printf 'GET /health/ready HTTP/1.0\\r\\n\\r\\n' >&3 && read -r line <&3 && [[ $line == *' 200 '* ]]"]
 ENTRYPOINT ["/opt/parley/parley"]

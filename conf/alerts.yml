@@ -1,4 +1,4 @@
-# Alert rules for Prometheus, which prometheus.yml reads. What to do about each stands in the node's documentation, under
+# Alert rules for Prometheus, which prometheus.yml reads. The node's documentation says what to do about each, under
 # "Monitor a node".
 
 groups:
@@ -91,7 +91,7 @@ groups:
         expr: increase(parley_sync_records_total{outcome="refused"}[15m]) > 0
         labels: { severity: info }
         annotations:
-          summary: "A peer of {{ $labels.instance }} sends forged records. It is banned if it goes on."
+          summary: "A peer of {{ $labels.instance }} sends forged records. It is banned if it continues."
       - alert: ParleySlowCommits
         expr: max without (quantile) (parley_store_commit_seconds{quantile="0.99"}) > 1
         for: 5m

@@ -13,7 +13,7 @@ services:
     environment:
       # Reachable for Prometheus inside this network; the port is not published.
       PARLEY_HTTP_METRICS_LISTEN: "0.0.0.0:9464"
-      # Inside of the container nobody knows where it can be reached. Say so for peers on other machines:
+      # In a container the node does not know its public address. Set it for peers on other machines:
       # PARLEY_P2P_ANNOUNCE: "/dns4/node.example.org/tcp/4001"
       # PARLEY_P2P_BOOTSTRAP: "/dns4/other.example.org/tcp/4001/p2p/16Uiu2HAm…"
     volumes:

@@ -295,7 +295,7 @@ tests:
         exp_alerts:
           - exp_labels: { instance: "a", outcome: "refused", severity: "info" }
             exp_annotations:
-              summary: "A peer of a sends forged records. It is banned if it goes on."
+              summary: "A peer of a sends forged records. It is banned if it continues."
   - interval: 1m
     input_series:
       - series: 'parley_sync_records_total{instance="a",outcome="refused"}'

@@ -4,8 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * An LRU map: when it is full, a new entry replaces the one that was used longest ago. Iterates
- * from that one on; reading changes the order, so do not read it while iterating.
+ * An LRU map: when it is full, a new entry evicts the least recently used one. Iteration starts at
+ * that entry. Reading changes the order, so do not read the map while iterating.
  */
 public final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
 

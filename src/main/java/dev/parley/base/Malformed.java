@@ -1,6 +1,6 @@
 package dev.parley.base;
 
-/** Input from outside that is not what it should be. Cheap to throw: it has no stack trace. */
+/** Thrown for invalid external input. Cheap to throw: it has no stack trace. */
 public final class Malformed extends RuntimeException {
 
   private static final long serialVersionUID = 1;
@@ -14,7 +14,7 @@ public final class Malformed extends RuntimeException {
   }
 
   /**
-   * Names the field at fault.
+   * Creates an exception for an invalid field.
    *
    * @param reason what is wrong with the field, as the end of a sentence that begins with it
    */
@@ -23,7 +23,9 @@ public final class Malformed extends RuntimeException {
     this.field = field;
   }
 
-  /** A reason may quote the input, so it is cut and kept on one line: nobody can forge a log. */
+  /**
+   * Prevents log injection: a reason may quote the input, so it is truncated and kept on one line.
+   */
   private static String printable(String reason) {
     String start = reason.length() > MAX_LENGTH ? reason.substring(0, MAX_LENGTH) : reason;
     for (int i = 0; i < start.length(); i++) {
@@ -34,7 +36,7 @@ public final class Malformed extends RuntimeException {
     return start;
   }
 
-  /** The field at fault, by its name in the protocol; null if the input has no fields. */
+  /** The protocol's name of the invalid field; null if the input has no fields. */
   public String field() {
     return field;
   }

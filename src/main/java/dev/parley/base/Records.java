@@ -8,14 +8,17 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Copies records with other values. By reflection: for options, not for what happens often. */
+/**
+ * Copies Java records with changed components. It uses reflection, so it is meant for options, not
+ * for hot paths.
+ */
 public final class Records {
 
   private Records() {}
 
   /**
-   * A copy of a record in which some components have other values. What the record's constructor
-   * throws is thrown as it is.
+   * A copy of a record in which some components have other values. Exceptions of the record's
+   * constructor are rethrown unchanged.
    *
    * @param changes the name of each component to change, followed by its new value
    */

@@ -28,13 +28,13 @@ public final class SecretFile {
 
   private SecretFile() {}
 
-  /** Throws {@link FileAlreadyExistsException} rather than replace a file. */
+  /** Creates a file; throws {@link FileAlreadyExistsException} if it exists. */
   public static void create(Path file, byte[] content) throws IOException {
     Path directory = file.toAbsolutePath().getParent();
     if (!Files.isDirectory(directory)) {
       Files.createDirectories(directory);
     }
-    // A temporary file is its owner's alone, wherever the system knows owners.
+    // On POSIX systems only the owner can read a temporary file.
     Path temporary = Files.createTempFile(directory, "." + file.getFileName(), ".new");
     try {
       write(temporary, bytes(content));
@@ -81,7 +81,10 @@ public final class SecretFile {
     }
   }
 
-  /** A link, unlike a move, fails when the name is taken, even by a process that races us. */
+  /**
+   * Gives the file its final name by a hard link. Unlike a move, a link fails if the name exists,
+   * even in a race with another process.
+   */
   private static void publish(Path temporary, Path file) throws IOException {
     try {
       Files.createLink(file, temporary);
@@ -92,12 +95,12 @@ public final class SecretFile {
     }
   }
 
-  /** Syncs the directory, so that the file is there after a power failure too. */
+  /** Syncs the directory, so that the file survives a power failure. */
   private static void makeNameDurable(Path directory) {
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);
     } catch (IOException e) {
-      // Windows opens no directories; the name is as safe there as it gets.
+      // Windows cannot open a directory, so nothing more can be done there.
     }
   }
 

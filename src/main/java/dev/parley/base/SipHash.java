@@ -49,7 +49,7 @@ public final class SipHash {
       v3 ^= word;
       for (int round = 0; round < (last ? 6 : 2); round++) {
         if (round == 2) {
-          // The last word is in: four more rounds finish the hash.
+          // The last word is processed: four more rounds finish the hash.
           v0 ^= word;
           v2 ^= 0xff;
         }

@@ -1,8 +1,8 @@
 package dev.parley.base;
 
 /**
- * A token bucket: allows a burst, and then a steady rate. Times are milliseconds of one clock,
- * which the caller reads. Not safe for several threads.
+ * A token bucket: allows a burst, and then a steady rate. The caller passes the time in
+ * milliseconds, always from the same clock. Not thread-safe.
  */
 public final class TokenBucket {
 
@@ -11,12 +11,14 @@ public final class TokenBucket {
   private final long perSecond;
   private final long capacity;
 
-  /** In thousandths, so that no part of a token is lost between two calls; negative is a debt. */
+  /**
+   * The tokens in thousandths, so that no fraction is lost between two calls; negative is a debt.
+   */
   private long level;
 
   private long filledAt;
 
-  /** Begins full: with {@code burst} tokens. */
+  /** Creates a full bucket with {@code burst} tokens. */
   public TokenBucket(int perSecond, int burst, long now) {
     this.perSecond = perSecond;
     this.capacity = burst * MILLIS;
@@ -30,7 +32,8 @@ public final class TokenBucket {
   }
 
   /**
-   * Takes tokens if they are there. A full bucket gives more than it holds, and is in debt then.
+   * Takes tokens if there are enough. A full bucket also allows more tokens than its capacity, and
+   * goes into debt.
    */
   public boolean tryTake(int tokens, long now) {
     fill(now);
@@ -41,21 +44,23 @@ public final class TokenBucket {
     return true;
   }
 
-  /** Takes tokens even if they are not there, and returns how long it takes to pay the debt. */
+  /**
+   * Takes tokens even if there are too few, and returns the milliseconds until the debt is repaid.
+   */
   public long takeInAdvance(int tokens, long now) {
     fill(now);
     level -= tokens * MILLIS;
     return level >= 0 ? 0 : (-level + perSecond - 1) / perSecond;
   }
 
-  /** Whether it is as good as a new one. */
+  /** Whether the bucket is full, and so equal to a new one. */
   public boolean isFull(long now) {
     fill(now);
     return level == capacity;
   }
 
   private void fill(long now) {
-    // After so long it is full anyway, and the product stays small.
+    // Caps the elapsed time at the time needed to fill the bucket, so the product cannot overflow.
     long passed = Math.min(Math.max(0, now - filledAt), (capacity - level) / perSecond + 1);
     level = Math.min(capacity, level + passed * perSecond);
     filledAt = now;

@@ -1,6 +1,6 @@
 package dev.parley.base;
 
-/** One token bucket for each key. The key unused for longest is forgotten when there are many. */
+/** One token bucket for each key. With too many keys, the least recently used one is evicted. */
 public final class TokenBuckets<K> {
 
   private final int perSecond;
@@ -20,7 +20,7 @@ public final class TokenBuckets<K> {
         .tryTake(now);
   }
 
-  /** Forgets full buckets, which are as good as new ones. */
+  /** Removes full buckets, since they are equal to new ones. */
   public void sweep(long now) {
     buckets.values().removeIf(bucket -> bucket.isFull(now));
   }

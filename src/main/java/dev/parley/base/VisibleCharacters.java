@@ -1,8 +1,8 @@
 package dev.parley.base;
 
 /**
- * The characters that show as what they are. Control characters, and those that hide or reverse
- * text, could deceive a reader or command a terminal.
+ * The characters that are safe to display. Control characters, and characters that hide or reverse
+ * text, could deceive a reader or send commands to a terminal.
  */
 public final class VisibleCharacters {
 

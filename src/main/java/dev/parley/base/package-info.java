@@ -1,2 +1,2 @@
-/** What every room may use: encodings, hashes, limits and files, on the Java library alone. */
+/** Utilities for all packages: encodings, hashes, rate limits and files. */
 package dev.parley.base;

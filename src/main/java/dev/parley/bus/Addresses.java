@@ -10,13 +10,13 @@ import dev.parley.protocol.NodeId;
  * @param reader takes any {@link Query}, answers the page that belongs to it
  * @param committed where the writer publishes {@link Committed}
  * @param events takes {@link EventQuery}s
- * @param arrivals where the writer tells the feed of events that there is something new; local
+ * @param arrivals where the writer notifies the event feed of new arrivals; local
  * @param integrity takes {@link CheckTables}
  * @param clocks where the peer-to-peer side publishes {@link PeerClocks}
  * @param network answers {@link NetworkQuery}
  * @param peers takes {@link PeerCommand}s
  * @param mesh answers {@link MeshQuery}
- * @param health tells operators what is wrong; local
+ * @param health reports problems to operators; local
  * @param mail takes {@link MailChange.Batch}, answers {@link MailChange.Done}; local
  * @param mailReader answers any {@link MailQuery}; local
  */

@@ -60,7 +60,9 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
     this.type = type;
   }
 
-  /** Registers a codec for each message, once for a Vert.x however many nodes live in it. */
+  /**
+   * Registers a codec for each message, once per Vert.x instance, even if several nodes share it.
+   */
   public static void registerAll(EventBus bus) {
     MESSAGES.forEach(type -> register(bus, type));
   }
@@ -115,7 +117,7 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
     return -1;
   }
 
-  /** Made when the first message leaves the process: a node on its own never needs it. */
+  /** Created lazily for the first message that leaves the process. Only a cluster needs it. */
   private static final class Wire {
 
     static final ObjectMapper MAPPER = CBORMapper.builder().addModule(new ProtocolModule()).build();

@@ -10,7 +10,7 @@ import java.util.List;
  */
 public record ConversationsPage(List<Conversation> conversations, Bytes next) {
 
-  /** Position in the inbox, chat id, and 9 bytes on how the rest is sorted. */
+  /** Position in the inbox, chat id, and 9 bytes that describe how the rest is sorted. */
   public static final int CURSOR_LENGTH = 49;
 
   public ConversationsPage {

@@ -9,10 +9,10 @@ import dev.parley.protocol.SignedRecord;
  * A change that concerns one user: a message, a membership op, a read position or an identity.
  *
  * @param cursor the position in the node's order of arrival, from which a stream can be resumed
- * @param record what has arrived
+ * @param record the record that arrived
  * @param kind the kind of the chat; null for an identity
  * @param peer the other user of the dialog that a read position is about, null otherwise
- * @param standing of a membership op: what the receiver is after it, null for no member
+ * @param standing for a membership op: the receiver's role after it, null for a non-member
  */
 public record Event(
     String cursor, SignedRecord record, ChatKind kind, Address peer, Role standing) {}

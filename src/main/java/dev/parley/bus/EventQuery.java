@@ -5,11 +5,11 @@ import dev.parley.protocol.Address;
 /**
  * A request to the event feed of the store.
  *
- * <p>A stream begins with {@link Read}, again and again until a page is {@link EventPage#live}.
- * From then on the feed sends {@link LiveEvents}; it sends answers and live events from one
- * context, so that they arrive in this order. A stream whose reader is slow ends with {@link
- * Close}, and goes on with {@link Read} and another number when the reader has caught up. So live
- * events that were on their way cannot be mistaken for new ones.
+ * <p>A stream repeats {@link Read} until a page is {@link EventPage#live}. From then on the feed
+ * sends {@link LiveEvents}. It sends answers and live events from one context, so they arrive in
+ * this order. If a stream's reader is slow, the stream ends with {@link Close}. When the reader has
+ * caught up, it continues with {@link Read} and a new stream number, so that live events still in
+ * flight cannot be mistaken for new ones.
  */
 public sealed interface EventQuery permits EventQuery.Read, EventQuery.Close, EventQuery.Check {
 
@@ -39,7 +39,7 @@ public sealed interface EventQuery permits EventQuery.Read, EventQuery.Close, Ev
    *
    * @param session see {@link EventPage#session}
    * @param sent the {@link LiveEvents#number} of the last message to the listener, 0 for none
-   * @param cursor where a live stream is after that message, also one that got nothing for long
+   * @param cursor the position of every live stream after that message, including idle streams
    */
   record Checked(long session, long sent, String cursor) {}
 

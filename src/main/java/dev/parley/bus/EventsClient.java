@@ -20,14 +20,14 @@ public final class EventsClient {
   public EventsClient(Vertx vertx, Addresses addresses) {
     this.vertx = vertx;
     this.feed = addresses.events();
-    // Another one after each start: the feed must not take its streams for those of before.
+    // A new address after each start, so that the feed cannot confuse new streams with old ones.
     this.listener = feed + "." + UUID.randomUUID();
   }
 
   /**
-   * Starts to listen, before the first stream.
+   * Starts listening. Call it before opening the first stream.
    *
-   * @param events takes live events, and what to run when they are written
+   * @param events receives live events, and a callback to run when they are written
    */
   public Future<Void> listen(BiConsumer<LiveEvents, Runnable> events) {
     return vertx

@@ -19,8 +19,8 @@ import java.util.Optional;
  * waiting changes with one sync.
  *
  * <p>Changes are applied, and their futures completed, in order. Futures fail with {@link
- * Refusal#OVERLOADED} if too much waits, and with {@link Refusal#UNAVAILABLE} if the disk is full
- * or failing; then nothing has changed.
+ * Refusal#OVERLOADED} if too many requests are waiting, and with {@link Refusal#UNAVAILABLE} if the
+ * disk is full or failing; then nothing has changed.
  *
  * <p>For use on one context only.
  */
@@ -53,7 +53,7 @@ public final class MailClient {
 
   /**
    * Stores a message: in the log, in the history if it has one, and in the recipient's queue if
-   * {@code away}. Completes when it is durable, as far as the durability setting goes.
+   * {@code away}. Completes when it is durable, according to the durability setting.
    *
    * @param away whether the recipient isn't connected
    * @param quota how many messages of the sender may wait in the realm, including this one
@@ -63,8 +63,8 @@ public final class MailClient {
   }
 
   /**
-   * Puts a message into the queue that was posted as not {@code away}, because its recipient has
-   * disconnected or not confirmed it. Quotas don't apply, since it was accepted before.
+   * Queues a message that was posted as not {@code away}, because its recipient has disconnected or
+   * not confirmed it. Quotas don't apply, since it was accepted before.
    *
    * @param posted the result of posting it
    */
@@ -73,8 +73,8 @@ public final class MailClient {
   }
 
   /**
-   * Reads a recipient's queue, oldest first. Large messages make the result shorter, but never
-   * empty while any wait.
+   * Reads a recipient's queue, oldest first. Large messages make the result shorter, but it is
+   * empty only if no message is waiting.
    *
    * @param afterSequence the sequence of the last message that the caller has, 0 for none
    * @param limit at most {@link #MAX_LETTERS}

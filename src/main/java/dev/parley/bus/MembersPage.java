@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * A page of a group's members.
  *
- * @param heads the ops that the next one has to name
+ * @param heads the ops that the next op must name
  * @param next the last address if there may be more, null at the end
  */
 public record MembersPage(
@@ -19,10 +19,10 @@ public record MembersPage(
   /**
    * One member.
    *
-   * @param since the stamp with which the membership began
-   * @param by who made the user what he is
-   * @param rank of an admin: 1 for the most senior one; 0 for a member, and behind a thousand
-   *     admins
+   * @param since the stamp at which the membership began
+   * @param by the author of the op that gave the user this role
+   * @param rank 1 for the most senior admin; 0 for a plain member, and for admins after the first
+   *     1,000
    * @param read how far the member has read, null if unknown
    */
   public record Member(

@@ -11,8 +11,8 @@ import dev.parley.protocol.Hlc;
  * @param fromMs only messages from this time on
  * @param toMs only messages up to this time
  * @param ascending oldest first, instead of newest first
- * @param limit the most messages
- * @param parts the parts of files instead of all other messages
+ * @param limit the maximum number of messages
+ * @param parts whether to select file parts instead of all other messages
  */
 public record MessageRange(
     Bytes after,

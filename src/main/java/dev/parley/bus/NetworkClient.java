@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
 /**
  * Client of the peer-to-peer verticles on the event bus. For use on one context only.
  *
- * <p>The state is cached for a second, so that many clients cost the loop of gossip nothing.
+ * <p>The state is cached for a second, so that many clients add no load to the gossip event loop.
  */
 public final class NetworkClient {
 
@@ -28,7 +28,7 @@ public final class NetworkClient {
 
   private static final long FETCH_TIMEOUT_MS = 1_500;
 
-  /** Queries to the mesh at the same time; further ones end at once without a record. */
+  /** The limit of concurrent queries to the mesh; further ones end at once without a record. */
   private static final int MAX_FETCHES = 8;
 
   private final Vertx vertx;

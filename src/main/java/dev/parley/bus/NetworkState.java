@@ -33,7 +33,7 @@ public record NetworkState(
    *
    * @param connectedAt when the connection was opened
    * @param outbound whether this node dialled the peer
-   * @param agent name and version of its program, as it says itself
+   * @param agent name and version of its program, as the peer reports them
    * @param roundTripMs -1 before the first measurement
    * @param clockMs how far its clock is ahead of this node's; null if unknown
    * @param score its score in gossip
@@ -56,7 +56,10 @@ public record NetworkState(
       List<DomainState> domains,
       String lastSession) {
 
-    /** Begins {@code lastSession} if the peer answered, and this node could not store. */
+    /**
+     * The prefix of {@code lastSession} if the peer answered, but this node could not store
+     * records.
+     */
     public static final String NOT_STORED = "failed in this node's store: ";
 
     public Peer {

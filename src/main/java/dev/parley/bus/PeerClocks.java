@@ -4,11 +4,12 @@ import java.util.List;
 import java.util.function.LongPredicate;
 
 /**
- * What the clocks of peers show. Only outbound peers count, if there are any, because inbound ones
- * are cheap for an attacker who wants to set this node's time.
+ * The clock offsets of peers. Only outbound peers count, if there are any, because inbound ones are
+ * cheap for an attacker who wants to set this node's time.
  *
- * @param peers how many peers can tell the time
- * @param aheadMs how far the clocks of those that did are ahead of this node's, at least
+ * @param peers how many peers can report their time
+ * @param aheadMs for each peer that has reported it: how far its clock is ahead of this node's, at
+ *     least
  */
 public record PeerClocks(int peers, List<Long> aheadMs) {
 

@@ -1,7 +1,7 @@
 package dev.parley.bus;
 
 /**
- * What an operator asks of the peer-to-peer side. {@link Compare} is answered by {@link
+ * An operator's command to the peer-to-peer side. {@link Compare} is answered by {@link
  * PeerDifferences}, the others by the id of the peer. A refusal fails with the ordinal of its
  * {@link Refused} and a sentence for the operator.
  */
@@ -13,10 +13,10 @@ public sealed interface PeerCommand {
   /** Removes a peer that an operator has added. */
   record RemoveBootstrap(String peer) implements PeerCommand {}
 
-  /** Never talks to a peer again, also after a restart. */
+  /** Blocks a peer, also after a restart. */
   record Block(String peer) implements PeerCommand {}
 
-  /** Takes a block of an operator back. */
+  /** Removes a block that an operator has set. */
   record Unblock(String peer) implements PeerCommand {}
 
   /** Compares all records with a connected peer. */
@@ -29,11 +29,11 @@ public sealed interface PeerCommand {
     UNKNOWN,
     /** Only the settings can change it. */
     IN_SETTINGS,
-    /** The same is done already, or there are too many. */
+    /** Another command of this kind is running, or the list of peers is full. */
     BUSY,
-    /** The peer did not do its part. */
+    /** The exchange with the peer failed. */
     PEER_FAILED,
-    /** The disk did not. */
+    /** The change could not be written to disk. */
     UNAVAILABLE
   }
 }

@@ -8,8 +8,8 @@ import java.util.List;
  * What differs between this node and a peer.
  *
  * @param fromMs older messages were not compared, because they may be deleted
- * @param toMs younger records were not compared, because they may be on their way
- * @param records some records that differ, of the newest day first
+ * @param toMs newer records were not compared, because they may still be in transit
+ * @param records some records that differ, newest day first
  * @param complete whether these are all of them
  */
 public record PeerDifferences(

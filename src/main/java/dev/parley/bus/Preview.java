@@ -26,7 +26,7 @@ public record Preview(
 
   private static final int CHARACTERS = 140;
 
-  /** Has room for a short message that is encrypted for some members of a group. */
+  /** Large enough for a short message that is encrypted for a few members of a group. */
   public static final int CONTROL_BYTES = 2_048;
 
   public static Preview of(Message message) {

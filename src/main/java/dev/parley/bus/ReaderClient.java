@@ -15,7 +15,7 @@ import java.util.List;
 /** Client for queries to the store. For use on one context only. */
 public final class ReaderClient {
 
-  /** A busy mail must not delay the statistics of the store. */
+  /** A short timeout, so that a busy mail store does not delay the statistics of the store. */
   private static final DeliveryOptions SOON = new DeliveryOptions().setSendTimeout(400);
 
   /** Larger than any record. */

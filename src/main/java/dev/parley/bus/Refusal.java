@@ -9,7 +9,7 @@ public enum Refusal {
   INVALID,
   /** The op creates a group that exists already. */
   EXISTS,
-  /** The op names others that the node lacks, or does not name all that it has to. */
+  /** The op names ops that the node lacks, or does not name all required ops. */
   STALE_PREV,
   NOT_MEMBER,
   NOT_ADMIN,

@@ -26,7 +26,7 @@ public record StoreCondition(
   /**
    * A check of the checksums of all tables.
    *
-   * @param running whether it goes on
+   * @param running whether it is still running
    * @param startedMs when it began, 0 if there was none yet
    * @param tables how many tables there were
    * @param read how many of them it has read

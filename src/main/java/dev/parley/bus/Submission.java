@@ -9,8 +9,8 @@ import java.util.List;
  *
  * @param records in the order in which they are to be applied
  * @param source where they come from
- * @param untilDurable whether to answer only when they would survive a power failure, as far as the
- *     durability setting goes; otherwise the answer comes when they are applied
+ * @param untilDurable whether to answer only when they would survive a power failure, according to
+ *     the durability setting; otherwise the answer is sent when they are applied
  */
 public record Submission(List<SignedRecord> records, Source source, boolean untilDurable) {
 
@@ -18,9 +18,11 @@ public record Submission(List<SignedRecord> records, Source source, boolean unti
   public enum Source {
     /** From a client of this node. The writer checks permissions and assigns HLC timestamps. */
     LOCAL,
-    /** The same for membership ops that take back on purpose what the author has seen. */
+    /**
+     * Like {@link #LOCAL}, for membership ops that deliberately undo ops which the author has seen.
+     */
     UNDO,
-    /** From another replica: stamped by their origin, stored whatever their authority. */
+    /** From another replica: stamped by their origin, and stored without a permission check. */
     REPLICA
   }
 

@@ -4,8 +4,8 @@ import dev.parley.protocol.Bytes;
 import java.util.List;
 
 /**
- * The answers that sync works with: of the store to a {@link SyncQuery}, and of one node to the
- * request of another. What the store finds is sent to the peer as it is.
+ * The answers in sync: from the store to a {@link SyncQuery}, and from one node to the request of
+ * another. The store's answers are sent to the peer unchanged.
  */
 public sealed interface SyncAnswer {
 
@@ -70,7 +70,7 @@ public sealed interface SyncAnswer {
   /** Coded symbols of a sketch. */
   record Sketch(byte[] symbols) implements SyncAnswer {}
 
-  /** What was done with pushed records. */
+  /** The result of a push. */
   record Push(int stored, int known, int refused) implements SyncAnswer {}
 
   /** The request was not understood or cannot be answered now. The stream stays usable. */

@@ -7,7 +7,7 @@ import dev.parley.protocol.Hlc;
 import java.util.List;
 
 /**
- * What sync asks of the store.
+ * A query from sync to the store.
  *
  * @param <A> the type of the answer
  */
@@ -60,8 +60,8 @@ public sealed interface SyncQuery<A extends SyncAnswer> extends Query {
   }
 
   /**
-   * Records by short key, in (hlc, key) order. The search begins behind {@code after} and goes on
-   * from the start.
+   * Records by short key, in (hlc, key) order. The search begins after the position {@code after}
+   * and wraps around to the start.
    *
    * @param keyBits how many of the highest bits of the keys are given; the others are zero
    * @param after hlc and key of a record, empty for none
@@ -85,7 +85,7 @@ public sealed interface SyncQuery<A extends SyncAnswer> extends Query {
   /**
    * The records of a day in (hlc, key) order.
    *
-   * @param after hlc and key of the record behind which the answer begins, empty for none
+   * @param after hlc and key of the record after which the answer begins, empty for none
    */
   record Day(Domain domain, int day, Span span, Bytes after, int maxBytes)
       implements SyncQuery<SyncAnswer.Records> {}
@@ -93,7 +93,7 @@ public sealed interface SyncQuery<A extends SyncAnswer> extends Query {
   /** The position of the newest record of a span. */
   record Newest(Domain domain, Span span) implements SyncQuery<SyncAnswer.Newest> {}
 
-  /** Stamps from one time up to another, which is excluded. */
+  /** A range of stamps; the end is exclusive. */
   record Span(long fromMs, long toMs) {
 
     /** The part of the span that is compared in a domain: only messages expire. */

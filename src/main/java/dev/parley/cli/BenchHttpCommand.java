@@ -79,7 +79,7 @@ final class BenchHttpCommand implements Callable<Integer> {
   @Option(
       names = "--prefill",
       description =
-          "Messages to send first. Default: 50 a chat if a node of its own is read, otherwise 0.")
+          "Messages to send first. Default: 50 per chat for reads with --spawn, otherwise 0.")
   private Integer prefill;
 
   @Option(
@@ -159,7 +159,7 @@ final class BenchHttpCommand implements Callable<Integer> {
     }
   }
 
-  /** A new node has nothing to read: its pages would be empty. */
+  /** The default of --prefill: a new node has no messages, so reads would get empty pages. */
   private int messagesToRead() {
     return target.spawn && (mode == Mode.READS || mode == Mode.MIXED)
         ? LoadPlan.PAGE * Math.min(chats, 20_000)

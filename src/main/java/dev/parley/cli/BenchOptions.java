@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What all benchmarks can be told: the time they take, and the process that they measure. */
+/** The options that all benchmarks share: their duration, and the process that they measure. */
 final class BenchOptions {
 
   @Spec(Spec.Target.MIXEE)

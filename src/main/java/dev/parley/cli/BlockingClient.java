@@ -19,7 +19,7 @@ import java.util.Optional;
 /** A client for commands, which wait for each answer. */
 final class BlockingClient implements AutoCloseable {
 
-  /** Null for a client that needs none. */
+  /** Null if the client runs without an event loop. */
   private final Vertx vertx;
 
   private final ParleyClient client;
@@ -41,7 +41,7 @@ final class BlockingClient implements AutoCloseable {
     return new BlockingClient(vertx, ParleyClient.create(vertx, options), store);
   }
 
-  /** For a command that asks a few things and ends. */
+  /** A client without an event loop, for a command that sends a few requests and exits. */
   static BlockingClient blocking(ClientOptions options, DeviceStore store) {
     return new BlockingClient(null, ParleyClient.blocking(options), store);
   }
@@ -59,12 +59,12 @@ final class BlockingClient implements AutoCloseable {
     return encrypted;
   }
 
-  /** Decrypts a message that an event has brought; empty if a stranger sent it to a group. */
+  /** Decrypts the message of an event; empty if its author was never in the group. */
   Optional<ReadMessage> open(NewMessage arrived) {
     return await(encrypted.open(arrived.chat(), List.of(arrived.message()))).stream().findFirst();
   }
 
-  /** The names of users, of those who have one. */
+  /** The names of the users who have one. */
   Map<Address, String> names(Collection<Address> users) {
     return await(encrypted.names(users));
   }
@@ -81,7 +81,7 @@ final class BlockingClient implements AutoCloseable {
   @Override
   public void close() {
     await(client.close());
-    // Not composed with the line before: its future completes on an event loop that is closed here.
+    // Not chained to the line above: that future completes on an event loop that is closed here.
     if (vertx != null) {
       await(vertx.close());
     }

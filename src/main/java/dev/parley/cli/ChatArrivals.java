@@ -92,7 +92,7 @@ final class ChatArrivals {
     }
   }
 
-  /** The key of a message may come late, with another one of its author. */
+  /** Retries the author's waiting messages, since this message may contain their key. */
   private void showWaiting(NewMessage arrived) {
     for (NewMessage earlier : List.copyOf(waiting)) {
       boolean mayHaveKey =

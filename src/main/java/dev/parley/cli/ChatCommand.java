@@ -47,7 +47,7 @@ import picocli.CommandLine.Spec;
     addMethodSubcommands = false)
 final class ChatCommand implements Callable<Integer> {
 
-  /** Further commands, beside the methods of this class; {@link Main} adds those that it needs. */
+  /** The subcommands that are not methods of this class; {@link Main} adds the ones it needs. */
   static final List<Class<?>> COMMANDS =
       List.of(
           GroupCommand.class,
@@ -72,7 +72,7 @@ final class ChatCommand implements Callable<Integer> {
       scope = ScopeType.INHERIT,
       description = {
         "The node, by default ${DEFAULT-VALUE}.",
-        "If it stands several times, the next one is used when one fails."
+        "Repeatable: if a node fails, the next one is used."
       })
   private List<URI> nodes;
 
@@ -102,7 +102,7 @@ final class ChatCommand implements Callable<Integer> {
       @Option(
               names = "--file",
               paramLabel = "PATH",
-              description = "Send this file with it, of at most 2 MB. Then TEXT may be missing.")
+              description = "Attach this file, of at most 2 MB. TEXT is then optional.")
           Path file,
       @Option(names = "--committed", description = "Wait until the node has written it to disk.")
           boolean committed,
@@ -111,7 +111,7 @@ final class ChatCommand implements Callable<Integer> {
               description = {
                 "If it can't be encrypted for all its readers, send it so that every node can read"
                     + " it.",
-                "With somebody who never had a key, this counts from then on."
+                "For a recipient who never had a key, this choice is remembered."
               })
           boolean plain)
       throws IOException {
@@ -148,7 +148,7 @@ final class ChatCommand implements Callable<Integer> {
   @Command(
       description = {
         "Show the latest messages of a chat, oldest first.",
-        "Those that you have read before are there without a node, and for longer than nodes keep"
+        "Messages that you have read before are available offline, and for longer than nodes keep"
             + " them."
       })
   void read(
@@ -174,7 +174,7 @@ final class ChatCommand implements Callable<Integer> {
       if (json) {
         ChatJson.page(page).forEach(line -> out().println(line.encode()));
       } else {
-        // When the peer read earlier messages is not known, only when he read the last one.
+        // The peer's read time is known only for the last read message, not for earlier pages.
         ReadPosition peerRead = after == null ? page.page().peerRead() : null;
         new ChatFormat(link).dated(page, peerRead).forEach(out()::println);
       }
@@ -185,7 +185,7 @@ final class ChatCommand implements Callable<Integer> {
     }
   }
 
-  /** Says if there is only what this device has kept, or if it could not keep something. */
+  /** Prints a warning if the answer comes from the local history only, or could not be saved. */
   void explain(Answer<?> answer) {
     if (answer.failure() != null) {
       String reason = Printable.of(FailureText.of(answer.failure()));
@@ -215,13 +215,13 @@ final class ChatCommand implements Callable<Integer> {
   @Command(
       description = {
         "Print what happens in your chats as it happens, one JSON object per line, until Ctrl-C.",
-        "Each line has the cursor from which --after goes on."
+        "Each line has a cursor; pass it to --after to resume from there."
       })
   void events(
       @Option(
               names = "--after",
               paramLabel = "CURSOR",
-              description = "Begin with what came after this event instead of now.")
+              description = "Start after the event with this cursor, instead of now.")
           String after)
       throws InterruptedException {
     try (BlockingClient link = openWithEvents();
@@ -257,12 +257,12 @@ final class ChatCommand implements Callable<Integer> {
     return BlockingClient.open(options, keyFile.deviceStore(options.key()));
   }
 
-  /** What this user has read on this device. It needs no node. */
+  /** The local history of the messages that this user has read. It needs no node. */
   LocalHistory history() {
     return keyFile.history(key());
   }
 
-  /** Asks the user; throws unless he agrees. */
+  /** Asks the user to confirm; throws unless the answer is yes. */
   void confirm(String question) {
     err().print(question + " [y/N] ");
     err().flush();

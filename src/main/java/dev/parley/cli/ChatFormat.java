@@ -112,8 +112,8 @@ final class ChatFormat {
   }
 
   /**
-   * "you", or a shortened address with the name. The address comes first: what follows it is the
-   * user's own, so nobody can write in the name of somebody else.
+   * Returns "you", or a shortened address and the name. The address comes first because users
+   * choose their own names, and could otherwise impersonate somebody else.
    */
   private String name(Address address, Map<Address, String> names) {
     if (address.equals(self)) {
@@ -125,7 +125,7 @@ final class ChatFormat {
     return name == null ? part : part + ' ' + Printable.of(name);
   }
 
-  /** Text of others between two columns, which it cannot leave. */
+  /** Quotes untrusted text, so that it cannot imitate the columns next to it. */
   private static String quoted(String text) {
     return '"' + Printable.of(text).replace('"', '\'') + '"';
   }
@@ -143,7 +143,7 @@ final class ChatFormat {
     accepted.forEach(line -> lines.add(inbox(line, names)));
     if (lines.size() < conversations.size()) {
       lines.add("Not answered yet:");
-      // Without names: a stranger could take that of a friend.
+      // No names are shown: a stranger could use the name of a friend.
       conversations.stream()
           .filter(line -> !line.accepted())
           .forEach(line -> lines.add(inbox(line, Map.of())));

@@ -60,8 +60,8 @@ final class ChatKeysCommand implements Callable<Integer> {
 
   @Command(
       description = {
-        "Publish this device's keys, or the first ones. For when the node has no key of yours,",
-        "and you are sure that no other device of yours has other ones."
+        "Publish this device's keys, or the first ones. Use it if the node has no key of yours,",
+        "and you are sure that none of your other devices has different keys."
       })
   void publish() {
     try (BlockingClient link = chat.open()) {
@@ -72,28 +72,28 @@ final class ChatKeysCommand implements Callable<Integer> {
   @Command(
       description = {
         "Replace your keys by new ones: after a device was lost or stolen, or if you lost them.",
-        "Your other devices need the new words. Old messages open only where the old keys are."
+        "Your other devices need the new words. Reading old messages needs the old keys."
       })
   void reset(@Option(names = "--yes", description = YES) boolean yes) {
     try (BlockingClient link = chat.open()) {
       OwnKeys keys = link.encrypted().keys();
       if (!yes) {
         chat.confirm(
-            "Against somebody who has your signing key, only a new address helps. Replace the keys"
+            "If your signing key was stolen, only a new address helps. Replace the keys"
                 + " for encrypted messages on all your devices?");
       }
-      print(link.await(keys.beginAnew()));
+      print(link.await(keys.reset()));
     }
   }
 
   @Command(
       description = {
         "Ask for the keys of the messages in a chat that can't be decrypted on this device.",
-        "The other one decides whether you get them."
+        "The other person decides whether you get them."
       })
   void ask(
       @Parameters(paramLabel = ChatCommand.RECIPIENT) Recipient of,
-      @Parameters(paramLabel = "ADDRESS", arity = "0..1", description = "Whom to ask in a group.")
+      @Parameters(paramLabel = "ADDRESS", arity = "0..1", description = "The group member to ask.")
           Address member) {
     Address whom = personIn(of, member);
     try (BlockingClient link = chat.open()) {
@@ -115,12 +115,12 @@ final class ChatKeysCommand implements Callable<Integer> {
 
   @Command(
       description = {
-        "Give somebody the keys of a chat's old messages: who lost his own, or is new in a group.",
-        "He can read all of them then, as far as you can."
+        "Give the keys of a chat's old messages to somebody who lost them or is new in a group.",
+        "That person can then read all the old messages that you can read."
       })
   void give(
       @Parameters(paramLabel = ChatCommand.RECIPIENT) Recipient of,
-      @Parameters(paramLabel = "ADDRESS", arity = "0..1", description = "Who gets them in a group.")
+      @Parameters(paramLabel = "ADDRESS", arity = "0..1", description = "The receiver, in a group.")
           Address receiver,
       @Option(names = "--yes", description = YES) boolean yes) {
     Address to = personIn(of, receiver);

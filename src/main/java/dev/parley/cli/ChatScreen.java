@@ -68,7 +68,7 @@ interface ChatScreen extends AutoCloseable {
   void progress(String bar);
 
   /** Whether it is an interactive terminal. */
-  boolean isAttended();
+  boolean isInteractive();
 
   @Override
   void close();
@@ -123,7 +123,7 @@ interface ChatScreen extends AutoCloseable {
     }
 
     @Override
-    public boolean isAttended() {
+    public boolean isInteractive() {
       return false;
     }
 

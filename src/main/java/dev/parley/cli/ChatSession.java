@@ -35,7 +35,7 @@ final class ChatSession implements Callable<Integer> {
   private static final int PAGE = 50;
   private static final int REQUESTS = 10;
   private static final int RECALLED = 10;
-  private static final long PARTING_MILLIS = 5_000;
+  private static final long JOIN_TIMEOUT_MILLIS = 5_000;
   private static final String HELP =
       """
       /to ADDRESS_OR_CHAT_ID   write to a user or a group
@@ -55,7 +55,7 @@ final class ChatSession implements Callable<Integer> {
 
   private volatile Recipient current;
 
-  /** What was said last about the encryption of the open chat. */
+  /** The last remarks that were shown about the encryption of the open chat. */
   private List<String> remarks = List.of();
 
   /**
@@ -72,7 +72,7 @@ final class ChatSession implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     try (BlockingEvents events = link.events(null)) {
-      // Nothing falls between the inbox and the first message when the stream is ready before.
+      // Wait until the stream is ready before reading the inbox, so that no message is missed.
       events.next();
       greet();
       ChatArrivals arrivals =
@@ -84,7 +84,7 @@ final class ChatSession implements Callable<Integer> {
         return screen.processLines(this::tryToExecute);
       } finally {
         listener.interrupt();
-        listener.join(PARTING_MILLIS);
+        listener.join(JOIN_TIMEOUT_MILLIS);
       }
     }
   }
@@ -105,7 +105,7 @@ final class ChatSession implements Callable<Integer> {
     }
   }
 
-  /** The newest conversations and, read separately so as not to hide them, requests. */
+  /** The newest conversations, then requests. Two queries, so that requests can't hide the rest. */
   private List<Conversation> inbox() {
     List<Conversation> inbox = new ArrayList<>(newest(InboxFilter.ACCEPTED, PAGE));
     inbox.addAll(newest(InboxFilter.REQUESTS, REQUESTS));
@@ -210,7 +210,7 @@ final class ChatSession implements Callable<Integer> {
   private void add(Address member, Role role) {
     if (GroupCommand.isLargestEncrypted(link, group())) {
       throw new Failure(
-          "larger groups are not encrypted; `parley chat group add` adds somebody all the same");
+          "larger groups are not encrypted; `parley chat group add` adds the member anyway");
     }
     link.await(link.client().groups().add(group(), member, role));
   }

@@ -25,7 +25,7 @@ import java.util.function.Consumer;
  */
 final class ClientComparison {
 
-  /** Those that browsers obey. This program sends none of the last four. */
+  /** The headers that affect browsers. This program sends none of the last four. */
   private static final List<String> HEADERS =
       List.of(
           "content-type",
@@ -39,12 +39,12 @@ final class ClientComparison {
           "set-cookie",
           "clear-site-data");
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** Longer than any file of the client. */
   private static final int MAX_BYTES = 1 << 24;
 
-  private final HttpClient http = HttpClient.newBuilder().connectTimeout(PATIENCE).build();
+  private final HttpClient http = HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
   private final URI node;
   private final boolean json;
   private final Consumer<String> out;
@@ -120,7 +120,7 @@ final class ClientComparison {
   private record Answer(int status, HttpHeaders headers, byte[] body) {}
 
   private Answer get(URI file) {
-    HttpRequest.Builder request = HttpRequest.newBuilder(file).timeout(PATIENCE);
+    HttpRequest.Builder request = HttpRequest.newBuilder(file).timeout(TIMEOUT);
     if (file.getPath().equals(ClientFiles.WORKER)) {
       request.header("Service-Worker", "script");
     }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** All commands with their options, as {@code --help} has them. */
+/** The reference of all commands and their options, with the texts of {@code --help}. */
 public final class CommandsSection implements GeneratedSection {
 
   @Override
@@ -67,7 +67,7 @@ public final class CommandsSection implements GeneratedSection {
     markdown.append('\n');
   }
 
-  /** Picocli's lines are formats, in which {@code %n} ends a line and a percent sign is doubled. */
+  /** Converts picocli's format strings to text: {@code %n} is a line end, {@code %%} a percent. */
   private static String text(String... lines) {
     String text = String.join(" ", lines).replace("%n", " ").replace("%%", "%");
     return Ansi.OFF.string(text).strip();

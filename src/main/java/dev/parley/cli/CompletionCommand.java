@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code parley completion}: prints a script with which a shell completes this program's words. */
+/** {@code parley completion}: prints a shell completion script. */
 @Command(
     name = "completion",
     description = {
@@ -21,7 +21,7 @@ final class CompletionCommand implements Runnable {
 
   private static final String NAME = "parley";
 
-  /** Makes {@link Main#commandLine} read all commands, whichever the line names. */
+  /** Arguments that make {@link Main#commandLine} load all commands. */
   static final List<String> ALL = List.of("@");
 
   enum ShellName {

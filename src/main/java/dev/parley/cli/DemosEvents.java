@@ -100,8 +100,8 @@ final class DemosEvents implements SignalingListener {
   }
 
   @Override
-  public void complaint(DemosException error) {
-    output.complaint(error);
+  public void error(DemosException error) {
+    output.error(error);
   }
 
   private static JsonObject event(String name, String peer) {

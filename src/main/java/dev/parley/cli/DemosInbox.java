@@ -96,7 +96,7 @@ final class DemosInbox {
     }
   }
 
-  /** The messages in order of time, with which their names begin. */
+  /** The message files, oldest first: their names begin with the time. */
   private TreeSet<Path> files() throws IOException {
     TreeSet<Path> files = new TreeSet<>();
     if (Files.isDirectory(folder)) {

@@ -227,8 +227,8 @@ final class DemosL2psCommand {
     }
 
     @Override
-    public void complaint(DemosException error) {
-      output.complaint(error);
+    public void error(DemosException error) {
+      output.error(error);
     }
   }
 }

@@ -128,7 +128,7 @@ final class DemosLogCommand implements Callable<Integer> {
     trusted = trusted();
     Summary summary =
         log.verify(
-            this::objection,
+            this::findError,
             head(),
             problem ->
                 out.println(json ? new JsonObject().put("problem", problem).encode() : problem));
@@ -181,7 +181,7 @@ final class DemosLogCommand implements Callable<Integer> {
     return names;
   }
 
-  private String objection(Bytes signer, byte[] message, byte[] signature) {
+  private String findError(Bytes signer, byte[] message, byte[] signature) {
     PublicKey key;
     try {
       key = PublicKey.decode(signer.view());

@@ -46,7 +46,7 @@ final class DemosMail {
       inbox.keep(message);
       output.wake();
     } catch (IOException e) {
-      // Shown in the wrong order is better than lost.
+      // It is better to show the message out of order than to lose it.
       output.say(format.apply(message));
     }
     return null;

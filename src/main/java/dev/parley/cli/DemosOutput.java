@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 final class DemosOutput {
 
   private static final int MAX_LINES = 1_024;
-  private static final long PATIENCE_MS = 1_000;
+  private static final long LOCK_TIMEOUT_MS = 1_000;
 
   /** A line of output, as text and as JSON. */
   record Line(String text, JsonObject json) {}
@@ -63,9 +63,8 @@ final class DemosOutput {
   void end() {
     boolean quiet = false;
     try {
-      // Wait for a message that is being printed, but not for ever: the reader of the output may
-      // hang.
-      quiet = printing.tryLock(PATIENCE_MS, TimeUnit.MILLISECONDS);
+      // Wait for a message that is being printed, but with a timeout: the output may be blocked.
+      quiet = printing.tryLock(LOCK_TIMEOUT_MS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -116,7 +115,7 @@ final class DemosOutput {
     }
   }
 
-  void complaint(DemosException error) {
+  void error(DemosException error) {
     notice(
         "!! " + Printable.of(error.getMessage()),
         new JsonObject()

@@ -39,8 +39,8 @@ final class DemosTarget {
       names = "--as",
       paramLabel = "ID",
       description =
-          "Your name on the server: any that is free. By default 0x and your address, which is"
-              + " yours alone, and which strict servers ask for.")
+          "Your name on the server: any unused name. By default 0x and your address, which"
+              + " nobody else can use, and which strict servers require.")
   private String name;
 
   @Option(
@@ -51,7 +51,7 @@ final class DemosTarget {
               + " without --as.")
   private String proof;
 
-  @Option(names = "--json", description = "Print JSON, one object a line.")
+  @Option(names = "--json", description = "Print JSON, one object per line.")
   private boolean json;
 
   boolean json() {

@@ -134,7 +134,7 @@ final class DirectChat {
 
   private void handle(Event event) {
     if (event instanceof Event.Entered entered) {
-      if (session == null && !screen.isAttended() && !isQuit(entered.input())) {
+      if (session == null && !screen.isInteractive() && !isQuit(entered.input())) {
         early.add(entered.input());
       } else {
         handleInput(entered.input());
@@ -170,7 +170,7 @@ final class DirectChat {
   }
 
   private String hint() {
-    return screen.isAttended() ? " /help shows what you can type." : "";
+    return screen.isInteractive() ? " /help shows what you can type." : "";
   }
 
   private void end(DirectEnd end) {
@@ -213,8 +213,8 @@ final class DirectChat {
     } catch (RuntimeException e) {
       showError(String.valueOf(e.getMessage()));
     }
-    if (screen.isAttended()) {
-      // Doesn't wait for a person's lines, who must be able to quit when the peer doesn't read.
+    if (screen.isInteractive()) {
+      // Don't wait for the send: the user must be able to quit even if the peer doesn't read.
       lines.release();
     } else {
       sent.onComplete(written -> lines.release());
@@ -231,7 +231,7 @@ final class DirectChat {
       code = ChatScreen.INTERRUPTED;
       ending = true;
       quit();
-    } else if (screen.isAttended()) {
+    } else if (screen.isInteractive()) {
       quit();
     } else {
       inputEnded = true;
@@ -242,7 +242,7 @@ final class DirectChat {
     return Future.succeededFuture();
   }
 
-  /** Ends this session, and the program unless it waits for others. */
+  /** Ends this session, and also the program unless it keeps listening. */
   private void quit() {
     DirectSession current = session;
     if (current == null) {
@@ -253,7 +253,7 @@ final class DirectChat {
     }
   }
 
-  /** Ends at the end of a script, after all lines were sent. As in p2p-chat, without a goodbye. */
+  /** Closes the session after a script's last line was sent, without a goodbye, as in p2p-chat. */
   private void closeSilently() {
     DirectSession current = session;
     lastSent.eventually(current::withoutFiles).eventually(current::close);

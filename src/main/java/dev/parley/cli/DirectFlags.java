@@ -38,8 +38,8 @@ final class DirectFlags {
       names = "--passphrase-file",
       paramLabel = "FILE",
       description =
-          "Its first line is the passphrase of the key file. Otherwise the environment's"
-              + " PARLEY_PASSPHRASE is, otherwise a prompt asks.")
+          "A file whose first line is the passphrase of the key file. Without it,"
+              + " PARLEY_PASSPHRASE is used, or else you are prompted.")
   private Path passphraseFile;
 
   @Option(

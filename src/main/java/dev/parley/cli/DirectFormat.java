@@ -90,8 +90,8 @@ final class DirectFormat {
     return List.of(
         "Safety code: " + session.safetyCode(),
         "Ask the other side for theirs, where you recognize them: in a call, face to face.",
-        "All 40 digits are the same: nobody sits between you. Others: hang up. p2p-chat shows"
-            + " none.",
+        "If all 40 digits match, nobody is intercepting. If not, disconnect. p2p-chat shows"
+            + " no code.",
         proven == null
             ? "The other side has not proven an address."
             : "The other side has proven that it is " + proven);

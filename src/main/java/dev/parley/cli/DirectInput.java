@@ -91,7 +91,7 @@ final class DirectInput {
   }
 
   private Future<Void> say(String line) {
-    if (line.isEmpty() && screen.isAttended()) {
+    if (line.isEmpty() && screen.isInteractive()) {
       return Future.succeededFuture();
     }
     if (line.startsWith("/") && !line.startsWith("//")) {

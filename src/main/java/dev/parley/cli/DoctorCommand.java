@@ -15,12 +15,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code parley doctor}: says whether a node is well, and what to do if not. */
+/** {@code parley doctor}: reports whether a node is healthy, and what to do if not. */
 @Command(
     name = "doctor",
     description = {
-      "Say whether a running node is well, what is wrong, and what to do.",
-      "Ends with 0 if it is well, and with 1 if there are problems or no answer."
+      "Report whether a running node is healthy, what is wrong, and what to do.",
+      "Exits with 0 if it is healthy, and with 1 if there are problems or no answer."
     })
 final class DoctorCommand implements Callable<Integer> {
 
@@ -70,7 +70,7 @@ final class DoctorCommand implements Callable<Integer> {
     } catch (ApiException e) {
       if (e.code().equals("not_operator")) {
         throw new Failure(
-            "%s is no operator of %s: put it into the node's setting `operators`"
+            "%s is not an operator of %s: put it into the node's setting `operators`"
                 .formatted(key.address(), node),
             e);
       }

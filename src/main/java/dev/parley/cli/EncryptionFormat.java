@@ -15,7 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Says how messages are encrypted, and what to do if they can't be. */
+/** Formats the encryption state of messages, and advice for when encryption is not possible. */
 final class EncryptionFormat {
 
   private EncryptionFormat() {}
@@ -35,7 +35,7 @@ final class EncryptionFormat {
     } else if (status instanceof KeyStatus.Unpublished unpublished) {
       return unpublished.seenBefore()
           ? "The node shows no key of yours for encrypted messages, although you have published one."
-              + " It may hide it. `parley chat keys publish` publishes it again."
+              + " It may be hiding it. `parley chat keys publish` publishes it again."
           : "You have no keys for encrypted messages yet. If no other device of yours has any, make"
               + " them with `parley chat keys publish`.";
     }
@@ -55,9 +55,9 @@ final class EncryptionFormat {
   }
 
   /**
-   * Adds to a failure what the user can do.
+   * Adds advice for the user to a failure.
    *
-   * @param plain what he types to send plain text
+   * @param plain the option or command that sends plain text
    */
   static RuntimeException advise(RuntimeException failure, String plain) {
     if (failure instanceof MissingKeysException missing) {
@@ -74,7 +74,7 @@ final class EncryptionFormat {
     return failure;
   }
 
-  /** What the user should know of a message that was sent; nothing if all can read it alone. */
+  /** Warnings about a sent message; empty if it was encrypted for exactly the right readers. */
   static List<String> remarks(Sent sent) {
     List<String> remarks = new ArrayList<>();
     if (!sent.isEncrypted()) {
@@ -84,12 +84,12 @@ final class EncryptionFormat {
       remarks.add(list("Without a key, and so unable to read it: ", sent.excluded(), ""));
     }
     if (!sent.isComplete()) {
-      remarks.add("The node withholds changes to this group: its members may be others.");
+      remarks.add("The node withholds changes to this group: the member list may be wrong.");
     }
     return remarks;
   }
 
-  /** What to add to a message's line; empty for one that is encrypted as it should be. */
+  /** The warning to append to a message's line; empty if it is correctly encrypted. */
   static String remark(ReadMessage read) {
     Protection protection = read.protection();
     if (protection instanceof Protection.Unreadable unreadable) {
@@ -108,7 +108,7 @@ final class EncryptionFormat {
         : users.stream().map(Address::toString).collect(Collectors.joining(", ", begin, end));
   }
 
-  /** Adds the same to a message's JSON. */
+  /** Adds the encryption state to a message's JSON. */
   static JsonObject put(JsonObject json, Protection protection) {
     if (protection instanceof Protection.Unreadable unreadable) {
       return json.put("encryption", "unreadable").put("reason", unreadable.reason().toString());

@@ -8,7 +8,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Writes the script with which the shell fish completes a program's words. */
+/** Writes the completion script for the fish shell. */
 final class FishCompletion {
 
   private final String program;
@@ -71,7 +71,7 @@ final class FishCompletion {
     }
   }
 
-  /** Ends a line with the first sentence, without what the help fills in later. */
+  /** Ends a line with the first line of the description, without picocli's variables. */
   private void describe(String... text) {
     if (text.length > 0) {
       String first = text[0].replaceFirst(",? [^,]*\\$\\{.*", "");

@@ -8,16 +8,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** {@code parley chat forget}: deletes what this device has kept. */
+/** {@code parley chat forget}: deletes the local history. */
 @Command(
     name = "forget",
     description = {
       "Delete what this device has kept of a chat, or of all chats.",
-      "Nodes and the others in the chat keep theirs, and reading it again keeps it again."
+      "Nodes and other users keep their copies. Reading a chat again stores it again."
     })
 final class ForgetCommand implements Runnable {
 
-  /** One of the two. */
+  /** Either one chat or all chats. */
   static final class What {
 
     @Parameters(paramLabel = ChatCommand.RECIPIENT)

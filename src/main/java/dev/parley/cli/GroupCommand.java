@@ -39,7 +39,7 @@ final class GroupCommand {
   @Command(description = "Make a group; prints its chat id.")
   void create(
       @Parameters(paramLabel = "TITLE") String title,
-      @Parameters(paramLabel = MEMBER, arity = "0..*", description = "Whom to add at once.")
+      @Parameters(paramLabel = MEMBER, arity = "0..*", description = "The initial members.")
           List<Address> members,
       @Option(names = "--channel", description = "A channel, in which only admins write.")
           boolean channel,
@@ -71,22 +71,23 @@ final class GroupCommand {
     }
   }
 
-  /** Whether messages to a group are encrypted, and no longer if it gets one more member. */
+  /** Whether a group is at the size limit for encryption: one more member turns encryption off. */
   static boolean isLargestEncrypted(BlockingClient link, Hash group) {
     MemberPage page = link.await(link.client().groups().members(group, PAGE, null));
     return page.kind() == ChatKind.GROUP && page.members().size() == EncryptedClient.MAX_MEMBERS;
   }
 
-  @Command(description = "Remove a member. Says whom else that member had added.")
+  @Command(description = "Remove a member. Lists the users that this member added.")
   void remove(
       @Parameters(paramLabel = GROUP) Hash group,
       @Parameters(paramLabel = MEMBER) Address member,
-      @Option(names = "--added", description = "Also all whom the member had added.") boolean added,
+      @Option(names = "--added", description = "Also remove all users that the member added.")
+          boolean added,
       @Option(
               names = "--undo",
               description = {
-                "Take back all that the member did as an admin.",
-                "Shows first who comes back and who goes, and asks."
+                "Revert everything that the member did as an admin.",
+                "First shows whose role would change, and asks for confirmation."
               })
           boolean undo,
       @Option(names = "--yes", description = YES) boolean yes) {
@@ -134,8 +135,8 @@ final class GroupCommand {
 
   @Command(
       description = {
-        "Found a group again with the same title, people and roles, and tell the old one.",
-        "That is how to go on when the key of its creator was stolen, whom nobody can remove.",
+        "Recreate a group with the same title, members and roles, and notify the old group.",
+        "Use this if the creator's key was stolen, since nobody can remove the creator.",
         "Prints the new chat id."
       })
   void renew(
@@ -143,7 +144,7 @@ final class GroupCommand {
       @Option(
               names = "--without",
               paramLabel = MEMBER,
-              description = "Who does not come along; may be there several times.")
+              description = "A member to leave out; repeatable.")
           List<Address> without) {
     try (BlockingClient link = chat.open()) {
       Set<Address> left = without == null ? Set.of() : Set.copyOf(without);

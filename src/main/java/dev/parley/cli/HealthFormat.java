@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Formats what a node tells its operator, for 80 columns. */
+/** Formats a node's health report for its operator, in 80 columns. */
 final class HealthFormat {
 
   private static final int WIDTH = 79;

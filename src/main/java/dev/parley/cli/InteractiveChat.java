@@ -10,7 +10,7 @@ import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
-/** The chat that a person has: in the whole terminal, or line after line. */
+/** Starts the interactive chat, in full-screen mode or in line mode. */
 final class InteractiveChat {
 
   @Option(

@@ -83,7 +83,7 @@ final class LineEditor implements ChatScreen {
     return terminal().map(terminal -> new LineEditor(terminal, commands));
   }
 
-  /** Opens the terminal of this process, if a program can place its cursor. */
+  /** Opens the terminal of this process, if it supports cursor movement. */
   static Optional<org.jline.terminal.Terminal> terminal() {
     String type = System.getenv("TERM");
     if (System.console() == null || type == null || type.equals("dumb")) {
@@ -154,7 +154,7 @@ final class LineEditor implements ChatScreen {
   }
 
   @Override
-  public boolean isAttended() {
+  public boolean isInteractive() {
     return true;
   }
 

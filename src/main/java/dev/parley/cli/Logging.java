@@ -44,7 +44,7 @@ final class Logging {
     ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
     root.setLevel(Level.toLevel(level));
     root.addAppender(appender);
-    quieten(context, root.getLevel());
+    silenceLibraries(context, root.getLevel());
   }
 
   /** Changes how much the node itself logs; libraries keep their level. */
@@ -91,8 +91,8 @@ final class Logging {
     root.addAppender(console);
   }
 
-  /** Limits the log of libraries that write much. */
-  private static void quieten(LoggerContext context, Level level) {
+  /** Raises the log level of noisy libraries. */
+  private static void silenceLibraries(LoggerContext context, Level level) {
     System.setProperty("hazelcast.logging.type", "slf4j");
     if (level.isGreaterOrEqual(Level.INFO)) {
       context.getLogger("com.hazelcast").setLevel(Level.WARN);

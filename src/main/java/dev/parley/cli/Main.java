@@ -115,7 +115,7 @@ public final class Main {
 
   private static int run(String[] words) {
     if (words.length == 1 && words[0].equals("--version")) {
-      // Scripts ask often, and a tenth of a second is enough without the command line.
+      // Fast path without picocli: scripts call this often, and it takes only a tenth of a second.
       StandardOutput.writer(Terminal.charset()).println("parley " + Parley.version());
       return 0;
     }
@@ -141,9 +141,9 @@ public final class Main {
   }
 
   /**
-   * The command line for {@code words}. Reading the annotations of all commands takes longer than
-   * most commands do, so it has those that the words name. If they name none, it has all of them,
-   * with a description only.
+   * Builds the command line with only the commands that {@code words} name, since reading the
+   * annotations of all commands takes longer than running most of them. If the words name no
+   * command, all are added with a description only.
    */
   static CommandLine commandLine(Terminal terminal, List<String> words) {
     CommandLine line = new CommandLine(new Main(terminal));
@@ -206,7 +206,7 @@ public final class Main {
     };
   }
 
-  /** Most of what a short command would cost is the preparation that only others need. */
+  /** Initializes only what the command needs: startup is most of the cost of a short command. */
   private static int prepareAndExecute(ParseResult parsed) {
     boolean asksForHelp =
         parsed.asCommandLineList().stream()

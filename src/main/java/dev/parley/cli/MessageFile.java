@@ -10,7 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A message with the file that it brings. */
+/** A message with its attachment. */
 record MessageFile(Message message, Attachment file) {
 
   private static final int PAGE = 500;
@@ -20,7 +20,7 @@ record MessageFile(Message message, Attachment file) {
 
   private static final int SHOWN_DIGITS = 8;
 
-  /** The beginning of a message's id, by which its file is named. */
+  /** The prefix of a message's id, which users type to select its file. */
   static String id(Message message) {
     return message.key().toHex().substring(0, SHOWN_DIGITS);
   }
@@ -53,7 +53,7 @@ record MessageFile(Message message, Attachment file) {
     throw new Failure(id.isEmpty() ? "there is no file in this chat" : "there is no file " + id);
   }
 
-  /** Fetches the file and writes it into a directory. */
+  /** Downloads the file and saves it in a directory. */
   Path save(BlockingClient link, Recipient with, Path directory) {
     long sentMs = message.signed().originTs();
     byte[] content = link.await(link.encrypted().file(with, message.author(), sentMs, file));

@@ -29,12 +29,12 @@ final class NativeLibraries {
 
   private NativeLibraries() {}
 
-  /** Loads what every command needs that signs or verifies. */
+  /** Loads the signature library, for commands that sign or verify. */
   static void loadSignatures() {
     loadFrom(TEMPORARY, () -> {});
   }
 
-  /** Loads all, from {@code data} if nothing can be executed in the temporary directory. */
+  /** Loads all libraries, from {@code data} if the temporary directory forbids execution. */
   static void loadAll(Path data) {
     Runnable others =
         () -> {

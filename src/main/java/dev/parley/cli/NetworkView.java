@@ -84,7 +84,7 @@ final class NetworkView {
         + ", %d in the mesh, %d found equal by the last comparison".formatted(meshed, equal);
   }
 
-  /** Whether the node says who its peers are. */
+  /** Whether the answer includes the ids of the peers. */
   private boolean isNamed() {
     return peers.stream().allMatch(peer -> peer.containsKey("peer_id"));
   }

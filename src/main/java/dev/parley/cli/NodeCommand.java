@@ -107,7 +107,7 @@ final class NodeCommand implements Callable<Integer> {
     }
   }
 
-  /** Prints the ready line. If that fails, the node runs all the same. */
+  /** Prints the ready line. If that fails, the node keeps running. */
   private void announce(String ready) {
     try {
       spec.commandLine().getOut().println(ready);

@@ -32,7 +32,7 @@ import java.util.function.Supplier;
 /** Compares the records of two running nodes, as a peer that stores nothing. */
 final class NodeComparison {
 
-  /** The most addresses to try, as many as one dial tries. */
+  /** The maximum number of addresses to try, the same limit as for one dial. */
   private static final int MAX_ADDRESSES = 8;
 
   private static final long LIFETIME_MILLIS = 60_000;
@@ -124,7 +124,7 @@ final class NodeComparison {
     Set<Multiaddr> all = new LinkedHashSet<>();
     announced.forEach(address -> all.add(at(url.getHost(), address.port())));
     if (!announced.isEmpty()) {
-      all.addAll(Reach.believable(announced, at(url.getHost(), announced.get(0).port())));
+      all.addAll(Reach.plausible(announced, at(url.getHost(), announced.get(0).port())));
     }
     return all.stream().limit(MAX_ADDRESSES).toList();
   }

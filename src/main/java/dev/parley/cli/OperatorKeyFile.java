@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The options that say as which operator a command signs. */
+/** The options that select the operator key with which a command signs. */
 final class OperatorKeyFile {
 
   @Spec(Spec.Target.MIXEE)
@@ -21,8 +21,7 @@ final class OperatorKeyFile {
   @Option(
       names = "--data",
       paramLabel = "DIR",
-      description =
-          "The node's data directory (default: ./data). Who can read its key is an operator.")
+      description = "The node's data directory (default: ./data). Its key gives operator access.")
   private Path data;
 
   @Option(
@@ -34,7 +33,7 @@ final class OperatorKeyFile {
   @Option(
       names = "--passphrase-file",
       paramLabel = "FILE",
-      description = "Its first line is the passphrase of --key.")
+      description = "A file whose first line is the passphrase of --key.")
   private Path passphraseFile;
 
   /** The data directory, null if none is named. */
@@ -46,7 +45,7 @@ final class OperatorKeyFile {
     return key != null || passphraseFile != null;
   }
 
-  /** The key of an operator, empty if neither of the files is there. */
+  /** The operator's key; empty if neither key file is available. */
   Optional<SigningKey> find() {
     if (key != null) {
       return Optional.of(new UserKeyFile(command, key, passphraseFile).unlock());

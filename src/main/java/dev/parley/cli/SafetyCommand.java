@@ -7,12 +7,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** {@code parley chat safety}: shows the number that two people compare. */
+/** {@code parley chat safety}: shows the safety number that two people compare. */
 @Command(
     name = "safety",
     description = {
       "Show the number that you and somebody else compare, by telephone for instance.",
-      "If both see the same, nobody stands between you. It never changes."
+      "If both see the same, nobody is intercepting. It never changes."
     })
 final class SafetyCommand implements Runnable {
 

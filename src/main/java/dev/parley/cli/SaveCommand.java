@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** {@code parley chat save}: saves the file that a message brings. */
+/** {@code parley chat save}: saves the attachment of a message. */
 @Command(
     name = "save",
     description = "Save the file of a message, and print where it is. It replaces no other file.")

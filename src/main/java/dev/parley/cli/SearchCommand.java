@@ -57,7 +57,7 @@ final class SearchCommand implements Runnable {
     chat.out().flush();
   }
 
-  /** The recipient for a reply comes first, and then the message. */
+  /** Formats a result: first the chat, as the recipient for a reply, then the message. */
   private static String line(LocalHistory history, Found found) {
     Message message = found.read().message();
     boolean isOwn = message.author().equals(history.user());

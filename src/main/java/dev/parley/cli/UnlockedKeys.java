@@ -30,13 +30,13 @@ import org.bouncycastle.crypto.params.AEADParameters;
 import org.bouncycastle.crypto.params.KeyParameter;
 
 /**
- * A cache of unlocked keys, because deriving a key from its passphrase costs a second of CPU. It
- * keeps them for some minutes in files that lie in memory (tmpfs) and that only their owner can
- * read. They are encrypted with a hash of the key file, so a copy of one is worth nothing without
- * that, and a replaced key file has no entry.
+ * A cache of unlocked keys, because deriving a key from its passphrase costs a second of CPU. The
+ * keys are stored for a few minutes in files in memory (tmpfs) that only their owner can read. They
+ * are encrypted with a hash of the key file, so a copied entry is useless without the key file, and
+ * a replaced key file has no entry.
  *
- * <p>The name of an entry is the key file's id and the second at which it expires. A process of a
- * few kilobytes deletes it then.
+ * <p>The name of an entry is the key file's id and the second at which it expires. A background
+ * process of a few kilobytes deletes it at that time.
  */
 final class UnlockedKeys {
 
@@ -76,7 +76,7 @@ final class UnlockedKeys {
     }
   }
 
-  /** The key in {@code keyFile}, if it is kept; whatever is wrong with an entry, it is not. */
+  /** The cached key of {@code keyFile}; empty if there is no entry or it is invalid in any way. */
   Optional<SigningKey> find(byte[] keyFile) {
     if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
       return Optional.empty();
@@ -93,12 +93,12 @@ final class UnlockedKeys {
         }
       }
     } catch (IOException | RuntimeException | InvalidCipherTextException e) {
-      // The passphrase opens the key file as before.
+      // A cache miss: the caller asks for the passphrase.
     }
     return Optional.empty();
   }
 
-  /** Keeps a key for so long. Where that cannot be done safely, nothing is kept. */
+  /** Caches a key for the given time. Does nothing if that cannot be done safely. */
   void keep(byte[] keyFile, SigningKey key, Duration time) {
     long expiry = clock.instant().plus(time).getEpochSecond();
     Path entry = directory.resolve(id(keyFile) + "-" + expiry);
@@ -136,20 +136,20 @@ final class UnlockedKeys {
     }
   }
 
-  /** Begun before the key is written, or a key could stay for good. */
+  /** Starts the process that deletes an entry. Call it first, or a key could stay forever. */
   private static void deleteAfter(Path entry, Duration time) throws IOException {
     ProcessBuilder deleting =
         new ProcessBuilder(
             "/bin/sh", "-c", DELETE_LATER, entry.toString(), Long.toString(time.toSeconds()));
     deleting.directory(new File("/")).redirectInput(new File("/dev/null"));
     deleting.redirectOutput(Redirect.DISCARD).redirectError(Redirect.DISCARD);
-    // The passphrase may be among its variables.
+    // The environment may contain the passphrase.
     deleting.environment().clear();
     deleting.environment().put("PATH", "/usr/bin:/bin");
     deleting.start();
   }
 
-  /** An expiry too far ahead was not written by this clock. */
+  /** Whether an entry has not expired. An expiry too far in the future is also invalid. */
   private boolean isCurrent(Path entry) {
     String name = entry.getFileName().toString();
     long left =
@@ -182,7 +182,7 @@ final class UnlockedKeys {
     return Arrays.copyOf(key, length + cipher.doFinal(key, length));
   }
 
-  /** Its additional data is the entry's name: nobody can extend the time. */
+  /** Creates the cipher. The entry's name is authenticated, so nobody can extend the expiry. */
   private static ChaCha20Poly1305 cipher(
       boolean encrypts, Path entry, byte[] keyFile, byte[] nonce) {
     ChaCha20Poly1305 cipher = new ChaCha20Poly1305();

@@ -46,8 +46,8 @@ final class UserKeyFile {
       paramLabel = "FILE",
       scope = ScopeType.INHERIT,
       description =
-          "Its first line is the passphrase. Otherwise the environment's PARLEY_PASSPHRASE is,"
-              + " otherwise a prompt asks.")
+          "A file whose first line is the passphrase. Without it, PARLEY_PASSPHRASE is used,"
+              + " or else you are prompted.")
   private Path passphraseFile;
 
   @Option(
@@ -55,7 +55,7 @@ final class UserKeyFile {
       paramLabel = "MINUTES",
       scope = ScopeType.INHERIT,
       description =
-          "So long the passphrase is not asked for again: 0 to 60, by default the environment's"
+          "Minutes until the passphrase is asked for again: 0 to 60, by default"
               + " PARLEY_KEEP_KEY or 15.")
   private String keep;
 
@@ -87,14 +87,14 @@ final class UserKeyFile {
             });
   }
 
-  /** The key, only for who knows the passphrase. */
+  /** Unlocks the key with its passphrase, bypassing the cache. */
   SigningKey unlockWithPassphrase() {
     return Wallet.decrypt(content(), passphrase().existing());
   }
 
   /**
-   * What encrypted messages need: their secrets and the keys of others. It is stored beside the key
-   * file, encrypted with the key.
+   * The store for end-to-end encryption: the user's secrets and the keys of others. It is a file
+   * next to the key file, encrypted with the key.
    */
   DeviceStore deviceStore(SigningKey key) {
     DeviceStore store = new EncryptedFile(devicePath(), key);
@@ -112,12 +112,12 @@ final class UserKeyFile {
     return Files.exists(devicePath());
   }
 
-  /** What the user has read, in encrypted files beside the key file. */
+  /** The local history, in encrypted files next to the key file. */
   LocalHistory history(SigningKey key) {
     return LocalHistory.in(file.resolveSibling(file.getFileName() + ".history"), key);
   }
 
-  /** Whom the user has blocked, in an encrypted file beside the key file. */
+  /** The list of blocked users, in an encrypted file next to the key file. */
   DeviceStore blocked(SigningKey key) {
     return new EncryptedFile(file.resolveSibling(file.getFileName() + ".blocked"), key);
   }
@@ -139,7 +139,7 @@ final class UserKeyFile {
 
   /** Creates the key file with a new passphrase. Never replaces an existing file. */
   void create(SigningKey key, Wallet.Cost cost) {
-    // One that is left of another key would be of no use.
+    // Fails early if the device file of another key is still there: it could not be decrypted.
     new EncryptedFile(devicePath(), key).read();
     try {
       Wallet.create(file, key, passphrase().chosen(), cost, new SecureRandom());
@@ -179,7 +179,7 @@ final class UserKeyFile {
     }
   }
 
-  /** The same as JSON, empty if it is none. */
+  /** The content as JSON; an empty object if it is not a JSON object. */
   JsonObject json() {
     try {
       String text = new String(content(), StandardCharsets.UTF_8);

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code parley verify}: checks a data directory, two running nodes, or what one serves. */
+/** {@code parley verify}: checks a data directory, two running nodes, or a node's web client. */
 @Command(
     name = "verify",
     description = {

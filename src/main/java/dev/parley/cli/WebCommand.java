@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
     })
 final class WebCommand implements Callable<Integer> {
 
-  /** Below the ports that systems give to outgoing connections. */
+  /** Below the range of ephemeral ports. */
   private static final int FIRST_PORT = 20_000;
 
   private static final int PORTS = 10_000;
@@ -73,7 +73,7 @@ final class WebCommand implements Callable<Integer> {
     return NodeCommand.RUNS_ON;
   }
 
-  /** What a browser keeps belongs to the port, so the same node has the same one each time. */
+  /** A stable port for each node, because a browser's storage is tied to the port. */
   static int usualPort(URI node) {
     String authority = node.getRawAuthority().toLowerCase(Locale.ROOT);
     return FIRST_PORT + Math.floorMod(authority.hashCode(), PORTS);
@@ -105,17 +105,17 @@ final class WebCommand implements Callable<Integer> {
     try {
       link.await(link.client().node());
     } catch (UnreachableException e) {
-      // The page works without a node, and sends when there is one.
+      // The page works offline, and sends when the node is reachable again.
       err.println(Printable.of(e.getMessage()));
     }
-    err.println("Your messages come while this runs. Ctrl-C ends it.");
+    err.println("You receive messages while this runs. Ctrl-C ends it.");
     err.flush();
     if (!staysClosed) {
       open(page);
     }
   }
 
-  /** Opens the user's browser. Where that is not possible, the address stands in the terminal. */
+  /** Opens the user's browser if possible. The address was already printed to the terminal. */
   private void open(URI page) {
     List<String> opening = new ArrayList<>(browser());
     if (opening.isEmpty()) {
@@ -144,7 +144,7 @@ final class WebCommand implements Callable<Integer> {
     boolean hasDesktop =
         Stream.of("DISPLAY", "WAYLAND_DISPLAY")
             .anyMatch(name -> terminal.environment(name).isPresent());
-    // In a session of its own, or Ctrl-C would end the browser too.
+    // setsid starts a new session; otherwise Ctrl-C would also stop the browser.
     return hasDesktop ? List.of("setsid", "xdg-open") : List.of();
   }
 }

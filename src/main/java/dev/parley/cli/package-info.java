@@ -1,2 +1,2 @@
-/** The command line: {@code main}, and one class a command. */
+/** The command line: {@code main}, and one class per command. */
 package dev.parley.cli;

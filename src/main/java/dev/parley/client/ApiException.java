@@ -32,7 +32,7 @@ public final class ApiException extends RuntimeException {
     return status;
   }
 
-  /** The stable error code of the API; empty if something else than a node responded. */
+  /** The stable error code of the API; empty if something other than a node responded. */
   public String code() {
     return code;
   }

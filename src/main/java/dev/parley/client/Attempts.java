@@ -4,15 +4,13 @@ import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import java.util.function.Supplier;
 
-/**
- * Remembers how the attempts to send a request failed, and so whether a node may have stored it.
- */
+/** Tracks the failed attempts of a request, to know whether a node may have stored its record. */
 final class Attempts {
 
   private volatile boolean unconfirmed;
   private volatile boolean stale;
 
-  /** Whether another node may do what this one did not. */
+  /** Whether the failure is specific to this node, so that another node may succeed. */
   static boolean isFaultOfNode(Throwable failure) {
     return failure instanceof UnreachableException
         || failure instanceof UntrustedAnswerException
@@ -26,7 +24,7 @@ final class Attempts {
     stale = failure instanceof ApiException refusal && refusal.code().equals("stale_timestamp");
   }
 
-  /** Whether the record needs another time, and no node can have stored it with the old one. */
+  /** Whether to sign with a new time: the old one was refused, and no node can have stored it. */
   boolean mayRenew() {
     return stale && !unconfirmed;
   }

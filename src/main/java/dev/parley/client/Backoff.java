@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The exponentially growing delays between attempts to connect. Half of each is random, so that the
- * clients of a restarted node don't return together.
+ * Exponential backoff with jitter between attempts to connect. Half of each delay is random, so
+ * that the clients of a restarted node don't all reconnect at once.
  */
 final class Backoff {
 
@@ -20,7 +20,7 @@ final class Backoff {
     connectedNanos = System.nanoTime();
   }
 
-  /** A connection is lost. One that lasted begins a new row of attempts. */
+  /** Records a lost connection. If it had been stable, the backoff starts from the beginning. */
   void lost() {
     failures = System.nanoTime() - connectedNanos > STABLE_NANOS ? 1 : failures + 1;
   }

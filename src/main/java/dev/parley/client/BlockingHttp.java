@@ -14,7 +14,7 @@ import java.net.URI;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-/** Requests by the JDK's own HTTP client, one at a time, on the thread of the caller. */
+/** Sends requests with the JDK's HTTP client, one at a time, on the caller's thread. */
 final class BlockingHttp implements HttpTransport.Http {
 
   private final ClientOptions options;
@@ -60,7 +60,7 @@ final class BlockingHttp implements HttpTransport.Http {
     }
   }
 
-  /** The JDK's timeout is for each read, and an answer that trickles in would have none. */
+  /** Reads the body with an overall deadline, since the JDK's timeout applies to each read only. */
   private byte[] read(InputStream in, long deadline) throws IOException {
     ByteArrayOutputStream answer = new ByteArrayOutputStream();
     byte[] chunk = new byte[16 * 1024];

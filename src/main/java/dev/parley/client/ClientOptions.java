@@ -18,9 +18,8 @@ import java.util.List;
  * @param connectTimeout limit for opening a connection
  * @param requestTimeout limit from the request to the end of its response. Several nodes share it.
  * @param clock gives the signed times
- * @param maxClockCorrection If a node refuses the signed time, the client corrects it by the node's
- *     clock, but not by more than this. A dishonest node can date what the user signs through it
- *     wrongly by as much.
+ * @param maxClockCorrection the limit for correcting the signed time by the node's clock, after a
+ *     node has refused it. A dishonest node can shift the user's signed times by this much.
  */
 public record ClientOptions(
     List<URI> nodes,
@@ -51,8 +50,8 @@ public record ClientOptions(
   }
 
   /**
-   * Plain signatures, 5 s to connect, 30 s to respond, the system's clock, corrected by 2 hours at
-   * most: that is enough for one that missed the change to summer time.
+   * Defaults: plain signatures, 5 s to connect, 30 s to respond, and the system clock with a
+   * correction of at most 2 hours. That is enough for a clock that missed daylight saving time.
    */
   public static ClientOptions of(List<URI> nodes, SigningKey key) {
     return new ClientOptions(
@@ -81,7 +80,7 @@ public record ClientOptions(
     return Records.with(this, "maxClockCorrection", maxClockCorrection);
   }
 
-  /** The share of one node in {@link #requestTimeout}. */
+  /** Each node's share of {@link #requestTimeout}. */
   Duration nodeTimeout() {
     return requestTimeout.dividedBy(nodes.size());
   }

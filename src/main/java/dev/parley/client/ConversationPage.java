@@ -43,7 +43,7 @@ public record ConversationPage(List<Conversation> conversations, String next) {
       return peer == null ? new Recipient.Group(chat) : new Recipient.Peer(peer);
     }
 
-    /** The same with another preview. */
+    /** A copy with another preview. */
     public Conversation withLast(Preview preview) {
       return new Conversation(
           chat, kind, peer, title, accepted, preview, unread, unreadCapped, readPosition, peerRead);

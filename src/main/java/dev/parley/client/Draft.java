@@ -17,7 +17,7 @@ public record Draft(String text, int type, Bytes control) {
     return new Draft(text, 0, Bytes.EMPTY);
   }
 
-  /** Tells a group that it goes on as another one. */
+  /** A message that tells a group which new group replaces it. */
   public static Draft moved(Hash chat) {
     return new Draft("This group goes on as " + chat, GroupClient.MOVED, chat);
   }

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** An open stream of events from one node. It reads a chunk only when it is asked to. */
+/** An open stream of events from one node. It reads one chunk at a time, on demand. */
 final class EventConnection {
 
   /** A node sends at least a comment every 15 seconds. */
@@ -36,7 +36,7 @@ final class EventConnection {
   /**
    * Opens a stream at one of the nodes.
    *
-   * @param after the cursor to go on from, null to begin now
+   * @param after the cursor to resume from, null to start now
    */
   static Future<EventConnection> open(SignedRequests requests, int node, String after) {
     return requests
@@ -57,9 +57,7 @@ final class EventConnection {
         .compose(bytes -> requests.compute(() -> parse(bytes)));
   }
 
-  /**
-   * Where the node is after all that was read, also without an event; null before it has said so.
-   */
+  /** The node's latest cursor, which can advance without an event; null until it has sent one. */
   String cursor() {
     return cursor;
   }

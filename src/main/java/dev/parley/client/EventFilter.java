@@ -8,21 +8,21 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Passes on what the program does not know yet, whichever node tells it. */
+/** Removes duplicate events, also across nodes, before they reach the program. */
 final class EventFilter {
 
   private static final long CHECKPOINT_MS = Duration.ofMinutes(5).toMillis();
 
-  /** What the program knows about the stream. */
+  /** The state of the stream, as the program sees it. */
   private enum State {
     CATCHING_UP,
-    /** Events are missing, and it does not know. */
+    /** Events were missed, and the program has not been notified yet. */
     BEHIND,
     READY,
     INTERRUPTED
   }
 
-  private final Progress progress;
+  private final StreamCursors progress;
   private State state = State.CATCHING_UP;
 
   /** The last cursor that the program got, null for none. */
@@ -30,13 +30,13 @@ final class EventFilter {
 
   private long toldMs;
 
-  EventFilter(Progress progress, String cursor) {
+  EventFilter(StreamCursors progress, String cursor) {
     this.progress = progress;
     this.cursor = cursor;
   }
 
-  /** A node has begun to tell events, but cannot go on from where the program is. */
-  void begunAnew() {
+  /** Records that a stream started without a cursor, so events may have been missed. */
+  void startedWithoutCursor() {
     state = cursor == null ? state : State.BEHIND;
   }
 
@@ -78,7 +78,7 @@ final class EventFilter {
     }
   }
 
-  /** Tells the program once that there is no connection. */
+  /** Reports a lost connection to the program, once per outage. */
   List<LiveEvent> interrupted(Throwable reason) {
     if (state == State.INTERRUPTED) {
       return List.of();

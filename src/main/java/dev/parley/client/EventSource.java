@@ -6,28 +6,28 @@ import io.vertx.core.Vertx;
 import java.util.List;
 
 /**
- * Reads the events of one user, each once, from any node that answers. When a connection is lost,
- * it connects again and goes on where it was. For use on one context.
+ * Reads the events of one user without duplicates, from any node that answers. When a connection is
+ * lost, it reconnects and resumes from its cursor. For use on one context.
  */
 final class EventSource {
 
   private final Vertx vertx;
   private final SignedRequests requests;
-  private final Progress progress;
+  private final StreamCursors progress;
   private final EventFilter filter;
-  private final OtherNodes others;
+  private final StandbyCursorRefresher others;
   private final Backoff backoff = new Backoff();
 
-  /** The program's own cursor, until a node is found that understands it; null otherwise. */
+  /** The cursor that the program passed in, until a node accepts it; then null. */
   private String given;
 
-  /** How many nodes may still understand it, beside the current one. */
+  /** The number of other nodes that have not been tried with that cursor yet. */
   private int unasked;
 
   private int node;
   private EventConnection connection;
 
-  /** Whether anything came by this connection. */
+  /** Whether this connection has delivered a cursor. */
   private boolean useful;
 
   private boolean closed;
@@ -38,14 +38,14 @@ final class EventSource {
   EventSource(Vertx vertx, SignedRequests requests, String after) {
     this.vertx = vertx;
     this.requests = requests;
-    this.progress = new Progress(requests.nodes());
+    this.progress = new StreamCursors(requests.nodes());
     this.filter = new EventFilter(progress, after);
-    this.others = new OtherNodes(requests, progress);
+    this.others = new StandbyCursorRefresher(requests, progress);
     this.given = after;
     this.unasked = requests.nodes() - 1;
   }
 
-  /** Returns the next events, perhaps none. Fails if the nodes refuse the user for good. */
+  /** Returns the next events, possibly none. Fails if the nodes refuse the user permanently. */
   Future<List<LiveEvent>> next() {
     closed = false;
     if (connection == null) {
@@ -85,7 +85,7 @@ final class EventSource {
     useful = false;
     backoff.connected();
     if (after == null) {
-      filter.begunAnew();
+      filter.startedWithoutCursor();
     }
     if (closed) {
       disconnect();
@@ -131,7 +131,7 @@ final class EventSource {
     }
     if (reached != null) {
       useful = true;
-      progress.reach(node, reached);
+      progress.advance(node, reached);
     }
     List<LiveEvent> news = filter.pass(events, reached, requests.nowMs());
     if (filter.isReady()) {
@@ -144,7 +144,7 @@ final class EventSource {
     return event instanceof Resync resync && resync.reason().equals("unknown_cursor");
   }
 
-  /** Whether the client was closed, so that nothing will come any more. */
+  /** Whether the client was closed, so that no more events will arrive. */
   boolean isEnded() {
     return requests.isClosed();
   }

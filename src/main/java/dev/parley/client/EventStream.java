@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Queue;
 
 /**
- * The events of a source as a Vert.x stream with backpressure: it reads on when all events that it
- * has read were handled. Any thread may call; handlers run on the stream's context.
+ * The events of a source as a Vert.x stream with backpressure: it reads more only after all
+ * buffered events were handled. Any thread may call it; handlers run on the stream's context.
  */
 final class EventStream implements ReadStream<LiveEvent> {
 
@@ -101,7 +101,7 @@ final class EventStream implements ReadStream<LiveEvent> {
     delivering = true;
     while (isWanted() && !waiting.isEmpty()) {
       demand = demand == Long.MAX_VALUE ? demand : demand - 1;
-      // It reports what the handler throws, so that one bad event does not end the stream.
+      // dispatch() reports the handler's exceptions, so one bad event does not end the stream.
       context.dispatch(waiting.poll(), handler);
     }
     delivering = false;
@@ -115,18 +115,19 @@ final class EventStream implements ReadStream<LiveEvent> {
     reading = false;
     if (source.isEnded()) {
       ended = true;
-      tell(endHandler, null);
+      callHandler(endHandler, null);
     } else if (events.succeeded()) {
       waiting.addAll(events.result());
     } else {
       ended = true;
-      tell(exceptionHandler == null ? context::reportException : exceptionHandler, events.cause());
+      callHandler(
+          exceptionHandler == null ? context::reportException : exceptionHandler, events.cause());
     }
   }
 
-  private <T> void tell(Handler<T> told, T what) {
-    if (told != null) {
-      context.dispatch(what, told);
+  private <T> void callHandler(Handler<T> handler, T what) {
+    if (handler != null) {
+      context.dispatch(what, handler);
     }
   }
 }

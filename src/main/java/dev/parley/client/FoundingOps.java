@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Signs the ops with which a group begins: each names the one before. */
+/** Signs the first ops of a new group; each one references the previous one. */
 final class FoundingOps {
 
   private final SignedRequests requests;

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A block of a GIF: a frame, or something else beside the frames.
+ * A block of a GIF: a frame or an extension.
  *
- * @param label of an extension, 0 for a frame
+ * @param label the label of an extension, 0 for a frame
  */
 record GifBlock(int start, int end, int label) {
 
@@ -18,7 +18,7 @@ record GifBlock(int start, int end, int label) {
     return label == 0;
   }
 
-  /** Where the blocks begin, behind the header and the colours. */
+  /** The offset of the first block, after the header and the colour table. */
   static int first(byte[] gif) {
     return HEADER + colours(u8(gif, 10));
   }
@@ -47,7 +47,7 @@ record GifBlock(int start, int end, int label) {
     return (flags & 0x80) == 0 ? 0 : 3 << (flags & 7) + 1;
   }
 
-  /** A byte, 0 behind the end. */
+  /** An unsigned byte; 0 after the end of the file. */
   private static int u8(byte[] gif, int at) {
     return at < gif.length ? Byte.toUnsignedInt(gif[at]) : 0;
   }

@@ -28,12 +28,12 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Makes, changes and reads groups and channels for one user. Each change names the newest ones that
- * the node knows; if others came in between, it is signed again.
+ * Creates, changes and reads groups and channels for one user. Each op references the heads that
+ * the node knows; if the heads change in the meantime, the op is signed again.
  */
 public final class GroupClient {
 
-  /** The type of a message that says where a group went; its control is the new chat id. */
+  /** The type of a message that announces a group's replacement; its control is the new chat id. */
   public static final int MOVED = 10;
 
   private static final int CACHED = 4_096;
@@ -42,31 +42,31 @@ public final class GroupClient {
   private static final int OPS_A_REQUEST = 100;
   private static final int PAGE = 500;
 
-  /** More than honest groups have; a hostile node could go on without end. */
+  /** More ops than an honest group has; a hostile node could send pages forever. */
   private static final int MAX_OPS = 500_000;
 
   private final SignedRequests requests;
   private final SecureRandom random = new SecureRandom();
 
-  /** What a group is never changes, and every send to it signs it. */
+  /** A cache of chat kinds: a kind never changes, and is signed in every message to the group. */
   private final Map<Hash, ChatKind> kinds = Collections.synchronizedMap(new BoundedMap<>(CACHED));
 
-  /** The user's newest op in each group: no node can lead the user back behind it. */
+  /** The user's newest op in each group. The next op references it, so no node can roll it back. */
   private final Map<Hash, Hash> newest = Collections.synchronizedMap(new BoundedMap<>(CACHED));
 
   /**
-   * The removal of an admin that takes back what it did, signed and not sent yet.
+   * A signed but unsent op that removes an admin and reverts the admin's changes.
    *
-   * @param before the group as it is
-   * @param after the group as it will be
+   * @param before the current state of the group
+   * @param after the state after the removal
    */
   public record Undo(MemberOp removal, GroupState before, GroupState after) {}
 
   /**
    * The ops of a group.
    *
-   * @param heads as the node names them. If they are not those of {@link GroupState#of}, the node
-   *     withholds some ops.
+   * @param heads the heads that the node reports. If they differ from those of {@link
+   *     GroupState#of}, the node withholds some ops.
    */
   public record History(List<MemberOp> ops, List<Hash> heads) {}
 
@@ -78,12 +78,12 @@ public final class GroupClient {
     this.requests = requests;
   }
 
-  /** Makes a group or channel; the receipt names its chat. The user becomes its admin. */
+  /** Creates a group or channel, with the user as its admin. The receipt has its chat id. */
   public Future<Receipt> create(ChatKind kind, String title) {
     return create(kind, title, Map.of());
   }
 
-  /** The same with members from the beginning. */
+  /** Creates a group or channel with initial members. */
   public Future<Receipt> create(ChatKind kind, String title, Map<Address, Role> members) {
     byte[] nonce = new byte[Limits.NONCE_BYTES];
     random.nextBytes(nonce);
@@ -102,7 +102,7 @@ public final class GroupClient {
                 again(failure, attempts, () -> create(kind, nonce, title, members, attempts - 1)));
   }
 
-  /** Sends ops that name each other in order; the receipt is that of the first. */
+  /** Sends a chain of ops in order; returns the receipt of the first op. */
   private Future<Receipt> postAll(Hash chat, List<MemberOp> ops, int from) {
     int to = Math.min(ops.size(), from + OPS_A_REQUEST);
     return post(chat, ops.subList(from, to), false)
@@ -144,8 +144,8 @@ public final class GroupClient {
   }
 
   /**
-   * Signs again what was refused, and so not stored: the group may have changed since the heads
-   * were read, and the time may have been wrong.
+   * Retries with a new signature if the op was refused as stale, and so not stored. The group may
+   * have changed since the heads were read, or the time may have been wrong.
    */
   private static Future<Receipt> again(
       Throwable failure, int attempts, Supplier<Future<Receipt>> next) {
@@ -194,7 +194,7 @@ public final class GroupClient {
   }
 
   /**
-   * A page of a group's members, as the node says.
+   * A page of a group's members, as reported by the node.
    *
    * @param after the {@code next} of the page before, null for the first
    */
@@ -211,7 +211,7 @@ public final class GroupClient {
     return history(chat).map(History::ops);
   }
 
-  /** The same, with what the node says they lead to. */
+  /** All verified ops of a group, and the heads that the node reports. */
   public Future<History> history(Hash chat) {
     return history(chat, new ArrayList<>(), null)
         .onSuccess(
@@ -231,7 +231,7 @@ public final class GroupClient {
             page -> {
               read.addAll(page.ops());
               if (read.size() > MAX_OPS) {
-                throw new UntrustedAnswerException("it has no end of ops");
+                throw new UntrustedAnswerException("it has too many ops");
               }
               return page.next() == null
                   ? Future.succeededFuture(new History(read, page.heads()))
@@ -240,23 +240,23 @@ public final class GroupClient {
   }
 
   /**
-   * Prepares the removal of an admin together with all that it did: whom it threw out is in again,
-   * whom it added is not. What others did stays.
+   * Prepares to remove an admin and revert all of the admin's changes: removed members are
+   * restored, and added members are removed. Changes by others stay.
    */
   public Future<Undo> prepareUndo(Hash chat, Address admin) {
     return ops(chat).compose(ops -> new UndoPlan(requests, admin, ops).sign());
   }
 
-  /** Does what was prepared. */
+  /** Sends a prepared undo. */
   public Future<Receipt> send(Undo undo) {
     return post(undo.removal().chat(), List.of(undo.removal()), true);
   }
 
   /**
-   * Founds a group again with the same title, people and roles, as its own creator. That is the
-   * only way to get rid of a creator whose key was stolen.
+   * Recreates a group with the same title, members and roles, and with this user as its creator.
+   * That is the only way to get rid of a creator whose key was stolen.
    *
-   * @param without who does not come along
+   * @param without the members to leave out
    */
   public Future<Receipt> renew(Hash chat, Set<Address> without) {
     return ops(chat)
@@ -273,7 +273,7 @@ public final class GroupClient {
             });
   }
 
-  /** Where a message says that its group went, empty if it says nothing of that. */
+  /** The id of the new group that a {@link #MOVED} message announces; empty for other messages. */
   public static Optional<Hash> movedTo(Message message) {
     boolean moved = message.type() == MOVED && message.control().length() == Hash.LENGTH;
     return moved ? Optional.of(Hash.of(message.control().toArray())) : Optional.empty();
@@ -287,7 +287,7 @@ public final class GroupClient {
         : members(chat, 1, null).map(MemberPage::kind);
   }
 
-  /** Notes what the node says. What the ops of a group prove is not replaced by it. */
+  /** Caches the kind that the node reports. It never replaces a kind that the ops have proven. */
   void learn(Hash chat, ChatKind kind) {
     kinds.putIfAbsent(chat, kind);
   }

@@ -28,7 +28,7 @@ final class HttpTransport {
 
   private static final String EVENTS = "text/event-stream";
 
-  /** Vert.x's default codec starts with the whole of Jackson, which no command needs. */
+  /** Vert.x's default codec initializes all of Jackson, which no command needs. */
   static final JacksonCodec JSON = new JacksonCodec();
 
   /** Sends requests, and runs work that would block an event loop. */
@@ -36,7 +36,7 @@ final class HttpTransport {
     Future<Answer> send(
         URI node, String method, String path, Map<String, String> headers, byte[] body);
 
-    /** Sends a GET whose response has no end; it is paused. */
+    /** Sends a GET for a streaming response, which is returned paused. */
     Future<HttpClientResponse> open(URI node, String path, Map<String, String> headers);
 
     <T> Future<T> compute(Callable<T> work);

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The content of an identity as clients agree on it: the user's key for encrypted messages, and
- * items such as the name. A client keeps the items that it doesn't know when it publishes a new
- * one.
+ * The format of an identity's content, shared by all clients: the user's public key for encrypted
+ * messages, and items such as the name. A client keeps unknown items when it publishes a new
+ * identity.
  *
  * @param epoch counts the user's keys, from 1; 0 if there was none yet
  * @param key the X25519 public key; 32 zeros if there is none
@@ -22,7 +22,7 @@ public record IdentityBlob(long epoch, Bytes key, List<Item> items) {
   public static final int KEY_BYTES = 32;
   public static final int NAME_BYTES = 64;
 
-  /** All items below type 128 may have this many bytes; the rest is for the keys' own use. */
+  /** The total size limit of the items below type 128; the rest is reserved for key management. */
   private static final int APPLICATION_BYTES = 71;
 
   private static final int FIRST_OF_KEYS = 128;
@@ -35,7 +35,7 @@ public record IdentityBlob(long epoch, Bytes key, List<Item> items) {
       new IdentityBlob(0, Bytes.of(new byte[KEY_BYTES]), List.of());
 
   /**
-   * One statement of the user.
+   * A typed value in an identity.
    *
    * @param type below 128 for applications, 1 is the name
    */
@@ -51,7 +51,7 @@ public record IdentityBlob(long epoch, Bytes key, List<Item> items) {
       return 2 + value.length();
     }
 
-    /** Reads items one behind the other. A part at the end that is no item is ignored. */
+    /** Reads consecutive items. An incomplete item at the end is ignored. */
     public static List<Item> all(Bytes encoded) {
       return all(ByteBuffer.wrap(encoded.view()));
     }
@@ -85,7 +85,7 @@ public record IdentityBlob(long epoch, Bytes key, List<Item> items) {
     items = List.copyOf(items);
   }
 
-  /** Reads a blob; empty if it has another format. A part at the end that is no item is ignored. */
+  /** Reads a blob; empty if it has another format. An incomplete item at the end is ignored. */
   public static Optional<IdentityBlob> parse(Bytes blob) {
     ByteBuffer in = ByteBuffer.wrap(blob.view());
     if (in.remaining() < HEAD || !read(in, PREFIX.length).equals(Bytes.of(PREFIX))) {
@@ -109,7 +109,7 @@ public record IdentityBlob(long epoch, Bytes key, List<Item> items) {
     return Bytes.of(out.array());
   }
 
-  /** Whether there is a key. It may still be one that nobody can encrypt to. */
+  /** Whether there is a key. The key may still be unusable for encryption. */
   public boolean hasKey() {
     return !key.equals(EMPTY.key);
   }
@@ -143,8 +143,8 @@ public record IdentityBlob(long epoch, Bytes key, List<Item> items) {
   }
 
   /**
-   * The name that the user gave himself, without control characters and others that deceive. It
-   * proves nothing: anybody can take the same.
+   * The name that the user has chosen; empty if it has control or invisible characters. A name
+   * proves nothing: anybody can choose the same one.
    */
   public Optional<String> name() {
     return item(NAME).flatMap(IdentityBlob::readName);

@@ -7,14 +7,14 @@ import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
 
 /**
- * An event of {@link ParleyClient#events}. Records in it were verified; what else it says is the
- * node's word.
+ * An event of {@link ParleyClient#events}. Its records are verified; all other fields are only the
+ * node's claims.
  */
 public sealed interface LiveEvent {
 
   /**
-   * Where a stream goes on after this event, also after the program was restarted. Null before a
-   * node has answered.
+   * The cursor for resuming the stream after this event, even after a restart of the program. Null
+   * until a node has answered.
    */
   String cursor();
 
@@ -30,7 +30,7 @@ public sealed interface LiveEvent {
   /**
    * A change to a group.
    *
-   * @param standing what the user is in the group now, null for no member
+   * @param standing the user's current role in the group; null if the user is not a member
    */
   record GroupChange(String cursor, MemberOp op, Role standing) implements LiveEvent {}
 
@@ -42,21 +42,19 @@ public sealed interface LiveEvent {
   record ReadPosition(String cursor, Recipient chat, Address reader, long position)
       implements LiveEvent {}
 
-  /** The identity of the user, or of somebody who writes with the user. */
+  /** A new identity of the user, or of somebody with whom the user chats. */
   record NewIdentity(String cursor, Identity identity) implements LiveEvent {}
 
-  /** All that was missed has been told; what follows is live. */
+  /** All missed events have been delivered; the following events are live. */
   record Ready(String cursor) implements LiveEvent {}
 
-  /** Nothing has happened for minutes. Save the cursor: older ones are forgotten in the end. */
+  /** A new cursor after minutes without events. Save it, since old cursors expire. */
   record Checkpoint(String cursor) implements LiveEvent {}
 
-  /** Events are missing for good: read the lists again. {@link Ready} follows. */
+  /** Some events are permanently lost: reload the lists. {@link Ready} follows. */
   record Resync(String cursor, String reason) implements LiveEvent {}
 
-  /**
-   * No node can be reached now. The stream tries on, and is {@link Ready} again when it is back.
-   */
+  /** No node is reachable. The stream keeps retrying, and emits {@link Ready} when it is back. */
   record Interrupted(String cursor, String reason) implements LiveEvent {}
 
   /** A node sent something that does not verify. Do not show it to users. */

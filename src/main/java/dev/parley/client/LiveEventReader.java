@@ -32,7 +32,7 @@ final class LiveEventReader {
     this.self = self;
   }
 
-  /** Whether a node may have made this cursor, so that it can be part of a query. */
+  /** Whether a text has the syntax of a cursor, so that it is safe in a query. */
   static boolean isCursor(String text) {
     return CURSOR.matcher(text).matches();
   }
@@ -79,9 +79,9 @@ final class LiveEventReader {
   }
 
   /**
-   * With whom this user has a dialog.
+   * The other user of a dialog, from this user's point of view.
    *
-   * @param peer with whom the author has it
+   * @param peer the other user from the author's point of view
    */
   private Recipient partner(Address author, Address peer) {
     if (!author.equals(self) && !peer.equals(self)) {

@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * A page of a group's members.
  *
- * @param heads the ops that the next one has to name
+ * @param heads the ops that the next op must reference
  * @param next the cursor of the next page, null at the end
  */
 public record MemberPage(
@@ -20,8 +20,8 @@ public record MemberPage(
    * One member.
    *
    * @param since the hlc at which the membership began
-   * @param addedBy who made the user what he is
-   * @param rank of an admin, who can remove all with a higher one; 0 for a member
+   * @param addedBy the user who gave the member the current role
+   * @param rank an admin's rank; an admin can remove admins with a higher number. 0 for a member.
    * @param read how far the member has read, null if unknown
    */
   public record Member(

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What does not change while a node runs, from {@code GET /node}.
+ * The fields of {@code GET /node} that do not change while a node runs.
  *
  * @param limits limits by their name in the API
  */

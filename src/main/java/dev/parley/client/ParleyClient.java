@@ -69,7 +69,7 @@ public final class ParleyClient {
     return requests.status();
   }
 
-  /** The same for an operator of the node, who also sees who its peers are. */
+  /** Like {@link #status}, but signed: an operator of the node also sees the ids of its peers. */
   public Future<JsonObject> signedStatus() {
     return requests.get("/node", json -> json);
   }
@@ -188,9 +188,9 @@ public final class ParleyClient {
   }
 
   /**
-   * Founds a group again, see {@link GroupClient#renew}, and tells the old one where it went.
+   * Recreates a group (see {@link GroupClient#renew}), and posts the new id in the old group.
    *
-   * @param without who does not come along
+   * @param without the members to leave out
    */
   public Future<Receipt> renewGroup(Hash chat, Set<Address> without) {
     return groups
@@ -230,9 +230,9 @@ public final class ParleyClient {
 
   /**
    * The events that concern the user: messages, changes to groups, read positions and identities,
-   * each of them once. The stream connects when it gets a handler, and disconnects when that is set
-   * to null. It reconnects by itself, also to another node, and goes on where it was. It fails only
-   * if the nodes refuse the user.
+   * without duplicates. The stream connects when it gets a handler, and disconnects when the
+   * handler is set to null. It reconnects automatically, also to another node, and resumes where it
+   * stopped. It fails only if the nodes refuse the user.
    *
    * @param after the {@link LiveEvent#cursor} of the last event that the program has handled; null
    *     to begin now

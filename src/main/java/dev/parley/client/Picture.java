@@ -6,12 +6,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * What the first bytes of a file say of the picture in it, before anybody decodes it. Those that
- * clients show are PNG, JPEG, GIF and WebP.
+ * The format and size of a picture, read from its headers without decoding it. Clients show PNG,
+ * JPEG, GIF and WebP.
  */
 public record Picture(Format format, int width, int height) {
 
-  /** A picture of a few kilobytes can take a gigabyte of memory: larger ones are not shown. */
+  /** Larger pictures are not shown: a file of a few kilobytes can decode to a gigabyte. */
   private static final long MAX_PIXELS = 40_000_000;
 
   private static final int SEGMENT = 0xff;
@@ -51,12 +51,12 @@ public record Picture(Format format, int width, int height) {
     }
   }
 
-  /** The picture in a file, empty if there is none that clients show. */
+  /** Reads the headers of a file; empty if it is not a picture that clients show. */
   public static Optional<Picture> of(byte[] file) {
     try {
       return Format.of(file).flatMap(format -> read(format, ByteBuffer.wrap(file)));
     } catch (IndexOutOfBoundsException e) {
-      return Optional.empty(); // It ends too early.
+      return Optional.empty(); // The file is truncated.
     }
   }
 
@@ -70,7 +70,7 @@ public record Picture(Format format, int width, int height) {
   }
 
   private static Optional<Picture> of(Format format, long width, long height) {
-    // Neither is above 2^32, so the product may be negative, but not a small number.
+    // The height is at most 2^32 and the width is checked first, so the product cannot overflow.
     boolean isShown =
         width > 0 && height > 0 && width <= MAX_PIXELS && width * height <= MAX_PIXELS;
     return isShown ? Optional.of(new Picture(format, (int) width, (int) height)) : Optional.empty();
@@ -86,15 +86,15 @@ public record Picture(Format format, int width, int height) {
   }
 
   /**
-   * Looks for the header of the frame, which is behind tables and metadata. It is strict: a decoder
-   * must not find another frame, by reading as a marker what was taken here for a length.
+   * Finds the frame header, which follows the tables and metadata. Parsing is strict, so that a
+   * decoder cannot find a different frame by reading one of the length fields as a marker.
    */
   private static Optional<Picture> jpeg(ByteBuffer in) {
     int at = 2;
     while (u8(in, at) == SEGMENT) {
       int marker = u8(in, at + 1);
       if (marker == SEGMENT) {
-        at++; // Filling.
+        at++; // A fill byte.
       } else if (marker < FIRST_FRAME || marker >= FIRST_WITHOUT_LENGTH && marker <= SCAN) {
         return Optional.empty();
       } else if (isFrame(marker)) {
@@ -110,7 +110,7 @@ public record Picture(Format format, int width, int height) {
     return marker <= LAST_FRAME && marker != 0xc4 && marker != 0xc8 && marker != 0xcc;
   }
 
-  /** Programs make room for the largest frame, whatever the header says. */
+  /** Uses the size of the largest frame, since decoders allocate that whatever the header says. */
   private static Optional<Picture> gif(ByteBuffer in) {
     int width = u16(in, 6);
     int height = u16(in, 8);
@@ -141,7 +141,7 @@ public record Picture(Format format, int width, int height) {
     return Short.toUnsignedInt(in.getShort(at));
   }
 
-  /** Bytes as characters, fewer if the file ends before. */
+  /** Reads bytes as Latin-1 characters; fewer if the file ends earlier. */
   static String text(byte[] file, int from, int length) {
     int start = Math.min(from, file.length);
     return new String(

@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.Set;
 
 /**
- * Removes what cameras and programs write into pictures: the place, the time, the owner. The pixels
- * stay as they are, and so does the direction in which a photo was taken.
+ * Removes metadata from pictures, such as location, time and owner. The pixels and the orientation
+ * of a photo are kept.
  */
 public final class PictureMetadata {
 
@@ -25,7 +25,7 @@ public final class PictureMetadata {
 
   private PictureMetadata() {}
 
-  /** A picture without metadata; any other file as it is. */
+  /** Returns a picture without its metadata, and any other file unchanged. */
   public static byte[] remove(byte[] file) {
     try {
       return Picture.Format.of(file)
@@ -39,7 +39,7 @@ public final class PictureMetadata {
                   })
           .orElse(file);
     } catch (IndexOutOfBoundsException e) {
-      return file; // It ends in its header: there is no picture.
+      return file; // The header is truncated, so it is not a picture.
     }
   }
 
@@ -105,7 +105,7 @@ public final class PictureMetadata {
     while (at + 4 <= file.length && u8(in, at) == 0xff) {
       int marker = u8(in, at + 1);
       if (marker == 0xff) {
-        at++; // Filling.
+        at++; // A fill byte.
         continue;
       } else if (marker == 0xd9) {
         break;
@@ -133,7 +133,7 @@ public final class PictureMetadata {
     };
   }
 
-  /** The end of the pixels that follow the header of a scan: in them, no marker stands. */
+  /** The end of the pixel data after a scan header: the next marker, except restart markers. */
   private static int endOfScan(ByteBuffer in, int start) {
     for (int at = start; at + 1 < in.limit(); at++) {
       int next = u8(in, at + 1);
@@ -144,13 +144,13 @@ public final class PictureMetadata {
     return in.limit();
   }
 
-  /** The metadata of a photo that say nothing but how to turn it; nothing if it stands upright. */
+  /** An Exif segment with only the orientation of a photo; empty if the photo is upright. */
   private static byte[] direction(ByteBuffer segment) {
     int orientation = 1;
     try {
       orientation = orientation(segment);
     } catch (IndexOutOfBoundsException e) {
-      // It is damaged, or something else.
+      // The segment is damaged, or is not Exif.
     }
     return orientation < 2 || orientation > 8
         ? new byte[0]

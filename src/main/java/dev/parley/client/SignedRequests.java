@@ -21,9 +21,9 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Signs and sends the requests of one user. If a node doesn't answer, the next one gets the
- * request, signed again for that node. A record keeps its time then, and with it its id, so that it
- * is stored once wherever it arrived.
+ * Signs and sends the requests of one user. If a node doesn't answer, the request is signed again
+ * for the next node. A record keeps its time and therefore its id, so it is stored only once even
+ * if several nodes received it.
  */
 final class SignedRequests {
 
@@ -40,7 +40,7 @@ final class SignedRequests {
   /** The index of the node that gets the next request. */
   private volatile int current;
 
-  /** What is added to this machine's time, because a node refused it. */
+  /** The offset that is added to this machine's clock after a node has refused its time. */
   private volatile Duration correction = Duration.ZERO;
 
   private volatile boolean closed;
@@ -189,7 +189,7 @@ final class SignedRequests {
             });
   }
 
-  /** Repeats a request once if the node has another key, or another time, than the client knew. */
+  /** Signs and sends a request. Retries once if the node's peer id or clock is not as expected. */
   private <T> Future<T> signed(URI node, Function<Author, Future<T>> request) {
     return describe(node)
         .compose(info -> request.apply(author(info)))
@@ -250,8 +250,8 @@ final class SignedRequests {
   }
 
   /**
-   * Returns unique times: two messages with the same text and time would be one. A time far ahead
-   * is from before the clock was corrected.
+   * Returns unique times, since two messages with the same text and time would have the same id. A
+   * last time far in the future dates from before a clock correction, and is ignored.
    */
   private long nextTs() {
     return lastTs.updateAndGet(

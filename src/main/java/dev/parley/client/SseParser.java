@@ -45,7 +45,7 @@ final class SseParser {
     return events;
   }
 
-  /** The last id of what was complete, also if it was no event; empty for none. */
+  /** The last id of a complete block, even of one without data; empty for none. */
   String lastId() {
     return lastId;
   }

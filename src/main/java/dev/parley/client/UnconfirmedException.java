@@ -3,8 +3,8 @@ package dev.parley.client;
 import dev.parley.protocol.Hash;
 
 /**
- * The answer to a write was lost, so it may be stored or not. To write the same again could make a
- * second message: {@link ParleyClient#isStored} tells whether the first one arrived.
+ * The response to a write was lost, so the record may or may not be stored. Repeating the write
+ * could create a duplicate: {@link ParleyClient#isStored} tells whether the first one arrived.
  */
 public final class UnconfirmedException extends RuntimeException {
 
@@ -17,7 +17,7 @@ public final class UnconfirmedException extends RuntimeException {
     this.id = id;
   }
 
-  /** The id of the message or op; of several ops the first. */
+  /** The id of the message or op; for several ops, the id of the first. */
   public Hash id() {
     return id;
   }

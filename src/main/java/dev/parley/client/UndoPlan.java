@@ -18,18 +18,18 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finds the ops that the removal of an admin has to name, so that it takes back all that the admin
- * did and nothing else.
+ * Finds the ops that the removal of an admin must reference, so that it reverts all of the admin's
+ * changes and nothing else.
  */
 final class UndoPlan {
 
   private final SignedRequests requests;
   private final Address admin;
 
-  /** All ops of the group; a node lists an op behind all that it names. */
+  /** All ops of the group, in topological order: each op comes after the ops it references. */
   private final List<MemberOp> ops;
 
-  /** Ops that stay although the admin made them, or they build on these. */
+  /** The ops to keep, even if the admin made them or they descend from the admin's ops. */
   private final Set<Hash> kept = new HashSet<>();
 
   UndoPlan(SignedRequests requests, Address admin, List<MemberOp> ops) {
@@ -59,7 +59,8 @@ final class UndoPlan {
         .compose(
             removal -> {
               GroupState after = with(removal);
-              // Whoever was removed and added again stays by the later add, unless it is named.
+              // An admin who was removed and added again stays unless the removal references that
+              // add.
               return after.membership(admin).isMember() && keepAdds(after)
                   ? sign(before)
                   : Future.succeededFuture(new Undo(removal, before, after));
@@ -72,7 +73,7 @@ final class UndoPlan {
     return GroupState.of(all);
   }
 
-  /** Keeps the adds that count, with all that they build on; false if they were kept before. */
+  /** Keeps the effective ops that add the admin, and their ancestors; false if none is new. */
   private boolean keepAdds(GroupState state) {
     int before = kept.size();
     for (int i = ops.size() - 1; i >= 0; i--) {
@@ -88,7 +89,7 @@ final class UndoPlan {
     return kept.size() > before;
   }
 
-  /** The newest ops that count and do not build on anything by the admin, except for what stays. */
+  /** The newest effective ops that do not descend from an op of the admin, except for kept ops. */
   private List<Hash> newestWithoutAdmin(Set<Hash> counting) {
     Set<Hash> excluded = new HashSet<>();
     Set<Hash> heads = new TreeSet<>();

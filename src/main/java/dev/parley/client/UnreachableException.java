@@ -16,7 +16,7 @@ public final class UnreachableException extends RuntimeException {
     super("cannot reach " + url + ": " + reason(cause), cause);
   }
 
-  /** Whether the connection was there, so that the node may have got the request. */
+  /** Whether a connection was established, so that the node may have received the request. */
   boolean isConnected() {
     return !(getCause() instanceof ConnectException || getCause() instanceof UnknownHostException);
   }

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
-/** Requests by Vert.x, many at once. */
+/** Sends requests concurrently with the Vert.x HTTP client. */
 final class VertxHttp implements HttpTransport.Http {
 
   private static final int MAX_CONNECTIONS = 4;
@@ -27,7 +27,7 @@ final class VertxHttp implements HttpTransport.Http {
   private final Vertx vertx;
   private final HttpClient http;
 
-  /** Apart from the others, since a stream keeps its connection for itself. */
+  /** A separate client for event streams, since each stream occupies a connection. */
   private final HttpClient streams;
 
   private final ClientOptions options;

@@ -44,7 +44,7 @@ public final class HexSecretFile {
       return HexFormat.of().parseHex(digits);
     } catch (IllegalArgumentException e) {
       // Its message would repeat the secret.
-      throw new InvalidKey(file + " must hold hex digits, and something else is among them");
+      throw new InvalidKey(file + " must hold hex digits and no other characters");
     }
   }
 }

@@ -19,7 +19,7 @@ public final class Keccak256 {
     return finish(digest);
   }
 
-  /** The hash of two parts in a row, without putting them together first. */
+  /** The hash of two parts as if concatenated, without copying them. */
   static byte[] hash(byte[] first, byte[] second) {
     KeccakDigest digest = new KeccakDigest(8 * LENGTH);
     digest.update(first, 0, first.length);

@@ -26,7 +26,7 @@ sealed interface KeyDerivation {
     public Scrypt {
       long blocks = (long) n * r;
       boolean defined = n > 1 && Integer.bitCount(n) == 1 && r > 0 && p > 0;
-      // RFC 7914 has n below 2^(128 r / 8), which only the smallest block size can reach.
+      // RFC 7914 requires n < 2^(128 r / 8). Only the smallest block size can violate this.
       boolean blockTooSmall = r == 1 && n >= 1 << 16;
       if (!defined || blockTooSmall || blocks > MAX_BLOCKS || p > MAX_WORK / blocks) {
         throw new InvalidKey("the wallet's scrypt parameters are out of bounds");

@@ -6,7 +6,7 @@ import dev.parley.protocol.Signature;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.SigningString;
 
-/** Verifies the signatures of records and requests. Safe for any thread. */
+/** Verifies the signatures of records and requests. Thread-safe. */
 public final class Signatures {
 
   private static final int ADDRESS_OFFSET = Keccak256.LENGTH - Address.LENGTH;

@@ -44,7 +44,7 @@ public final class SigningKey {
   }
 
   /**
-   * Signs a text, the same way each time.
+   * Signs a text deterministically.
    *
    * @param version {@link dev.parley.protocol.SigningString#PLAIN} or {@link
    *     dev.parley.protocol.SigningString#PERSONAL_SIGN}

@@ -58,7 +58,7 @@ public final class Wallet {
   /**
    * Writes {@code key} into a new file that only its owner may read.
    *
-   * @throws java.nio.file.FileAlreadyExistsException rather than replace a wallet
+   * @throws java.nio.file.FileAlreadyExistsException if the file exists
    */
   public static void create(
       Path file, SigningKey key, char[] passphrase, Cost cost, SecureRandom random)
@@ -67,9 +67,10 @@ public final class Wallet {
   }
 
   /**
-   * Reads a wallet, also of another program.
+   * Reads a wallet, including one written by another program.
    *
-   * @throws InvalidKey if the passphrase is wrong, or the file no wallet that can be opened safely
+   * @throws InvalidKey if the passphrase is wrong, or the file is not a wallet that can be opened
+   *     safely
    */
   public static SigningKey read(Path file, char[] passphrase) throws IOException {
     return decrypt(HexSecretFile.content(file, MAX_FILE_LENGTH), passphrase);

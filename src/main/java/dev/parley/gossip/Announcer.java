@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Publishes the records of this node to the mesh. The first record after a pause is sent at once;
- * later ones are collected for some milliseconds and sent as a batch.
+ * later ones are collected for a few milliseconds and sent as a batch.
  */
 final class Announcer {
 
@@ -57,7 +57,7 @@ final class Announcer {
     }
   }
 
-  /** Publishes those of the records that were written at this node. */
+  /** Publishes only the records that were written at this node. */
   void committed(List<SignedRecord> records) {
     long fresh = Hlc.of(Math.max(0, clock.getAsLong() - FRESH_MILLIS), 0);
     for (SignedRecord record : records) {

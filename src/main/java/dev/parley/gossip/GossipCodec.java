@@ -19,10 +19,12 @@ final class GossipCodec {
   /** The largest message of a topic. */
   static final int MAX_BYTES = (1 << 20) - 1_024;
 
-  /** Keys of one query: an answer has room for as many small records. */
+  /** The most keys in one query: an answer has room for this many small records. */
   static final int MAX_KEYS = 1_000;
 
-  /** Records of one batch. Each has at least some 250 bytes, so no honest batch is longer. */
+  /**
+   * The most records in one batch. Each has at least about 250 bytes, so no honest batch is longer.
+   */
   static final int MAX_RECORDS = 4_096;
 
   private static final int MAX_VARIANT = 64;

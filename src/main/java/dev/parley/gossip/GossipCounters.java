@@ -14,7 +14,7 @@ final class GossipCounters {
   private final Loop loop;
   private Histogram recent = histogram();
 
-  /** Of the window before, so that quantiles do not start anew with each window. */
+  /** The previous window, so that quantiles do not start from nothing with each window. */
   private Histogram previous = histogram();
 
   private long windowStart;

@@ -50,7 +50,7 @@ final class MeshQueries {
   private static final int MAX_DELAY_MILLIS = 150;
   private static final int ANSWER_BYTES = 256 << 10;
 
-  /** For all answers of this node together. */
+  /** The rate limit for all answers of this node together. */
   private static final int ANSWER_BYTES_A_SECOND = 1 << 20;
 
   /** The records that a query asks for. */
@@ -66,7 +66,10 @@ final class MeshQueries {
       this.missing = new LinkedHashSet<>(keys);
     }
 
-    /** Whether a response has only records that were asked for, and one that is missing yet. */
+    /**
+     * Whether a response has only records that were asked for, and at least one that is still
+     * missing.
+     */
     boolean accepts(GossipMessage.QueryResponse response) {
       List<SignedRecord> records = response.records();
       return response.domain() == domain
@@ -134,7 +137,7 @@ final class MeshQueries {
     }
   }
 
-  /** Takes the query of another node. */
+  /** Handles the query of another node. */
   Validation asked(GossipMessage.Query query, PeerId from) {
     resetEachSecond();
     boolean first = seen.putIfAbsent(query.id(), true) == null;
@@ -179,8 +182,8 @@ final class MeshQueries {
   }
 
   /**
-   * Takes a response. It is passed on if it has a record that was asked for and is still missing:
-   * others would only stop nodes with better answers.
+   * Handles a response. It is forwarded only if it has a requested record that is still missing:
+   * other responses would only suppress better answers of other nodes.
    */
   Future<Validation> answered(GossipMessage.QueryResponse response) {
     Own query = own.get(response.id());

@@ -18,7 +18,10 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Publishes the records of this node to the mesh and takes those of others. For its loop only. */
+/**
+ * Publishes the records of this node to the mesh and receives those of other nodes. For its loop
+ * only.
+ */
 public final class RecordGossip {
 
   /** The topic of records and queries. */
@@ -59,7 +62,7 @@ public final class RecordGossip {
     return Blake3.hash(message.data().getBytes());
   }
 
-  /** Publishes those of the committed records that clients of this node wrote. */
+  /** Publishes the committed records that clients of this node wrote. */
   public void committed(List<SignedRecord> records) {
     announcer.committed(records);
   }

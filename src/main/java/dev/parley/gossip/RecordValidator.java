@@ -93,13 +93,13 @@ final class RecordValidator {
         : () -> misplaced(message);
   }
 
-  /** Unknown variants may come from later versions, so they are nobody's fault. */
+  /** Unknown variants may come from later versions, so the sender is not penalized. */
   private static Future<Validation> misplaced(GossipMessage message) {
     return Future.succeededFuture(
         message instanceof GossipMessage.Ignored ? Validation.IGNORE : Validation.REJECT);
   }
 
-  /** One forged record rejects the whole message; one untimely record only stops its way. */
+  /** One forged record rejects the whole message; one untimely record only stops its forwarding. */
   private Validation store(List<Verified> records, long arrivedNanos) {
     if (records.stream().anyMatch(one -> one.verdict() == Verdict.FORGED)) {
       return Validation.REJECT;
@@ -112,15 +112,15 @@ final class RecordValidator {
               counters.dropped += records.size();
               LOG.debug("{} records were not stored: {}", records.size(), failure.getMessage());
             });
-    return isNews(records) ? Validation.ACCEPT : Validation.IGNORE;
+    return shouldForward(records) ? Validation.ACCEPT : Validation.IGNORE;
   }
 
   /**
-   * Whether to pass a message on: all its records are fresh, and at least half of them new. Else an
-   * attacker without any key could send old records through the whole mesh again and again, with
+   * Whether to forward a message: all its records are fresh, and at least half are new. Otherwise
+   * an attacker without any key could send old records through the whole mesh again and again, with
    * other stamps or in other batches. A node that misses such a record gets it by sync.
    */
-  private boolean isNews(List<Verified> records) {
+  private boolean shouldForward(List<Verified> records) {
     long fresh = Hlc.of(Math.max(0, verifier.nowMs() - FRESH_MILLIS), 0);
     int news = 0;
     for (Verified one : records) {

@@ -26,7 +26,7 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
 
   private AcceptGate() {}
 
-  /** Installs the gate at the server of a connection, unless it is installed. */
+  /** Installs the gate on the server channel of a connection, unless it is already there. */
   static void install(Channel connection) {
     Channel server = connection.parent();
     if (server != null && server.attr(INSTALLED).setIfAbsent(Boolean.TRUE) == null) {
@@ -59,7 +59,7 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Logs failures to accept once a minute; Netty would log a stack trace each second. */
+  /** Logs accept failures at most once a minute; Netty would log a stack trace each second. */
   private static final class Failures extends ChannelInboundHandlerAdapter {
 
     private static final long LOG_PERIOD_NANOS = 60_000_000_000L;

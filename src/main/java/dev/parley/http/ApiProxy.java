@@ -18,27 +18,29 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A reverse proxy for the API of a node that is not trusted: its answers reach a page that holds
- * keys, so only data passes, and only headers that the page reads.
+ * A reverse proxy for the API of an untrusted node. The responses reach a page that holds keys, so
+ * the proxy forwards only data, and only the headers that the page reads.
  */
 final class ApiProxy {
 
   private static final int CONNECT_MS = 5_000;
 
-  /** Nothing that works is silent for so long: event streams have heartbeats. */
+  /**
+   * Idle timeout. A working connection is never silent this long: event streams have heartbeats.
+   */
   private static final int SILENCE_MS = 60_000;
 
   private static final Set<String> DATA =
       Set.of("application/json", "application/problem+json", "text/event-stream", "text/plain");
 
-  /** What pages may send to a node, without the code that only this machine must know. */
+  /** The request headers to forward. The page code is left out: it must stay on this machine. */
   private static final List<String> SENT =
       List.of((Credentials.ALLOWED_HEADERS + ", Accept-Encoding, Content-Length").split(", "))
           .stream()
           .filter(name -> !name.equals("X-Page-Code"))
           .toList();
 
-  /** The page learns the node's time from the date. */
+  /** The response headers to forward. The page needs Date to learn the node's time. */
   private static final List<String> RETURNED =
       List.of(
           "Content-Type",
@@ -54,7 +56,7 @@ final class ApiProxy {
 
   /**
    * @param node {@code http://host:port} or {@code https://host:port}
-   * @param connections at most so many calls at once
+   * @param connections the maximum number of concurrent calls
    */
   ApiProxy(Vertx vertx, URI node, int connections) {
     boolean https = "https".equals(node.getScheme());
@@ -71,7 +73,7 @@ final class ApiProxy {
             .setPort(node.getPort() >= 0 ? node.getPort() : https ? 443 : 80);
   }
 
-  /** Passes a request on, and its answer back, each at the pace of its reader. */
+  /** Forwards a request and its response, with backpressure in both directions. */
   void forward(HttpExchange exchange) {
     HttpServerRequest request = exchange.request().pause();
     String query = request.query() == null ? "" : "?" + request.query();
@@ -85,7 +87,7 @@ final class ApiProxy {
 
   private static Future<HttpClientResponse> send(
       HttpClientRequest call, HttpServerRequest request) {
-    // A page that goes away ends the call, also an event stream.
+    // If the page disconnects, cancel the call, even if it is an event stream.
     request.response().closeHandler(gone -> call.reset());
     if (request.response().closed()) {
       return call.reset().compose(done -> Future.failedFuture("nobody waits for the answer"));
@@ -106,7 +108,7 @@ final class ApiProxy {
   private static void answer(HttpExchange exchange, HttpClientResponse answer) {
     if (!isData(answer)) {
       answer.request().reset();
-      refuse(exchange, "what answers is no node");
+      refuse(exchange, "the server is not a Parley node");
       return;
     }
     exchange.begin(answer.statusCode());
@@ -125,7 +127,7 @@ final class ApiProxy {
         .onComplete(end -> finish(exchange.request(), end.succeeded()));
   }
 
-  /** Whether an answer is one of the API: no redirect, no page, nothing that a browser runs. */
+  /** Whether a response is API data, and not a redirect, a page or anything that a browser runs. */
   private static boolean isData(HttpClientResponse answer) {
     int status = answer.statusCode();
     String type = answer.getHeader(HttpHeaders.CONTENT_TYPE);
@@ -134,7 +136,7 @@ final class ApiProxy {
         && DATA.contains(type.split(";", 2)[0].trim());
   }
 
-  /** An answer that was cut off must not look complete. */
+  /** Aborts the connection if the response was truncated, so that it does not look complete. */
   private static void finish(HttpServerRequest request, boolean complete) {
     if (!complete) {
       ConnectionSettings.abort(request.connection());
@@ -143,7 +145,9 @@ final class ApiProxy {
     }
   }
 
-  /** Without the code of an error of a node, clients see that none has answered, and try again. */
+  /**
+   * Responds with 502 and no Parley error code, so clients know that no node answered, and retry.
+   */
   private static void refuse(HttpExchange exchange, String reason) {
     exchange.request().resume();
     exchange.response().putHeader(HttpHeaders.CONTENT_TYPE, "text/plain");

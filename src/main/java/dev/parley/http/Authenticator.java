@@ -16,7 +16,7 @@ final class Authenticator {
     this.perAddress = perAddress;
   }
 
-  /** Throws unless the user signed the request. Returns what he signed. */
+  /** Throws unless the user signed the request. Returns the signed bytes. */
   byte[] requireRequest(HttpCall call) {
     Credentials claimed = call.credentials();
     byte[] text =
@@ -51,8 +51,8 @@ final class Authenticator {
   }
 
   /**
-   * Takes a token for a verified record. An old one is free: others can send it again, and would
-   * use up the tokens of its author.
+   * Takes a rate limit token for a verified record. An old record costs nothing: otherwise others
+   * could replay it to use up its author's tokens.
    */
   void chargeWrite(HttpCall call) {
     if (call.credentials().isFresh()) {
@@ -60,11 +60,11 @@ final class Authenticator {
     }
   }
 
-  /** Takes tokens of the verified user. The response says how many are left. */
+  /** Takes rate limit tokens from the verified user. The response says how many are left. */
   void charge(HttpCall call, int tokens) {
     Address user = call.credentials().user();
     long wait = perAddress.take(user, tokens);
-    perAddress.tell(user, call.response());
+    perAddress.putHeaders(user, call.response());
     if (wait > 0) {
       throw HttpError.rateLimited("address", wait);
     }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  */
 final class BodyReader {
 
-  /** A sender makes progress with every so many bytes. */
+  /** Each time this many bytes have arrived, it counts as progress of the sender. */
   private static final int PROGRESS_BYTES = 16 * 1024;
 
   private final int maxBytes;
@@ -87,7 +87,7 @@ final class BodyReader {
       return true;
     }
     String[] parts = contentType.toLowerCase(Locale.ROOT).replaceAll("[ \t\"]", "").split(";");
-    // JSON has no parameters, so others than a wrong charset mean nothing.
+    // JSON has no media type parameters, so ignore all of them except a wrong charset.
     return parts.length > 0
         && parts[0].equals("application/json")
         && Stream.of(parts).noneMatch(part -> part.matches("charset=(?!utf-?8$).*"));

@@ -7,10 +7,10 @@ import io.vertx.core.net.SocketAddress;
 import java.util.Arrays;
 import java.util.List;
 
-/** The key under which limits count a client: its IPv4 address, or its IPv6 network. */
+/** The rate limit key of a client: its IPv4 address, or its IPv6 network. */
 final class ClientIp {
 
-  /** Bytes of the network: one IPv6 subscriber has at least a /64. */
+  /** Length of the network prefix in bytes: one IPv6 subscriber has at least a /64. */
   private static final int IPV6_PREFIX = 8;
 
   private final boolean trustForwardedFor;

@@ -36,8 +36,8 @@ final class ConnectionSettings {
   }
 
   /**
-   * Prepares for a response that goes on for long: the connection may be silent, and what the
-   * client still sends is dropped. Afterwards it must be closed.
+   * Prepares for a long-lived response: removes the idle timeout and drops all further input from
+   * the client. The connection must be closed afterwards.
    */
   static void onlyWrite(HttpConnection connection) {
     ChannelPipeline pipeline = ((ConnectionBase) connection).channel().pipeline();
@@ -65,8 +65,8 @@ final class ConnectionSettings {
   }
 
   /**
-   * Stops or resumes reading from a client. To pause the request is not enough: some of what
-   * follows it would still be read into memory.
+   * Stops or resumes reading from a client. Pausing the request is not enough: some of the data
+   * after it would still be read into memory.
    */
   static void read(HttpConnection connection, boolean enabled) {
     ((ConnectionBase) connection).channel().config().setAutoRead(enabled);

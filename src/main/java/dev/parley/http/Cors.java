@@ -29,7 +29,7 @@ final class Cors {
   private static final CharSequence RESOURCE_POLICY =
       HttpHeaders.createOptimized("cross-origin-resource-policy");
 
-  /** The origin of sandboxed pages: the node's reference of the API, or anybody's. */
+  /** The origin of every sandboxed page: the node's API reference, but also any foreign one. */
   static final String SANDBOX = "null";
 
   private static final CharSequence SAME_ORIGIN = HttpHeaders.createOptimized("same-origin");
@@ -58,7 +58,7 @@ final class Cors {
     response.putHeader(RESOURCE_POLICY, SAME_ORIGIN);
   }
 
-  /** Adds the headers of a response that is no preflight. */
+  /** Adds the CORS headers to a normal (not preflight) response. */
   void allow(HttpServerRequest request, HttpServerResponse response) {
     String origin = request.headers().get(ORIGIN);
     if (!any) {
@@ -81,7 +81,8 @@ final class Cors {
   }
 
   /**
-   * Allows the request, whatever its path: a page can read an error, but not that of a preflight.
+   * Allows the request for any path: a page can read the error of the real request, but not the
+   * error of a preflight.
    */
   static void answerPreflight(HttpServerResponse response) {
     response

@@ -30,7 +30,7 @@ record Credentials(
   private static final CharSequence X_SIG = HttpHeaders.createOptimized("X-Sig");
   private static final CharSequence X_SIG_VERSION = HttpHeaders.createOptimized("X-Sig-Version");
 
-  /** Whether a request without a need for it claims to be signed. */
+  /** Whether a request has a signature header. Used for endpoints where signing is optional. */
   static boolean areIn(MultiMap headers) {
     return headers.contains(X_SIG);
   }
@@ -68,7 +68,7 @@ record Credentials(
     return Math.abs(ts - nowMs) <= Limits.REQUEST_WINDOW_MS;
   }
 
-  /** The same for a record that has no hlc yet. */
+  /** Converts the headers to the {@link Signed} part of a record that has no hlc yet. */
   Signed toSigned() {
     return new Signed(user, ts, node, version, signature, 0);
   }

@@ -17,7 +17,9 @@ final class EmbeddedPages {
 
   private EmbeddedPages() {}
 
-  /** Adds the policy to what the program's routes answer, beside any that they have. */
+  /**
+   * Adds the sandbox policy to the responses of the program's routes, next to their own policies.
+   */
   static void confine(RoutingContext context) {
     context.addHeadersEndHandler(
         sending -> {
@@ -28,7 +30,7 @@ final class EmbeddedPages {
     context.next();
   }
 
-  /** The request, for the node itself. */
+  /** Exempts a request from the sandbox, because the node itself will answer it. */
   static HttpServerRequest release(RoutingContext context) {
     context.put(OWN, true);
     return context.request();

@@ -113,7 +113,7 @@ public enum Endpoint {
 
   /**
    * Whether a response has texts from several chats. It is never compressed, because of the BREACH
-   * attack: somebody who writes to a user and sees the length of the encrypted responses could
+   * attack: an attacker who writes to a user and sees the length of the encrypted responses could
    * guess what others wrote. Within one chat, everybody knows all texts.
    */
   boolean mixesSecrets() {

@@ -9,16 +9,16 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 
 /**
- * The event stream of one client. It reads pages of what the client has missed, and is live when
- * nothing is missing any more. If the client is slow then, events are dropped, and read again when
- * the client has taken the earlier ones.
+ * The event stream of one client. It first reads the missed events page by page, then switches to
+ * live events. If the client is too slow, live events are dropped, and read again after the client
+ * has received the earlier ones.
  */
 final class EventStream {
 
   private enum State {
     /** Waits for a page. */
     READING,
-    /** Waits until the client has taken what was written, and then reads on. */
+    /** Waits until the client has received the written data, then reads the next page. */
     DRAINING,
     LIVE,
     ENDED
@@ -31,24 +31,24 @@ final class EventStream {
 
   private final EventStreams streams;
   private final HttpExchange exchange;
-  private final LongResponse response;
+  private final StreamedResponse response;
   private final Address user;
   private State state = State.READING;
   private long number;
   private String cursor;
   private MemoryBudget.Lease memory;
-  private StreamQuota.Place place;
+  private StreamQuota.Slot place;
 
-  /** Whether the client knows that it has missed nothing. */
+  /** Whether the client has been sent the {@code ready} event: it has missed nothing. */
   private boolean ready;
 
   /**
-   * @param cursor where the client was, null to begin with the next event
+   * @param cursor the client's last position; null to begin with the next event
    */
   EventStream(EventStreams streams, HttpExchange exchange, Address user, String cursor) {
     this.streams = streams;
     this.exchange = exchange;
-    this.response = new LongResponse(exchange, streams::addUnsent, this::progressed);
+    this.response = new StreamedResponse(exchange, streams::addUnsent, this::progressed);
     this.user = user;
     this.cursor = cursor;
   }
@@ -68,7 +68,7 @@ final class EventStream {
     return cursor;
   }
 
-  /** The number under which the feed knows the stream. */
+  /** The id of this stream in the event feed. */
   long number() {
     return number;
   }
@@ -77,7 +77,7 @@ final class EventStream {
     number = given;
   }
 
-  void place(StreamQuota.Place taken) {
+  void place(StreamQuota.Slot taken) {
     place = taken;
   }
 
@@ -89,20 +89,20 @@ final class EventStream {
     return state == State.LIVE;
   }
 
-  /** Takes memory for a page, unless there is none. */
+  /** Reserves memory for a page; false if none is free. */
   boolean takeMemory() {
     memory = memory == null ? exchange.memory().again() : memory;
     return memory != null;
   }
 
-  /** The feed did not answer. Only a new client gets to know that; others wait. */
+  /** Handles a failed read of the feed. A new client gets an error; others wait for a retry. */
   void failed(Throwable failure) {
     if (!response.hasBegun()) {
       leave();
       exchange.fail(HttpError.by(Refusal.of(failure)));
     } else {
       releaseMemory();
-      // An answer that was lost on the way may have made the old number live.
+      // If only the reply was lost, the feed may already treat the old number as live.
       streams.renumber(this);
     }
   }
@@ -135,9 +135,9 @@ final class EventStream {
     continueIfTaken();
   }
 
-  /** Writes a live event, or drops it if the client is slow: then it comes with a page. */
+  /** Writes a live event. If the client is slow, drops it; it is sent later as part of a page. */
   void live(String newCursor, Buffer text) {
-    if (!response.isTaken() || streams.isFull()) {
+    if (!response.isFlushed() || streams.isFull()) {
       readAgain();
       return;
     }
@@ -146,12 +146,12 @@ final class EventStream {
     response.write(text);
   }
 
-  /** The client has missed nothing up to here. */
+  /** Advances the cursor: the client has missed nothing up to this position. */
   void reached(String newCursor) {
     cursor = newCursor;
   }
 
-  /** Leaves the live events, and reads what comes after the last one that was written. */
+  /** Switches from live events back to pages, starting after the last written event. */
   void readAgain() {
     streams.renumber(this);
     state = State.DRAINING;
@@ -159,10 +159,10 @@ final class EventStream {
   }
 
   /**
-   * Looks after a stream in which nothing happens.
+   * Sends a heartbeat on an idle stream, or disconnects a stalled client.
    *
-   * @param maxQuiet ticks without a write until a comment is written
-   * @param maxStalled ticks in which the client has to take something
+   * @param maxQuiet ticks without a write until a heartbeat is sent
+   * @param maxStalled ticks without progress until the client is disconnected
    */
   void tick(int maxQuiet, int maxStalled) {
     if (state == State.ENDED) {
@@ -175,16 +175,16 @@ final class EventStream {
     }
   }
 
-  /** The client is gone. */
+  /** Called when the client has disconnected. */
   void closed() {
     if (state != State.ENDED) {
       leave();
-      // Of a stream that has not begun, this frees what the request takes.
+      // If the response has not begun yet, this frees the resources of the request.
       exchange.end(200, null);
     }
   }
 
-  /** Ends the stream with a last word, if the client takes it soon. */
+  /** Ends the stream with an {@code end} event. A slow client may not receive it. */
   void end(End reason) {
     if (state == State.ENDED) {
       return;
@@ -204,7 +204,7 @@ final class EventStream {
   private void leave() {
     state = State.ENDED;
     streams.remove(this, place);
-    if (response.isTaken()) {
+    if (response.isFlushed()) {
       releaseMemory();
     }
   }
@@ -217,8 +217,8 @@ final class EventStream {
   }
 
   private void continueIfTaken() {
-    // While it is reading, the memory is for the page to come.
-    if (!response.isTaken() || state == State.READING) {
+    // During a read, the memory stays reserved for the next page.
+    if (!response.isFlushed() || state == State.READING) {
       return;
     }
     releaseMemory();

@@ -22,16 +22,16 @@ import java.util.function.Consumer;
 /** The event streams of one event loop, which share a listener at the store's event feed. */
 final class EventStreams {
 
-  /** Pages that are asked for at once. Writing them must not delay other clients. */
+  /** The maximum number of concurrent page reads. Writing pages must not delay other clients. */
   private static final int MAX_READS = 16;
 
-  /** Waiting streams that are tried at once when memory may be free. */
+  /** The maximum number of waiting streams that are tried in one pass. */
   private static final int MAX_TRIED = 32;
 
-  /** Ticks in the longest silence of a stream. */
+  /** The heartbeat interval, in ticks. */
   private static final int HEARTBEAT_TICKS = 15;
 
-  /** Heartbeats are spread over so many ticks. */
+  /** Heartbeats are spread over this many ticks. */
   private static final int SPREAD_TICKS = 4;
 
   private final Vertx vertx;
@@ -44,16 +44,16 @@ final class EventStreams {
   private final long tickMs;
   private final int stallTicks;
 
-  /** How long a client may take for the last word. */
+  /** How long a client may take to receive the {@code end} event. */
   private final long lastWordMs;
 
   private final Map<Long, EventStream> open = new HashMap<>();
   private final FanOut fanOut;
 
-  /** Streams that want a page. */
+  /** Streams that wait for a page. */
   private final Deque<EventStream> waiting = new ArrayDeque<>();
 
-  /** Streams for which the feed had no answer. They wait for the next tick. */
+  /** Streams whose last read failed. They are retried at the next tick. */
   private final List<EventStream> failed = new ArrayList<>();
 
   private long lastNumber;
@@ -94,7 +94,7 @@ final class EventStreams {
     return feed.listen(this::live);
   }
 
-  /** Ends all streams, and takes no more. */
+  /** Ends all streams, and accepts no new ones. */
   void stop() {
     stopped = true;
     all().forEach(stream -> stream.end(End.STOPPING));
@@ -103,13 +103,13 @@ final class EventStreams {
   /**
    * Opens a stream. Throws if there are too many.
    *
-   * @param cursor where the client was, null to begin with the next event
+   * @param cursor the client's last position; null to begin with the next event
    */
   void open(HttpExchange exchange, Object ip, Address user, String cursor) {
     EventStream stream = new EventStream(this, exchange, user, cursor);
     stream.place(quota.take(ip, user, () -> context.runOnContext(lost -> stream.end(End.LIMIT))));
     visits.accept(user);
-    // When thousands return at once, they wait for their turn and not for an error.
+    // Free the request's slot, so that thousands of reconnecting clients queue instead of failing.
     exchange.free();
     exchange.response().closeHandler(gone -> stream.closed());
     add(stream);
@@ -124,7 +124,9 @@ final class EventStreams {
     return metrics;
   }
 
-  /** Whether slow clients take so much memory that only pages may be written. */
+  /**
+   * Whether slow clients use so much memory that live events are dropped and only pages are sent.
+   */
   boolean isFull() {
     return unsent > maxUnsent;
   }
@@ -133,27 +135,27 @@ final class EventStreams {
     unsent += bytes;
   }
 
-  /** Asks for the next page of a stream when it is its turn. */
+  /** Queues a stream for reading its next page. */
   void read(EventStream stream) {
     waiting.add(stream);
     serve();
   }
 
-  /** Lets the feed forget a stream, and gives it another number. */
+  /** Closes a stream in the feed, and gives it a new number. */
   void renumber(EventStream stream) {
     feed.close(stream.number());
     open.remove(stream.number());
     add(stream);
   }
 
-  void remove(EventStream stream, StreamQuota.Place place) {
+  void remove(EventStream stream, StreamQuota.Slot place) {
     feed.close(stream.number());
     open.remove(stream.number());
     quota.free(place);
   }
 
-  /** Ends a response with last words, if the client takes them soon. */
-  void end(LongResponse response, Buffer last) {
+  /** Ends a response with a final event. A slow client may not receive it. */
+  void end(StreamedResponse response, Buffer last) {
     response.end(last, vertx, lastWordMs);
   }
 
@@ -192,8 +194,8 @@ final class EventStreams {
   }
 
   /**
-   * Asks for more pages after a moment. An event loop handles messages of the event bus as long as
-   * there are any, and only then what clients send.
+   * Reads more pages after a short pause. Without it clients would starve: an event loop handles
+   * their input only when it has no event bus messages left.
    */
   private void rest() {
     if (!resting) {
@@ -249,7 +251,7 @@ final class EventStreams {
   private void checked(EventQuery.Checked answer) {
     checkSession(answer.session());
     if (received < expected) {
-      // Lost on the way. Others may come yet.
+      // Some live events were lost. Later ones may still arrive.
       readAllAgain();
       received = expected;
     } else if (received == answer.sent() && fanOut.isDone()) {

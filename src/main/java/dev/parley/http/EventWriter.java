@@ -13,7 +13,7 @@ import io.vertx.core.buffer.Buffer;
 /** Writes events as {@code text/event-stream}: a cursor, a kind and a line of JSON. */
 final class EventWriter {
 
-  /** More than the members of a record take beside its text and control. */
+  /** An upper bound for the JSON fields of a record, without its text and control. */
   private static final int RECORD_BYTES = 1_024;
 
   private final Buffer out = Buffer.buffer();
@@ -28,7 +28,7 @@ final class EventWriter {
     return write(event.cursor(), event.record().domain().kind(), json(event));
   }
 
-  /** Says that everything was told that the client had missed. */
+  /** Tells the client that it has received all missed events. */
   EventWriter ready(String cursor) {
     return write(cursor, "ready", new JsonWriter(2).object().end());
   }
@@ -38,12 +38,12 @@ final class EventWriter {
     return write(cursor, "resync", reason(reason));
   }
 
-  /** The last word of the node. */
+  /** The final event, with the reason why the node ends the stream. */
   EventWriter end(String cursor, StreamMetrics.End reason) {
     return write(cursor, "end", reason(reason));
   }
 
-  /** A comment, which tells the client how far it is. No event follows from it. */
+  /** A heartbeat: a comment with the current cursor. It triggers no event in the client. */
   EventWriter heartbeat(String cursor) {
     out.appendString(":\n");
     id(cursor).appendString("\n");

@@ -11,7 +11,7 @@ final class EventsApi {
 
   private static final CharSequence LAST_EVENT_ID = HttpHeaders.createOptimized("last-event-id");
 
-  /** Cursors of this node, and whatever another one might have made. */
+  /** Matches this node's cursors, and also any format that another node might use. */
   private static final Pattern CURSOR = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
   private final Authenticator authenticator;
@@ -40,13 +40,13 @@ final class EventsApi {
     streams.open(call.exchange(), ip, call.credentials().user(), cursor);
   }
 
-  /** Where the client was, null for a new one. */
+  /** The client's last position; null for a new client. */
   private static String cursor(HttpCall call) {
     String after = call.query().text("after");
     if (after != null) {
       return checked("after", after);
     }
-    // An empty one means the same as none.
+    // An empty header is treated as absent.
     String last = call.request().headers().get(LAST_EVENT_ID);
     return last == null || last.isEmpty() ? null : checked("Last-Event-ID", last);
   }

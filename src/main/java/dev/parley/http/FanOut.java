@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes live events to their streams, in order. It pauses after some writes, so that the event
- * loop serves other clients during a burst of messages, or a message to thousands of members.
+ * Writes live events to their streams, in order. It pauses after a number of writes, so that the
+ * event loop serves other clients during a burst of messages, or a message to thousands of members.
  */
 final class FanOut {
 
@@ -27,7 +27,7 @@ final class FanOut {
   private Buffer text;
   private Iterator<Long> receivers = List.<Long>of().iterator();
 
-  /** Writes since the last pause, of all batches: many small ones may come without a gap. */
+  /** Writes since the last pause, over all batches: many small batches may arrive in a row. */
   private int writes;
 
   private record Batch(Iterator<Delivery> deliveries, Runnable onWritten) {}
@@ -40,7 +40,7 @@ final class FanOut {
     this.streams = streams;
   }
 
-  /** Writes events, behind those that came before. */
+  /** Queues events for writing, after all earlier ones. */
   void write(LiveEvents events, Runnable onWritten) {
     waiting.add(new Batch(events.deliveries().iterator(), onWritten));
     if (waiting.size() == 1) {
@@ -74,7 +74,7 @@ final class FanOut {
   }
 
   private void write(EventStream stream) {
-    // It may have left, or have gone back to pages and got another number.
+    // The stream may have ended, or switched back to pages under a new number.
     if (stream != null && stream.isLive()) {
       text = text == null ? new EventWriter().event(event).toBuffer() : text;
       stream.live(event.cursor(), text);

@@ -5,8 +5,8 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 
 /**
- * Keeps foreign web pages away from a node that serves only its own machine. Any page that is open
- * there can send it requests, also under a name that its owner points to this machine.
+ * Blocks foreign web pages on a node that serves only its own machine. Any page in a local browser
+ * can send requests to it, even under the attacker's own host name (DNS rebinding).
  */
 final class ForeignPages {
 
@@ -25,7 +25,7 @@ final class ForeignPages {
     this.pageCode = pageCode;
   }
 
-  /** The same for the second server, for monitoring. */
+  /** A copy of this check for the monitoring server. */
   ForeignPages forOperations(HttpOptions options) {
     boolean local = options.listenOn(options.operations().host(), 0).isLocal();
     return new ForeignPages(local, cors, pageCode);
@@ -34,7 +34,7 @@ final class ForeignPages {
   /**
    * Throws if the request comes from a foreign page.
    *
-   * @param endpoint null if it leads to none of the node's own
+   * @param endpoint null if the request matches no endpoint of the node
    */
   void refuse(HttpServerRequest request, Endpoint endpoint) {
     if (isLocal && !isForThisMachine(request)) {
@@ -57,13 +57,13 @@ final class ForeignPages {
         && (origin == null || cors.allows(origin) || isOwnSandbox(request, origin, endpoint));
   }
 
-  /** Browsers always say how they call the machine. */
+  /** Checks the Host header. A request without one is fine, because browsers always send it. */
   private static boolean isForThisMachine(HttpServerRequest request) {
     String host = request.getHeader(HttpHeaders.HOST);
     return host == null || LocalMachine.isAuthority(host);
   }
 
-  /** A preflight has no code yet, and files need none. */
+  /** Checks the page code. Preflights cannot carry it, and static files do not need it. */
   private boolean isOwnSandbox(HttpServerRequest request, String origin, Endpoint endpoint) {
     return origin.equals(Cors.SANDBOX)
         && (endpoint != null && endpoint.access() == Access.PAGE

@@ -33,12 +33,12 @@ final class GroupKindCache {
   }
 
   /**
-   * Verifies a record that includes the kind of its chat, and continues with it. Strangers get the
-   * same error whether or not the group exists, and whichever kind they signed.
+   * Verifies a record that includes the kind of its chat, and continues with it. Non-members get
+   * the same error whether or not the group exists, and whichever kind they signed.
    *
    * @param recordFor creates the record for a kind
    */
-  <T extends SignedRecord> void prove(
+  <T extends SignedRecord> void verify(
       HttpCall call, Hash chat, Function<ChatKind, T> recordFor, Consumer<T> next) {
     ChatKind likely =
         known.getIfPresent(chat) == ChatKind.CHANNEL ? ChatKind.CHANNEL : ChatKind.GROUP;
@@ -63,7 +63,9 @@ final class GroupKindCache {
         });
   }
 
-  /** Continues with the kind. If there is no such group, the error is the same as for strangers. */
+  /**
+   * Continues with the kind. If there is no such group, the error is the same as for non-members.
+   */
   void with(HttpCall call, Hash chat, Consumer<ChatKind> next) {
     ChatKind kind = known.getIfPresent(chat);
     if (kind != null) {
@@ -81,7 +83,7 @@ final class GroupKindCache {
         });
   }
 
-  /** Tells only members the kind. */
+  /** Refuses a record signed for the wrong kind of chat. Only members learn the right kind. */
   private void refuseKind(HttpCall call, Hash chat, ChatKind kind) {
     call.then(
         reader.members(new Query.Members(call.credentials().user(), chat, 1, null)),

@@ -44,12 +44,12 @@ final class GroupsApi {
   private void leave(HttpCall call) {
     Hash chat = call.chatParameter();
     List<Hash> prev = prev(call.query());
-    kinds.prove(
+    kinds.verify(
         call,
         chat,
         kind -> removal(chat, kind, prev, call.credentials().toSigned()),
         op ->
-            writes.submitProven(
+            writes.submitVerified(
                 call,
                 op,
                 (json, outcome) ->

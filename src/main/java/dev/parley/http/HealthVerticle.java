@@ -14,13 +14,13 @@ import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import java.util.concurrent.TimeUnit;
 
-/** Observes the node every ten seconds, and tells operators what is wrong since when. */
+/** Checks the node's health every ten seconds, and reports its problems to operators. */
 final class HealthVerticle extends VerticleBase {
 
   /** Asks for the state as JSON. */
   static final String OVERVIEW = "overview";
 
-  /** Asks for the report that belongs to a bug report. */
+  /** Asks for the diagnostic text to attach to a bug report. */
   static final String REPORT = "report";
 
   static final DeliveryOptions LOCAL = new DeliveryOptions().setLocalOnly(true);
@@ -35,7 +35,7 @@ final class HealthVerticle extends VerticleBase {
   private final long startedMs;
   private ReaderClient reader;
   private NetworkClient network;
-  private Future<HealthMonitor> looking = Future.succeededFuture();
+  private Future<HealthMonitor> refreshing = Future.succeededFuture();
 
   HealthVerticle(HttpShared shared) {
     this.shared = shared;
@@ -46,15 +46,15 @@ final class HealthVerticle extends VerticleBase {
   public Future<?> start() {
     reader = new ReaderClient(vertx, shared.services().addresses(), MAX_QUERIES);
     network = new NetworkClient(vertx, shared.services().addresses(), System::nanoTime);
-    vertx.setPeriodic(PERIOD_MS, timer -> look());
+    vertx.setPeriodic(PERIOD_MS, timer -> refresh());
     return vertx
         .eventBus()
         .<String>localConsumer(shared.services().addresses().health())
-        .handler(this::tell)
+        .handler(this::answer)
         .completion();
   }
 
-  private void tell(Message<String> question) {
+  private void answer(Message<String> question) {
     latest()
         .compose(seen -> question.body().equals(REPORT) ? report(seen) : overview(seen))
         .onComplete(question::reply, failure -> question.fail(0, failure.getMessage()));
@@ -78,17 +78,17 @@ final class HealthVerticle extends VerticleBase {
         });
   }
 
-  /** What was seen within the last second. */
+  /** The latest health state, refreshed if it is older than a second. */
   private Future<HealthMonitor> latest() {
     boolean fresh =
         monitor.now() != null
             && shared.services().clock().millis() - monitor.now().nowMs() < FRESH_MS;
-    return fresh ? Future.succeededFuture(monitor) : look();
+    return fresh ? Future.succeededFuture(monitor) : refresh();
   }
 
-  private Future<HealthMonitor> look() {
-    if (!looking.isComplete()) {
-      return looking;
+  private Future<HealthMonitor> refresh() {
+    if (!refreshing.isComplete()) {
+      return refreshing;
     }
     Future<NetworkState> peers = network.state();
     Future<StoreStats> stats =
@@ -98,7 +98,7 @@ final class HealthVerticle extends VerticleBase {
             .condition()
             .timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
             .otherwise(StoreCondition.UNKNOWN);
-    looking =
+    refreshing =
         Future.all(peers, stats, condition)
             .map(
                 all -> {
@@ -111,6 +111,6 @@ final class HealthVerticle extends VerticleBase {
                           shared.metrics().incidents()));
                   return monitor;
                 });
-    return looking;
+    return refreshing;
   }
 }

@@ -95,12 +95,12 @@ record HttpCall(
     end(status, content);
   }
 
-  /** Responds with an error whose JSON has more members than usual. */
+  /** Responds with an error whose JSON has additional fields. */
   void refuse(HttpError error, JsonWriter problem) {
     exchange.fail(error, problem);
   }
 
-  /** Responds with a body that the headers describe already, null for none. */
+  /** Responds with a body, null for none. The caller has already set the headers. */
   void end(int status, Buffer content) {
     exchange.end(status, content);
   }

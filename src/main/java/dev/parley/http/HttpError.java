@@ -98,7 +98,7 @@ final class HttpError extends RuntimeException {
     return open().end();
   }
 
-  /** The same, without the end of the object, so that a caller can add members. */
+  /** Like {@link #toJson}, but leaves the object open, so that the caller can add fields. */
   JsonWriter open() {
     JsonWriter json = new JsonWriter(256).object();
     json.field("type", "urn:parley:error:" + code).field("title", code.title());

@@ -51,7 +51,7 @@ final class HttpExchange {
     this.endpoint = matched;
   }
 
-  /** Sets the memory that is released when the client has taken the response. */
+  /** Sets the memory that is released when the client has received the response. */
   void memory(MemoryBudget.Lease lease) {
     this.memory = lease;
   }
@@ -60,12 +60,12 @@ final class HttpExchange {
     return memory;
   }
 
-  /** Sets what is run just before the response is sent. */
+  /** Sets the action that runs just before the response is sent. */
   void onEnd(Runnable action) {
     this.onEnd = action;
   }
 
-  /** Frees the memory and the place of a request that may wait for long. */
+  /** Frees the memory and the in-flight slot of a request that may wait for a long time. */
   void free() {
     memory.release();
     onEnd.run();
@@ -93,7 +93,7 @@ final class HttpExchange {
     fail(error, error.toJson());
   }
 
-  /** Responds with an error whose JSON has more members than usual. */
+  /** Responds with an error whose JSON has additional fields. */
   void fail(HttpError error, JsonWriter problem) {
     if (ended) {
       return;
@@ -115,7 +115,7 @@ final class HttpExchange {
     if (id == null) {
       id = RequestId.of(request);
     }
-    // The endpoint and not the path: paths name users.
+    // Log the endpoint and not the path, because paths contain user addresses.
     Object what = endpoint == null ? request.method() : endpoint;
     LOG.error("request {} ({}) failed unexpectedly", id, what, unexpected);
     fail(HttpError.because(ErrorCode.INTERNAL, "the node's log says why, at request " + id));
@@ -134,8 +134,7 @@ final class HttpExchange {
   }
 
   /**
-   * Begins a response that is written bit by bit. The first write sends its head. The memory is the
-   * caller's to release.
+   * Begins a streamed response. The first write sends its head. The caller must release the memory.
    */
   void begin(int status) {
     settle(status);
@@ -145,14 +144,14 @@ final class HttpExchange {
   private void settle(int status) {
     ended = true;
     response().putHeader(RequestId.HEADER, id == null ? RequestId.of(request) : id);
-    // Before sending: a client that has the response finds it counted, and its place free.
+    // Do this first, so that metrics and the slot are up to date when the client has the response.
     metrics.answered(endpoint, status, System.nanoTime() - startedNanos);
     if (onEnd != null) {
       onEnd.run();
     }
   }
 
-  /** Ends without a response: the client went away before its request was complete. */
+  /** Ends without a response: the client disconnected before its request was complete. */
   void abandon() {
     ended = true;
     if (memory != null) {

@@ -98,7 +98,7 @@ final class HttpMetrics {
     refusals[code.ordinal()].increment();
   }
 
-  /** The counters that tell of problems. */
+  /** The counters that indicate problems. */
   Incidents incidents() {
     return new Incidents(
         count(ErrorCode.OVERLOADED),

@@ -18,7 +18,8 @@ import java.util.List;
  *     only safe behind a proxy that appends it
  * @param corsOrigins origins whose pages may call the API, {@code *} for all; none: all, or only
  *     this machine's if the server {@linkplain #isLocal is local}
- * @param showPeers whether {@code GET /node} and the metrics tell everybody who the peers are; off
+ * @param showPeers whether {@code GET /node} and the metrics show the peers' identities to
+ *     everybody; off
  * @param push notifications of browsers whose page is closed
  * @param operations a separate port for health and metrics, null to serve them with the API
  */
@@ -77,12 +78,12 @@ public record HttpOptions(
         Math.max(1, Math.min(java.availableProcessors(), java.maxMemory() / INSTANCE_HEAP));
   }
 
-  /** Whether only programs of this machine are served, and no proxy stands in between. */
+  /** Whether the server serves only programs on this machine, without a proxy. */
   public boolean isLocal() {
     return LocalMachine.isHost(host) && !trustForwardedFor;
   }
 
-  /** Whether whoever reads the metrics may know who the peers are. */
+  /** Whether the metrics may show the peers' identities. */
   boolean showPeersInMetrics() {
     return showPeers || operations != null;
   }

@@ -57,7 +57,7 @@ public final class HttpService {
     return operations == null ? port() : operations.port();
   }
 
-  /** The code that makes the first user who enters it the operator; null if there is one. */
+  /** The one-time code that makes a user the operator; null if there already is an operator. */
   public String operatorCode() {
     return shared.operators().code();
   }

@@ -17,7 +17,7 @@ record HttpShared(
     Cors cors,
     ForeignPages foreignPages,
     Operators operators,
-    RepeatGuard repeats,
+    ReplayGuard repeats,
     LogLevel logLevel,
     WebPush push,
     Pages pages) {
@@ -39,7 +39,7 @@ record HttpShared(
         cors,
         new ForeignPages(options.isLocal(), cors, pageCode),
         Operators.load(services.operators()),
-        new RepeatGuard(services.clock().millis()),
+        new ReplayGuard(services.clock().millis()),
         new LogLevel(vertx, services.operators().log()),
         WebPush.load(options.push()),
         Pages.load(pageCode));

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  */
 final class HttpVerticle extends VerticleBase {
 
-  /** A client whose network is gone is given up after so long, and does not count any more. */
+  /** TCP user timeout: a client that has lost its network is disconnected after this time. */
   private static final int UNACKNOWLEDGED_MS = 60_000;
 
   private final HttpShared shared;
@@ -90,7 +90,7 @@ final class HttpVerticle extends VerticleBase {
       if (path != null && path.startsWith("/") && !pipeline.mustAnswer(request)) {
         router.handle(request);
       } else {
-        // Such as "*". The router would answer it without the headers and limits of the node.
+        // For example the path "*". The router would answer without the node's headers and limits.
         pipeline.handle(request);
       }
     };
@@ -154,8 +154,8 @@ final class HttpVerticle extends VerticleBase {
     server.setHttp2ClearTextEnabled(false);
     // Otherwise each connection has a queue of 5 KiB for what other threads write.
     server.setStrictThreadMode(true);
-    // Otherwise each connection has a handler for it, which closes those that pipeline many
-    // requests.
+    // Otherwise each connection gets a compression handler, which closes the connection if the
+    // client pipelines many requests.
     server.setPerMessageWebSocketCompressionSupported(false);
     server.setPerFrameWebSocketCompressionSupported(false);
     return server;

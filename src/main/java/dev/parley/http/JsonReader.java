@@ -46,7 +46,7 @@ final class JsonReader implements AutoCloseable {
 
   /** Opens a body and enters its object. */
   static JsonReader open(byte[] body) {
-    // Jackson would take UTF-16 and UTF-32 too; JSON in UTF-8 begins with two ASCII characters.
+    // Jackson also accepts UTF-16 and UTF-32; JSON in UTF-8 begins with two ASCII characters.
     if (body.length < 2 || body[0] <= 0 || body[1] == 0) {
       throw HttpError.invalid("body", "must be a JSON object in UTF-8");
     }

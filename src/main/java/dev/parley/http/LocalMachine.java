@@ -2,7 +2,7 @@ package dev.parley.http;
 
 import java.util.Set;
 
-/** The names by which a machine reaches itself. */
+/** The loopback host names and addresses. */
 public final class LocalMachine {
 
   private static final Set<String> NAMES = Set.of("127.0.0.1", "localhost", "[::1]", "::1");

@@ -7,7 +7,7 @@ public interface LogControl {
 
   List<String> LEVELS = List.of("error", "warn", "info", "debug", "trace");
 
-  /** The level now, one of {@link #LEVELS}. */
+  /** The current level, one of {@link #LEVELS}. */
   String level();
 
   void level(String level);

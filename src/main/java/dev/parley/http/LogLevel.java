@@ -2,7 +2,7 @@ package dev.parley.http;
 
 import io.vertx.core.Vertx;
 
-/** Changes the log level for a time. Thread-safe. */
+/** Changes the log level temporarily. Thread-safe. */
 final class LogLevel {
 
   private final Vertx vertx;
@@ -20,12 +20,12 @@ final class LogLevel {
     this.usual = control == null ? null : control.level();
   }
 
-  /** The level now; null if it cannot be changed. */
+  /** The current level; null if it cannot be changed. */
   String level() {
     return control == null ? null : control.level();
   }
 
-  /** When the usual level returns; 0 if there is no other now. */
+  /** When the normal level is restored; 0 if the level is not changed. */
   synchronized long untilMs() {
     return untilMs;
   }
@@ -39,7 +39,7 @@ final class LogLevel {
     timer = vertx.setTimer(durationMs, done -> restore());
   }
 
-  /** Returns to the usual level, also when the node stops. */
+  /** Restores the normal level. Also called when the node stops. */
   synchronized void restore() {
     if (timer >= 0) {
       vertx.cancelTimer(timer);

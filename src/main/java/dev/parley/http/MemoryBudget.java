@@ -12,12 +12,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the memory that requests and responses of one event loop take together. Requests that get
+ * Limits the memory that requests and responses of one event loop use together. Requests that get
  * none wait in a fair queue: round robin by IP address, and by user within an address.
  *
- * <p>Shares are dynamic thresholds: an IP address may take as much as it leaves free, and each of
- * its users as much as the address may still take. So one address alone gets half of the memory,
- * and some is always free for a small request.
+ * <p>Shares are dynamic thresholds: an IP address may take as much memory as remains free
+ * afterwards, and each of its users as much as remains of the address's share. So one address alone
+ * gets half of the memory, and some memory is always free for a small request.
  */
 final class MemoryBudget {
 
@@ -26,13 +26,13 @@ final class MemoryBudget {
 
   private static final long MAX_WAIT_NANOS = 5_000_000_000L;
 
-  /** A client without progress for so long is disconnected if others wait for memory. */
+  /** A client without progress for this long is disconnected if others wait for memory. */
   private static final long STALL_NANOS = 2_000_000_000L;
 
-  /** Clients are not disconnected for less memory than this. */
+  /** A stalled client that holds less memory than this is not disconnected. */
   private static final int MIN_STALLED_BYTES = 4 * MIN_BYTES;
 
-  /** Waiting requests that are tried at once when memory becomes free. */
+  /** The maximum number of waiting requests that are tried in one pass. */
   private static final int MAX_TRIED = 32;
 
   private final long total;
@@ -45,7 +45,7 @@ final class MemoryBudget {
   /** Addresses with waiting requests, in round-robin order. */
   private final Deque<Address> turns = new ArrayDeque<>();
 
-  /** Waiting leases in the order of arrival. Those that no longer wait are removed later. */
+  /** Waiting leases in the order of arrival. Leases that no longer wait are removed lazily. */
   private final Deque<Lease> arrivals = new ArrayDeque<>();
 
   /** Leases that depend on the speed of a client, oldest progress first. */
@@ -67,7 +67,8 @@ final class MemoryBudget {
   }
 
   /**
-   * @param maxWaiting how many requests may wait; above it the address with the most loses one
+   * @param maxWaiting how many requests may wait; above it, one request of the address with the
+   *     most waiting requests is refused
    */
   MemoryBudget(long total, int maxWaiting, LongSupplier nanoTime, Gauges gauges) {
     this.total = total;
@@ -81,10 +82,10 @@ final class MemoryBudget {
    * Takes memory without waiting.
    *
    * @param ip the client's IP address
-   * @param user whom the client claims to be, null for nobody
+   * @param user the claimed (unverified) user, null for none
    * @param bytes a lower estimate
-   * @param body whether a body is to arrive. Long bodies get at most half of all memory, so that
-   *     slow senders cannot keep it from readers
+   * @param body whether the request has a body. Long bodies get at most half of all memory, so that
+   *     slow senders cannot starve readers
    * @return null if there is not enough, or other requests of this user wait
    */
   Lease take(Object ip, Object user, long bytes, boolean body) {
@@ -207,7 +208,9 @@ final class MemoryBudget {
     }
   }
 
-  /** Refuses the last waiting request of the user with the most, unless that user is asking. */
+  /**
+   * Evicts the newest request of the user with the longest queue, unless that is {@code asking}.
+   */
   private boolean makesRoom(User asking) {
     Address most = asking.address;
     for (Address address : turns) {
@@ -309,7 +312,7 @@ final class MemoryBudget {
     }
 
     /**
-     * From now on the lease depends on the speed of the client.
+     * Starts to watch the client for stalls: from now on the lease depends on its speed.
      *
      * @param onStall run if the client makes no progress while others wait
      */
@@ -320,7 +323,7 @@ final class MemoryBudget {
       }
     }
 
-    /** The client has sent or received a good part. */
+    /** Notes that the client has sent or received another large piece. */
     void progress() {
       if (stalled != null) {
         since = nanoTime.getAsLong();
@@ -329,7 +332,7 @@ final class MemoryBudget {
       }
     }
 
-    /** The client has sent everything. */
+    /** Notes that the client has sent everything. */
     void endTransfer() {
       arrived();
       if (stalled != null) {
@@ -384,7 +387,9 @@ final class MemoryBudget {
       decide(refused);
     }
 
-    /** Runs a callback and forgets both: the lease stays in {@link #arrivals} for a while. */
+    /**
+     * Runs a callback and clears both, because the lease stays in {@link #arrivals} for a while.
+     */
     private void decide(Runnable next) {
       granted = null;
       refused = null;

@@ -66,11 +66,11 @@ final class MessagesApi {
     Hash chat = call.chatParameter();
     MessageBody body = parser.apply(call.body());
     Signed signed = call.credentials().toSigned();
-    groupKinds.prove(
+    groupKinds.verify(
         call,
         chat,
         kind -> Message.group(chat, kind, body.type(), body.text(), body.control(), signed),
-        message -> submitter.submitProven(call, message, sent(message)));
+        message -> submitter.submitVerified(call, message, sent(message)));
   }
 
   private static BiConsumer<JsonWriter, Outcome> sent(Message message) {
@@ -117,7 +117,7 @@ final class MessagesApi {
     return (next == null ? json.nothing() : json.string(MessageCursor.format(next))).end();
   }
 
-  /** A little more than needed: a page that grows is copied to twice its size. */
+  /** Overestimates a little, because a buffer that is too small is copied to twice its size. */
   private static int expectedSize(MessagesPage page) {
     int size = 64;
     for (Message message : page.messages()) {

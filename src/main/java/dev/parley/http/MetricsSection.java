@@ -23,15 +23,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The metrics of a node with their descriptions and labels, as {@code /metrics} would have them: it
- * registers those of an imaginary node with one peer.
+ * The documentation table of all metrics, with descriptions and labels. It is built by scraping the
+ * metrics of a dummy node with one peer.
  */
 public final class MetricsSection implements GeneratedSection {
 
   private static final Pattern HELP = Pattern.compile("# HELP (\\S+) (.*)");
   private static final Pattern LABEL = Pattern.compile("([a-z]+)=\"([^\"]*)\"");
 
-  /** The values of other labels are listed where they belong: codes, endpoints, peers. */
+  /** Labels with more values (codes, endpoints, peers) are documented on their own pages. */
   private static final int LISTED_VALUES = 4;
 
   private final StringBuilder markdown =

@@ -12,7 +12,7 @@ import java.util.List;
 /** Writes the state of the network for {@code GET /node}. */
 final class NetworkJson {
 
-  /** About 60 KB: everybody may ask, without a signature. */
+  /** Limits the response to about 60 KB, because the endpoint needs no signature. */
   static final int MAX_PEERS = 100;
 
   private final long nowMs;
@@ -30,7 +30,7 @@ final class NetworkJson {
   }
 
   /**
-   * @param withPeers whether to tell who the peers are, and not only what they have
+   * @param withPeers whether to include the peers' identities, and not only their sync state
    */
   JsonWriter write(JsonWriter json, NetworkState state, boolean withPeers) {
     json.object().field("catching_up", state.catchingUp());
@@ -69,7 +69,7 @@ final class NetworkJson {
     json.field("last_session", peer.lastSession());
   }
 
-  /** A number to two decimals; null for what JSON has no number for. */
+  /** Writes a number rounded to two decimals; null for NaN and infinity, which JSON lacks. */
   private static JsonWriter rounded(JsonWriter json, double value) {
     return Double.isFinite(value)
         ? json.number(

@@ -37,13 +37,13 @@ final class NetworkMetrics {
   private final InstantSource clock;
   private final MultiGauge ages;
 
-  /** Makes other names of peers, for those who must not know them; null to show their ids. */
+  /** The random key from which pseudonyms of peers are derived; null to show their real ids. */
   private final byte[] alias;
 
   private volatile NetworkState state = NetworkState.ALONE;
 
   /**
-   * @param named whether to tell who the peers are; otherwise they have names that change with each
+   * @param named whether to show the peer ids; otherwise peers get pseudonyms that change with each
    *     start
    */
   NetworkMetrics(MeterRegistry registry, InstantSource clock, boolean named) {

@@ -60,7 +60,7 @@ final class NodeApi {
     return operators.contains(claimed.user());
   }
 
-  /** Cached for each state: everybody may ask, without a signature. */
+  /** Caches the response until the state changes, because the endpoint needs no signature. */
   private JsonWriter answer(NetworkState state, List<Warning> found, boolean withPeers) {
     if (state != cachedState || found != cachedWarnings) {
       answer = node(state, found, true);
@@ -72,7 +72,7 @@ final class NodeApi {
   }
 
   /**
-   * @param withPeers whether to tell who they are
+   * @param withPeers whether to include the peers' identities
    */
   private JsonWriter node(NetworkState state, List<Warning> found, boolean withPeers) {
     JsonWriter json = new JsonWriter(2_048).object();

@@ -28,9 +28,7 @@ final class OneTimeCode {
     return new OneTimeCode(symbols.toString());
   }
 
-  /**
-   * Compares in constant time. Case, blanks, dashes, and O for 0 or I and L for 1 do not matter.
-   */
+  /** Compares in constant time. Ignores case, spaces and dashes; reads O as 0, and I and L as 1. */
   boolean matches(String entered) {
     String plain =
         entered

@@ -12,7 +12,7 @@ import java.util.Set;
  */
 final class OpenConnections {
 
-  /** Only the oldest are searched for an idle one. */
+  /** Only this many of the oldest connections are searched for an idle one. */
   private static final int MAX_SEARCHED = 32;
 
   private final int max;
@@ -64,7 +64,7 @@ final class OpenConnections {
       connection.close();
     } else {
       metrics.connectionReplaced();
-      // Now, and not when it is closed: the next new connection must not choose it again.
+      // Remove it now and not on close, so that the next new connection does not choose it again.
       forget(replaced);
       replaced.connection.close();
     }

@@ -38,7 +38,7 @@ final class OperationsApi {
     actions.put(Endpoint.METRICS, this::metrics);
   }
 
-  /** A node that is catching up is ready: it accepts writes, and reads what it has. */
+  /** A node that is catching up is ready: it accepts writes, and serves the records that it has. */
   private void ready(HttpCall call) {
     Future<NetworkState> networkState = network.state();
     reader

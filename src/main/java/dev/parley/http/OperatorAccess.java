@@ -3,16 +3,16 @@ package dev.parley.http;
 import dev.parley.protocol.JsonWriter;
 import java.time.InstantSource;
 
-/** Lets only operators in. */
+/** Access control for the operator endpoints. */
 final class OperatorAccess {
 
   private final Authenticator authenticator;
   private final Operators operators;
-  private final RepeatGuard repeats;
+  private final ReplayGuard repeats;
   private final InstantSource clock;
 
   OperatorAccess(
-      Authenticator authenticator, Operators operators, RepeatGuard repeats, InstantSource clock) {
+      Authenticator authenticator, Operators operators, ReplayGuard repeats, InstantSource clock) {
     this.authenticator = authenticator;
     this.operators = operators;
     this.repeats = repeats;
@@ -25,7 +25,7 @@ final class OperatorAccess {
     return isOperator(call);
   }
 
-  /** The same for a request that changes something, which is taken once. */
+  /** Like {@link #admits}, with replay protection: for requests that change something. */
   boolean admitsOnce(HttpCall call) {
     byte[] signed = authenticator.requireRequest(call);
     if (!isOperator(call)) {
@@ -46,7 +46,7 @@ final class OperatorAccess {
             ErrorCode.NOT_OPERATOR,
             open
                 ? "enter the code that the node printed when it started"
-                : "ask for your address in the node's setting `operators`");
+                : "ask an operator to add your address to the setting `operators`");
     JsonWriter json = error.open().field("claimable", open).end();
     call.refuse(error, json);
     return false;

@@ -28,16 +28,17 @@ final class OperatorApi {
   }
 
   void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
-    actions.put(Endpoint.OPERATOR, call -> tell(call, HealthVerticle.OVERVIEW, "application/json"));
+    actions.put(
+        Endpoint.OPERATOR, call -> sendHealth(call, HealthVerticle.OVERVIEW, "application/json"));
     actions.put(
         Endpoint.OPERATOR_REPORT,
-        call -> tell(call, HealthVerticle.REPORT, "text/plain; charset=utf-8"));
+        call -> sendHealth(call, HealthVerticle.REPORT, "text/plain; charset=utf-8"));
     actions.put(Endpoint.OPERATOR_CODE, this::enterCode);
     actions.put(Endpoint.CHECK_STORE, this::checkStore);
     actions.put(Endpoint.LOG_LEVEL, this::changeLogLevel);
   }
 
-  private void tell(HttpCall call, String what, String type) {
+  private void sendHealth(HttpCall call, String what, String type) {
     if (!access.admits(call)) {
       return;
     }
@@ -98,7 +99,7 @@ final class OperatorApi {
     LogLevel log = shared.logLevel();
     if (log.level() == null) {
       throw HttpError.because(
-          ErrorCode.IN_SETTINGS, "this node is a part of another program, which decides it");
+          ErrorCode.IN_SETTINGS, "the program that embeds this node controls the log level");
     }
     log.change(
         wanted.level(),

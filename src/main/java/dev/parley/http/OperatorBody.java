@@ -10,7 +10,7 @@ final class OperatorBody {
 
   private OperatorBody() {}
 
-  /** An object without fields. */
+  /** Requires the body to be an empty object. */
   static void empty(HttpCall call) {
     try (JsonReader in = JsonReader.open(call.body())) {
       if (in.nextField() != null) {
@@ -19,7 +19,7 @@ final class OperatorBody {
     }
   }
 
-  /** The only field of an object. */
+  /** Reads a body that has exactly one string field. */
   static String text(HttpCall call, String field) {
     String value = null;
     try (JsonReader in = JsonReader.open(call.body())) {
@@ -36,7 +36,7 @@ final class OperatorBody {
     }
   }
 
-  /** A log level for a time. */
+  /** A temporary log level. */
   record Logging(String level, long minutes) {
 
     static Logging of(HttpCall call) {

@@ -142,7 +142,7 @@ final class OperatorJson {
     json.endArray().end();
   }
 
-  /** A time, null for 0. */
+  /** Writes a time; 0 is written as null. */
   private JsonWriter time(String name, long ms) {
     return optional(name, ms == 0 ? null : ms);
   }

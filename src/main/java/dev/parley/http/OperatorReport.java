@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A text for a bug report: the problems, the peers and the metrics. It names nobody: users, peers,
+ * A text for a bug report: the problems, the peers and the metrics. It is anonymized: users, peers,
  * addresses and directories are replaced.
  */
 final class OperatorReport {
@@ -27,7 +27,7 @@ final class OperatorReport {
   private final Map<String, String> peers = new LinkedHashMap<>();
   private final StringBuilder text = new StringBuilder(16_384);
 
-  /** The part that is known to the verticle. */
+  /** Collects everything except the metrics. */
   OperatorReport(HttpShared shared, HealthMonitor seen, long startedMs) {
     long now = seen.now().nowMs();
     line("Parley " + shared.services().version() + ", Java " + Runtime.version());

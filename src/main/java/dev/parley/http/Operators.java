@@ -16,13 +16,13 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Knows the users who may operate the node, and makes the first one an operator. Thread-safe. */
+/** The set of operators, and the one-time code that appoints the first one. Thread-safe. */
 final class Operators {
 
   /** Wrong codes that one IP address may enter until the node is restarted. */
   static final int MAX_ATTEMPTS = 10;
 
-  /** Wrong codes of all together. One in 10^14 nodes could be guessed. */
+  /** Wrong codes from all IP addresses together. The chance of guessing the code is 1 in 10^14. */
   static final int MAX_ATTEMPTS_OF_ALL = 10_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(Operators.class);
@@ -40,7 +40,7 @@ final class Operators {
     operators.addAll(options.named());
   }
 
-  /** Reads who has entered the code before. Blocks on the disk. */
+  /** Loads the saved operator, or creates a code if there is none. Blocks on the disk. */
   static Operators load(OperatorOptions options) {
     Operators loaded = new Operators(options);
     if (options.named().isEmpty() && options.file() != null) {
@@ -56,7 +56,7 @@ final class Operators {
     return loaded;
   }
 
-  /** While there is a file, nobody else can become the operator, even if it is damaged. */
+  /** Reads the operator file. As long as it exists, even if damaged, no new code is created. */
   private static List<Address> read(Path file) {
     try {
       String text = new String(SecretFile.read(file, MAX_FILE_BYTES), StandardCharsets.UTF_8);
@@ -75,7 +75,7 @@ final class Operators {
     return operators.contains(user);
   }
 
-  /** The code that makes its first user the operator; null if there is one. */
+  /** The one-time code; null if there already is an operator. */
   synchronized String code() {
     return code == null ? null : code.toString();
   }
@@ -90,7 +90,7 @@ final class Operators {
   }
 
   /**
-   * Takes the code, so that nobody else can use it. Throws unless it is right. {@link #save} or
+   * Consumes the code, so that nobody else can use it. Throws if it is wrong. {@link #save} or
    * {@link #giveBack} must follow.
    */
   synchronized OneTimeCode redeem(String entered, Object ip) {
@@ -118,7 +118,7 @@ final class Operators {
     return redeemed;
   }
 
-  /** Makes a user the operator for good. Blocks on the disk, without a lock. */
+  /** Makes a user the operator permanently. Blocks on the disk, without a lock. */
   void save(Address user) throws IOException {
     SecretFile.create(options.file(), (user + "\n").getBytes(StandardCharsets.UTF_8));
     synchronized (this) {
@@ -127,7 +127,7 @@ final class Operators {
     LOG.info("{} has entered the code and is the operator now", user);
   }
 
-  /** After a failure to save: the code can be used again. */
+  /** Makes the code valid again, after saving the operator has failed. */
   synchronized void giveBack(OneTimeCode redeemed) {
     code = redeemed;
   }
@@ -135,6 +135,6 @@ final class Operators {
   private static HttpError taken() {
     return HttpError.because(
         ErrorCode.EXISTS,
-        "this node has an operator: ask for your address in its setting `operators`");
+        "this node has an operator: ask them to add your address to the setting `operators`");
   }
 }

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 /** Membership ops, alone or in batches, each with a signature and a result of its own. */
 final class OpsApi {
 
-  /** A hundred signatures at once would hold up the event loop where recovery is not native. */
+  /** Signatures verified per event loop turn. Without native code, 100 would block the loop. */
   private static final int OPS_A_TURN = 8;
 
   private final Vertx vertx;
@@ -98,7 +98,7 @@ final class OpsApi {
           : HttpError.because(ErrorCode.BAD_SIGNATURE, "sig does not sign the op by X-User");
     }
 
-    /** All in one turn, so that they reach the writer together and in order. */
+    /** Submits all ops in one event loop turn, so that they reach the writer together, in order. */
     private void submit() {
       for (int i = 0; i < ops.size(); i++) {
         waiting += refusals[i] == null ? 1 : 0;
@@ -114,7 +114,7 @@ final class OpsApi {
       }
     }
 
-    /** A late op may be a repeat whose first answer was lost. */
+    /** Submits an op. An old op is only looked up: it may be a retry after a lost response. */
     private Future<Outcome> submit(MemberOp op) {
       return Credentials.isFresh(op.signed().originTs(), clock.millis())
           ? writer.submit(op, untilDurable)

@@ -40,7 +40,7 @@ final class OpsBody {
     this.node = node;
   }
 
-  /** Reads a body whose ops are well-formed and not proven. */
+  /** Parses a body. The ops are well-formed, but their signatures are not verified yet. */
   static OpsBody read(byte[] body, Hash chat, Address author, NodeId node) {
     OpsBody parser = new OpsBody(chat, author, node);
     try (JsonReader in = JsonReader.open(body)) {
@@ -62,7 +62,7 @@ final class OpsBody {
     return ops;
   }
 
-  /** Whether they take back on purpose what the author has seen. */
+  /** Whether the ops deliberately undo changes that the author has seen. */
   boolean undo() {
     return undo;
   }

@@ -23,12 +23,12 @@ record PagesApi(Vertx vertx, Pages pages, boolean isLocal) {
       }
     }
     if (isLocal) {
-      actions.put(Endpoint.HOME, this::sendHome);
+      actions.put(Endpoint.HOME, this::redirectLocalhost);
     }
   }
 
-  /** What the client keeps in a browser belongs to one address, so there must be only one. */
-  private void sendHome(HttpCall call) {
+  /** Redirects localhost to 127.0.0.1. Browser storage is per origin, so there must be only one. */
+  private void redirectLocalhost(HttpCall call) {
     String host = call.request().getHeader(HttpHeaders.HOST);
     if (host == null || !host.startsWith(LOCALHOST)) {
       send(call);

@@ -101,7 +101,7 @@ final class QueryParameters {
     Bytes after = MessageCursor.parse(values.get("after"), ascending);
     long from = number("from_ts", 0, 0, MAX_MS);
     long to = number("to_ts", MAX_MS, 0, MAX_MS);
-    // With the newest first, the next messages of a page are earlier.
+    // In descending order, the next page has earlier messages.
     return new MessageRange(
         ascending ? after : null, ascending ? null : after, from, to, ascending, limit(), parts());
   }
@@ -122,7 +122,7 @@ final class QueryParameters {
     return order.equals("asc");
   }
 
-  /** A number that an earlier page gave as its end, 0 if absent. */
+  /** A numeric cursor from an earlier page, 0 if absent. */
   long number(String name) {
     return number(name, 0, 0, Long.MAX_VALUE - 1);
   }

@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
  */
 final class RateLimiter {
 
-  /** A flood of keys evicts others, which start again with a full bucket. */
+  /** A flood of keys evicts other keys, which then start again with a full bucket. */
   static final int MAX_KEYS = 65_536;
 
   private static final CharSequence POLICY = HttpHeaders.createOptimized("ratelimit-policy");
@@ -78,8 +78,8 @@ final class RateLimiter {
     }
   }
 
-  /** Writes the limit and what is left of it into the headers of the IETF's draft. */
-  void tell(Object key, HttpServerResponse response) {
+  /** Sets the RateLimit and RateLimit-Policy headers (an IETF draft). */
+  void putHeaders(Object key, HttpServerResponse response) {
     if (off) {
       return;
     }

@@ -63,7 +63,7 @@ final class RecordJsonWriter {
     json.end();
   }
 
-  /** How far somebody has read; nothing if that is unknown. */
+  /** Writes a read position; nothing if it is null. */
   static void read(JsonWriter json, String name, ReadPosition read) {
     if (read != null) {
       json.name(name).object().name("position").decimal(read.position());
@@ -78,7 +78,7 @@ final class RecordJsonWriter {
   /**
    * An op as an event.
    *
-   * @param standing what the receiver is in the group after it, null for no member
+   * @param standing the receiver's role after the op, null if not a member
    */
   static void op(JsonWriter json, MemberOp op, Role standing) {
     opFields(json.object().field("chat_id", op.chat()), op).name("standing");

@@ -31,11 +31,11 @@ final class RecordSubmitter {
    */
   void submit(HttpCall call, SignedRecord record, BiConsumer<JsonWriter, Outcome> fields) {
     authenticator.requireRecord(call, record);
-    submitProven(call, record, fields);
+    submitVerified(call, record, fields);
   }
 
   /** Submits a verified record, and responds. */
-  void submitProven(HttpCall call, SignedRecord record, BiConsumer<JsonWriter, Outcome> fields) {
+  void submitVerified(HttpCall call, SignedRecord record, BiConsumer<JsonWriter, Outcome> fields) {
     store(call, record, outcome -> answer(call, outcome, json -> fields.accept(json, outcome)));
   }
 
@@ -63,7 +63,7 @@ final class RecordSubmitter {
         });
   }
 
-  /** The outcome for a record that the store has already, null if it has not. */
+  /** The outcome for a record that is already stored; null if it is not stored. */
   Future<Outcome> known(SignedRecord record) {
     return reader
         .record(record.domain(), record.key())

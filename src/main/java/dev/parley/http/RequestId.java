@@ -6,8 +6,8 @@ import java.util.HexFormat;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The id of a request, by which an operator finds in the log what a client reports. Clients and
- * proxies may choose it; one that is unsafe in a log line is replaced.
+ * The id of a request, with which an operator finds a reported error in the log. Clients and
+ * proxies may choose it; an id that is unsafe in a log line is replaced.
  */
 final class RequestId {
 

@@ -21,13 +21,13 @@ final class RequestPipeline {
 
   private static final long MEMORY_TICK_MS = 200;
 
-  /** A page of records: half a MiB of them and one more of the largest. */
+  /** Memory for a page of records: half a MiB, plus one record of the maximum size. */
   private static final long LONG_RESPONSE_BYTES = 768 * 1024;
 
-  /** All other responses. Files are in memory once, and are sent in pieces. */
+  /** Memory for any other response. Files are shared in memory, and are sent in pieces. */
   private static final long SHORT_RESPONSE_BYTES = 128 * 1024;
 
-  /** A body is in memory as it arrived, in one piece, and as a record. */
+  /** A body is in memory three times: as received chunks, as one array, and as a record. */
   private static final int BODY_COPIES = 3;
 
   private static final CharSequence SERVICE_WORKER = HttpHeaders.createOptimized("service-worker");
@@ -103,7 +103,9 @@ final class RequestPipeline {
     request.connection().close();
   }
 
-  /** Whether no routes of an embedding program may answer a request. */
+  /**
+   * Whether the node itself must answer a request, bypassing the routes of an embedding program.
+   */
   boolean mustAnswer(HttpServerRequest request) {
     return request.headers().contains(SERVICE_WORKER) || !foreignPages.admits(request, null);
   }
@@ -149,8 +151,8 @@ final class RequestPipeline {
   }
 
   /**
-   * The path of the request. Browsers ask for service workers with a header: there is one, so that
-   * none that somebody else has installed at any path can stay.
+   * The path of the request. Every request for a service worker gets the node's own, so that it
+   * replaces any foreign worker that was installed at any path.
    */
   static String path(HttpServerRequest request) {
     if (request.headers().contains(SERVICE_WORKER)) {
@@ -162,7 +164,7 @@ final class RequestPipeline {
 
   private void chargeIp(HttpExchange exchange, Object ip) {
     long wait = perIp.take(ip, 1);
-    perIp.tell(ip, exchange.response());
+    perIp.putHeaders(ip, exchange.response());
     if (wait > 0) {
       throw HttpError.rateLimited("IP address", wait);
     }
@@ -216,7 +218,7 @@ final class RequestPipeline {
   /**
    * Runs the next step when there is memory for it.
    *
-   * @param user whom the client claims to be, null for nobody
+   * @param user the claimed (unverified) user, null for none
    */
   private void withMemory(
       HttpExchange exchange,
@@ -240,7 +242,7 @@ final class RequestPipeline {
             user,
             bytes,
             body,
-            // In its own turn: its response may free memory for many others.
+            // Run it in a new event loop turn: its response may free memory for many others.
             () -> context.runOnContext(turn -> granted(exchange, next)),
             () -> {
               resume(request);

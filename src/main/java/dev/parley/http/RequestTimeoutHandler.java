@@ -54,7 +54,7 @@ final class RequestTimeoutHandler {
   private void started() {
     receiving = true;
     lastStart = System.nanoTime();
-    // One timer for all requests of its period: most connections never need a second one.
+    // One timer is shared by all requests in its period; most connections never need a second one.
     if (check == null) {
       schedule(limitNanos);
     }
@@ -94,7 +94,7 @@ final class RequestTimeoutHandler {
         .getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** Sits before the decoder, and sees bytes. */
+  /** The handler before the decoder; it sees raw bytes. */
   private final class Bytes extends ChannelInboundHandlerAdapter {
 
     @Override
@@ -119,7 +119,7 @@ final class RequestTimeoutHandler {
     }
   }
 
-  /** Sits behind the decoder, and sees requests and responses. */
+  /** The handler after the decoder; it sees requests and responses. */
   private final class Messages extends ChannelDuplexHandler {
 
     @Override

@@ -29,7 +29,7 @@ final class ResponseWriter {
   private static final CharSequence POLICY_NAME =
       HttpHeaders.createOptimized("content-security-policy");
 
-  /** Whatever a browser makes of it, it has no access to what the web client stores. */
+  /** The default policy: no response can access the web client's storage, even if run as a page. */
   private static final CharSequence SANDBOX = HttpHeaders.createOptimized("sandbox");
 
   /**
@@ -64,7 +64,7 @@ final class ResponseWriter {
    * Responds to a request.
    *
    * @param content null for none
-   * @param memory released when the client has taken the response, null for none
+   * @param memory released when the client has received the response, null for none
    */
   void write(HttpServerRequest request, int status, Buffer content, MemoryBudget.Lease memory) {
     HttpServerResponse response = request.response();
@@ -151,7 +151,7 @@ final class ResponseWriter {
     }
   }
 
-  /** Whether the rest of the body is too long to read it for the sake of the connection. */
+  /** Whether the unread rest of the body is too long to drain just to keep the connection. */
   private boolean mustClose(HttpServerRequest request) {
     if (request.isEnded()) {
       return false;

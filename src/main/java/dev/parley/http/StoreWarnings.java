@@ -54,7 +54,7 @@ final class StoreWarnings {
   /**
    * Writes the store's and the network's warnings.
    *
-   * @param withPeers whether to tell who the peers are
+   * @param withPeers whether to include the peers' identities
    */
   static JsonWriter write(
       JsonWriter json, List<Warning> warnings, NetworkState state, boolean withPeers) {

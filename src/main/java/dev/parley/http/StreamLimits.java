@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param perUser open streams of one user, 32; above it 429
  * @param perIp open streams of one IPv4 address or IPv6 /64, 750; above it 429
  * @param heartbeat the longest silence of a stream, 15 s
- * @param stall time after which a client that takes nothing is cut off, 30 s
+ * @param stall time after which a client that reads nothing is disconnected, 30 s
  */
 public record StreamLimits(int perUser, int perIp, Duration heartbeat, Duration stall) {
 

@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Limits the open event streams of all event loops together: of a user, of an IP address and in
- * total. At the total limit, an IP address with many streams loses its oldest one to one with few.
+ * Limits the open event streams of all event loops together: per user, per IP address and in total.
+ * At the total limit, a new stream of an IP address with few streams evicts the oldest stream of
+ * the IP address with the most.
  */
 final class StreamQuota {
 
@@ -16,17 +17,17 @@ final class StreamQuota {
   private final int perIp;
   private final int max;
   private final Map<Address, Integer> users = new HashMap<>();
-  private final Map<Object, Set<Place>> ips = new HashMap<>();
+  private final Map<Object, Set<Slot>> ips = new HashMap<>();
   private int size;
 
-  /** What one stream takes of the quota. */
-  static final class Place {
+  /** The slot of one stream in the quota. */
+  static final class Slot {
 
     private final Object ip;
     private final Address user;
     private final Runnable onLoss;
 
-    private Place(Object ip, Address user, Runnable onLoss) {
+    private Slot(Object ip, Address user, Runnable onLoss) {
       this.ip = ip;
       this.user = user;
       this.onLoss = onLoss;
@@ -40,13 +41,13 @@ final class StreamQuota {
   }
 
   /**
-   * Takes a place. Throws if there is none.
+   * Takes a slot. Throws if none is free.
    *
-   * @param onLoss run if another stream gets the place, on any thread
+   * @param onLoss run on any thread if another stream evicts this one
    */
-  Place take(Object ip, Address user, Runnable onLoss) {
-    Place place = new Place(ip, user, onLoss);
-    Place lost = null;
+  Slot take(Object ip, Address user, Runnable onLoss) {
+    Slot place = new Slot(ip, user, onLoss);
+    Slot lost = null;
     synchronized (this) {
       int same = ips.getOrDefault(ip, Set.of()).size();
       if (users.getOrDefault(user, 0) >= perUser) {
@@ -56,7 +57,7 @@ final class StreamQuota {
         throw HttpError.tooManyStreams("of this IP address");
       }
       if (size >= max) {
-        Set<Place> most = most();
+        Set<Slot> most = most();
         if (most.size() <= same + 1) {
           throw HttpError.tooManyStreams("of this node");
         }
@@ -73,9 +74,9 @@ final class StreamQuota {
     return place;
   }
 
-  /** Returns a place. A second call does nothing. */
-  synchronized void free(Place place) {
-    Set<Place> same = ips.get(place.ip);
+  /** Frees a slot. A second call does nothing. */
+  synchronized void free(Slot place) {
+    Set<Slot> same = ips.get(place.ip);
     if (same == null || !same.remove(place)) {
       return;
     }
@@ -96,9 +97,9 @@ final class StreamQuota {
   }
 
   /** The streams of the IP address that has the most, oldest first. */
-  private Set<Place> most() {
-    Set<Place> most = Set.of();
-    for (Set<Place> same : ips.values()) {
+  private Set<Slot> most() {
+    Set<Slot> most = Set.of();
+    for (Set<Slot> same : ips.values()) {
       most = same.size() > most.size() ? same : most;
     }
     return most;

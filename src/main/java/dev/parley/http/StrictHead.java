@@ -9,8 +9,8 @@ import io.netty.handler.codec.http.HttpVersion;
 import java.util.Iterator;
 
 /**
- * Refuses requests that Vert.x would accept: with another version than HTTP/1.0 and 1.1, and with
- * HTTP/1.1 but not exactly one Host header.
+ * Refuses requests that Vert.x would accept: versions other than HTTP/1.0 and 1.1, and HTTP/1.1
+ * requests without exactly one Host header.
  */
 final class StrictHead extends ChannelInboundHandlerAdapter {
 

@@ -18,8 +18,8 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * Serves the web client of this jar to the browsers of this machine, and passes the API on to a
- * node elsewhere. Nothing that the node sends can become a page or a script here.
+ * Serves the web client of this jar to the browsers of this machine, and proxies the API to a
+ * remote node. Nothing that the node sends can become a page or a script here.
  */
 public final class WebClientVerticle extends VerticleBase {
 

@@ -23,7 +23,7 @@ public interface Duplex {
   /** Stops offering bytes; after a bounded amount this stops the sender too (backpressure). */
   void pause();
 
-  /** Offers bytes again, beginning with those that came in the meantime. */
+  /** Offers bytes again, beginning with those that arrived during the pause. */
   void resume();
 
   /** Called once when the other side has said that it sends no more. */
@@ -44,7 +44,7 @@ public interface Duplex {
   /** Called each time a full duplex has room again. */
   void drainHandler(Runnable handler);
 
-  /** Says that nothing more will be sent; reading goes on. */
+  /** Half-closes the duplex: nothing more will be sent, but reading continues. */
   void end();
 
   /** Ends both directions after what was written is sent; a null cause is an orderly end. */

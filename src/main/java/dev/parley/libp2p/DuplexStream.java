@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class DuplexStream implements Stream {
 
-  private static final Logger log = LoggerFactory.getLogger(DuplexStream.class);
+  private static final Logger LOG = LoggerFactory.getLogger(DuplexStream.class);
 
   private final Duplex duplex;
   private final String protocol;
@@ -97,7 +97,7 @@ public final class DuplexStream implements Stream {
     return duplex.isFull();
   }
 
-  /** Without effect: the duplex knows best how much it can take. */
+  /** Has no effect: the duplex sets its own limit. */
   @Override
   public Stream setWriteQueueMaxSize(int maxSize) {
     return this;
@@ -142,7 +142,7 @@ public final class DuplexStream implements Stream {
   public Stream endHandler(Handler<Void> handler) {
     endHandler = handler;
     if (remoteEnded) {
-      tellEnd();
+      notifyEnd();
     }
     return this;
   }
@@ -157,7 +157,7 @@ public final class DuplexStream implements Stream {
   public Stream closeHandler(Handler<Throwable> handler) {
     closeHandler = handler;
     if (closed) {
-      tell(closeHandler, cause);
+      callHandler(closeHandler, cause);
     }
     return this;
   }
@@ -179,18 +179,18 @@ public final class DuplexStream implements Stream {
     if (demand != Long.MAX_VALUE && --demand == 0) {
       duplex.pause();
     }
-    tell(handler, BufferInternal.buffer(Unpooled.wrappedBuffer(copy)));
+    callHandler(handler, BufferInternal.buffer(Unpooled.wrappedBuffer(copy)));
   }
 
   private void remoteEnded() {
     remoteEnded = true;
-    tellEnd();
+    notifyEnd();
   }
 
-  private void tellEnd() {
-    Handler<Void> told = endHandler;
+  private void notifyEnd() {
+    Handler<Void> handler = endHandler;
     endHandler = null;
-    tell(told, null);
+    callHandler(handler, null);
   }
 
   private Future<Void> whenThereIsRoom() {
@@ -210,7 +210,7 @@ public final class DuplexStream implements Stream {
       waiting.complete();
     }
     if (!ended) {
-      tell(drainHandler, null);
+      callHandler(drainHandler, null);
     }
   }
 
@@ -225,20 +225,20 @@ public final class DuplexStream implements Stream {
       waiting.fail(why);
     }
     if (why != null) {
-      tell(exceptionHandler, why);
+      callHandler(exceptionHandler, why);
     }
-    tell(closeHandler, why);
+    callHandler(closeHandler, why);
   }
 
-  /** Resets the stream if its handler throws; other streams go on. */
-  private <T> void tell(Handler<T> told, T what) {
-    if (told == null) {
+  /** Resets the stream if its handler throws; other streams continue. */
+  private <T> void callHandler(Handler<T> handler, T what) {
+    if (handler == null) {
       return;
     }
     try {
-      told.handle(what);
+      handler.handle(what);
     } catch (RuntimeException e) {
-      log.warn("a bug in the handler of {}, please report it", protocol, e);
+      LOG.warn("a bug in the handler of {}, please report it", protocol, e);
       duplex.close(new Libp2pException(Reason.RESET, "a handler of this side failed", e));
     }
   }

@@ -50,7 +50,7 @@ public final class FramedStream {
   private int length;
   private int filled;
 
-  /** How much is still to come of a message that is skipped. */
+  /** The remaining bytes of a message that is being skipped. */
   private long toSkip;
 
   private boolean paused;
@@ -143,7 +143,7 @@ public final class FramedStream {
     }
   }
 
-  /** Throws the stream away; no message is delivered after that. */
+  /** Resets the stream; no message is delivered after that. */
   public void reset() {
     stop();
     stream.reset();

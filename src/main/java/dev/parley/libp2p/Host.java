@@ -6,8 +6,8 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * A node of a libp2p network. Its handlers run on its loop, and its methods are for that thread; a
- * program elsewhere goes there with {@code host.loop().execute(…)}.
+ * A node of a libp2p network. Its handlers run on its loop, and its methods are for that thread;
+ * other threads use {@code host.loop().execute(…)}.
  */
 public interface Host {
 
@@ -25,13 +25,13 @@ public interface Host {
   /** Connects to a peer at one of the addresses that the address book knows. */
   Future<Connection> connect(PeerId peer);
 
-  /** Connects to an address. If it ends in {@code /p2p/…}, only that peer will do. */
+  /** Connects to an address. If it ends in {@code /p2p/…}, only that peer is accepted. */
   Future<Connection> connect(Multiaddr address);
 
   /** The connection that new streams to a peer use; null if there is none. */
   Connection connection(PeerId peer);
 
-  /** All connections. A peer may have two for some seconds. */
+  /** All connections. A peer may have two for a few seconds. */
   Collection<Connection> connections();
 
   /** Opens a stream to a peer, connecting first where needed. */

@@ -31,7 +31,7 @@ public enum KeyType {
     return code;
   }
 
-  /** Whether a public key of this kind may have so many bytes. */
+  /** Whether this is a valid length for a public key of this kind. */
   boolean isLength(int publicLength) {
     return publicLength >= shortest && publicLength <= longest;
   }

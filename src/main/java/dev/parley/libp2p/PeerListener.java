@@ -1,6 +1,6 @@
 package dev.parley.libp2p;
 
-/** Is told on the host's loop when peers connect and disconnect. */
+/** Is notified on the host's loop when peers connect and disconnect. */
 public interface PeerListener {
 
   /** The first connection to a peer was opened. */

@@ -71,7 +71,7 @@ public final class PublicKey {
     return PeerId.of(this);
   }
 
-  /** Whether the holder of the private key signed the message; any other bytes are a no. */
+  /** Whether the holder of the private key signed the message; false for malformed signatures. */
   public boolean verify(byte[] message, byte[] signature) {
     return PeerSignatures.verify(type, data, message, signature);
   }

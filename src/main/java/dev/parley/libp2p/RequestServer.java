@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 /** Handles the requests of one stream: several in parallel, with responses in order. */
 final class RequestServer {
 
-  private static final Logger log = LoggerFactory.getLogger(RequestServer.class);
+  private static final Logger LOG = LoggerFactory.getLogger(RequestServer.class);
 
   private final Stream stream;
   private final FramedStream framed;
@@ -75,7 +75,7 @@ final class RequestServer {
     while (!closed && !stream.writeQueueFull() && isNextReady()) {
       Future<Buffer> next = pending.poll();
       if (next.failed()) {
-        log.debug("a request in {} failed: {}", stream.protocol(), next.cause().toString());
+        LOG.debug("a request in {} failed: {}", stream.protocol(), next.cause().toString());
         closed = true;
         framed.reset();
         return;

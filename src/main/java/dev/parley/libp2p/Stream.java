@@ -21,7 +21,7 @@ public interface Stream extends ReadStream<Buffer>, WriteStream<Buffer> {
   /** Whether this host opened it. */
   boolean isInitiator();
 
-  /** Ends the writing direction; the other side may go on writing. */
+  /** Ends the writing direction; the other side may continue to write. */
   @Override
   Future<Void> end();
 

@@ -5,9 +5,9 @@ import dev.parley.base.Records;
 /**
  * Options of a joined topic.
  *
- * @param subscribe whether to receive its messages; without, the host only publishes
- * @param maxMessageSize the most bytes of data in a message; whoever sends more is penalised
- * @param scoring what peers earn and lose in this topic
+ * @param subscribe whether to receive its messages; if false, the host only publishes
+ * @param maxMessageSize the most bytes of data in a message; a peer that sends more is penalised
+ * @param scoring the score parameters of this topic
  */
 public record TopicOptions(boolean subscribe, int maxMessageSize, TopicScoring scoring) {
 

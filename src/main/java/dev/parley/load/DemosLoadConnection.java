@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.BiConsumer;
 
-/** A WebSocket client with little memory, since a benchmark has thousands of them. */
+/** A WebSocket client that needs little memory, since a benchmark has thousands of them. */
 final class DemosLoadConnection {
 
   private static final int MAX_FRAME = 16 * 1024 * 1024;
@@ -97,7 +97,7 @@ final class DemosLoadConnection {
       return 0;
     }
     if (!head.startsWith("HTTP/1.1 101")) {
-      throw new IOException("the server made no WebSocket: " + head.lines().findFirst().get());
+      throw new IOException("WebSocket upgrade failed: " + head.lines().findFirst().get());
     }
     upgraded = true;
     received.accept(this, NOTHING);

@@ -5,12 +5,12 @@ package dev.parley.load;
  *
  * @param protocol which of the two servers it is
  * @param clients connected and registered at once
- * @param rate messages a second at fixed times, 0 for as many as arrive
- * @param inFlight messages on their way at once
+ * @param rate messages a second at fixed times, 0 for as fast as they are delivered
+ * @param inFlight the maximum number of undelivered messages
  * @param seconds to measure
- * @param warmup seconds before it
+ * @param warmup seconds before the measurement
  * @param size of a message's ciphertext, in characters
- * @param network of L2PS
+ * @param network the L2PS network
  */
 public record DemosPlan(
     Protocol protocol,

@@ -9,8 +9,8 @@ import java.util.Optional;
  * What a run against a Demos server measured.
  *
  * @param connectSeconds until everybody was registered
- * @param idleKib memory of the server while all were there and nobody wrote
- * @param load messages that arrived, as those of {@link LoadReport} that were answered
+ * @param idleKib memory of the server while all clients were connected and idle
+ * @param load the measurements; a delivered message counts as an answered request
  * @param lost connections that the server closed
  * @param refusal the last error, empty if there was none
  */
@@ -22,7 +22,7 @@ public record DemosReport(
     int lost,
     String refusal) {
 
-  /** For people. */
+  /** Prints the report for people. */
   public void print(PrintWriter out, String command, String nodeCommand) {
     out.println("machine      " + BenchMachine.here());
     out.println("command      " + command);
@@ -46,7 +46,7 @@ public record DemosReport(
     load.printUsage(out, "message");
   }
 
-  /** For scripts. */
+  /** Returns the report as JSON, for scripts. */
   public JsonObject json(String command, String nodeCommand) {
     JsonObject json =
         new JsonObject()

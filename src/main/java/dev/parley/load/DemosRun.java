@@ -26,7 +26,7 @@ public final class DemosRun implements AutoCloseable {
 
   private static final int BUFFER = 1024 * 1024;
   private static final int REGISTERING = 128;
-  private static final long PATIENCE = TimeUnit.SECONDS.toNanos(120);
+  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(120);
   private static final long DRAIN = TimeUnit.SECONDS.toNanos(10);
   private static final long REST_MILLIS = 3_000;
   private static final int ARRIVED = 200;
@@ -75,7 +75,7 @@ public final class DemosRun implements AutoCloseable {
   }
 
   private void connect() throws IOException {
-    long deadline = System.nanoTime() + PATIENCE;
+    long deadline = System.nanoTime() + TIMEOUT_NANOS;
     while (registered < plan.clients()) {
       while (clients.size() < plan.clients() && clients.size() - registered < REGISTERING) {
         DemosLoadConnection opened = DemosLoadConnection.open(clients.size(), target, selector);
@@ -218,7 +218,7 @@ public final class DemosRun implements AutoCloseable {
     }
   }
 
-  /** Servers write it first. */
+  /** The type of a message. Servers write it as the first field. */
   private static String type(byte[] text) {
     int start = 9;
     int end = start;

@@ -51,17 +51,17 @@ final class LatencyRecorder {
     }
   }
 
-  /** Requests answered at all within the window, whatever the answer. */
+  /** Requests answered within the window, with any status. */
   long inWindow() {
     return inWindow;
   }
 
-  /** Requests answered well within the window. */
+  /** Requests answered with 2xx within the window. */
   long successes() {
     return successes;
   }
 
-  /** Requests answered well, inside the window or out of it. */
+  /** Requests answered with 2xx, inside or outside the window. */
   long allSuccesses() {
     return allSuccesses;
   }
@@ -90,7 +90,7 @@ final class LatencyRecorder {
     return answers == 0 ? 0 : bytes / answers;
   }
 
-  /** Of successes, in microseconds. */
+  /** A latency percentile of successful requests, in microseconds. */
   long percentile(double percentile) {
     return micros.getTotalCount() == 0 ? 0 : micros.getValueAtPercentile(percentile);
   }

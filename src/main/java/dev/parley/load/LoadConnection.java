@@ -69,7 +69,7 @@ final class LoadConnection {
     }
   }
 
-  /** Reads what has come; false if the node closed the connection. */
+  /** Reads the available bytes; false if the node closed the connection. */
   boolean read(ByteBuffer buffer, LatencyRecorder recorder) throws IOException {
     buffer.clear();
     int count = channel.read(buffer);
@@ -91,13 +91,13 @@ final class LoadConnection {
     return true;
   }
 
-  /** Gives up; whatever is in flight stays without an answer. */
+  /** Closes the connection, and counts the requests in flight as unanswered. */
   void close(LatencyRecorder recorder) {
     key.cancel();
     try {
       channel.close();
     } catch (IOException e) {
-      // It is of no more use either way.
+      // The connection is unusable anyway.
     }
     for (int i = 0; i < inFlight; i++) {
       recorder.unanswered(due[(first + i) % due.length]);

@@ -16,8 +16,9 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * One thread that writes prepared requests over many connections and reads the answers.
  *
- * <p>With a rate, request n is due at n / rate, whatever became of those before it, and its latency
- * counts from then: a node that stalls is charged for every request that had to wait meanwhile.
+ * <p>With a rate, request n is due at n / rate, regardless of earlier requests, and its latency
+ * counts from then. This avoids coordinated omission: a stall counts for every request that had to
+ * wait.
  */
 final class LoadLoop implements AutoCloseable {
 
@@ -68,11 +69,12 @@ final class LoadLoop implements AutoCloseable {
   }
 
   /**
-   * Sends until {@code end} or until the supply is exhausted, then waits for what is in flight.
+   * Sends until {@code end} or until the supply is exhausted, then waits for the requests in
+   * flight.
    *
-   * @param rate requests a second, 0 for as many as answers make room for
-   * @param tick called about every second, and when the last request has left
-   * @return when the last request left
+   * @param rate requests a second, 0 for as fast as the node answers
+   * @param tick called about every second, and when the last request was sent
+   * @return when the last request was sent
    */
   long run(long startNanos, long end, int rate, Runnable tick) throws IOException {
     start = startNanos;
@@ -95,7 +97,7 @@ final class LoadLoop implements AutoCloseable {
     return stopped;
   }
 
-  /** Sends what is due; true if the supply could not follow. */
+  /** Sends the requests that are due; true if the supply could not keep up. */
   private boolean send(long now) throws IOException {
     while (!idle.isEmpty() && due(sent) <= now) {
       byte[] request = supply.next();
@@ -170,12 +172,12 @@ final class LoadLoop implements AutoCloseable {
       try {
         connect();
       } catch (IOException e) {
-        // The node takes no connections now; the run goes on with those that are left.
+        // The node accepts no connections now; the run continues with the remaining ones.
       }
     }
   }
 
-  /** Requests that were due and never left count as unanswered, or a stalled node would shine. */
+  /** Counts due but unsent requests as unanswered; otherwise a stalled node would look fast. */
   private void chargeBacklog(long until) {
     if (nanosPerRequest == 0 || supply.exhausted()) {
       return;

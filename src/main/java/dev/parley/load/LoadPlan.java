@@ -5,14 +5,14 @@ package dev.parley.load;
  *
  * @param committed whether sends wait for the commit
  * @param connections kept alive at once
- * @param rate requests a second at fixed times; 0 sends as fast as answers come
+ * @param rate requests a second at fixed times; 0 sends as fast as answers arrive
  * @param ceiling at rate 0, how many requests a second to prepare
- * @param users who talk with each other
+ * @param users the number of users
  * @param chats how many dialogs of theirs are filled and read
  * @param size of a message in bytes
  * @param binary whether messages are random bytes in {@code control}, not random characters
  * @param prefill how many messages to send before the clock starts
- * @param seed makes the users, so that a later run finds the messages of an earlier one
+ * @param seed determines the users, so that a later run finds the messages of an earlier one
  */
 public record LoadPlan(
     Mode mode,

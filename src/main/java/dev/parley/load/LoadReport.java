@@ -12,13 +12,13 @@ import java.util.SortedMap;
  * @param seconds that the measured window took
  * @param perSecond successful answers a second
  * @param statuses how many requests got which HTTP status
- * @param unanswered requests that got no answer, or were due and never left
+ * @param unanswered requests that got no answer, or were due and never sent
  * @param meanBodyBytes of an answer
  * @param latency of successful answers, from the moment each request was due
  * @param nodeMicros CPU time of the node per request, where its process can be seen
  * @param ownMicros CPU time of the load generator per request
  * @param residentKib memory of the node at the end
- * @param peakKib memory of the node at its most
+ * @param peakKib peak memory of the node
  * @param early whether the prepared requests ran out before the time was up
  */
 public record LoadReport(
@@ -117,7 +117,7 @@ public record LoadReport(
     peakKib.ifPresent(value -> json.put("node_peak_rss_kib", value));
   }
 
-  /** Whether the node's rate limits cut into the run. */
+  /** Whether the run hit the node's rate limits. */
   public boolean rateLimited() {
     return statuses.containsKey(TOO_MANY_REQUESTS);
   }

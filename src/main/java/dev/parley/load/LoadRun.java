@@ -31,9 +31,9 @@ public final class LoadRun {
   private final RequestBytes requests;
 
   /**
-   * @param node whose base address is {@code url}
+   * @param node the peer id of the node at {@code url}
    * @param pid its process, if it runs on this machine
-   * @param progress where people see what goes on
+   * @param progress receives progress messages
    */
   public LoadRun(LoadPlan plan, URI url, NodeId node, OptionalLong pid, PrintWriter progress) {
     this.plan = plan;
@@ -64,7 +64,7 @@ public final class LoadRun {
     }
   }
 
-  /** The same load, signed as it goes: requests that are signed before it would be stale after. */
+  /** Runs the same load, but signs on the fly: requests signed in advance would expire. */
   private void warmUp(int seconds) throws IOException, InterruptedException {
     progress.printf("warming up for %d s…%n", seconds);
     progress.flush();
@@ -109,7 +109,9 @@ public final class LoadRun {
     report(what, count, count, began);
   }
 
-  /** The log is sequential: once this one is committed, so is everything before it. */
+  /**
+   * Sends one write and waits for its commit. The log is sequential, so that commits all others.
+   */
   private void commit() throws IOException {
     LatencyRecorder recorder = new LatencyRecorder();
     RequestSupply one = new SignedRequestSupply(1, 1, i -> randomMessage(i, true));
@@ -134,7 +136,7 @@ public final class LoadRun {
         : "answers by status " + recorder.statuses();
   }
 
-  /** Makes the sends of a run: so many a second, for so many seconds. */
+  /** Creates the send requests of a run, for a rate and a duration. */
   private interface Sends {
     RequestSupply of(long perSecond, long seconds) throws InterruptedException;
   }
@@ -154,7 +156,7 @@ public final class LoadRun {
     };
   }
 
-  /** Signs all writes now if the run is over before the first of them is stale. */
+  /** Signs all writes in advance, if the run ends before the first signature expires. */
   private RequestSupply signedAhead(long perSecond, long seconds) throws InterruptedException {
     long total = seconds * perSecond + 1_000;
     boolean fits = TimeUnit.SECONDS.toMillis(seconds) + 15_000 < RequestBytes.GOOD_FOR_MS;

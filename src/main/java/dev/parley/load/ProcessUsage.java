@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** What the kernel accounts a process with; only where there is {@code /proc}. */
+/** CPU and memory usage of a process. Works only on systems with {@code /proc}. */
 final class ProcessUsage {
 
   private static final long MICROS_PER_TICK = 10_000;
@@ -31,12 +31,12 @@ final class ProcessUsage {
     }
   }
 
-  /** Memory in RAM now, in KiB. */
+  /** The current resident memory, in KiB. */
   Optional<Long> residentKib() {
     return status("VmRSS:");
   }
 
-  /** The most that was ever in RAM, in KiB. */
+  /** The peak resident memory, in KiB. */
   Optional<Long> peakKib() {
     return status("VmHWM:");
   }

@@ -14,8 +14,8 @@ import java.util.SplittableRandom;
 final class RequestBytes {
 
   /**
-   * Signed this far ahead, a request is good at once and for 50 s: long enough to sign all of a run
-   * before its clock starts.
+   * Requests are dated this far into the future. They are valid at once and for 50 s, which is long
+   * enough to sign all requests before the run starts.
    */
   static final long SIGNED_AHEAD_MS = Limits.REQUEST_WINDOW_MS - 8_000;
 

@@ -15,8 +15,7 @@ interface RequestSupply extends AutoCloseable {
   default void close() {}
 
   /**
-   * Out of {@code percent} requests of a hundred from {@code often}, the others from {@code
-   * seldom}.
+   * Mixes two supplies: {@code percent} percent from {@code often}, the rest from {@code seldom}.
    */
   static RequestSupply mixed(RequestSupply often, RequestSupply seldom, int percent, long seed) {
     SplittableRandom random = new SplittableRandom(seed);

@@ -10,7 +10,7 @@ import java.util.Locale;
  */
 final class ResponseParser {
 
-  /** What an answer was. */
+  /** Receives each parsed response. */
   interface Sink {
     void answered(int status, long bodyBytes);
   }
@@ -99,7 +99,7 @@ final class ResponseParser {
       end++;
     }
     if (end == start || end - start > 10) {
-      throw new NotHttp("an answer has a number that is none");
+      throw new NotHttp("an answer has an invalid number");
     }
     return Long.parseLong(text.substring(start, end));
   }

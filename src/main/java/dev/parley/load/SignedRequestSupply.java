@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 
 /**
- * Requests that are sent once, signed by threads of their own: all of them before the run if it is
- * short, otherwise a bounded stock ahead of it.
+ * Requests that are sent once, signed by background threads. For a short run all are signed in
+ * advance; otherwise a bounded queue is kept filled.
  */
 final class SignedRequestSupply implements RequestSupply {
 
@@ -64,7 +64,7 @@ final class SignedRequestSupply implements RequestSupply {
     return claimed.getAndAdd(CHUNK);
   }
 
-  /** Waits until everything is signed. Only if the stock holds it all. */
+  /** Waits until everything is signed. Call it only if the queue can hold all requests. */
   void awaitAll() throws InterruptedException {
     for (Thread signer : signers) {
       signer.join();

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A node of its own for one run: a child process on a temporary data directory. */
+/** A temporary node for one run: a child process with a temporary data directory. */
 public final class SpawnedNode implements AutoCloseable {
 
   private static final String READY = "ready ";
@@ -51,7 +51,7 @@ public final class SpawnedNode implements AutoCloseable {
     return start(jvmFlags, settings, List.of(), "http");
   }
 
-  /** The same with a node that has nothing but one role, whose address is then {@link #url}. */
+  /** Starts a node with a single role; {@link #url} is the address of that role. */
   public static SpawnedNode start(List<String> jvmFlags, List<String> settings, String role)
       throws IOException {
     return start(jvmFlags, settings, List.of("--roles", role), role);
@@ -117,7 +117,7 @@ public final class SpawnedNode implements AutoCloseable {
     }
   }
 
-  /** A child whose output nobody reads stops once the pipe is full. */
+  /** Drains the child's output, because the child blocks when the pipe is full. */
   private static void discardOutput(BufferedReader out) {
     Thread reader =
         new Thread(
@@ -151,7 +151,7 @@ public final class SpawnedNode implements AutoCloseable {
     return String.join(" ", command);
   }
 
-  /** What its data directory takes up now. */
+  /** The current size of its data directory. */
   public long diskBytes() throws IOException {
     try (Stream<Path> files = Files.walk(directory.resolve("data"))) {
       return files.mapToLong(file -> file.toFile().isFile() ? file.toFile().length() : 0).sum();

@@ -1,2 +1,2 @@
-/** The load generator of {@code parley bench}: costs little, and leaves out no slow answer. */
+/** The load generator of {@code parley bench}: low overhead, and no coordinated omission. */
 package dev.parley.load;

@@ -22,7 +22,7 @@ public final class AuditLog implements AutoCloseable {
   /** Verifies signatures. */
   public interface Signatures {
     /** Returns what is wrong with a signature, null if it is valid. */
-    String objection(Bytes signer, byte[] message, byte[] signature);
+    String findError(Bytes signer, byte[] message, byte[] signature);
   }
 
   /** The last entry at some time, as an operator has noted it. */
@@ -190,7 +190,7 @@ public final class AuditLog implements AutoCloseable {
     private void check(SignedCheckpoint checkpoint, Kind kind) {
       byte[] signature = checkpoint.signature().view();
       String objection =
-          signatures.objection(checkpoint.signer(), checkpoint.message(kind), signature);
+          signatures.findError(checkpoint.signer(), checkpoint.message(kind), signature);
       if (objection != null) {
         report("the signature at entry " + checkpoint.sequence() + " " + objection);
       }

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.rocksdb.RocksDBException;
 
-/** Collects undelivered messages from behind the damage in a log, and posts them again. */
+/** Collects undelivered messages from the part of a log after the damage, and posts them again. */
 final class LostLetters {
 
   private final long known;

@@ -11,7 +11,7 @@ import java.time.Duration;
  *
  * @param store directory, durability and queue limit
  * @param keepLetters how long messages are kept, waiting or in the history
- * @param keepLog how long the audit log is kept; {@link Duration#ZERO} for ever
+ * @param keepLog how long the audit log is kept; {@link Duration#ZERO} to keep it forever
  * @param boxLimit the most messages in a recipient's queue
  * @param conversationLimit the most messages in the history of two users; above it the oldest are
  *     deleted

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Dials the bootstrap peers as long as the node runs, with exponential backoff. A network that was
- * split finds together again in this way.
+ * Dials the bootstrap peers as long as the node runs, with exponential backoff. This heals a
+ * network partition.
  */
 final class BootstrapPeers implements PeerListener {
 
@@ -31,16 +31,16 @@ final class BootstrapPeers implements PeerListener {
   private static final long CHECK_MILLIS = 1_000;
   private static final int MAX_DOUBLINGS = 20;
 
-  /** While this node has too few peers. */
+  /** The backoff while this node has too few peers. */
   private static final Backoff NEEDED = new Backoff(1_000, 15_000);
 
-  /** While it has enough others. */
+  /** The backoff while this node has enough other peers. */
   private static final Backoff OPTIONAL = new Backoff(1_000, 60_000);
 
-  /** While it has enough others and the peer closes its connections: the peer may be overloaded. */
+  /** The backoff while there are enough other peers and this one keeps closing its connections. */
   private static final Backoff OVERLOADED = new Backoff(30_000, 1_800_000);
 
-  /** A peer that closes a connection earlier has too many of them. */
+  /** A peer that closes a connection sooner than this probably has too many connections. */
   private static final long STABLE_MILLIS = 600_000;
 
   private final Host host;
@@ -90,7 +90,7 @@ final class BootstrapPeers implements PeerListener {
           && (waitingSince == Long.MIN_VALUE || now - waitingSince >= delay(hasOthers));
     }
 
-    /** With jitter, so that nodes which lost a peer together do not return together. */
+    /** The delay has jitter, so that nodes that lost a peer together do not all redial at once. */
     private long delay(boolean hasOthers) {
       boolean overloaded = hasOthers && failures == 0 && closings > 0;
       Backoff backoff = overloaded ? OVERLOADED : hasOthers ? OPTIONAL : NEEDED;
@@ -132,11 +132,11 @@ final class BootstrapPeers implements PeerListener {
       host.addListener(this);
       timer = host.loop().every(CHECK_MILLIS, this::dialDue);
     }
-    // After all that are added together.
+    // Dial later, after all addresses of the same batch have been added.
     host.loop().execute(this::dialDue);
   }
 
-  /** Dials a peer no more. */
+  /** Stops dialling a peer. */
   void remove(PeerId peer) {
     targets.remove(peer);
     host.unprotect(peer, TAG);
@@ -160,8 +160,8 @@ final class BootstrapPeers implements PeerListener {
   }
 
   /**
-   * The kind of failure. Of a name that an operator has added it says no more than whether a peer
-   * is there: the name may lead into the node's own network, and would tell which ports are open.
+   * The kind of failure. For a DNS name that an operator added, details are hidden: the name may
+   * resolve to the node's own network, and the details would allow a port scan.
    */
   private static String failure(Target target) {
     boolean detailed = target.fixed || target.addresses.stream().noneMatch(BootstrapPeers::isName);

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Lowers the limits of client connections to what the process can have: its open files and its
- * heap. Files for the database, the peers and the log are reserved first.
+ * Lowers the limits of client connections to fit the process's limit of open files, and warns if
+ * the heap is too small. Files for the database, the peers and the log are reserved first.
  */
 final class ClientCapacity {
 
@@ -92,7 +92,7 @@ final class ClientCapacity {
     return http + demos(options).stream().mapToLong(SocketLimits::sockets).sum();
   }
 
-  /** Files that are open beside the connections of clients, if {@code limit} are allowed. */
+  /** The files needed besides client connections, if the process may open {@code limit} files. */
   private static long reserved(ParleyOptions options, long limit) {
     long reserved = RUNTIME_FILES;
     if (options.roles().contains(NodeRole.STORE)) {

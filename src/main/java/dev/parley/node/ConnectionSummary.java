@@ -13,7 +13,7 @@ import java.util.Set;
  */
 record ConnectionSummary(Set<PeerId> connected, Set<PeerId> dialled, Set<IpGroup> dialledGroups) {
 
-  /** Enough for the mesh of gossip, and some more for sync. */
+  /** Enough for the gossip mesh, and a few more for sync. */
   static final int ENOUGH = 16;
 
   /** Enough for the mesh of gossip. */

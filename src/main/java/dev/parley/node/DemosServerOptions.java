@@ -14,7 +14,7 @@ import java.time.Duration;
  * @param keeping limits of the messages that both store
  */
 public record DemosServerOptions(
-    SignalingServerOptions signaling, L2psServerOptions l2ps, Keeping keeping) {
+    SignalingServerOptions signaling, L2psServerOptions l2ps, MailRetention keeping) {
 
   /**
    * What both servers store, as in {@link MailOptions}.
@@ -22,11 +22,11 @@ public record DemosServerOptions(
    * @param letters how long messages are kept, delivered or not
    * @param log how long the audit log is kept; zero for ever
    */
-  public record Keeping(
+  public record MailRetention(
       Duration letters, Duration log, int boxLimit, int conversationLimit, int nameLimit) {
 
-    public static final Keeping DEFAULT =
-        new Keeping(
+    public static final MailRetention DEFAULT =
+        new MailRetention(
             MailOptions.DEFAULT_KEEP_LETTERS,
             MailOptions.DEFAULT_KEEP_LOG,
             MailOptions.DEFAULT_BOX_LIMIT,
@@ -40,7 +40,7 @@ public record DemosServerOptions(
 
   public static final DemosServerOptions DEFAULT =
       new DemosServerOptions(
-          SignalingServerOptions.DEFAULT, L2psServerOptions.DEFAULT, Keeping.DEFAULT);
+          SignalingServerOptions.DEFAULT, L2psServerOptions.DEFAULT, MailRetention.DEFAULT);
 
   public DemosServerOptions withSignaling(SignalingServerOptions signaling) {
     return Records.with(this, "signaling", signaling);

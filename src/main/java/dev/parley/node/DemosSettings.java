@@ -5,7 +5,7 @@ import dev.parley.bridge.demos.SocketOptions;
 import dev.parley.bridge.demos.l2ps.L2psServerOptions;
 import dev.parley.bridge.demos.l2ps.L2psServerOptions.Network;
 import dev.parley.bridge.demos.signaling.SignalingServerOptions;
-import dev.parley.node.DemosServerOptions.Keeping;
+import dev.parley.node.DemosServerOptions.MailRetention;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -70,13 +70,13 @@ final class DemosSettings {
     try {
       return new Network(uid, members);
     } catch (IllegalArgumentException e) {
-      throw settings.wrong(table + setting, "must be right: " + e.getMessage());
+      throw settings.wrong(table + setting, "is not valid: " + e.getMessage());
     }
   }
 
-  private Keeping keeping() {
-    Keeping defaults = Keeping.DEFAULT;
-    return new Keeping(
+  private MailRetention keeping() {
+    MailRetention defaults = MailRetention.DEFAULT;
+    return new MailRetention(
         days("keep_days", defaults.letters(), 1),
         days("keep_log_days", defaults.log(), 0),
         settings.integer(table + "recipient_limit", defaults.boxLimit(), 1, MAX),
@@ -126,7 +126,7 @@ final class DemosSettings {
         settings.integer(table + "connection_rate", defaults.socketRate(), 1, MAX),
         settings.integer(table + "ip_rate", defaults.ipRate(), 1, MAX),
         settings.duration(table + "ping_after", defaults.silence(), Duration.ofHours(1)),
-        defaults.patience(),
+        defaults.pongTimeout(),
         defaults.arrival());
   }
 }

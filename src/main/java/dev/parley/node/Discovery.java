@@ -56,7 +56,7 @@ final class Discovery implements PeerListener {
       KademliaMode mode,
       AutoNat.Reachability reachability) {}
 
-  /** A slow disk delays the end of the node no longer than this. */
+  /** The maximum time that a slow disk can delay the shutdown. */
   private static final long MAX_WRITE_MILLIS = 5_000;
 
   private final Host host;
@@ -83,7 +83,7 @@ final class Discovery implements PeerListener {
     isolation = IsolationWarning.watch(host, bootstrap, IsolationWarning.DELAY_MILLIS);
   }
 
-  /** Starts all that needs neither a disk nor a local network. */
+  /** Starts the parts that need neither a disk nor a local network. */
   static Discovery start(Host host, NetworkOptions options) {
     Discovery discovery = new Discovery(host, options);
     if (discovery.kademlia != null) {
@@ -94,7 +94,7 @@ final class Discovery implements PeerListener {
   }
 
   /**
-   * Starts all that the options enable.
+   * Starts everything that the options enable.
    *
    * @param data the directory of the file with the known peers
    */
@@ -108,7 +108,7 @@ final class Discovery implements PeerListener {
   }
 
   /**
-   * Starts all that the options enable, on any loop.
+   * Starts everything that the options enable, on any loop.
    *
    * @param disk runs blocking tasks in order on another thread
    * @param lan opens the multicast socket

@@ -9,7 +9,7 @@ public record HostPort(String host, int port) {
   private static final Pattern FORM =
       Pattern.compile("(?:\\[([0-9a-fA-F:.]+)]|([^:\\[\\]\\s]+)):(\\d{1,5})");
 
-  /** Parses an address; null if the text is none. */
+  /** Parses an address; null if the text is not valid. */
   public static HostPort parse(String text) {
     Matcher matcher = FORM.matcher(text);
     if (!matcher.matches()) {

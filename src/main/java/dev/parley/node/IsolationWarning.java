@@ -25,7 +25,7 @@ final class IsolationWarning implements PeerListener {
 
   private static final Logger LOG = LoggerFactory.getLogger(IsolationWarning.class);
 
-  /** A single one may have lost its connection by chance. */
+  /** A single such peer may have lost its connection by chance. */
   private static final long MIN_VISITORS = 2;
 
   private final Host host;
@@ -34,7 +34,7 @@ final class IsolationWarning implements PeerListener {
   private final Loop.Timer timer;
   private long aloneSince;
 
-  /** Peers that expected another peer id, until the node was alone. */
+  /** The number of peers that had expected another peer id when the node lost its last peer. */
   private long visitorsBefore;
 
   private List<Warning> warnings = List.of();

@@ -16,7 +16,7 @@ final class LocalPeers {
 
   private static final Logger LOG = LoggerFactory.getLogger(LocalPeers.class);
 
-  /** An own service name, so that peers of other libp2p networks are not dialled. */
+  /** A separate service name, so that peers of other libp2p networks are not dialled. */
   private static final MdnsOptions OPTIONS = MdnsOptions.DEFAULT.withService("_p2p-mes._udp.local");
 
   /** Peers announce themselves about every minute. */

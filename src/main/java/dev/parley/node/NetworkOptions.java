@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * Options of the peer-to-peer part. Immutable; start from {@link #DEFAULT}.
  *
  * @param listen addresses to listen on; port 0 for a free one; empty to dial only
- * @param announce addresses that peers are told; empty for those of {@code listen}
+ * @param announce addresses to advertise to peers; empty to use {@code listen}
  * @param bootstrap the first peers to dial, each with its {@code /p2p/…}
  * @param kademlia whether to find more peers by Kademlia
  * @param mdns whether to find peers on the local network, which also makes this node visible there
@@ -92,12 +92,12 @@ public record NetworkOptions(
     }
     if (limits.lowWater() < MIN_CONNECTIONS) {
       throw new IllegalArgumentException(
-          "of too many connections at least "
+          "the low water mark must be at least "
               + MIN_CONNECTIONS
-              + " are kept: twenty are Kademlia's");
+              + " connections: Kademlia protects 20");
     }
     if (syncInterval.toMillis() < 1) {
-      throw new IllegalArgumentException("peers are compared with once a millisecond at most");
+      throw new IllegalArgumentException("the sync interval must be at least 1 ms");
     }
   }
 
@@ -117,7 +117,7 @@ public record NetworkOptions(
 
   private static Multiaddr require(Multiaddr address, boolean holds, String like) {
     if (!holds) {
-      throw new Malformed(address + " is no address like " + like);
+      throw new Malformed(address + " is not an address like " + like);
     }
     return address;
   }
@@ -140,7 +140,7 @@ public record NetworkOptions(
         .withShareLocalAddresses(shareLocalAddresses);
   }
 
-  /** Adds to the score options of gossip which networks may have many peers. */
+  /** Adds the networks that are exempt from the IP colocation penalty to gossip's score options. */
   ScoreOptions scoring(ScoreOptions options) {
     return options.withColocationAllowed(sharedNetworks);
   }

@@ -89,7 +89,7 @@ public record NodeConfig(
     } catch (JsonProcessingException e) {
       int line = e.getLocation() == null ? 0 : e.getLocation().getLineNr();
       throw new InvalidSetting(
-          "%s, line %d: %s; texts stand in quotes, lists in brackets"
+          "%s, line %d: %s; put strings in quotes, lists in brackets"
               .formatted(file, line, e.getOriginalMessage().lines().findFirst().orElse("")));
     } catch (IOException e) {
       throw new InvalidSetting("cannot read " + file + ": " + FailureText.of(e));

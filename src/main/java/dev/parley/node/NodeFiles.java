@@ -58,7 +58,7 @@ public final class NodeFiles {
 
   /**
    * Loads the node's key. A missing key is created only by a process with the store: another
-   * process with a new key would be another node, without records. The key must be of secp256k1,
+   * process with a new key would be another node, without records. The key must be a secp256k1 key,
    * because records name nodes by such keys.
    */
   static PrivateKey key(ParleyOptions options) {

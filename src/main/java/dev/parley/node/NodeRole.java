@@ -21,7 +21,10 @@ public enum NodeRole {
   /** The servers for Demos clients, which share the mail. */
   static final Set<NodeRole> DEMOS = Set.of(DEMOS_SIGNALING, DEMOS_L2PS);
 
-  /** Whether a process works without another one: the servers for Demos clients need no store. */
+  /**
+   * Whether a process with these roles works without a cluster: the servers for Demos clients need
+   * no store.
+   */
   static boolean standAlone(Set<NodeRole> roles) {
     return roles.contains(STORE) || DEMOS.containsAll(roles);
   }

@@ -27,8 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deploys the verticles of a node and owns its database. When it is undeployed, by whomever, the
- * database is closed.
+ * Deploys the verticles of a node and owns its database. Undeploying it always closes the database.
  */
 final class NodeVerticle extends VerticleBase {
 
@@ -131,7 +130,7 @@ final class NodeVerticle extends VerticleBase {
     return store;
   }
 
-  /** Two stores with the same key would each get half of the records. */
+  /** Fails if another store has the same key: each would get only half of the records. */
   private Future<Void> requireNoOtherStore() {
     DeliveryOptions soon = new DeliveryOptions().setSendTimeout(PROBE_MS);
     return vertx
@@ -186,7 +185,7 @@ final class NodeVerticle extends VerticleBase {
     return servers == null || shutDown.get() != null ? Map.of() : servers.ports();
   }
 
-  /** The code for the first operator; null if there is one, or no HTTP server. */
+  /** The one-time code for the first operator; null if there is an operator, or no HTTP server. */
   String operatorCode() {
     HttpService service = http;
     return service == null ? null : service.operatorCode();
@@ -260,7 +259,7 @@ final class NodeVerticle extends VerticleBase {
                     }));
   }
 
-  /** Vert.x undeploys the children first, so an unknown deployment is no failure. */
+  /** Vert.x undeploys the children first, so an unknown deployment is not a failure. */
   static Future<Void> unlessUndeployed(Throwable failure) {
     return failure instanceof IllegalStateException
         ? Future.succeededFuture()

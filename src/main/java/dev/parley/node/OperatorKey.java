@@ -7,12 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Derives a user's key from the node's own. Who can read the node's key file is its operator: so
- * commands on the same machine need no other key.
+ * Derives an operator key from the node's key. Anyone who can read the node's key file is an
+ * operator, so commands on the same machine need no other key.
  */
 public final class OperatorKey {
 
-  /** So that no signature of one key is one of the other. */
+  /** Domain separation: a signature by one key is never valid for the other. */
   private static final byte[] PURPOSE = "parley operator v1 ".getBytes(StandardCharsets.UTF_8);
 
   private OperatorKey() {}

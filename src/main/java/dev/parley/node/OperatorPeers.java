@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The peers that operators have added or blocked. They are kept in a file, one a line.
+ * The peers that operators have added or blocked. They are kept in a file, one per line.
  *
  * @param bootstrap peers that are always dialled, each with its {@code /p2p/…}
  * @param blocked peers that this node never talks to

@@ -43,7 +43,7 @@ final class P2pVerticle extends VerticleBase {
   private Discovery discovery;
   private PeerCommands commands;
 
-  /** Where peers reach this node, with its name; read by other threads. */
+  /** The addresses at which peers reach this node, with its peer id; read by other threads. */
   private volatile List<Multiaddr> reachable = List.of();
 
   P2pVerticle(ParleyOptions options, PrivateKey key, Addresses addresses) {
@@ -138,7 +138,7 @@ final class P2pVerticle extends VerticleBase {
     return reachable;
   }
 
-  /** Vert.x has stopped the children before. */
+  /** Vert.x has already stopped the child verticles. */
   @Override
   public Future<?> stop() {
     return discovery.close().eventually(host::close).onComplete(closed -> workers.close());

@@ -57,8 +57,8 @@ public final class Parley {
   }
 
   /**
-   * A code for a person: the first user who enters it on the operator's page becomes the operator.
-   * Null if there is one already.
+   * The one-time code: the first user who enters it on the operator's page becomes the operator.
+   * Null if there already is an operator.
    */
   public String operatorCode() {
     return node.operatorCode();

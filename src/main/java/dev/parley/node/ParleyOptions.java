@@ -108,9 +108,8 @@ public record ParleyOptions(
   }
 
   /**
-   * Serves more than the API: the routes are asked before the node's own. The node's limits do not
-   * hold for them, and what they let pass must be whole: a route that has begun to read the body
-   * answers.
+   * Adds custom routes, which are tried before the node's own. The node's limits do not apply to
+   * them. A route that has started to read the body must answer the request, not pass it on.
    */
   public ParleyOptions withRoutes(Consumer<Router> routes) {
     return Records.with(this, "routes", routes);

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Does what operators ask of the peer-to-peer side. For the host's loop only. */
+/** Runs the peer commands of operators: add, remove, block, compare. For the host's loop only. */
 final class PeerCommands {
 
   private final Vertx vertx;
@@ -125,8 +125,8 @@ final class PeerCommands {
   }
 
   /**
-   * Whether an operator may name addresses of private networks: he is on this machine himself, or
-   * the settings already connect the node with such a network.
+   * Whether an operator may add addresses of private networks. True if the API serves only this
+   * machine, or if the settings already connect the node to such a network.
    */
   private boolean isNearby() {
     NetworkOptions network = options.network();
@@ -160,7 +160,7 @@ final class PeerCommands {
     return save(peers.withoutBlocked(peer), peer, () -> host.rules(rules(options, peers)));
   }
 
-  /** Saves a change first, so that what the operator was told outlasts a restart. */
+  /** Saves a change before applying it, so that a confirmed change survives a restart. */
   private Future<String> save(OperatorPeers next, PeerId peer, Runnable apply) {
     if (next.equals(peers)) {
       return Future.succeededFuture(peer.toString());

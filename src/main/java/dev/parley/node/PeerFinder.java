@@ -11,7 +11,8 @@ import java.util.List;
 
 /**
  * Finds more peers by Kademlia until the node has enough. It dials peers of the routing table, and
- * searches for random ids to fill the table, with exponential backoff while that finds nobody new.
+ * searches for random ids to fill the table, with exponential backoff while that finds no new
+ * peers.
  */
 final class PeerFinder {
 
@@ -20,7 +21,7 @@ final class PeerFinder {
   private static final long MIN_DELAY_MILLIS = 10_000;
   private static final long MAX_DELAY_MILLIS = 600_000;
 
-  /** Peers in the table answered lately, so their addresses are tried more than once. */
+  /** Peers in the table answered recently, so their addresses are tried more than once. */
   private static final long LIFETIME_MILLIS = 600_000;
 
   /** The length of a peer id, which other nodes expect. */

@@ -9,10 +9,10 @@ import dev.parley.libp2p.peers.Reach;
 import java.util.List;
 
 /**
- * Decides whether a node is a server or a client in Kademlia. Other nodes dial servers, so it must
- * be reachable: its settings announce an address, its network is private, a peer has connected from
- * outside, or peers have dialled it on request (AutoNAT). Until these have tried, a public address
- * of the machine is enough.
+ * Decides whether a node is a Kademlia server or client. A server must be reachable: its settings
+ * announce an address, its network is private, a peer has connected from outside, or peers have
+ * dialled it on request (AutoNAT). Until AutoNAT has a result, a public address of the machine is
+ * enough.
  */
 final class Reachability {
 
@@ -42,7 +42,7 @@ final class Reachability {
         && host.addresses().stream().anyMatch(own -> local.host().equals(own.host()));
   }
 
-  /** Decides by what peers found when they dialled this node. */
+  /** Chooses the mode, given the result of AutoNAT. */
   KademliaMode mode(AutoNat.Reachability found) {
     boolean listens = !options.listen().isEmpty() || !options.announce().isEmpty();
     boolean isReachable =

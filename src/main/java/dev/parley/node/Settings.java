@@ -197,7 +197,7 @@ final class Settings {
         String name = entry.getKey();
         String meant =
             known.stream().anyMatch(other -> other.startsWith(name + "."))
-                ? " but a table: its settings stand below a line [%s]".formatted(name)
+                ? " but a table: put its settings below a line [%s]".formatted(name)
                 : SpellingSuggestion.of(name, known)
                     .map("; did you mean %s?"::formatted)
                     .orElse("");

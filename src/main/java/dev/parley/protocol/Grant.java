@@ -1,21 +1,21 @@
 package dev.parley.protocol;
 
 /**
- * An Add or Create that counts, and how long it held.
+ * A role granted by an Add or Create that counts, and the period in which it was valid.
  *
  * @param place the op's place in its group
- * @param role what it made its target
- * @param by who signed it
+ * @param role the role that the op gave its target
+ * @param by the op's author
  * @param from the time at which it took effect
- * @param until the time at which another op took it back, {@link #OPEN} if none did
+ * @param until the time at which another op revoked it, {@link #OPEN} if none did
  * @param power whether ops that its target signs can still count by it. An admin who has left keeps
- *     that until a more senior one has done anything: another device may not know of the leave
+ *     this power until a more senior admin acts, because another device may not know of the leave
  */
 public record Grant(Seniority place, Role role, Address by, long from, long until, boolean power) {
 
   public static final long OPEN = Long.MAX_VALUE;
 
-  /** What a new Add grants. */
+  /** The grant of a new Add. */
   public static Grant of(Seniority place, GroupOp op, long from) {
     return new Grant(place, op.role(), op.author(), from, OPEN, op.makesAdmin());
   }
@@ -28,8 +28,8 @@ public record Grant(Seniority place, Role role, Address by, long from, long unti
     return role == Role.ADMIN;
   }
 
-  /** The same, taken back at {@code time} if nothing did so earlier. */
-  public Grant takenBack(long time) {
+  /** This grant, revoked at {@code time} unless it was revoked earlier. */
+  public Grant revokedAt(long time) {
     return time < until ? new Grant(place, role, by, from, time, power) : this;
   }
 

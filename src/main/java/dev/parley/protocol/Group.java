@@ -1,4 +1,4 @@
 package dev.parley.protocol;
 
-/** What a group is. Its kind never changes: the id of the chat derives from it. */
+/** The kind and title of a group. The kind never changes, because the chat id derives from it. */
 public record Group(ChatKind kind, String title) {}

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The ops of one group as a graph: each with the ops that it names, the oldest first. An op whose
- * past is not complete has no place in it yet.
+ * The ops of one group as a directed acyclic graph, in topological order (oldest first). Each op
+ * points to the ops that it names. An op with missing ancestors has no place in the graph yet.
  */
 public final class GroupGraph {
 
@@ -21,7 +21,7 @@ public final class GroupGraph {
   private final long[] times;
   private final int[][] prev;
 
-  /** Places ops of one group that come in any order, each of them once. */
+  /** Builds the graph from the ops of one group, in any order and without duplicates. */
   public GroupGraph(Collection<GroupOp> unordered) {
     Placing placing = new Placing(unordered);
     Integer[] order = placing.inOrder();
@@ -65,17 +65,17 @@ public final class GroupGraph {
     return times[index];
   }
 
-  /** The ops that an op names. The caller only reads them. */
+  /** The ops that an op names. The caller must not change the array. */
   int[] prev(int index) {
     return prev[index];
   }
 
-  /** The ops of which some past is missing. */
+  /** The ops with missing ancestors. */
   public List<GroupOp> waiting() {
     return waiting;
   }
 
-  /** Gives each op its place as soon as all that it names have theirs. */
+  /** A topological sort: an op gets its place as soon as all ops that it names have theirs. */
   private static final class Placing {
 
     final GroupOp[] ops;
@@ -84,7 +84,7 @@ public final class GroupGraph {
     final int[][] prev;
     private final int[] placed;
 
-    /** How many of the ops that each one names have no place yet. */
+    /** For each op: how many of the ops that it names have no place yet. */
     private final int[] missing;
 
     private int count;
@@ -111,7 +111,7 @@ public final class GroupGraph {
       }
     }
 
-    /** Finds what each op names; returns by which ops each one is named. */
+    /** Fills {@link #prev}, and returns the reverse edges: for each op, the ops that name it. */
     private List<List<Integer>> link() {
       Map<Hash, Integer> known = new HashMap<>(2 * ops.length);
       List<List<Integer>> next = new ArrayList<>(ops.length);

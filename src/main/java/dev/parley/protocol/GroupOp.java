@@ -3,8 +3,8 @@ package dev.parley.protocol;
 import java.util.List;
 
 /**
- * The part of a {@link MemberOp} that decides who is in a group: all but its proof. A large group
- * has many of them in memory at once.
+ * The part of a {@link MemberOp} that decides who is in a group: everything except its proof. This
+ * saves memory, since a large group has many ops in memory at once.
  */
 public record GroupOp(
     Hash id,
@@ -43,18 +43,18 @@ public record GroupOp(
     return isAdd() && role == Role.ADMIN;
   }
 
-  /** Whether it can take something from its target: a Remove, or an Add as member. */
-  public boolean isTaking() {
+  /** Whether it can revoke a role of its target: a Remove, or an Add as member. */
+  public boolean isRevoking() {
     return type == OpType.REMOVE || type == OpType.ADD && role == Role.MEMBER;
   }
 
-  /** Whether its author gives up what he is: he leaves, or adds himself as member. */
+  /** Whether its author gives up a role: by leaving, or by an Add of themselves as member. */
   public boolean isSteppingDown() {
-    return isTaking() && target.equals(author);
+    return isRevoking() && target.equals(author);
   }
 
-  /** Whether it can take {@code grant} back from its target. */
-  public boolean canTakeBack(Grant grant) {
-    return type == OpType.REMOVE || isTaking() && grant.isAdmin();
+  /** Whether it can revoke {@code grant} of its target. */
+  public boolean canRevoke(Grant grant) {
+    return type == OpType.REMOVE || isRevoking() && grant.isAdmin();
   }
 }

@@ -14,10 +14,11 @@ import java.util.concurrent.CancellationException;
 
 /**
  * Computes a {@link GroupState} from all ops of a group. The rules are in the documentation of the
- * protocol, under "Groups and channels"; the names here are those of the rules.
+ * protocol, under "Groups and channels"; the names here are those of the rules. The "past" of an op
+ * is the set of its ancestors.
  *
- * <p>Ops are known by their index in the graph. Whether one has another in its past is found for 64
- * of them in one pass over the graph, with a bit for each.
+ * <p>Ops are identified by their index in the graph. One pass over the graph checks ancestry for 64
+ * ops at once, with one bit for each.
  */
 final class GroupResolver {
 
@@ -25,35 +26,35 @@ final class GroupResolver {
   private static final int NONE = -1;
   private static final int AT_ONCE = Long.SIZE;
 
-  // What is known of an op while the ops by one admin's Add are judged.
+  // Flags of an op, used while deciding which ops count by one Add of an admin.
   private static final int AFTER_ADD = 1;
   private static final int AFTER_END = 2;
 
-  /** It is a stepping down of the admin, or has one in its past. */
+  /** The admin steps down in this op or in one of its ancestors. */
   private static final int STEPPED_DOWN = 4;
 
-  /** It has a stepping down of the admin in its past. */
+  /** The admin steps down in an ancestor of this op. */
   private static final int AFTER_STEPPING_DOWN = 8;
 
   private final GroupGraph graph;
   private final int size;
 
-  /** The first op that is no Create. */
+  /** The first op that is not a Create. */
   private final int first;
 
   private final Map<Address, List<Integer>> byAuthor = new HashMap<>();
   private final Map<Address, List<Integer>> byTarget = new HashMap<>();
 
-  /** By op: the oldest Add by which it counts, or {@link #NONE}. */
+  /** For each op: the oldest Add by which it counts, or {@link #NONE}. */
   private final int[] power;
 
-  /** By Add: whether it has an end. */
+  /** For each Add: whether it has an end. */
   private final BitSet ended = new BitSet();
 
-  /** By Add: the earliest op that takes it back, or {@link #NONE}. */
-  private final int[] takenBackBy;
+  /** For each Add: the earliest op that revokes it, or {@link #NONE}. */
+  private final int[] revokedBy;
 
-  /** Ops that count, and all in their past. */
+  /** Ops that count, and all their ancestors. */
   private final BitSet used = new BitSet();
 
   private final byte[] known;
@@ -63,11 +64,11 @@ final class GroupResolver {
     this.graph = graph;
     size = graph.size();
     power = new int[size];
-    takenBackBy = new int[size];
+    revokedBy = new int[size];
     known = new byte[size];
     bits = new long[size];
     Arrays.fill(power, NONE);
-    Arrays.fill(takenBackBy, NONE);
+    Arrays.fill(revokedBy, NONE);
     int creates = 0;
     while (creates < size && graph.op(creates).isCreate()) {
       creates++;
@@ -85,13 +86,13 @@ final class GroupResolver {
       if (Thread.currentThread().isInterrupted()) {
         throw new CancellationException("interrupted while resolving a group");
       }
-      // What an op counts by is older than the op, so it is decided already.
+      // An op can only count by an older Add, so this op is already decided.
       if (counts(op) && graph.op(op).makesAdmin()) {
         judgeOpsBy(op);
       }
     }
     markUsed();
-    List<Hash> heads = takeBack();
+    List<Hash> heads = revoke();
     return new GroupState(
         new Group(graph.op(CREATE).kind(), graph.op(titled()).title()),
         graph.place(titled()),
@@ -137,7 +138,10 @@ final class GroupResolver {
     return after;
   }
 
-  /** Behind the last op by or about an admin, there is an end only if the admin stepped down. */
+  /**
+   * The last op to check for an end. After the last op by or about an admin, there can be an end
+   * only if the admin stepped down.
+   */
   private int lastThatMatters(List<Integer> own, List<Integer> about) {
     for (int op : own) {
       if (graph.op(op).isSteppingDown()) {
@@ -147,7 +151,10 @@ final class GroupResolver {
     return about == null ? own.get(0) : Math.max(own.get(0), about.get(about.size() - 1));
   }
 
-  /** The ends of an Add that have no other end in their past. Fills {@link #known} up to last. */
+  /**
+   * The ends of an Add that have no other end as an ancestor. Fills {@link #known} up to {@code
+   * last}.
+   */
   private List<Integer> findEnds(int add, Address admin, int last) {
     List<Integer> ends = new ArrayList<>();
     Arrays.fill(known, add, last + 1, (byte) 0);
@@ -168,8 +175,8 @@ final class GroupResolver {
       if (about && it.isSteppingDown()) {
         past |= STEPPED_DOWN;
       }
-      // So far an op counts only if it does so by an older Add.
-      boolean isEnd = counts(op) && ((past & STEPPED_DOWN) != 0 || about && it.isTaking());
+      // At this point, only ops that count by an older Add are marked as counting.
+      boolean isEnd = counts(op) && ((past & STEPPED_DOWN) != 0 || about && it.isRevoking());
       if (isEnd && (past & AFTER_END) == 0) {
         ends.add(op);
         past |= AFTER_END;
@@ -180,8 +187,8 @@ final class GroupResolver {
   }
 
   /**
-   * Sets bit i of each op that is number i of {@code some} or in its past, down to {@code lowest}.
-   * Returns all bits that were given.
+   * Sets bit i on the i-th op of {@code some} and on its ancestors, down to {@code lowest}. Returns
+   * the mask of all bits used.
    */
   private long markPasts(List<Integer> some, int lowest) {
     int last = some.get(some.size() - 1);
@@ -199,7 +206,7 @@ final class GroupResolver {
     return some.size() == AT_ONCE ? -1L : (1L << some.size()) - 1;
   }
 
-  // Which Adds are taken back.
+  // Which Adds are revoked.
 
   private void markUsed() {
     used.set(CREATE);
@@ -216,11 +223,10 @@ final class GroupResolver {
   }
 
   /**
-   * Finds what takes back each Add, and returns the heads. An op that names all heads has
-   * everything before it in its past, and so has what comes after it: nearly always that settles
-   * it.
+   * Finds the op that revokes each Add, and returns the heads. Shortcut: if an op names all heads,
+   * all earlier Adds are ancestors of it and of its descendants. That decides nearly all cases.
    */
-  private List<Hash> takeBack() {
+  private List<Hash> revoke() {
     int[] complete = new int[size];
     TreeSet<Integer> heads = new TreeSet<>(Set.of(CREATE));
     BitSet doubtful = new BitSet();
@@ -235,7 +241,7 @@ final class GroupResolver {
       }
       for (int add : addsThatMayEndBy(op)) {
         if (add <= complete[op]) {
-          takeBack(add, op);
+          revoke(add, op);
         } else {
           doubtful.set(add);
         }
@@ -250,15 +256,15 @@ final class GroupResolver {
     }
     List<Integer> adds = doubtful.stream().boxed().toList();
     for (int from = 0; from < adds.size(); from += AT_ONCE) {
-      takeBack(adds.subList(from, Math.min(adds.size(), from + AT_ONCE)));
+      revoke(adds.subList(from, Math.min(adds.size(), from + AT_ONCE)));
     }
     return heads.stream().map(head -> graph.op(head).id()).sorted().toList();
   }
 
-  /** The Adds of an op's target that it takes back if they are in its past. */
+  /** The Adds of an op's target that the op may revoke if they are its ancestors. */
   private List<Integer> addsThatMayEndBy(int op) {
     GroupOp it = graph.op(op);
-    if (!it.isTaking() || !counts(op) && !it.isSteppingDown()) {
+    if (!it.isRevoking() || !counts(op) && !it.isSteppingDown()) {
       return List.of();
     }
     List<Integer> adds = new ArrayList<>();
@@ -276,10 +282,8 @@ final class GroupResolver {
     return adds;
   }
 
-  /**
-   * The same for Adds of which it isn't known whether they are in the past of what may end them.
-   */
-  private void takeBack(List<Integer> adds) {
+  /** Finds the revoking ops of Adds that the shortcut could not decide, by checking ancestry. */
+  private void revoke(List<Integer> adds) {
     Map<Address, Long> ofUser = new HashMap<>();
     int lowest = adds.get(0);
     Arrays.fill(bits, 0);
@@ -293,18 +297,18 @@ final class GroupResolver {
         past |= bits[prev];
       }
       GroupOp it = graph.op(op);
-      if (past != 0 && it.isTaking() && (counts(op) || it.isSteppingDown())) {
+      if (past != 0 && it.isRevoking() && (counts(op) || it.isSteppingDown())) {
         long ends = past & ofUser.getOrDefault(it.target(), 0L);
         for (; ends != 0; ends &= ends - 1) {
-          takeBack(adds.get(Long.numberOfTrailingZeros(ends)), op);
+          revoke(adds.get(Long.numberOfTrailingZeros(ends)), op);
         }
       }
       bits[op] |= past;
     }
   }
 
-  /** Takes an Add back by an op that has it in its past, if the op can do that. */
-  private void takeBack(int add, int op) {
+  /** Revokes an Add by one of its descendants, if that op is allowed to. */
+  private void revoke(int add, int op) {
     GroupOp it = graph.op(op);
     boolean ofAdmin = graph.op(add).makesAdmin();
     if (it.type() == OpType.ADD && !ofAdmin) {
@@ -314,13 +318,13 @@ final class GroupResolver {
     if (overrules) {
       ended.set(add);
     }
-    boolean earlier = takenBackBy[add] == NONE || graph.time(op) < graph.time(takenBackBy[add]);
+    boolean earlier = revokedBy[add] == NONE || graph.time(op) < graph.time(revokedBy[add]);
     if (earlier && (overrules || it.isSteppingDown())) {
-      takenBackBy[add] = op;
+      revokedBy[add] = op;
     }
   }
 
-  // What it leads to.
+  // The resulting state.
 
   private int titled() {
     for (int op = size - 1; op >= first; op--) {
@@ -343,7 +347,7 @@ final class GroupResolver {
 
   private Set<Hash> leaves() {
     Set<Hash> leaves = new HashSet<>();
-    for (int end : takenBackBy) {
+    for (int end : revokedBy) {
       if (end != NONE && !counts(end)) {
         leaves.add(graph.op(end).id());
       }
@@ -356,8 +360,8 @@ final class GroupResolver {
     for (int op = 0; op < size; op++) {
       GroupOp it = graph.op(op);
       if (counts(op) && it.isAdd()) {
-        boolean open = takenBackBy[op] == NONE;
-        long until = open ? Grant.OPEN : graph.time(takenBackBy[op]);
+        boolean open = revokedBy[op] == NONE;
+        long until = open ? Grant.OPEN : graph.time(revokedBy[op]);
         boolean hasPower = it.makesAdmin() && !ended.get(op);
         grants
             .computeIfAbsent(it.target(), user -> new ArrayList<>(1))

@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a set of ops makes of their group: a pure function of the set, so all nodes that hold the
- * same ops have the same members, in whatever order the ops came.
+ * The state of a group, computed from its ops. It is a pure function of the set of ops, so all
+ * nodes with the same ops have the same members, in whatever order the ops arrived.
  *
  * @param group null without a Create
  * @param titled the place of the op that set the title
- * @param heads the ops that count and that no other one which counts names, directly or not
+ * @param heads the ops that count and are not an ancestor of another op that counts
  * @param counting the ops that count
- * @param leaves ops that do not count, by which somebody gave up what he was
+ * @param leaves ops that do not count, but by which their author left or stepped down
  * @param users everybody who was ever a member
  */
 public record GroupState(
@@ -36,7 +36,7 @@ public record GroupState(
     return exists ? new GroupResolver(graph).resolve() : NOTHING;
   }
 
-  /** What a user is and was in the group. */
+  /** A user's current and past roles in the group. */
   public Membership membership(Address user) {
     return users.getOrDefault(user, Membership.NONE);
   }

@@ -10,7 +10,7 @@ public final class JsonWriter {
 
   private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
 
-  /** Whether a byte needs an escape; a page of messages asks that of each byte of text. */
+  /** Whether a byte needs an escape; a lookup table, since every byte of text is checked. */
   private static final boolean[] ESCAPED = new boolean[256];
 
   static {
@@ -122,7 +122,8 @@ public final class JsonWriter {
   private JsonWriter hex(String prefix, Bytes value) {
     openQuote(prefix.length() + 2 * value.length());
     ascii(prefix);
-    // On locals, for a page of messages is half hex: fields would be stored for every digit.
+    // Uses local variables to avoid a field write for each digit: half of a page of messages is
+    // hex.
     byte[] target = out;
     int at = size;
     for (byte b : value.view()) {
@@ -176,12 +177,12 @@ public final class JsonWriter {
     return size;
   }
 
-  /** What was written, in an array that may be the writer's own: nothing is written after this. */
+  /** The output. The array may be the writer's own, so nothing may be written after this call. */
   public byte[] toBytes() {
     return size == out.length ? out : Arrays.copyOf(out, size);
   }
 
-  /** What was written so far. */
+  /** The output so far. */
   @Override
   public String toString() {
     return new String(out, 0, size, StandardCharsets.UTF_8);
@@ -219,7 +220,9 @@ public final class JsonWriter {
     return this;
   }
 
-  /** Makes room for a value of {@code length} bytes, behind a comma if there is one before it. */
+  /**
+   * Reserves room for a value of {@code length} bytes, and writes a comma first if one is needed.
+   */
   private void separate(int length) {
     reserve(length + 1);
     if (comma) {
@@ -227,7 +230,7 @@ public final class JsonWriter {
     }
   }
 
-  /** The content of a string, and room for the quote behind it. */
+  /** Writes the escaped content of a string, and reserves room for the closing quote. */
   private void escaped(byte[] value) {
     reserve(value.length + 1);
     int plain = 0;
@@ -265,7 +268,7 @@ public final class JsonWriter {
     for (long power = 10; length < 19 && value >= power; power *= 10) {
       length++;
     }
-    // Two digits a division: a page of messages has hundreds of long numbers.
+    // Two digits per division: a page of messages has hundreds of long numbers.
     byte[] target = out;
     int at = size + length;
     for (long rest = value; at > size; rest /= 100) {
@@ -283,7 +286,7 @@ public final class JsonWriter {
     size += to - from;
   }
 
-  @SuppressWarnings("deprecation") // The only copy of an ASCII string that allocates nothing.
+  @SuppressWarnings("deprecation") // The only way to copy ASCII without allocating.
   private void ascii(String text) {
     text.getBytes(0, text.length(), out, size);
     size += text.length();

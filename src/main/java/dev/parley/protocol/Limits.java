@@ -11,7 +11,10 @@ public final class Limits {
   /** How far in the future a record's HLC timestamp may be. */
   public static final long MAX_DRIFT_MS = 10_000;
 
-  /** How far a record's HLC timestamp may be from its signed time, so that old ones stay old. */
+  /**
+   * How far a record's HLC timestamp may be from its signed time, so that an old record cannot be
+   * replayed as a new one.
+   */
   public static final long MAX_STAMP_DISTANCE_MS = REQUEST_WINDOW_MS + MAX_DRIFT_MS;
 
   public static final int TEXT_BYTES = 64 * 1024;

@@ -5,10 +5,10 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * One operation on a group or channel. Any well-formed op is stored; whether it counts is for
- * {@link GroupState} to say.
+ * One operation on a group or channel. Any well-formed op is stored; {@link GroupState} decides
+ * whether it counts.
  *
- * @param nonce makes the chat id of a Create; empty in all other ops
+ * @param nonce an input of the chat id in a Create; empty in all other ops
  * @param title of a Create or SetTitle, empty otherwise
  * @param prev the newest ops that the author had seen, in ascending order; empty in a Create
  */
@@ -51,7 +51,7 @@ public record MemberOp(
         chat, target, type, role, kind, nonce, title, List.copyOf(prev), signed, digest, id);
   }
 
-  /** The op that founds a group or channel, whose id derives from it. */
+  /** The op that creates a group or channel. The chat id derives from it. */
   public static MemberOp create(ChatKind kind, Bytes nonce, String title, Signed signed) {
     Address creator = signed.author();
     Hash chat = Ids.groupChat(creator, kind, nonce);
@@ -129,7 +129,7 @@ public record MemberOp(
     return new MemberOp(chat, target, type, role, kind, nonce, title, prev, again, digest, key);
   }
 
-  /** Whether the author removes himself. */
+  /** Whether the author leaves: a Remove whose target is its author. */
   public boolean isLeave() {
     return type == OpType.REMOVE && target.equals(author());
   }

@@ -6,17 +6,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * One user's membership of a group over time: every op that made him member or admin and counts,
- * the oldest first.
+ * One user's membership of a group over time: a grant for each op that counts and made the user a
+ * member or admin, oldest first.
  */
 public record Membership(List<Grant> grants) {
 
   public static final Membership NONE = new Membership(List.of());
 
   /**
-   * What a user was from a time on.
+   * A user's role from a given time on.
    *
-   * @param role null for no member
+   * @param role null for a non-member
    */
   public record Standing(long from, Role role) {}
 
@@ -24,7 +24,7 @@ public record Membership(List<Grant> grants) {
     grants = List.copyOf(grants);
   }
 
-  /** What the user is now, null for no member. */
+  /** The current role, null for a non-member. */
   public Role role() {
     Role role = null;
     for (Grant grant : grants) {
@@ -41,7 +41,7 @@ public record Membership(List<Grant> grants) {
     return role() == Role.ADMIN;
   }
 
-  /** The oldest op that still makes the user admin, null if none does. */
+  /** The oldest open grant as admin, null if there is none. */
   public Grant seniorGrant() {
     return grants.stream()
         .filter(grant -> grant.isOpen() && grant.isAdmin())
@@ -49,7 +49,7 @@ public record Membership(List<Grant> grants) {
         .orElse(null);
   }
 
-  /** The oldest op that still makes the user what he is, null for no member. */
+  /** The oldest open grant of the current role, null for a non-member. */
   public Grant origin() {
     Role role = role();
     return grants.stream()
@@ -58,7 +58,7 @@ public record Membership(List<Grant> grants) {
         .orElse(null);
   }
 
-  /** The time with which the unbroken membership began, 0 for no member. */
+  /** The time at which the unbroken membership began, 0 for a non-member. */
   public long since() {
     long since = 0;
     for (Standing standing : standings()) {
@@ -71,7 +71,7 @@ public record Membership(List<Grant> grants) {
     return since;
   }
 
-  /** What the user was over time; before the first entry no member. */
+  /** The history of the user's role. Before the first entry the user was not a member. */
   public List<Standing> standings() {
     TreeMap<Long, int[]> changes = new TreeMap<>();
     for (Grant grant : grants) {
@@ -94,7 +94,7 @@ public record Membership(List<Grant> grants) {
     return standings;
   }
 
-  /** What the user was at a time, null for no member. */
+  /** The role at a given time, null for a non-member. */
   public Role roleAt(long time) {
     Role then = null;
     for (Standing standing : standings()) {

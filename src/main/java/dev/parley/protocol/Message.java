@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 /** A message in a chat. Nodes don't interpret its content. */
 public final class Message implements SignedRecord {
 
-  /** The type of a part of a file, which no list of messages has. */
+  /** The message type of a file part. Lists of messages omit file parts. */
   public static final int PART = 4;
 
   private static final byte[] NO_PEER = new byte[Address.LENGTH];

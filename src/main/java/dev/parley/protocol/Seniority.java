@@ -1,8 +1,9 @@
 package dev.parley.protocol;
 
 /**
- * The place of an op in its group: the smaller one is the older op, and whoever became admin by it
- * is the more senior admin. A stamp could be chosen, a depth only made greater.
+ * The place of an op in its group. The smaller place is the older op, and an admin added by an
+ * older op is more senior. It uses the depth because a stamp could be backdated, whereas a depth
+ * can only be made greater.
  *
  * @param depth 0 for a Create, otherwise one more than the greatest depth of the ops it names
  */

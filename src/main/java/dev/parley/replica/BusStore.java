@@ -22,7 +22,9 @@ public final class BusStore implements RecordStore {
   private final Addresses addresses;
   private final InstantSource clock;
 
-  /** Some seconds old. The store applies its own cutoff too, so an old value does no harm. */
+  /**
+   * Cached for a few seconds. The store applies its own cutoff too, so an old value does no harm.
+   */
   private volatile long cutoffMs;
 
   public BusStore(Vertx vertx, Addresses addresses, InstantSource clock) {

@@ -20,7 +20,7 @@ import java.util.List;
  */
 public final class RecordVerifier implements Replica {
 
-  /** Records that one task verifies: some milliseconds of CPU. */
+  /** Records that one task verifies: a few milliseconds of CPU. */
   private static final int CHUNK = 64;
 
   private final RecordStore store;
@@ -36,7 +36,7 @@ public final class RecordVerifier implements Replica {
   /** The result of a verification. */
   public enum Verdict {
     VALID,
-    /** Ahead of this node's clock or past its retention: not stored now, and nobody's fault. */
+    /** Ahead of this node's clock or past its retention: not stored now, and not penalized. */
     UNTIMELY,
     /** Not signed by its author, or its stamp is too far from the time that the author signed. */
     FORGED
@@ -74,7 +74,7 @@ public final class RecordVerifier implements Replica {
     };
   }
 
-  /** Stores the valid ones; the outcomes are theirs, in order. */
+  /** Stores the valid records and returns their outcomes, in order. */
   public Future<List<Outcome>> store(List<Verified> records) {
     List<SignedRecord> valid = new ArrayList<>(records.size());
     for (Verified one : records) {

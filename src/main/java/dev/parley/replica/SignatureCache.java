@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.LongAdder;
 /** Cache of valid signatures in two generations, of which the older one is dropped. Thread-safe. */
 final class SignatureCache {
 
-  /** Entries of a generation, some hundred bytes each. */
+  /** Entries of a generation, a few hundred bytes each. */
   private static final int GENERATION = 16_384;
 
   /** The signature and all that it covers; the stamp is not covered. */

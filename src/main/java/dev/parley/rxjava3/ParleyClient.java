@@ -36,7 +36,7 @@ public final class ParleyClient {
     return delegate.address();
   }
 
-  /** The events that concern the user, from the subscription on. */
+  /** The events that concern the user, starting at the time of subscription. */
   public Flowable<LiveEvent> events() {
     return Flowable.defer(() -> FlowableHelper.toFlowable(delegate.events()));
   }

@@ -10,18 +10,21 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 
 /**
- * A row that says that a record was new to the node, and whom it concerns.
+ * A row of the arrival log: it says that a record was new to the node, and whom it concerns.
  *
- * @param number counts the arrivals of the node
- * @param version tells apart the records that replace each other under one key
- * @param tag finds the arrival: see {@link Tag}
- * @param other finds it too, {@link Tag#NONE} if one is enough
+ * @param number the sequence number of the arrival at this node
+ * @param version distinguishes records that replace each other under one key
+ * @param tag the key by which the arrival is looked up: see {@link Tag}
+ * @param other a second tag, {@link Tag#NONE} if one is enough
  */
 record Arrival(long number, Domain domain, Hash key, long version, long tag, long other) {
 
   private static final int LENGTH = 1 + Hash.LENGTH + 3 * Long.BYTES;
 
-  /** Enough to notice that another record has this number now, or in another database. */
+  /**
+   * The bytes of the record's key in a cursor. They detect a cursor whose number now belongs to
+   * another record, or that is from another database.
+   */
   private static final int CHECKED_BYTES = 4;
 
   static Arrival of(byte[] key, byte[] value) {
@@ -50,12 +53,12 @@ record Arrival(long number, Domain domain, Hash key, long version, long tag, lon
         .array();
   }
 
-  /** Whether this is still what the record says that has the key now. */
+  /** Whether {@code record}, now stored under the key, is still the version that arrived. */
   boolean isOf(SignedRecord record) {
     return version == version(record);
   }
 
-  /** What a record says, if another one can replace it; 0 for messages and ops. */
+  /** A value that identifies the version of a replaceable record; 0 for messages and ops. */
   static long version(SignedRecord record) {
     if (record instanceof ReadMark mark) {
       return mark.position();
@@ -63,12 +66,12 @@ record Arrival(long number, Domain domain, Hash key, long version, long tag, lon
     return record instanceof Identity identity ? Keys.longAt(identity.digest().view(), 0) : 0;
   }
 
-  /** The place behind this arrival, as clients get it. */
+  /** The cursor that clients get for the position after this arrival. */
   String cursor() {
     return number + "-" + HexFormat.of().formatHex(key.view(), 0, CHECKED_BYTES);
   }
 
-  /** The number in a cursor, negative if no node makes such cursors. */
+  /** The number in a cursor, negative if the cursor is malformed. */
   static long numberIn(String cursor) {
     int end = cursor.indexOf('-');
     try {

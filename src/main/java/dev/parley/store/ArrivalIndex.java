@@ -4,26 +4,27 @@ import java.util.Arrays;
 import java.util.function.LongConsumer;
 
 /**
- * A hash table in memory that finds the newest arrivals by tag. It is a ring with two entries for
- * each arrival, one for each of its tags. An entry leads to the one before it with the same tag.
+ * An in-memory hash table that finds the newest arrivals by tag. The entries are in a ring buffer,
+ * two for each arrival: one for each of its tags. Entries with the same tag form a linked list,
+ * newest first.
  */
 final class ArrivalIndex {
 
   private static final int SMALLEST = 1 << 13;
-  private static final int LARGEST = 2 * Arrivals.KEPT;
+  private static final int LARGEST = 2 * ArrivalLog.KEPT;
   private static final int NONE = -1;
 
-  /** Secret, so that nobody can choose tags that share a bucket. */
+  /** The hash multiplier. It is secret, so that nobody can choose tags that share a bucket. */
   private final long factor;
 
   private long first = -1;
   private long newest;
   private long[] tags;
 
-  /** The entry before one with the same tag. */
+  /** For each entry: the previous entry with the same tag. */
   private int[] older;
 
-  /** The newest entry of the next tag in the same bucket, for newest entries. */
+  /** The collision chain: links the newest entries of the tags that share a bucket. */
   private int[] next;
 
   private int[] buckets;
@@ -44,7 +45,7 @@ final class ArrivalIndex {
     Arrays.fill(buckets, NONE);
   }
 
-  /** Adds an arrival, whose number is greater than all before. */
+  /** Adds an arrival, whose number is greater than all earlier ones. */
   void add(Arrival arrival) {
     first = first < 0 ? arrival.number() : first;
     if (2 * (arrival.number() - first) >= tags.length && tags.length < LARGEST) {
@@ -106,13 +107,15 @@ final class ArrivalIndex {
     return slot;
   }
 
-  /** Passes on the numbers of arrivals with a tag, from the newest back to {@code after}. */
+  /**
+   * Calls {@code found} with the numbers of a tag's arrivals, newest first, back to {@code after}.
+   */
   void find(long tag, long after, int limit, LongConsumer found) {
     int slot = newestOf(tag);
     long later = Long.MAX_VALUE;
     for (int count = 0; slot != NONE && count < limit; count++) {
       long entry = entryAt(slot);
-      // What is not older was written over an entry that was.
+      // If the entry is not older, the ring buffer has overwritten the one that was linked.
       if (entry >= later || entry / 2 <= after) {
         return;
       }

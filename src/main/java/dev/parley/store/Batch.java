@@ -30,7 +30,7 @@ final class Batch implements AutoCloseable {
   private final MerkleTrees trees;
   private final DayDigests days;
   private final RecentMessagesCache tails;
-  private final Arrivals arrivals;
+  private final ArrivalLog arrivals;
   private final WriteBatch rows = new WriteBatch();
   private final Set<Bytes> touched = new HashSet<>();
   private final List<Change> changes = new ArrayList<>();
@@ -43,7 +43,7 @@ final class Batch implements AutoCloseable {
     this.trees = trees;
     this.days = days;
     this.tails = tails;
-    this.arrivals = new Arrivals(database);
+    this.arrivals = new ArrivalLog(database);
   }
 
   /** Sets a function that is called before each write. */
@@ -96,7 +96,7 @@ final class Batch implements AutoCloseable {
     committing.add(record);
   }
 
-  /** Numbers a record for the streams of events; the tags say whom it concerns. */
+  /** Adds a record to the arrival log for event streams; the tags say whom it concerns. */
   void arrived(SignedRecord record, long tag, long other) throws RocksDBException {
     arrivals.add(rows, record.domain(), record.key(), Arrival.version(record), tag, other);
   }
@@ -149,7 +149,7 @@ final class Batch implements AutoCloseable {
     committing = new ArrayList<>();
   }
 
-  /** Forgets what is known of the latest messages of a chat, since other ones are visible now. */
+  /** Invalidates the cached recent messages of a chat, because their visibility has changed. */
   void forgetMessages(Hash chat) {
     tails.forget(chat);
   }

@@ -47,7 +47,7 @@ final class ChatSummaries {
       this.rows = rows;
     }
 
-    private boolean isSpent() {
+    private boolean isExhausted() {
       return rows <= 0;
     }
 
@@ -152,7 +152,7 @@ final class ChatSummaries {
       return before.unread();
     }
     Unread unread = count(user, chat, group, newest, position, budget);
-    if (!budget.isSpent()) {
+    if (!budget.isExhausted()) {
       counted.put(key, new Counted(new WeakReference<>(newest), position, unread));
     }
     return unread;
@@ -174,7 +174,7 @@ final class ChatSummaries {
         if (!Keys.startsWith(key, place)) {
           break;
         }
-        capped = i > MAX_COUNTED || budget.isSpent();
+        capped = i > MAX_COUNTED || budget.isExhausted();
         budget.spend(messages.value(head));
         if (!capped && visibility.allows(key, head)) {
           last = key;

@@ -2,7 +2,7 @@ package dev.parley.store;
 
 import dev.parley.store.DatabaseLayout.Family;
 
-/** The column families, with the length of the key prefix that their blooms know. */
+/** The column families, with the length of the key prefix that their bloom filters use. */
 enum Column implements Family {
   /** {@code place[33] hlc[8] msg_id[32]} to {@link MessageValue}: see {@link MessageKeys}. */
   MESSAGES(MessageKeys.PLACE),
@@ -14,7 +14,7 @@ enum Column implements Family {
   CHATS_META(0),
   /** Conversations of a user: see {@link InboxKeys}. */
   USER_INBOX(0),
-  /** Ops of a group, and what follows from them: see {@link GroupKeys}. */
+  /** Ops of a group, and the rows derived from them: see {@link GroupKeys}. */
   MEMBERS(32),
   /** {@code op_id[32]} to {@code chat[32] hlc[8] fingerprint[8]}. */
   SEEN_MEMBER(2),
@@ -26,9 +26,7 @@ enum Column implements Family {
   READS(20),
   /** {@code key[32]} to {@code user[20] chat[32] hlc[8] fingerprint[8]}. */
   SEEN_READ(2),
-  /**
-   * {@code chat[32]} of groups whose rows in other columns do not follow from all their ops yet.
-   */
+  /** {@code chat[32]} of groups whose derived rows do not reflect all their ops yet. */
   REPLAYS(0),
   /** {@code number[8]} to an {@link Arrival}: the newest records in the order of their arrival. */
   ARRIVALS(0);
@@ -46,7 +44,7 @@ enum Column implements Family {
     return prefixLength;
   }
 
-  /** The column that knows a domain's records by key. */
+  /** The column that indexes a domain's records by key. */
   static Column seen(int domain) {
     return SEEN[domain];
   }

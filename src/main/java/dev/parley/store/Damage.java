@@ -101,7 +101,7 @@ public final class Damage {
     }
   }
 
-  /** Records how far a check of all tables is. */
+  /** Records the progress of a check of all tables. */
   synchronized void checking(boolean running, long startedMs, int all, int read) {
     check = new TableCheck(running, startedMs, all, read, List.of());
   }

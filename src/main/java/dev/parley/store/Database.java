@@ -40,7 +40,7 @@ public final class Database implements AutoCloseable {
   private final DatabaseSettings settings;
 
   /** How long a write may wait for memory, longer than flushing the write buffers takes. */
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+  private static final long RETRY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -137,7 +137,7 @@ public final class Database implements AutoCloseable {
     return database;
   }
 
-  /** Records missing writes, before the high-water mark is replaced that shows them. */
+  /** Detects and records lost writes, then replaces the high-water mark that reveals them. */
   private void opened() {
     damage.retainTables(tables().keySet());
     lacksWrites = newest() < recovery.acknowledged().sequence();
@@ -197,7 +197,7 @@ public final class Database implements AutoCloseable {
 
   private void writeFormat() throws RocksDBException {
     byte[] format = ByteBuffer.allocate(4).putInt(layout.format()).array();
-    withPatience(() -> rocks.put(write, FORMAT_KEY, format));
+    withRetries(() -> rocks.put(write, FORMAT_KEY, format));
   }
 
   Path directory() {
@@ -323,7 +323,7 @@ public final class Database implements AutoCloseable {
    */
   void write(WriteBatch batch, long records) throws RocksDBException {
     try {
-      withPatience(() -> rocks.write(write, batch));
+      withRetries(() -> rocks.write(write, batch));
     } catch (RocksDBException e) {
       tableDamage.check(e);
       throw e;
@@ -332,10 +332,10 @@ public final class Database implements AutoCloseable {
   }
 
   /**
-   * Waits for room in the write buffers, but not for ever. RocksDB itself would wait without end
+   * Waits for room in the write buffers, but not forever. RocksDB itself would block indefinitely
    * when the disk is full, and clients would never get an answer.
    */
-  private static void withPatience(Write attempt) throws RocksDBException {
+  private static void withRetries(Write attempt) throws RocksDBException {
     long start = System.nanoTime();
     while (true) {
       try {
@@ -346,7 +346,7 @@ public final class Database implements AutoCloseable {
         if (!stalled) {
           throw e;
         }
-        if (System.nanoTime() - start > PATIENCE_NANOS) {
+        if (System.nanoTime() - start > RETRY_TIMEOUT_NANOS) {
           throw new RocksDBException("the disk is full or too slow: " + e.getMessage());
         }
         LockSupport.parkNanos(RETRY_NANOS);
@@ -357,7 +357,7 @@ public final class Database implements AutoCloseable {
   /** Writes a batch of rows that are not counted. */
   public void write(WriteBatchWithIndex batch) throws RocksDBException {
     try {
-      withPatience(() -> rocks.write(write, batch));
+      withRetries(() -> rocks.write(write, batch));
     } catch (RocksDBException e) {
       tableDamage.check(e);
       throw e;
@@ -380,12 +380,12 @@ public final class Database implements AutoCloseable {
   }
 
   void metadata(byte[] name, byte[] value) throws RocksDBException {
-    withPatience(() -> rocks.put(write, name, value));
+    withRetries(() -> rocks.put(write, name, value));
   }
 
   /** Deletes the keys from {@code begin} (inclusive) to {@code end} (exclusive). */
   public void deleteRange(Family family, byte[] begin, byte[] end) throws RocksDBException {
-    withPatience(() -> rocks.deleteRange(handle(family), write, begin, end));
+    withRetries(() -> rocks.deleteRange(handle(family), write, begin, end));
   }
 
   /** Writes and syncs an empty change; throws if the disk doesn't accept writes. */

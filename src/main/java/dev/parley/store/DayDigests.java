@@ -21,10 +21,10 @@ import org.rocksdb.RocksIterator;
  * Hash states are cached until a record is inserted before their end. So a past day costs nothing,
  * and today costs only the new records.
  *
- * <p>After a late record, everything behind it must be hashed again. Cached states of each hour
- * keep this cheap. Since anyone can send records for the start of a large day, again and again,
- * hashing has a budget. When it is exhausted, the last digest of a past day is returned, which may
- * be stale; sync then finds the late record some seconds later.
+ * <p>After a late record, everything after it must be hashed again. Cached states of each hour keep
+ * this cheap. Since anyone can send records for the start of a large day, again and again, hashing
+ * has a budget. When it is exhausted, the last digest of a past day is returned, which may be
+ * stale; sync then finds the late record a few seconds later.
  */
 final class DayDigests {
 
@@ -33,16 +33,18 @@ final class DayDigests {
 
   private static final long HOUR = Hlc.of(3_600_000, 0);
 
-  /** A state of a kilobyte isn't cached for fewer records: they take a millisecond. */
+  /**
+   * The fewest records for which a state (a kilobyte) is cached. Fewer take a millisecond to hash.
+   */
   private static final int WORTH_KEEPING = 2_048;
 
-  /** The budget's burst in records, some CPU seconds. */
+  /** The budget's burst in records, a few CPU seconds. */
   private static final int REHASHED_AT_ONCE = 5_000_000;
 
   /** The budget's refill, a few percent of a core. */
   private static final int REHASHED_PER_SECOND = 50_000;
 
-  /** Hashing so few records is free. */
+  /** Hashing up to this many records does not use the budget. */
   private static final int REHASHED_FREELY = 4_096;
 
   private record Key(Domain domain, int day) {}
@@ -81,7 +83,7 @@ final class DayDigests {
   private final LongSupplier nowMs;
   private final TokenBucket budget;
 
-  /** Cached hash states by the end of their prefix. A write removes those behind it. */
+  /** Cached hash states by the end of their prefix. A write removes the states after it. */
   private final Map<Key, TreeMap<Long, Prefix>> prefixes = new HashMap<>();
 
   /** The last returned digests of past days, which may be stale. */

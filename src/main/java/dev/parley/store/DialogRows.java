@@ -34,7 +34,7 @@ final class DialogRows {
           MessageKeys.hlcOf(key), MessageValue.author(value), MessageValue.peer(value));
     }
 
-    /** The user with whom {@code user} has the dialog, null if he is not one of the two. */
+    /** The other user of the dialog, null if {@code user} is not one of its two users. */
     Address other(Address user) {
       if (user.equals(author)) {
         return peer;
@@ -88,7 +88,7 @@ final class DialogRows {
     return known(chat).hlc();
   }
 
-  /** The user with whom {@code user} has a dialog, null if it has no message or is of others. */
+  /** The other user of a dialog; null if it has no message or {@code user} is not part of it. */
   Address peer(Hash chat, Address user) {
     return known(chat).other(user);
   }
@@ -96,7 +96,7 @@ final class DialogRows {
   private Latest known(Hash chat) {
     Latest known = latest.get(chat);
     if (known == null) {
-      // Kept, because the first message of a dialog asks twice.
+      // Cached, because the first message of a dialog needs it twice.
       known = latestBut(chat, null);
       latest.put(chat, known);
     }

@@ -23,20 +23,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells live streams what arrives, and gives streams that come back what they have missed. It
- * follows the rows of the arrivals, so it loses nothing however far it is behind the writer. For
- * one thread.
+ * Sends new events to live streams, and missed events to streams that reconnect. It reads the
+ * arrival log, so it loses nothing even if it lags far behind the writer. For one thread.
  */
 final class EventFeed {
 
   private static final Logger LOG = LoggerFactory.getLogger(EventFeed.class);
 
-  /** The arrivals to read in one go, so that requests do not wait for long. */
+  /** The most arrivals to read at a time, so that requests do not wait long. */
   private static final int CHUNK = 1_000;
 
   /**
-   * Rows of inboxes to read in a second, for those who have a dialog with whom changes his
-   * identity.
+   * The rate limit for inbox rows that are read to find the dialog partners of users who change
+   * their identity.
    */
   private static final int PARTNERS_PER_SECOND = 100_000;
 
@@ -46,13 +45,13 @@ final class EventFeed {
   private final EventReads reads;
   private final InboxChats chats;
   private final ArrivalIndex index;
-  private final Audience audience;
+  private final SubscriberRegistry registry;
   private final MissedEvents missed;
 
-  /** Streams cannot be resumed from before it. */
+  /** The oldest arrival number from which a stream can be resumed. */
   private long oldest;
 
-  /** The newest arrival of which live streams know. */
+  /** The newest arrival that was processed for live streams. */
   private Arrival newest;
 
   /**
@@ -67,22 +66,22 @@ final class EventFeed {
     reads = new EventReads(database);
     chats = new InboxChats(database);
     index = new ArrivalIndex(random.nextLong());
-    audience = new Audience(wire, random);
-    missed = new MissedEvents(database, index, reads, audience);
-    newest = Arrivals.last(database);
+    registry = new SubscriberRegistry(wire, random);
+    missed = new MissedEvents(database, index, reads, registry);
+    newest = ArrivalLog.last(database);
     try {
-      Arrivals.after(database, -1, Integer.MAX_VALUE, this::follow);
+      ArrivalLog.after(database, -1, Integer.MAX_VALUE, this::follow);
     } catch (StoreException e) {
       LOG.warn("clients have to read their lists again: {}", e.getMessage());
       oldest = newest.number();
     }
   }
 
-  /** Answers with what a stream has missed; without a cursor it begins with the next record. */
+  /** Returns the events that a stream has missed. Without a cursor it starts at the next record. */
   EventPage read(EventQuery.Read query) {
     while (advance()) {}
-    Listener listener = audience.heard(query.listener(), clock.getAsLong());
-    audience.close(listener, query.stream());
+    Listener listener = registry.touchListener(query.listener(), clock.getAsLong());
+    registry.close(listener, query.stream());
     Subscriber subscriber = new Subscriber(query.user(), chats.groups(query.user()));
     if (query.after() == null) {
       return live(query, listener, subscriber, List.of(), null);
@@ -104,10 +103,10 @@ final class EventFeed {
   /** Why a stream cannot be resumed at a cursor, null if it can. */
   private Resync resync(String cursor) {
     long number = Arrival.numberIn(cursor);
-    if (number >= 0 && number < Math.max(oldest, newest.number() - Arrivals.KEPT)) {
+    if (number >= 0 && number < Math.max(oldest, newest.number() - ArrivalLog.KEPT)) {
       return Resync.EXPIRED;
     }
-    Arrival arrival = number < 0 ? null : Arrivals.at(database, number);
+    Arrival arrival = number < 0 ? null : ArrivalLog.at(database, number);
     return arrival != null && arrival.cursor().equals(cursor) ? null : Resync.UNKNOWN_CURSOR;
   }
 
@@ -117,26 +116,26 @@ final class EventFeed {
       Subscriber subscriber,
       List<Event> events,
       Resync resync) {
-    audience.open(listener, query.stream(), subscriber);
+    registry.open(listener, query.stream(), subscriber);
     return new EventPage(events, newest.cursor(), true, resync, listener.session());
   }
 
   void close(EventQuery.Close query) {
-    audience.close(audience.heard(query.listener(), clock.getAsLong()), query.stream());
+    registry.close(registry.touchListener(query.listener(), clock.getAsLong()), query.stream());
   }
 
   EventQuery.Checked check(EventQuery.Check query) {
-    Listener listener = audience.heard(query.listener(), clock.getAsLong());
+    Listener listener = registry.touchListener(query.listener(), clock.getAsLong());
     return new EventQuery.Checked(listener.session(), listener.sent(), newest.cursor());
   }
 
   /** Forgets listeners that have been silent for too long. */
   void forgetSilent() {
-    audience.forgetSilent(clock.getAsLong() - 3 * EventQuery.CHECK_MS);
+    registry.forgetSilent(clock.getAsLong() - 3 * EventQuery.CHECK_MS);
   }
 
   boolean hasListeners() {
-    return audience.hasListeners();
+    return registry.hasListeners();
   }
 
   private void follow(Arrival arrival) {
@@ -144,22 +143,22 @@ final class EventFeed {
     newest = arrival;
   }
 
-  /** Tells live streams of the next arrivals; returns whether there may be more. */
+  /** Sends the next arrivals to live streams; returns whether there may be more. */
   boolean advance() {
     int count =
-        Arrivals.after(
+        ArrivalLog.after(
             database,
             newest.number(),
             CHUNK,
             arrival -> {
               follow(arrival);
-              tell(arrival);
+              dispatch(arrival);
             });
-    audience.send();
+    registry.send();
     return count == CHUNK;
   }
 
-  private void tell(Arrival arrival) {
+  private void dispatch(Arrival arrival) {
     Set<Subscriber> candidates = find(arrival);
     boolean isIdentity = arrival.domain() == Domain.IDENTITY;
     Event event = candidates.isEmpty() && !isIdentity ? null : reads.event(arrival);
@@ -173,26 +172,26 @@ final class EventFeed {
     for (Subscriber subscriber : candidates) {
       if (reads.concerns(event, arrival, subscriber)) {
         Role standing = reads.standing(event, subscriber);
-        if (subscriber.isNews(event, standing)) {
+        if (subscriber.isFirstDelivery(event, standing)) {
           told.computeIfAbsent(standing, absent -> new ArrayList<>()).add(subscriber);
         }
       }
     }
     told.forEach(
-        (standing, users) -> audience.tell(EventReads.withStanding(event, standing), users));
+        (standing, users) -> registry.enqueue(EventReads.withStanding(event, standing), users));
     if (event.record() instanceof MemberOp op) {
-      for (Subscriber subscriber : List.copyOf(audience.find(arrival.tag()))) {
-        audience.member(subscriber, op.chat(), reads.standing(event, subscriber) != null);
+      for (Subscriber subscriber : List.copyOf(registry.find(arrival.tag()))) {
+        registry.member(subscriber, op.chat(), reads.standing(event, subscriber) != null);
       }
     }
   }
 
-  /** Those with live streams whom an arrival may concern by its tags. */
+  /** The subscribers that an arrival may concern, found by its tags. */
   private Set<Subscriber> find(Arrival arrival) {
     long group = Tag.groupOfReads(arrival.other());
-    Set<Subscriber> others = audience.find(group == Tag.NONE ? arrival.other() : group);
-    boolean isCrowd = group != Tag.NONE && others.size() > Audience.MAX_READERS;
-    return union(audience.find(arrival.tag()), isCrowd ? Set.of() : others);
+    Set<Subscriber> others = registry.find(group == Tag.NONE ? arrival.other() : group);
+    boolean isCrowd = group != Tag.NONE && others.size() > SubscriberRegistry.MAX_READERS;
+    return union(registry.find(arrival.tag()), isCrowd ? Set.of() : others);
   }
 
   private static Set<Subscriber> union(Set<Subscriber> one, Set<Subscriber> other) {
@@ -204,14 +203,14 @@ final class EventFeed {
     return all;
   }
 
-  /** Those with live streams who are in a dialog with a user. */
+  /** The subscribers who have a dialog with a user. */
   private Set<Subscriber> partners(Address user) {
     Set<Subscriber> found = new HashSet<>();
     for (byte list : new byte[] {InboxKeys.DIALOGS, InboxKeys.REQUESTS}) {
       if (partners.tryTake(1, clock.getAsLong())) {
         Collection<Address> others = chats.dialogs(user, list).values();
         partners.takeInAdvance(others.size(), clock.getAsLong());
-        others.stream().map(audience::user).filter(Objects::nonNull).forEach(found::add);
+        others.stream().map(registry::user).filter(Objects::nonNull).forEach(found::add);
       }
     }
     return found;

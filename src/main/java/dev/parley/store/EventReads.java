@@ -16,7 +16,7 @@ import dev.parley.protocol.Role;
 import dev.parley.protocol.SignedRecord;
 import org.rocksdb.RocksIterator;
 
-/** Reads what streams are told of an arrival. */
+/** Builds the event for an arrival from the stored record. */
 final class EventReads {
 
   private final Database database;
@@ -31,8 +31,8 @@ final class EventReads {
   }
 
   /**
-   * The event of an arrival, without the standing of the receiver. Null if there is nothing to tell
-   * any more: the record has expired, a later one has replaced it, or members don't see it.
+   * The event of an arrival, without the receiver's role. Null if the record has expired, was
+   * replaced by a later one, or is not visible to members.
    */
   Event event(Arrival arrival) {
     byte[] seen = database.get(Column.seen(arrival.domain().ordinal()), arrival.key().view());
@@ -51,17 +51,17 @@ final class EventReads {
     };
   }
 
-  /** The event as one user gets it, null if there is none for him. */
+  /** The event for one user, null if that user gets none. */
   Event event(Arrival arrival, Subscriber subscriber) {
     Event event = event(arrival);
     if (event == null || !concerns(event, arrival, subscriber)) {
       return null;
     }
     Role standing = standing(event, subscriber);
-    return subscriber.isNews(event, standing) ? withStanding(event, standing) : null;
+    return subscriber.isFirstDelivery(event, standing) ? withStanding(event, standing) : null;
   }
 
-  /** Whether a user is told, who was found by a tag of the arrival. */
+  /** Whether the event really concerns a subscriber who was found by a tag of the arrival. */
   boolean concerns(Event event, Arrival arrival, Subscriber subscriber) {
     Address user = subscriber.user();
     SignedRecord record = event.record();
@@ -70,7 +70,7 @@ final class EventReads {
           ? user.equals(message.author()) || user.equals(message.peer())
           : subscriber.groups().contains(message.chat());
     } else if (record instanceof MemberOp op) {
-      // Of somebody who is not a member any more, only the tag is left.
+      // A former member is no longer subscribed to the group, so only the user tag can match.
       return subscriber.groups().contains(op.chat()) || arrival.tag() == Tag.user(user);
     } else if (record instanceof ReadMark mark) {
       return user.equals(mark.author())
@@ -82,7 +82,7 @@ final class EventReads {
         || chats.isAccepted(user, Ids.dmChat(user, record.author()));
   }
 
-  /** What a user is now in the group of an op; null for no member, and for other events. */
+  /** The user's current role in the group of an op; null for non-members and for other events. */
   Role standing(Event event, Subscriber subscriber) {
     return event.record() instanceof MemberOp op ? groups.role(op.chat(), subscriber.user()) : null;
   }

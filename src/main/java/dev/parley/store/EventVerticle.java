@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers {@link EventQuery} and sends live events, on one worker thread. There is a feed while
- * somebody listens, so that a node without streams needs no memory for it.
+ * Answers {@link EventQuery} and sends live events, on one worker thread. The feed exists only
+ * while there are listeners, so that a node without streams needs no memory for it.
  */
 final class EventVerticle extends VerticleBase {
 
@@ -93,7 +93,7 @@ final class EventVerticle extends VerticleBase {
     return feed;
   }
 
-  /** Goes on in turns, so that requests are answered meanwhile. */
+  /** Advances the feed one chunk at a time, so that requests are answered in between. */
   private void advance() {
     if (advancing || feed == null) {
       return;
@@ -108,7 +108,7 @@ final class EventVerticle extends VerticleBase {
             });
       }
     } catch (RuntimeException e) {
-      // Its listeners notice, and read all their streams again.
+      // The listeners notice that the feed was reset, and read all their streams again.
       feed = null;
       LOG.error("cannot read what has arrived", e);
     }

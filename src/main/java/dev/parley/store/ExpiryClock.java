@@ -126,7 +126,7 @@ public final class ExpiryClock {
   }
 
   /**
-   * The latest possible time at the start, also if the clock was put back since the last run. Later
+   * The latest possible time at the start, also if the clock was set back since the last run. Later
    * timestamps come from a clock that was ahead.
    */
   long latestAtStartMs() {

@@ -14,13 +14,13 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /**
- * Collects what a change of a group means to its users, for one write with the change: the ops that
- * clients are told of, who is something else by them, and the messages that came before the op by
- * which their author may write.
+ * Collects the arrivals that a change of a group causes, to write them atomically with the change.
+ * They cover the ops listed for clients, the users whose role changed, and the messages that
+ * arrived before the op that allows their author to write.
  */
 final class GroupArrivals {
 
-  /** The messages to look through for those that came too early, the newest of the group. */
+  /** How many of the group's newest messages are searched for ones that have become visible. */
   private static final int MAX_EARLY = 256;
 
   private record Change(MemberRow before, MemberRow now) {}
@@ -34,7 +34,7 @@ final class GroupArrivals {
     members.put(user, new Change(before, now));
   }
 
-  /** An op that clients are told of. */
+  /** Adds an op that is listed for clients. */
   void listed(Hash op, Address target) {
     ops.put(op, target);
   }
@@ -42,17 +42,18 @@ final class GroupArrivals {
   /**
    * Adds the arrivals to a batch, before the rows of the members change.
    *
-   * @param cause an op for those who are something else now, and are not the target of any
+   * @param cause the op to report to users whose role changed but who are not the target of a
+   *     listed op
    */
   void addTo(Batch batch, Database database, Hash chat, Group group, Hash cause)
       throws RocksDBException {
-    // Who is not a member any more learns that first, and then nothing else of the group.
-    tell(batch, cause, false);
+    // A removed member gets the removal event first, and no later events of the group.
+    notifyRoleChanges(batch, cause, false);
     for (Map.Entry<Hash, Address> op : ops.entrySet()) {
       batch.arrived(Domain.MEMBERS, op.getKey(), Tag.user(op.getValue()), Tag.group(chat));
     }
-    tell(batch, cause, true);
-    // Of those who could write before, all messages were visible.
+    notifyRoleChanges(batch, cause, true);
+    // Skips users who could already write: all their messages were visible.
     members.values().removeIf(change -> Visibility.mayWrite(group, change.before().role()));
     if (!members.isEmpty()) {
       for (Hash message : early(database, chat, group)) {
@@ -61,8 +62,9 @@ final class GroupArrivals {
     }
   }
 
-  /** Tells those whose role has changed by ops that are not about them. */
-  private void tell(Batch batch, Hash cause, boolean areMembers) throws RocksDBException {
+  /** Notifies users whose role changed as a side effect of ops about other users. */
+  private void notifyRoleChanges(Batch batch, Hash cause, boolean areMembers)
+      throws RocksDBException {
     for (Map.Entry<Address, Change> member : members.entrySet()) {
       Role now = member.getValue().now().role();
       boolean isChanged = now != member.getValue().before().role();
@@ -72,7 +74,7 @@ final class GroupArrivals {
     }
   }
 
-  /** The messages that nobody could see until now, the oldest first. */
+  /** The messages that this change makes visible, oldest first. */
   private List<Hash> early(Database database, Hash chat, Group group) {
     List<Hash> early = new ArrayList<>();
     byte[] place = MessageKeys.group(chat);

@@ -6,18 +6,18 @@ import dev.parley.protocol.Seniority;
 import java.nio.ByteBuffer;
 
 /**
- * Keys of the members column: {@code chat[32] form[1]} and what the form says. Only ops are
- * records. All other rows follow from them.
+ * Keys of the members column: {@code chat[32] form[1]}, followed by fields that depend on the form.
+ * Only ops are records. All other rows are derived from them.
  */
 final class GroupKeys {
 
   /** {@code op_id[32]} to the encoded op. */
   static final byte OP = 0;
 
-  /** {@code op_id[32]} to the {@link OpPlace} of an op whose past is complete. */
+  /** {@code op_id[32]} to the {@link OpPlace} of an op whose ancestors have all arrived. */
   static final byte PLACE = 1;
 
-  /** {@code missing[32] op_id[32]}: an op waits for the first one that it names and lacks. */
+  /** {@code missing[32] op_id[32]}: an op waits for the first missing op that it names. */
   static final byte WAITING = 2;
 
   /** {@code user[20]} to the {@link MemberRow} of everybody who was ever a member. */

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Decides whether the node takes an op from its own client: only one that has the effect which the
- * client expects. Ops of other nodes are stored in any case.
+ * Decides whether the node accepts an op from its own client. It accepts only ops that have the
+ * effect which the client expects. Ops from other nodes are always stored.
  */
 final class GroupPermissions {
 
@@ -23,7 +23,7 @@ final class GroupPermissions {
   private final boolean undo;
 
   /**
-   * @param undo whether the client takes back on purpose what others did
+   * @param undo whether the client deliberately undoes ops of other users
    */
   GroupPermissions(GroupRows rows, Hash chat, GroupOp op, boolean undo) {
     this.rows = rows;
@@ -35,7 +35,7 @@ final class GroupPermissions {
   /**
    * Why the op is refused, null if it is not.
    *
-   * @param isKnown whether the node has an op and all in its past
+   * @param isKnown whether the node has an op and all its ancestors
    */
   Refusal refusal(Predicate<Hash> isKnown) {
     GroupRow group = rows.row(chat);
@@ -70,7 +70,7 @@ final class GroupPermissions {
     if (op.type() == OpType.REMOVE && !target.isMember()) {
       return Refusal.NOT_FOUND;
     }
-    boolean changesAdmin = op.makesAdmin() || op.isTaking() && target.isAdmin();
+    boolean changesAdmin = op.makesAdmin() || op.isRevoking() && target.isAdmin();
     if (changesAdmin && !undo && !unseen.isEmpty()) {
       return Refusal.STALE_PREV;
     }
@@ -82,7 +82,7 @@ final class GroupPermissions {
       }
     }
     for (Grant grant : open(target.membership())) {
-      if (op.isTaking() && op.canTakeBack(grant)) {
+      if (op.isRevoking() && op.canRevoke(grant)) {
         if (unseen.contains(grant.place().op())) {
           return Refusal.STALE_PREV;
         }

@@ -23,12 +23,12 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /**
- * Resolves all ops of a group anew and finds which of its rows are not what they lead to. It only
- * reads, so any thread may do it as long as nobody changes these rows.
+ * Recomputes a group from all its ops, and finds the stored rows that differ from the result. It
+ * only reads, so it can run on any thread as long as nobody changes these rows.
  */
 final class GroupReplay {
 
-  /** What an op takes in memory meanwhile, with its rows. */
+  /** The memory that one op and its rows need during a replay. */
   private static final int OP_BYTES = 1_000;
 
   private static final int MAX_OPS =
@@ -61,8 +61,8 @@ final class GroupReplay {
   }
 
   /**
-   * The rows to change, in no order; null if the group has more ops than there is memory for. Only
-   * somebody who wants to harm a node makes so many.
+   * The rows to change, unordered; null if the group has too many ops to fit in memory. Only an
+   * attacker creates that many.
    */
   static List<Change> of(Database database, Hash chat) {
     GroupReplay replay = new GroupReplay(database, chat);
@@ -92,22 +92,22 @@ final class GroupReplay {
     return ops;
   }
 
-  /** The same op, with one object for each user and each op that is named. */
+  /** A copy of the op with interned addresses and op ids, to save memory. */
   private static GroupOp compact(GroupOp op, Map<Bytes, Bytes> known) {
     return new GroupOp(
-        once(op.id(), known),
-        once(op.author(), known),
-        once(op.target(), known),
+        intern(op.id(), known),
+        intern(op.author(), known),
+        intern(op.target(), known),
         op.type(),
         op.role(),
         op.kind(),
         op.title(),
-        op.prev().stream().map(id -> once(id, known)).toList(),
+        op.prev().stream().map(id -> intern(id, known)).toList(),
         op.hlc());
   }
 
   @SuppressWarnings("unchecked")
-  private static <B extends Bytes> B once(B value, Map<Bytes, Bytes> known) {
+  private static <B extends Bytes> B intern(B value, Map<Bytes, Bytes> known) {
     Bytes first = known.putIfAbsent(value, value);
     return first == null ? value : (B) first;
   }
@@ -156,7 +156,7 @@ final class GroupReplay {
     Bytes row = Bytes.of(key);
     byte[] next = wanted.get(row);
     if (next != null && form == GroupKeys.PLACE && OpPlace.of(value).listed()) {
-      // Clients that were told of an op count on its number, also if it does not count any more.
+      // A listed op stays listed even if it no longer counts, because clients rely on its number.
       listed.add(GroupKeys.opOf(key));
       next = OpPlace.of(next).asListed().encode();
       wanted.put(row, next);
@@ -168,7 +168,10 @@ final class GroupReplay {
     }
   }
 
-  /** Makes known to clients what counts, leaves that change a member now, and all in their past. */
+  /**
+   * Lists ops for clients: the ops that count, the leaves that now affect a member, and all their
+   * ancestors.
+   */
   private void list() {
     Set<Hash> relevant = new HashSet<>(state.counting());
     List<Integer> unlisted = new ArrayList<>();
@@ -202,7 +205,7 @@ final class GroupReplay {
         state.group(), created, state.titled(), offered(new HashSet<>(heads)), true);
   }
 
-  /** Of too many heads those by the most senior authors, and of these the deepest. */
+  /** If there are too many heads, chooses those of the most senior authors, deepest first. */
   private List<Hash> offered(Set<Hash> heads) {
     record Head(Seniority author, Seniority place) {}
     List<Head> all = new ArrayList<>();

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replays groups beside the writer, on whose context it runs. Anybody can found a group only to
- * make its replay slow. So a group that was replayed rests for ten times as long as that took, and
- * slow ones share a thread that rests as long.
+ * Schedules replays of groups on background threads; it runs on the writer's context. Anybody can
+ * create a group whose replay is slow. So after a replay, the group has a cooldown of ten times the
+ * replay's duration. Slow groups share one thread, which also pauses during the cooldown.
  */
 final class GroupReplayQueue {
 
@@ -27,7 +27,7 @@ final class GroupReplayQueue {
   private static final long SLOW_MS = 100;
   private static final int REST = 10;
 
-  /** Rows that are written in one turn of the writer, so that others' records go on. */
+  /** The most rows to write in one turn of the writer, so that other records are not delayed. */
   private static final int ROWS_A_TURN = 1_000;
 
   private static final long RETRY_MS = 60_000;
@@ -43,7 +43,7 @@ final class GroupReplayQueue {
   /** The slow groups that were replayed lately. */
   private final Map<Hash, Boolean> knownSlow = new BoundedMap<>(MAX_KNOWN_SLOW);
 
-  /** Groups that were replayed just now, and whether they need it again. */
+  /** The groups in their cooldown, and whether each needs another replay. */
   private final Map<Hash, Boolean> resting = new HashMap<>();
 
   private boolean stopped;
@@ -62,8 +62,8 @@ final class GroupReplayQueue {
     slow = new Lane(name + ".slow-groups");
   }
 
-  /** Takes the groups that the writer could not keep up by itself. To be called after writes. */
-  void look() {
+  /** Queues the groups that the writer could not update incrementally. Call it after writes. */
+  void schedulePending() {
     for (Hash chat : groups.takeToReplay()) {
       if (resting.computeIfPresent(chat, (rests, again) -> true) == null) {
         add(chat);
@@ -75,7 +75,7 @@ final class GroupReplayQueue {
     (knownSlow.containsKey(chat) ? slow : quick).add(chat);
   }
 
-  /** Ends all replays. What is not done is done at the next start. */
+  /** Stops all replays. Unfinished ones are repeated at the next start. */
   Future<Void> stop() {
     stopped = true;
     return Future.join(quick.stop(), slow.stop()).mapEmpty();
@@ -99,7 +99,7 @@ final class GroupReplayQueue {
       next();
     }
 
-    /** Nobody may read when the database is closed. */
+    /** Interrupts the running replay and waits for it, so that it cannot read a closed database. */
     Future<Void> stop() {
       Thread interrupted = thread;
       if (interrupted != null) {
@@ -133,7 +133,7 @@ final class GroupReplayQueue {
                 long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
                 if (changes == null) {
                   LOG.warn("group {} has too many ops to replay it: it stays as it is", chat);
-                  goOn();
+                  finishAndContinue();
                 } else {
                   write(chat, changes, 0, tookMs);
                 }
@@ -174,7 +174,7 @@ final class GroupReplayQueue {
 
     private void rest(Hash chat, long millis, boolean again) {
       if (millis == 0) {
-        goOn();
+        finishAndContinue();
         return;
       }
       resting.put(chat, again);
@@ -185,17 +185,17 @@ final class GroupReplayQueue {
               GroupReplayQueue.this.add(chat);
             }
             if (this == slow) {
-              goOn();
+              finishAndContinue();
             }
           });
       if (this != slow) {
-        goOn();
+        finishAndContinue();
       }
     }
 
-    private void goOn() {
+    private void finishAndContinue() {
       busy = false;
-      look();
+      schedulePending();
       next();
     }
   }

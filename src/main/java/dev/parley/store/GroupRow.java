@@ -12,12 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a row says of a group as it is now.
+ * The stored current state of a group.
  *
  * @param created the Create that counts
  * @param titled the place of the op that set the title
  * @param heads the heads that the node offers, in ascending order
- * @param hasMoreHeads whether there are more than an op may name
+ * @param hasMoreHeads whether there are more heads than an op may name
  */
 record GroupRow(
     Group group, Hash created, Seniority titled, List<Hash> heads, boolean hasMoreHeads) {

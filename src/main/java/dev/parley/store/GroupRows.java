@@ -17,7 +17,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.rocksdb.RocksIterator;
 
-/** Reads the rows of groups: what a group is, who stands where in it, its ops. */
+/** Reads the rows of groups: their state, the roles of their users, and their ops. */
 final class GroupRows {
 
   private final Database database;
@@ -26,19 +26,19 @@ final class GroupRows {
     this.database = database;
   }
 
-  /** The group, null if no Create made it. */
+  /** The group, null if it has no Create. */
   Group group(Hash chat) {
     GroupRow row = row(chat);
     return row == null ? null : row.group();
   }
 
-  /** The same with its heads. */
+  /** The group with its heads, null if it has no Create. */
   GroupRow row(Hash chat) {
     byte[] value = database.get(Column.CHATS_META, chat.view());
     return value == null ? null : GroupRow.of(value);
   }
 
-  /** The group, if {@code reader} is a member; refuses in the same words if there is no group. */
+  /** The group, if {@code reader} is a member. A missing group gives the same refusal. */
   GroupRow requireMember(Hash chat, Address reader) {
     GroupRow group = row(chat);
     if (group == null || !member(chat, reader).isMember()) {
@@ -47,19 +47,19 @@ final class GroupRows {
     return group;
   }
 
-  /** What a user is now, and by which ops. */
+  /** A user's current role, with the grants that it is based on. */
   MemberRow member(Hash chat, Address user) {
     byte[] value = database.get(Column.MEMBERS, GroupKeys.member(chat, user));
     return value == null ? MemberRow.STRANGER : MemberRow.decode(value);
   }
 
-  /** The same without the ops: the role now, null for no member. */
+  /** A user's current role, null for a non-member. It does not decode the grants. */
   Role role(Hash chat, Address user) {
     byte[] value = database.get(Column.MEMBERS, GroupKeys.member(chat, user));
     return value == null ? null : MemberRow.role(value[0]);
   }
 
-  /** The role at {@code hlc}, null for no member; from an iterator that the caller keeps. */
+  /** The role at {@code hlc}, null for a non-member. The caller owns the iterator. */
   static Role roleAt(RocksIterator rows, Hash chat, Address user, long hlc) {
     byte[] target = GroupKeys.standing(chat, user, hlc);
     rows.seekForPrev(target);
@@ -80,13 +80,13 @@ final class GroupRows {
     return MemberRow.role(value[0]);
   }
 
-  /** Where an op stands, null if it is not here or lacks some of its past. */
+  /** The position of an op, null if the op or one of its ancestors is missing. */
   OpPlace place(Hash chat, Hash op) {
     byte[] value = database.get(Column.MEMBERS, GroupKeys.place(chat, op));
     return value == null ? null : OpPlace.of(value);
   }
 
-  /** An op, null if it is not here. */
+  /** An op, null if it is not stored. */
   MemberOp op(Hash chat, Hash id) {
     byte[] value = database.get(Column.MEMBERS, GroupKeys.op(chat, id));
     return value == null ? null : decode(value);
@@ -96,7 +96,7 @@ final class GroupRows {
     return (MemberOp) RecordCodec.decode(Domain.MEMBERS, op);
   }
 
-  /** All rows about one user that follow from his membership. */
+  /** All rows that are derived from one user's membership. */
   static Map<Bytes, byte[]> rowsOf(Hash chat, Address user, Membership membership) {
     Map<Bytes, byte[]> rows = new HashMap<>();
     if (membership.grants().isEmpty()) {

@@ -21,17 +21,17 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /**
- * Brings the rows of a group up to date with one more op, from the few rows that it is about. That
- * works for nearly all ops. It does not for an op that may make void what its author had not seen,
- * such as the removal of an admin who was active at the same time: then the group has to be
- * replayed.
+ * Updates the rows of a group incrementally for one new op, reading only the few rows that it
+ * affects. This works for nearly all ops. It fails for an op that may invalidate ops which its
+ * author had not seen, such as the removal of an admin who was active at the same time. Then the
+ * group must be replayed.
  *
- * <p>The rules are those of {@link dev.parley.protocol.GroupState}, for an op that no other one
+ * <p>The rules are those of {@link dev.parley.protocol.GroupState}, for an op that no other op
  * names yet.
  */
 final class GroupUpdate {
 
-  /** Former admins whose power an op may end, and ops that it may make known to clients. */
+  /** The most former admins whose power one op may end, and the most ops that it may list. */
   private static final int MAX_CHANGED = 64;
 
   private final Database database;
@@ -56,7 +56,7 @@ final class GroupUpdate {
     this.op = op;
   }
 
-  /** Changes the rows, or returns false and changes nothing: the group has to be replayed. */
+  /** Updates the rows. Returns false, and changes nothing, if the group must be replayed. */
   boolean run() throws RocksDBException {
     int depth = 0;
     long time = op.hlc();
@@ -77,7 +77,7 @@ final class GroupUpdate {
 
   private boolean create(GroupRow group) throws RocksDBException {
     if (group != null) {
-      // Of several Creates the one with the lowest id counts.
+      // If there are several Creates, the one with the lowest id counts.
       boolean counts = op.id().compareTo(group.created()) < 0;
       return !counts && withoutEffect();
     }
@@ -92,7 +92,7 @@ final class GroupUpdate {
   private boolean change(GroupRow group) throws RocksDBException {
     MemberRow author = rows.member(chat, op.author());
     if (!author.mayHavePower() && !endsMembership(author)) {
-      // Anybody can sign thousands of these, so they cost nothing more.
+      // Anybody can sign thousands of ops without effect, so they must be cheap.
       return withoutEffect();
     }
     MemberRow target = rows.member(chat, op.target());
@@ -107,7 +107,7 @@ final class GroupUpdate {
     if (power == null && !op.isSteppingDown()) {
       return withoutEffect();
     }
-    if (power != null && (mayMakeVoid() || !endPowerOfThoseWhoLeft(power))) {
+    if (power != null && (mayInvalidateUnseen() || !endPowerOfThoseWhoLeft(power))) {
       return false;
     }
     Membership before = changed.getOrDefault(op.target(), target.membership());
@@ -124,11 +124,11 @@ final class GroupUpdate {
     return true;
   }
 
-  /** Whether the author gives up what he is, and not later than he did already. */
+  /** Whether the op gives up a role of its author that was not already revoked by then. */
   private boolean endsMembership(MemberRow author) {
     return op.isSteppingDown()
         && author.membership().grants().stream()
-            .anyMatch(grant -> op.canTakeBack(grant) && place.time() < grant.until());
+            .anyMatch(grant -> op.canRevoke(grant) && place.time() < grant.until());
   }
 
   private boolean withoutEffect() throws RocksDBException {
@@ -136,7 +136,10 @@ final class GroupUpdate {
     return true;
   }
 
-  /** Whether the author left, and may act as if he had not. */
+  /**
+   * Whether the author left or stepped down, but the op may still count because it has not seen
+   * that.
+   */
   private boolean hasLeftUnseen(Membership author) {
     return !unseen.isEmpty()
         && author.grants().stream().anyMatch(grant -> grant.power() && !grant.isOpen());
@@ -154,7 +157,10 @@ final class GroupUpdate {
     return !unseen.contains(grant.place().op());
   }
 
-  /** An admin who left can act as if he had not, until a more senior one has done anything. */
+  /**
+   * Ends the power of junior admins who left: their ops can count until a more senior admin acts.
+   * Returns false if the group must be replayed.
+   */
   private boolean endPowerOfThoseWhoLeft(Grant power) {
     byte[] prefix = GroupKeys.prefix(chat, GroupKeys.LEFT);
     try (RocksIterator left = database.within(Column.MEMBERS)) {
@@ -179,12 +185,12 @@ final class GroupUpdate {
   private void changeTarget(Membership before, Grant power) {
     List<Grant> grants = new ArrayList<>();
     for (Grant grant : before.grants()) {
-      boolean takes = op.isTaking() && op.canTakeBack(grant) && isSeen(grant);
+      boolean takes = op.isRevoking() && op.canRevoke(grant) && isSeen(grant);
       boolean overrules =
           takes && power != null && (!grant.isAdmin() || power.place().isOlderThan(grant.place()));
       Grant left = overrules ? grant.withoutPower() : grant;
       boolean ends = overrules || takes && op.isSteppingDown();
-      grants.add(ends ? left.takenBack(place.time()) : left);
+      grants.add(ends ? left.revokedAt(place.time()) : left);
     }
     if (power != null && op.isAdd()) {
       grants.add(Grant.of(seniority, op, place.time()));
@@ -198,16 +204,16 @@ final class GroupUpdate {
   }
 
   /**
-   * Whether the author of something unseen may lose the power for it: because the op takes it, or
-   * because he gave it up and the op knows that.
+   * Whether the op may invalidate an unseen op. The author of that op may lose admin power because
+   * this op revokes it, or because that author gave it up and this op has seen that.
    */
-  private boolean mayMakeVoid() {
+  private boolean mayInvalidateUnseen() {
     return unseen.stream()
         .map(id -> rows.op(chat, id).author())
         .distinct()
         .anyMatch(
             user -> {
-              boolean isTaken = op.isTaking() && user.equals(op.target());
+              boolean isTaken = op.isRevoking() && user.equals(op.target());
               Membership its = rows.member(chat, user).membership();
               return its == null
                   || its.grants().stream()
@@ -219,7 +225,7 @@ final class GroupUpdate {
     changed.put(user, new Membership(grants));
   }
 
-  /** Makes the op known to clients, behind all in its past; false if that is too much. */
+  /** Lists the op for clients, after its unlisted ancestors; false if there are too many. */
   private boolean list() {
     List<Hash> unlisted = new ArrayList<>(List.of(op.id()));
     listed.put(op.id(), place);

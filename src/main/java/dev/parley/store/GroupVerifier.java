@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.rocksdb.RocksIterator;
 
-/** Replays every group and compares what comes out with its derived rows, both ways. */
+/** Replays every group and compares the result with its derived rows, in both directions. */
 final class GroupVerifier {
 
   private final Database database;
@@ -48,7 +48,7 @@ final class GroupVerifier {
   private void op(byte[] key, byte[] value) {
     MemberOp op = GroupRows.decode(value);
     boolean inPlace = Arrays.equals(key, GroupKeys.op(op.chat(), op.key()));
-    verifier.expect(inPlace, Column.MEMBERS, key, "is of another place");
+    verifier.expect(inPlace, Column.MEMBERS, key, "is under the wrong key");
     verifier.record(op, Column.MEMBERS, key, op.chat().view());
   }
 
@@ -64,7 +64,9 @@ final class GroupVerifier {
     }
   }
 
-  /** What a group with ops is like was compared with them already. */
+  /**
+   * Checks only that the group has ops. If it has, its row was already compared with the replay.
+   */
   private void group(byte[] key) {
     byte[] prefix = GroupKeys.prefix(Hash.of(key), GroupKeys.OP);
     try (RocksIterator ops = database.within(Column.MEMBERS)) {
@@ -111,6 +113,6 @@ final class GroupVerifier {
             && Arrays.equals(key, verifier.inboxRow(user, InboxKeys.GROUPS, since, group)),
         Column.USER_INBOX,
         key,
-        "is of somebody who is not a member since then");
+        "does not match the membership of its user");
   }
 }

@@ -13,7 +13,7 @@ final class InboxChats {
 
   static final int MAX_GROUPS = 10_000;
 
-  /** Dialogs, and rows of the requests, since strangers can make any number of them. */
+  /** The most dialogs or requests to read, since strangers can create any number of them. */
   static final int MAX_DIALOGS = 1_000;
 
   private interface Row {
@@ -43,7 +43,7 @@ final class InboxChats {
   }
 
   /**
-   * The dialogs of a user, each with the other one.
+   * The dialogs of a user, each with its other user.
    *
    * @param list {@link InboxKeys#DIALOGS} or {@link InboxKeys#REQUESTS}
    */

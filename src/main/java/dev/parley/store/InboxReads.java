@@ -211,7 +211,9 @@ final class InboxReads {
     return rows.isValid() && Keys.startsWith(rows.key(), prefix);
   }
 
-  /** The positions of the user in each conversation, each followed by the peer's in a dialog. */
+  /**
+   * The user's read position in each conversation. For a dialog, the peer's position follows it.
+   */
   private List<ReadPosition> readPositions(List<Entry> entries, Address user) {
     List<byte[]> keys = new ArrayList<>(2 * entries.size());
     for (Entry entry : entries) {
@@ -226,7 +228,7 @@ final class InboxReads {
   /**
    * Reads a conversation's details, null if it was deleted meanwhile.
    *
-   * @param reads the next ones are those of this conversation
+   * @param reads an iterator whose next read positions belong to this conversation
    */
   private Conversation conversation(
       Entry entry, Address user, Iterator<ReadPosition> reads, Budget budget) {

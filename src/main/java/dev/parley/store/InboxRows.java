@@ -10,7 +10,7 @@ import org.rocksdb.RocksDBException;
 
 /**
  * Maintains the rows of all inboxes. A conversation is a request until the user is active in it;
- * then its row moves to the accepted ones for good.
+ * then its row moves permanently to the accepted ones.
  */
 final class InboxRows {
 
@@ -66,7 +66,7 @@ final class InboxRows {
     dialogs.arrived(message);
   }
 
-  /** The user with whom {@code user} has a dialog, null if it has no message or is of others. */
+  /** The other user of a dialog; null if it has no message or {@code user} is not part of it. */
   Address peer(Hash chat, Address user) {
     return dialogs.peer(chat, user);
   }
@@ -79,8 +79,8 @@ final class InboxRows {
   /**
    * Adds, moves or removes the row of a group in the inbox of a member.
    *
-   * @param before since when the user was a member, 0 for no member
-   * @param after since when the user is a member now, 0 for no member
+   * @param before since when the user was a member, 0 for a non-member
+   * @param after since when the user is a member now, 0 for a non-member
    */
   void member(Hash chat, Address user, long before, long after) throws RocksDBException {
     if (before == after) {

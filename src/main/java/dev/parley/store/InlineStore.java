@@ -48,13 +48,13 @@ public final class InlineStore implements AutoCloseable {
     }
   }
 
-  /** The ops that the next one of a group has to name; empty if there is no such group. */
+  /** The ops that the next op of a group must name; empty if there is no such group. */
   public List<Hash> heads(Hash chat) {
     GroupRow group = new GroupRows(store.database()).row(chat);
     return group == null ? List.of() : group.heads();
   }
 
-  /** For tests that look behind it. */
+  /** The underlying database, for tests. */
   Database database() {
     return store.database();
   }

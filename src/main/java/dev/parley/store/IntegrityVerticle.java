@@ -34,7 +34,7 @@ public final class IntegrityVerticle extends VerticleBase {
 
   /**
    * Sync does not compare the records of the last ten seconds, and clocks differ. So only a
-   * comparison that is so much later than the start covers everything that was lost.
+   * comparison at least this long after the start covers everything that was lost.
    */
   static final long UNCOMPARED_MS = 30_000;
 

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An HTTP event loop that takes live events for its streams. It may be slower than the writer, so
- * what it has not answered is limited.
+ * An HTTP event loop that receives live events for its streams. It may be slower than the writer,
+ * so the amount of unacknowledged data is limited.
  */
 final class Listener {
 
   static final long MAX_UNANSWERED_BYTES = 32 << 20;
 
-  /** So that one message does not keep the event loop busy for long. */
+  /** The size at which a message is sent, so that it does not block the event loop for long. */
   private static final long MAX_MESSAGE_BYTES = 1 << 20;
 
   /** The approximate size of an event without text. */
@@ -29,7 +29,7 @@ final class Listener {
   /** Sends live events. */
   interface Wire {
 
-    /** Completes when the listener has answered, or is given up. */
+    /** Completes when the listener has answered, or the request has failed. */
     Future<?> send(String listener, LiveEvents events);
   }
 
@@ -42,7 +42,7 @@ final class Listener {
   private long unansweredBytes;
   private boolean overloaded;
   private long sent;
-  private long heardAt;
+  private long lastSeenAt;
 
   /**
    * @param session a random number
@@ -67,12 +67,12 @@ final class Listener {
     return streams;
   }
 
-  void heard(long now) {
-    heardAt = now;
+  void touch(long now) {
+    lastSeenAt = now;
   }
 
   boolean isSilentSince(long time) {
-    return heardAt < time;
+    return lastSeenAt < time;
   }
 
   /** Adds an event to the next message. */
@@ -91,7 +91,7 @@ final class Listener {
         : EVENT_BYTES;
   }
 
-  /** Sends what was collected, or drops it if too much is unanswered. */
+  /** Sends the collected events, or drops them if too much data is unacknowledged. */
   void send() {
     if (collected.isEmpty()) {
       return;
@@ -115,7 +115,7 @@ final class Listener {
     unansweredBytes -= bytes;
     if (overloaded && unansweredBytes == 0) {
       overloaded = false;
-      // Its number shows that something was dropped.
+      // An empty message: the gap in the message numbers shows that events were dropped.
       send(List.of(), 0);
     }
   }

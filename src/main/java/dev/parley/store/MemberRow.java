@@ -12,20 +12,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a row says of somebody who is or was a member.
+ * The stored state of a current or former member.
  *
- * @param role what the user is now, null for no member
- * @param since when the unbroken membership began, 0 for no member
- * @param by who signed the op that still makes the user what he is, null for no member
+ * @param role the current role, null for a non-member
+ * @param since when the unbroken membership began, 0 for a non-member
+ * @param by the author of the op that gave the user the current role, null for a non-member
  * @param rank the place of the oldest op that still makes the user admin, null if none does
- * @param membership all ops that made the user a member; null if they are too many for a row, which
- *     takes an admin who adds the same user again and again
+ * @param membership all grants of the user; null if there are too many for a row, which happens
+ *     only if an admin adds the same user again and again
  */
 record MemberRow(Role role, long since, Address by, Seniority rank, Membership membership) {
 
   static final MemberRow STRANGER = of(Membership.NONE);
 
-  /** So that a row has some kilobytes at most. */
+  /** Limits a row to a few kilobytes. */
   static final int MAX_GRANTS = 64;
 
   private static final int HEAD = 1 + 8 + Address.LENGTH + 4 + Hash.LENGTH + 1;
@@ -70,7 +70,7 @@ record MemberRow(Role role, long since, Address by, Seniority rank, Membership m
     return out.array();
   }
 
-  /** Whether an encoded row is that of a present member; there may be many former ones. */
+  /** Whether an encoded row is that of a current member; there may be many former ones. */
   static boolean isMember(byte[] value) {
     return value.length > 0 && value[0] >= 0;
   }

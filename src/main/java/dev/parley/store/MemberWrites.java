@@ -21,21 +21,22 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /**
- * Applies membership ops: a set by id, of two copies the one with the lowest (hlc, origin, sig).
- * What the set means is kept in derived rows. Each op changes these by a {@link GroupUpdate}; where
- * that cannot do, the group waits for a {@link GroupReplay}, which runs beside the writer.
+ * Applies membership ops. They form a set by id; of two copies, the one with the lowest (hlc,
+ * origin, sig) is kept. The resulting state of the group is kept in derived rows, which each op
+ * updates by a {@link GroupUpdate}. If that is not possible, the group waits for a {@link
+ * GroupReplay} in the background.
  */
 final class MemberWrites {
 
-  /** Ops that may have waited for one that arrives, before the group is replayed instead. */
+  /** The most waiting ops that one arriving op may release; with more, the group is replayed. */
   private static final int MAX_RELEASED = 256;
 
-  /** Ops kept in memory until a replay is done; behind them it begins anew. */
+  /** The most ops to keep in memory during a replay; with more, the group is replayed again. */
   private static final int MAX_POSTPONED = 1_000;
 
   private static final byte[] NOTHING = {};
 
-  /** What came for a group since its replay began. */
+  /** The ops that arrived for a group since its replay began. */
   private static final class Postponed {
     final List<MemberOp> ops = new ArrayList<>();
     boolean again;
@@ -55,7 +56,7 @@ final class MemberWrites {
   private final GroupRows groups;
   private final InboxRows inbox;
 
-  /** Groups whose rows do not follow from their ops now. */
+  /** The groups whose derived rows are out of date. */
   private final Map<Hash, Postponed> postponed = new LinkedHashMap<>();
 
   private List<Hash> toReplay = new ArrayList<>();
@@ -116,7 +117,7 @@ final class MemberWrites {
     OpPlace place = groups.place(op.chat(), op.key());
     boolean movesTime = place != null && place.time() == held.hlc() && op.hlc() < held.hlc();
     if (movesTime || postponed.containsKey(op.chat())) {
-      // Also what names the op may take effect earlier now.
+      // The descendants of the op may now take effect earlier, too.
       postpone(op.chat());
     }
     return Outcome.stored(op.key(), op.hlc());
@@ -130,7 +131,7 @@ final class MemberWrites {
     batch.index(op, op.chat().view(), Fingerprint.ofEncoded(encoded));
   }
 
-  /** Lets the rows of the group follow an op that was stored. */
+  /** Updates the derived rows of the group for a stored op. */
   private void update(MemberOp op) throws RocksDBException {
     Postponed waiting = postponed.get(op.chat());
     if (waiting != null) {
@@ -146,13 +147,13 @@ final class MemberWrites {
     return new GroupUpdate(database, groups, batch, inbox, op.chat(), GroupOp.of(op)).run();
   }
 
-  /** Goes on with ops that came before one that they name. */
+  /** Applies the ops that were waiting for {@code op}, directly or indirectly. */
   private void release(MemberOp op) throws RocksDBException {
     Hash chat = op.chat();
     if (waitingFor(chat, op.key()).isEmpty()) {
       return;
     }
-    // If the node ends before all of them are released, the group is replayed at the next start.
+    // If the node stops before all of them are released, the group is replayed at the next start.
     batch.put(Column.REPLAYS, chat.view(), NOTHING);
     Deque<Hash> arrived = new ArrayDeque<>(List.of(op.key()));
     int released = 0;
@@ -204,25 +205,25 @@ final class MemberWrites {
     }
   }
 
-  /** The groups that have to be replayed, since the last call. */
+  /** Returns the groups that were marked for a replay since the last call. */
   List<Hash> takeToReplay() {
     List<Hash> taken = toReplay;
     toReplay = new ArrayList<>();
     return taken;
   }
 
-  /** To be called when all is written, before a group's ops are read for its replay. */
+  /** Call it after the batch is written, and before the group's ops are read for the replay. */
   void beginReplay(Hash chat) {
     postponed.put(chat, new Postponed());
   }
 
-  /** Writes some of what a replay has found. */
+  /** Writes a part of the changes that a replay has found. */
   void applyReplay(Hash chat, List<GroupReplay.Change> changes) throws RocksDBException {
     GroupArrivals arrivals = new GroupArrivals();
     for (GroupReplay.Change change : changes) {
       change.addTo(batch);
       if (change.column() == Column.CHATS_META) {
-        batch.write(); // The first change, which the arrivals of the others need.
+        batch.write(); // The group's row comes first: the arrivals of later changes need it.
       } else {
         note(chat, change, arrivals);
       }
@@ -235,7 +236,7 @@ final class MemberWrites {
     batch.write();
   }
 
-  /** Lets inboxes and streams of events follow a row that a replay changes. */
+  /** Updates inboxes and collects arrivals for a row that a replay changes. */
   private void note(Hash chat, GroupReplay.Change change, GroupArrivals arrivals)
       throws RocksDBException {
     byte form = change.key()[GroupKeys.FORM];
@@ -252,7 +253,7 @@ final class MemberWrites {
     }
   }
 
-  /** Goes on with what came since the replay began, when all that it found is written. */
+  /** Applies the ops that arrived during the replay. Call it after all its changes are written. */
   void finishReplay(Hash chat) throws RocksDBException {
     Postponed since = postponed.remove(chat);
     if (since.again) {
@@ -262,7 +263,7 @@ final class MemberWrites {
       if (groups.place(chat, op.key()) == null) {
         update(op);
       }
-      // Until all are done, the end of the node must not make it forget the rest.
+      // Keeps the replay marker until all ops are applied, in case the node stops in between.
       batch.put(Column.REPLAYS, chat.view(), NOTHING);
       batch.write();
     }
@@ -273,7 +274,10 @@ final class MemberWrites {
     batch.forgetMessages(chat);
   }
 
-  /** Replays all groups that need it, where no client waits meanwhile; returns how many. */
+  /**
+   * Replays all groups that need it, synchronously, and returns how many. Use it only where no
+   * client is waiting.
+   */
   int replayAll() throws RocksDBException {
     int replays = 0;
     for (List<Hash> chats = takeToReplay(); !chats.isEmpty(); chats = takeToReplay()) {
@@ -290,7 +294,7 @@ final class MemberWrites {
     return replays;
   }
 
-  /** After a failed write: what was postponed may not be stored. */
+  /** Discards the postponed ops after a failed write, since they may not have been stored. */
   void forget() {
     for (Postponed waiting : postponed.values()) {
       waiting.again = true;

@@ -8,10 +8,10 @@ import dev.parley.protocol.Message;
 import java.nio.ByteBuffer;
 
 /**
- * Keys of messages: {@code place[33] hlc[8] msg_id[32]}. The id is in the key, because a page of
- * messages would spend much of its CPU time on hashing them for it. Dialogs and groups have
+ * Keys of messages: {@code place[33] hlc[8] msg_id[32]}. The id is in the key, because computing it
+ * by hashing would take much of the CPU time of a page of messages. Dialogs and groups have
  * separate places, because anyone can sign a message to a "group" with the id of somebody else's
- * dialog. The parts of files have a place of their own, so that lists and counts never meet them.
+ * dialog. The parts of files have a place of their own, so that lists and counts never read them.
  */
 final class MessageKeys {
 

@@ -119,7 +119,7 @@ final class MessageReads {
       return from;
     }
     byte[] after = Arrays.copyOf(key(place, range.after()), MessageKeys.LENGTH);
-    // Behind all messages with this cursor.
+    // After all messages with this cursor.
     Arrays.fill(after, CURSOR_KEY, MessageKeys.LENGTH, (byte) -1);
     return Arrays.compareUnsigned(from, after) > 0 ? from : after;
   }

@@ -15,9 +15,9 @@ import dev.parley.protocol.Signed;
 import java.util.function.Function;
 
 /**
- * A stored message: a CBOR array without anything that its key gives, which is chat, stamp and id.
- * The origin's peer id is kept as its public key, and the signed time as its distance from the
- * stamp, which is at most some seconds.
+ * A stored message: a CBOR array without chat, stamp and id, which are in its key. The origin's
+ * peer id is kept as its public key, and the signed time as its distance from the stamp, which is
+ * at most a few seconds.
  */
 final class MessageValue {
 
@@ -51,7 +51,7 @@ final class MessageValue {
         .toArray();
   }
 
-  /** Rebuilds the message from its row, with an id that is computed and not that of the key. */
+  /** Rebuilds the message from its row, and computes its id instead of taking it from the key. */
   static Message decode(byte[] key, byte[] value) {
     Parts parts = Parts.of(key, value, NodeId::ofPublicKey);
     return Message.trusted(
@@ -64,7 +64,7 @@ final class MessageValue {
         parts.signed);
   }
 
-  /** The same without hashing, with the peer ids that the caller knows by public key. */
+  /** Rebuilds the message without hashing. {@code origins} looks up peer ids by public key. */
   static Message read(byte[] key, byte[] value, Function<byte[], NodeId> origins) {
     Parts parts = Parts.of(key, value, origins);
     return Message.stored(

@@ -8,23 +8,23 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/** Reads what a stream has missed since its cursor, page by page. */
+/** Reads the events that a stream has missed since its cursor, page by page. */
 final class MissedEvents {
 
   /** The most arrivals that may concern a stream; with more the client reads its lists again. */
   static final int MAX_MISSED = 1 << 17;
 
-  /** The arrivals to read for a page, since some are not told any more. */
-  private static final int MAX_READ = 1_000;
+  /** The most arrivals to read for a page, since some no longer produce an event. */
+  private static final int MAX_ARRIVALS_PER_PAGE = 1_000;
 
-  /** The read positions of others to look for in a group, since most replace earlier ones. */
-  private static final int MAX_READS = 256;
+  /** The most read positions to look up in a group, since most of them replace earlier ones. */
+  private static final int MAX_READ_POSITIONS = 256;
 
   /**
    * A page of events.
    *
    * @param last the last arrival that was looked at, null for none
-   * @param complete whether nothing is missing any more
+   * @param complete whether the stream has caught up
    */
   record Page(List<Event> events, Arrival last, boolean complete) {}
 
@@ -32,9 +32,10 @@ final class MissedEvents {
   private final ArrivalIndex index;
   private final EventReads reads;
   private final InboxChats chats;
-  private final Audience audience;
+  private final SubscriberRegistry audience;
 
-  MissedEvents(Database database, ArrivalIndex index, EventReads reads, Audience audience) {
+  MissedEvents(
+      Database database, ArrivalIndex index, EventReads reads, SubscriberRegistry audience) {
     this.database = database;
     this.index = index;
     this.reads = reads;
@@ -52,11 +53,11 @@ final class MissedEvents {
     Arrival last = null;
     long bytes = 0;
     for (int i = 0; i < missed.length; i++) {
-      if (last != null && (i >= MAX_READ || bytes >= maxBytes)) {
+      if (last != null && (i >= MAX_ARRIVALS_PER_PAGE || bytes >= maxBytes)) {
         return new Page(events, last, false);
       }
       boolean isRepeated = i > 0 && missed[i] == missed[i - 1];
-      Arrival arrival = isRepeated ? null : Arrivals.at(database, missed[i]);
+      Arrival arrival = isRepeated ? null : ArrivalLog.at(database, missed[i]);
       if (arrival == null) {
         continue;
       }
@@ -71,16 +72,16 @@ final class MissedEvents {
   }
 
   /**
-   * The numbers of arrivals that may concern a user, in order; null if there are too many. One that
-   * was found by two tags is there twice.
+   * The numbers of arrivals that may concern a user, in order; null if there are too many. An
+   * arrival that matches two tags appears twice.
    */
   private long[] find(long after, Subscriber subscriber) {
     Numbers found = new Numbers();
     index.find(Tag.user(subscriber.user()), after, MAX_MISSED + 1, found::add);
     for (Hash chat : subscriber.groups()) {
       index.find(Tag.group(chat), after, found.left(), found::add);
-      if (audience.isToldReads(chat)) {
-        index.find(Tag.reads(chat), after, MAX_READS, found::add);
+      if (audience.sharesReadPositions(chat)) {
+        index.find(Tag.reads(chat), after, MAX_READ_POSITIONS, found::add);
       }
     }
     Map<Hash, Address> dialogs = chats.dialogs(subscriber.user(), InboxKeys.DIALOGS);

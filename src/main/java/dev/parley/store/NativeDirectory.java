@@ -74,9 +74,7 @@ public final class NativeDirectory implements AutoCloseable {
     }
   }
 
-  /**
-   * Not by the JDK's method for temporary names, whose random numbers cost a short command much.
-   */
+  /** Does not use the JDK's temporary names: their random generator slows down short commands. */
   private static Path create(Path parent) throws IOException {
     Path path = parent.resolve(PREFIX + ProcessHandle.current().pid() + "-" + System.nanoTime());
     boolean posix = parent.getFileSystem().supportedFileAttributeViews().contains("posix");

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a row says of an op whose past is complete.
+ * The stored position of an op whose ancestors have all arrived.
  *
  * @param time when it takes effect
- * @param listed whether clients are told of it
+ * @param listed whether it is listed for clients
  * @param prev the ops that it names
  */
 record OpPlace(int depth, long time, boolean listed, List<Hash> prev) {

@@ -94,7 +94,7 @@ final class RecordWrites implements AutoCloseable {
     return batch.takeCommitted();
   }
 
-  /** What keeps the groups, for their replays. */
+  /** The writer of groups, which replays need. */
   MemberWrites groups() {
     return members;
   }
@@ -103,7 +103,7 @@ final class RecordWrites implements AutoCloseable {
   int expire(int chunk) throws RocksDBException {
     int deleted = retention.expire(batch, chunk);
     batch.write();
-    retention.keepTime();
+    retention.storeTime();
     if (deleted > 0) {
       tails.forgetAll();
       inbox.forget();
@@ -121,7 +121,7 @@ final class RecordWrites implements AutoCloseable {
 
   @Override
   public void close() {
-    retention.keepTimeAtLast();
+    retention.storeTimeBeforeClosing();
     batch.close();
   }
 }

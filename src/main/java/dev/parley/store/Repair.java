@@ -35,7 +35,9 @@ public final class Repair {
   private final Path directory;
   private final RepairPaths paths;
 
-  /** Column families by their number in the log, which tables show; otherwise by enum order. */
+  /**
+   * Column families by their number in the log. Tables give the numbers; the default is enum order.
+   */
   private final Map<Integer, Family> families = new HashMap<>();
 
   /** Whether records may be lost, because unreadable parts may have contained some. */
@@ -75,7 +77,7 @@ public final class Repair {
   /**
    * Repairs a database of any layout in the same way.
    *
-   * @param rescueInto creates what fills the new database
+   * @param rescueInto creates the {@link Rescue} that fills the new database
    */
   public static boolean database(
       StoreOptions options,

@@ -39,14 +39,14 @@ final class Retention {
   }
 
   /** Stores the current time. */
-  void keepTime() throws RocksDBException {
+  void storeTime() throws RocksDBException {
     if (time != null) {
       time.store();
     }
   }
 
   /** Stores the time before the database is closed; failures are only logged. */
-  void keepTimeAtLast() {
+  void storeTimeBeforeClosing() {
     if (time != null) {
       time.storeBeforeClosing();
     }

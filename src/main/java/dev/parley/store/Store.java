@@ -82,7 +82,7 @@ public final class Store implements AutoCloseable {
       long newest = Hlc.physicalMs(Keys.newest(database, Domain.MESSAGES, Long.MAX_VALUE));
       ExpiryClock expiryClock =
           new ExpiryClock(database, time, nanoTime, newest, health.warnings());
-      Arrivals.begin(database);
+      ArrivalLog.begin(database);
       Store store =
           new Store(options, database, MerkleTrees.load(database), time, expiryClock, health);
       store.recover();
@@ -158,7 +158,7 @@ public final class Store implements AutoCloseable {
         .mapEmpty();
   }
 
-  /** The store for one thread, without verticles; to be closed instead of this. */
+  /** The store for one thread, without verticles; the caller closes it instead of this store. */
   public InlineStore inline() {
     return new InlineStore(this, writes(), reads, sync, expiryClock);
   }

@@ -30,7 +30,7 @@ public final class StoreReads {
   /** The most former members to skip for a page, which limits the work of a read. */
   static final int MAX_FORMER_MEMBERS = 2_000;
 
-  /** Admins behind it have no rank: to count them all would make a page expensive. */
+  /** The last rank. Later admins have none, since counting them all would make a page expensive. */
   static final int MAX_RANK = 1_000;
 
   private final Database database;

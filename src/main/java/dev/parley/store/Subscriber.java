@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** A user who is told of events. */
+/** A user who receives events. */
 final class Subscriber {
 
   /** A live stream, with the number that its listener gave it. */
@@ -22,7 +22,7 @@ final class Subscriber {
   private Role lastStanding;
 
   /**
-   * @param groups those of which the user is a member
+   * @param groups the groups of which the user is a member
    */
   Subscriber(Address user, Set<Hash> groups) {
     this.user = user;
@@ -41,14 +41,14 @@ final class Subscriber {
     return streams;
   }
 
-  /** False for a membership op that concerns the user twice, when he was told the same before. */
-  boolean isNews(Event event, Role standing) {
+  /** Filters duplicates: false if the user has just received the same op with the same role. */
+  boolean isFirstDelivery(Event event, Role standing) {
     if (!(event.record() instanceof MemberOp op)) {
       return true;
     }
-    boolean told = op.key().equals(lastOp) && standing == lastStanding;
+    boolean duplicate = op.key().equals(lastOp) && standing == lastStanding;
     lastOp = op.key();
     lastStanding = standing;
-    return !told;
+    return !duplicate;
   }
 }

@@ -193,12 +193,12 @@ final class SyncReads {
       this.span = span;
     }
 
-    /** Whether all items were taken. */
+    /** Scans all items; false if {@code each} stopped the scan. */
     boolean all(EachItem each) {
       return scan(Bytes.EMPTY, null, each);
     }
 
-    /** Begins behind a position; an empty one stands for the start. */
+    /** Begins after a position; an empty one stands for the start. */
     boolean behind(Bytes position, EachItem each) {
       return scan(position, null, each);
     }

@@ -5,8 +5,9 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 
 /**
- * Makes the tags under which arrivals are found: what an id is looked up for, in two bits, and the
- * beginning of the id. Two ids may share a tag, so the record itself decides whom it concerns.
+ * Creates tags, the 64-bit keys by which arrivals are looked up: two bits for the kind of tag, then
+ * the first 62 bits of an id. Two ids may share a tag, so the record itself decides whom it
+ * concerns.
  */
 final class Tag {
 
@@ -21,7 +22,7 @@ final class Tag {
 
   private Tag() {}
 
-  /** What concerns one user: dialogs, and what he is in groups. */
+  /** The tag for one user's events, such as dialog messages and changes of the user's role. */
   static long user(Address user) {
     return of(USER, user);
   }
@@ -36,7 +37,7 @@ final class Tag {
     return of(READS, chat);
   }
 
-  /** The identity of a user, for all who have a dialog with him. */
+  /** The identity of a user, for the user's dialog partners. */
   static long identity(Address user) {
     return of(IDENTITY, user);
   }

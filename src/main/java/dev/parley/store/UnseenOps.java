@@ -11,9 +11,10 @@ import java.util.PriorityQueue;
 import java.util.Set;
 
 /**
- * Finds which ops of a group the author of a new one had not seen: a walk from the heads and from
- * what the new op names, the deepest first, until both ways have met. So it costs as much as the
- * two have grown apart, however long the history is.
+ * Finds the ops of a group that the author of a new op had not seen. It walks the graph backwards,
+ * deepest op first, from the heads and from the ops that the new op names, until only common
+ * ancestors are left. So the cost depends on how far the two sides have diverged, not on the length
+ * of the history.
  */
 final class UnseenOps {
 
@@ -28,7 +29,7 @@ final class UnseenOps {
   private final Map<Hash, OpPlace> places = new HashMap<>();
   private final Map<Hash, Integer> reached = new HashMap<>();
 
-  /** How many ops of the queue only the heads have led to. */
+  /** How many ops in the queue were reached only from the heads. */
   private int open;
 
   private UnseenOps(GroupRows rows, Hash chat) {
@@ -37,11 +38,11 @@ final class UnseenOps {
   }
 
   /**
-   * The ops that count, or are in the past of such, and are not in the past of an op.
+   * The heads and their ancestors that are not ancestors of the new op.
    *
    * @param heads all heads of the group
-   * @param named what the op names, all of which has a place
-   * @return null if they are too many to look for
+   * @param named the ops that the new op names; each must have a place
+   * @return null if the search would visit too many ops
    */
   static Set<Hash> of(GroupRows rows, Hash chat, Collection<Hash> heads, Collection<Hash> named) {
     return named.containsAll(heads) ? Set.of() : new UnseenOps(rows, chat).walk(heads, named);

@@ -138,12 +138,12 @@ public final class Verifier {
     long fingerprint = Fingerprint.of(record);
     byte[] seen = database.get(Column.seen(record.domain().ordinal()), record.key().view());
     byte[] wanted = new IndexEntry(place, record.hlc(), fingerprint).encode();
-    expect(seen != null, column, key, "is not known by its key " + record.key());
+    expect(seen != null, column, key, "has no index entry for its key " + record.key());
     expect(
         seen == null || Arrays.equals(seen, wanted),
         column,
         key,
-        "is known otherwise by its key " + record.key());
+        "differs from the index entry for its key " + record.key());
     byte[] time =
         database.get(Column.TIMELINE, Keys.timeline(record.domain(), record.hlc(), record.key()));
     expect(
@@ -219,7 +219,7 @@ public final class Verifier {
         "has no such record");
   }
 
-  /** The record may have expired, or another one may have replaced it. */
+  /** Checks only the format, because the record may have expired or been replaced. */
   private void arrival(byte[] key, byte[] value) {
     derivedRows++;
     Arrival.of(key, value);

@@ -11,9 +11,10 @@ import java.util.Map;
 import org.rocksdb.RocksIterator;
 
 /**
- * Which messages of a chat are visible: in a group those whose author is a member or was one when
- * the message was stamped, in a channel an admin, in a dialog all. Derived when read, so that ops
- * which arrive late cannot make replicas differ.
+ * Decides which messages of a chat are visible. In a dialog, all are. In a group, the author must
+ * be a member now, or have been one when the message was stamped. In a channel, the author must be
+ * or have been an admin in the same way. This is computed on each read, so that late ops cannot
+ * make replicas differ.
  */
 final class Visibility implements AutoCloseable {
 
@@ -22,10 +23,10 @@ final class Visibility implements AutoCloseable {
   private final Group group;
   private final Hash chat;
 
-  /** What the authors met so far are now: it settles nearly all of their messages. */
+  /** Caches whether each author may write now, which decides nearly all messages. */
   private final Map<Address, Boolean> mayWrite = new HashMap<>();
 
-  /** Opened when somebody is met who may not write now. */
+  /** Opened lazily, for the first author who may not write now. */
   private RocksIterator standings;
 
   private Visibility(Database database, Group group, Hash chat) {
@@ -44,7 +45,7 @@ final class Visibility implements AutoCloseable {
     return new Visibility(database, group, chat);
   }
 
-  /** Whether members see a message of a group or channel, as far as its ops have come. */
+  /** Whether members see a message of a group or channel, given the ops received so far. */
   static boolean isVisible(Database database, Message message) {
     Group group = new GroupRows(database).group(message.chat());
     if (group == null) {
@@ -61,7 +62,7 @@ final class Visibility implements AutoCloseable {
         || allows(MessageValue.kind(value), MessageValue.author(value), MessageKeys.hlcOf(key));
   }
 
-  /** Whether a message is visible that was signed for this kind of chat. */
+  /** Whether a message is visible; {@code kind} is the kind of chat that its author signed. */
   boolean allows(ChatKind kind, Address author, long hlc) {
     // Anyone can sign a message to a channel as if it were a group, where all may write.
     return kind == group.kind()
@@ -77,7 +78,7 @@ final class Visibility implements AutoCloseable {
     return GroupRows.roleAt(standings, chat, author, hlc);
   }
 
-  /** Whether users with this role write in a group, null for no member. */
+  /** Whether users with this role may write in a group; the role is null for a non-member. */
   static boolean mayWrite(Group group, Role role) {
     return role == Role.ADMIN || role == Role.MEMBER && group.kind() == ChatKind.GROUP;
   }

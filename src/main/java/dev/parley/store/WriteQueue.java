@@ -40,7 +40,7 @@ public final class WriteQueue<T> {
   private List<Message<T>> waiting = new ArrayList<>();
   private long waitingBytes;
 
-  /** When the first of the waiting requests came. */
+  /** When the first of the waiting requests arrived. */
   private long waitingSince;
 
   private boolean stopped;
@@ -99,7 +99,7 @@ public final class WriteQueue<T> {
     taken.forEach(request -> queued.addAndGet(-bounds.changes().applyAsInt(request.body())));
   }
 
-  /** Writes what waits, and refuses what comes later. */
+  /** Writes the waiting requests, and refuses later ones. */
   public void stop() {
     drain();
     disk.syncIfNeeded();
@@ -110,7 +110,7 @@ public final class WriteQueue<T> {
     return stopped;
   }
 
-  /** Tells all that nothing can be written now. A request that was answered ignores this. */
+  /** Refuses all requests as unavailable. This has no effect on requests that were answered. */
   public void refuseAll(List<Message<T>> requests) {
     requests.forEach(request -> refuse(request, Refusal.UNAVAILABLE, health.reason()));
   }

@@ -70,7 +70,7 @@ final class WriterVerticle extends VerticleBase {
     replays =
         new GroupReplayQueue(
             vertx, addresses.writer(), database, writes.groups(), this::wakeEventFeed);
-    replays.look();
+    replays.schedulePending();
     vertx.setTimer(EXPIRY_AGAIN_MS, timer -> expire(0));
     queue = new WriteQueue<>(context, bounds(), queued, disk, health, this::commit);
     consumer = vertx.eventBus().<Submission>consumer(addresses.writer()).handler(queue::add);
@@ -118,7 +118,7 @@ final class WriterVerticle extends VerticleBase {
     }
     reply(taken, outcomes, true);
     health.stored(messages);
-    replays.look();
+    replays.schedulePending();
   }
 
   private void announce(List<SignedRecord> committed) {

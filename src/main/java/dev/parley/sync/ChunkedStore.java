@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  */
 final class ChunkedStore implements Pipeline.Source {
 
-  /** Takes the writer some ten milliseconds, and a small part of its queue. */
+  /** Records per chunk: tens of milliseconds for the writer, and a small part of its queue. */
   private static final int CHUNK = 1_024;
 
   private static final int MAX_IN_FLIGHT = 2;

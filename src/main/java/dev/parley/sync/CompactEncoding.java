@@ -15,8 +15,8 @@ final class CompactEncoding {
   static final int DIGEST_LENGTH = 8;
 
   /**
-   * With a million records, one of many million fetched keys belongs to another record too. The
-   * next session then finds the right one.
+   * The bytes of a short key. With a million records, one in many million fetched keys collides
+   * with another record. The next session then finds the right one.
    */
   static final int KEY_LENGTH = 6;
 

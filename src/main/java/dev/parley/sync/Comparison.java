@@ -25,7 +25,7 @@ import java.util.TreeMap;
  * skipped; of the others, the records of both nodes are merged in (hlc, key) order. For one loop
  * only.
  *
- * <p>The youngest records are left out, because they may still be on their way by gossip.
+ * <p>The newest records are left out, because gossip may still be delivering them.
  */
 public final class Comparison {
 
@@ -59,7 +59,7 @@ public final class Comparison {
 
   /**
    * @param fromMs older messages were not compared, because they may be deleted
-   * @param toMs younger records were not compared
+   * @param toMs newer records were not compared
    */
   public record Result(long fromMs, long toMs, List<Total> totals) {
 
@@ -95,8 +95,8 @@ public final class Comparison {
   }
 
   /**
-   * @param enough the comparison of a domain may end after so many differences; then it begins with
-   *     the newest day
+   * @param enough the comparison of a domain may end after this many differences; then it begins
+   *     with the newest day
    */
   Comparison(ComparedNode left, ComparedNode right, Random random, Listener listener, int enough) {
     this.left = left;
@@ -108,7 +108,7 @@ public final class Comparison {
 
   /** Compares two peers that the host is connected with. */
   public static Future<Result> between(Host host, Side left, Side right, Listener listener) {
-    Listener onLoop = found -> backOn(host, listener.differ(found));
+    Listener onLoop = found -> onLoopOf(host, listener.differ(found));
     return Future.all(ComparedNode.open(host, left), ComparedNode.open(host, right))
         .compose(
             opened -> {
@@ -124,7 +124,7 @@ public final class Comparison {
             });
   }
 
-  private static Future<Void> backOn(Host host, Future<Void> elsewhere) {
+  private static Future<Void> onLoopOf(Host host, Future<Void> elsewhere) {
     Promise<Void> here = Promise.promise();
     elsewhere.onComplete(done -> host.loop().execute(() -> here.handle(done)));
     return here.future();

@@ -99,7 +99,7 @@ record DayDifference(int own, DayDigest theirs) {
     return isMost(theirs.count(), own) || (long) theirs.count() - own > MAX_SKETCHED;
   }
 
-  /** Whether so many records are missing that the end of the day is streamed first. */
+  /** Whether enough records are missing to stream the end of the day first. */
   boolean mayBeTail() {
     return !isWorthStreaming() && (long) theirs.count() - own >= MIN_STREAMED;
   }
@@ -113,7 +113,7 @@ record DayDifference(int own, DayDigest theirs) {
     return many - few >= MIN_STREAMED && MIN_RATIO * few < many;
   }
 
-  /** Whether a stream that had stored so many records can be resumed. */
+  /** Whether a stream that had stored this many records can be resumed. */
   boolean canResumeAt(int stored) {
     return stored > 0 && own >= stored && theirs.count() > own;
   }

@@ -36,7 +36,7 @@ final class DayMerge {
   private long reported;
 
   /**
-   * @param enough the rest is left out after so many differences
+   * @param enough the rest is skipped after this many differences
    */
   DayMerge(
       ComparedNode left,
@@ -87,7 +87,7 @@ final class DayMerge {
     if (hasEnough()) {
       return Future.succeededFuture();
     }
-    while (!one.isDry() && !other.isDry() && suspects.size() < MAX_SUSPECTS) {
+    while (!one.needsFill() && !other.needsFill() && suspects.size() < MAX_SUSPECTS) {
       if (one.position() == null && other.position() == null) {
         return Future.succeededFuture();
       }

@@ -30,13 +30,13 @@ final class DayPages {
   }
 
   /** Whether the next record must be requested by {@link #fill}. */
-  boolean isDry() {
+  boolean needsFill() {
     return position == null && more;
   }
 
   /** Requests the next records, if there are none in memory. */
   Future<Void> fill() {
-    if (!isDry()) {
+    if (!needsFill()) {
       return Future.succeededFuture();
     }
     return node.ask(new SyncRequest.Day(domain, day, last))

@@ -159,7 +159,7 @@ final class DayStream {
     }
   }
 
-  /** A late record changes the digest too, so another digest is no offence. */
+  /** A late record changes the digest too, so a different digest is not an offence. */
   private void finish() {
     context.progress().forget(context.domain(), announced.day());
     if (!fromStart) {

@@ -37,7 +37,7 @@ final class DaySync {
   /** Whether the peer supports the {@link CompactEncoding}. */
   private boolean compact = true;
 
-  /** Days that were empty here and streamed completely. What is missing now was refused. */
+  /** Days that were empty here and streamed completely. Any record still missing was refused. */
   private final Set<Integer> complete = new HashSet<>();
 
   DaySync(
@@ -58,7 +58,7 @@ final class DaySync {
     this.nonce = SyncRequest.Hello.newNonce(random);
   }
 
-  /** What was done until now, also after a failure. */
+  /** The result so far, also after a failure. */
   SyncReport report() {
     return stats.report();
   }

@@ -41,7 +41,7 @@ final class FairQueue {
       Deque<Runnable> ofPeer = waiting.remove(peer);
       Runnable task = ofPeer.poll();
       if (!ofPeer.isEmpty()) {
-        // Behind all other peers.
+        // Moves the peer to the end of the queue.
         waiting.put(peer, ofPeer);
       }
       running++;

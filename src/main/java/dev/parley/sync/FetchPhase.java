@@ -55,7 +55,7 @@ final class FetchPhase implements Pipeline.Source {
     }
     SyncContext.requireSize(records);
     if (!answer.more() || records.isEmpty()) {
-      // The peer has the others no more, or has better copies.
+      // The peer no longer has the other records, or has replaced them with better copies.
       requested = NONE;
       return Future.succeededFuture(storing.run(() -> store(records)));
     }

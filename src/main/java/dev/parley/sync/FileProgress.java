@@ -91,7 +91,9 @@ public final class FileProgress implements Progress {
     }
   }
 
-  /** Takes the map out while it is changed, so that the disk's thread never reads it half-way. */
+  /**
+   * Takes the map out while it is changed, so that the disk's thread never sees a partial change.
+   */
   private void changed(Day day, Optional<Mark> mark) {
     Map<Day, Optional<Mark>> taken = changes.getAndSet(null);
     if (taken == null) {

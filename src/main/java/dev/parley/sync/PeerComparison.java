@@ -22,10 +22,10 @@ import java.util.List;
 /** Compares this node with a connected peer, and stores nothing. For the host's loop only. */
 final class PeerComparison {
 
-  /** Named records; of the others only their number is known. */
+  /** The most differing records to list; the others are only counted. */
   static final int MAX_RECORDS = 100;
 
-  /** Shorter than an HTTP request may be silent. */
+  /** Shorter than the idle timeout of an HTTP request. */
   static final long TIMEOUT_MILLIS = 20_000;
 
   private final List<RecordDifference> found = new ArrayList<>();
@@ -83,7 +83,7 @@ final class PeerComparison {
         difference.right() != null);
   }
 
-  /** Digests of a day may differ only because a record was on its way. */
+  /** Digests of a day may differ only because a record was in transit. */
   private static DomainDifference domain(Total total) {
     boolean equal = total.complete() && total.differences() == 0;
     return new DomainDifference(

@@ -23,7 +23,7 @@ final class PeerSync {
   private final boolean dialled;
   private final boolean tellsTime;
 
-  /** How far its clock is ahead of the loop's monotonic clock; null if it did not tell the time. */
+  /** How far its clock is ahead of the loop's monotonic clock; null if unknown. */
   private Long clockOffset;
 
   private String lastSession = "";
@@ -35,7 +35,7 @@ final class PeerSync {
 
   /**
    * @param dialled whether this node chose the peer
-   * @param tellsTime whether the peer supports version 2, which tells the time
+   * @param tellsTime whether the peer supports version 2, which reports the time
    */
   PeerSync(PeerId peer, boolean dialled, boolean tellsTime) {
     this.peer = peer;
@@ -76,7 +76,7 @@ final class PeerSync {
             .toList());
   }
 
-  /** How far its clock is ahead of {@code wallClock}; null if it did not tell the time. */
+  /** How far its clock is ahead of {@code wallClock}; null if it did not report its time. */
   Long clockAhead(long loopNow, long wallClock) {
     return clockOffset == null ? null : clockOffset + loopNow - wallClock;
   }
@@ -89,7 +89,10 @@ final class PeerSync {
     return lastSession;
   }
 
-  /** Whether another session should follow at once: this one brought records, or left fewer. */
+  /**
+   * Whether another session should follow at once: this one brought records, or left fewer
+   * differences.
+   */
   boolean isConverging(long stored, long left) {
     boolean converging = stored > 0 || left > 0 && left < differences;
     differences = left == 0 ? Long.MAX_VALUE : left;

@@ -7,7 +7,7 @@ import dev.parley.replica.Replica.Stored;
 /** Counts what a session does in one domain. */
 final class SessionStats {
 
-  /** Learns what a session finds out about the peer. */
+  /** Receives what a session finds out about the peer. */
   interface Listener {
 
     Listener NONE = new Listener() {};

@@ -72,7 +72,7 @@ final class StreamChannel implements SyncChannel {
     frames.reset();
   }
 
-  /** Recovers from an error answer to a request that peers may leave out. */
+  /** Recovers from an error answer to a request that peers need not support. */
   static Future<Void> unlessUnsupported(Throwable failure) {
     return failure instanceof Libp2pException error && error.reason() == Reason.UNSUPPORTED
         ? Future.succeededFuture()

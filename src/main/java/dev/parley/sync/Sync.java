@@ -30,7 +30,7 @@ public final class Sync implements PeerListener {
   /** The first session begins after a random delay, so that two nodes do not begin together. */
   private static final int MAX_FIRST_DELAY_MILLIS = 250;
 
-  /** One session that makes progress, beside stalled ones. */
+  /** The most concurrent sessions: one that makes progress, plus stalled ones. */
   private static final int MAX_SESSIONS = 3;
 
   private final Host host;
@@ -41,7 +41,7 @@ public final class Sync implements PeerListener {
   private final PeerPenalties penalties;
   private final SyncCounters counters = new SyncCounters();
 
-  /** The peer whose last session is longest ago comes first. */
+  /** The peer with the oldest last session comes first. */
   private final Map<PeerId, PeerSync> peers = new LinkedHashMap<>();
 
   /** Peers that should not wait for the next tick. */
@@ -55,7 +55,7 @@ public final class Sync implements PeerListener {
 
   private boolean active;
 
-  /** Answers peers from now on; must be called before the host listens. */
+  /** Starts answering peers; must be called before the host listens. */
   public Sync(Host host, RecordVerifier verifier, SyncOptions options) {
     this.host = host;
     this.loop = host.loop();
@@ -269,7 +269,7 @@ public final class Sync implements PeerListener {
     return counters.state(verifier.signatureChecks());
   }
 
-  /** Stops to answer peers and to open sessions; open sessions end with the host. */
+  /** Stops answering peers and opening sessions; open sessions end with the host. */
   public void close() {
     active = false;
     host.removeListener(this);

@@ -6,7 +6,7 @@ import dev.parley.base.Records;
  * Options of {@link Sync}.
  *
  * @param tickMillis how often a node compares itself with a peer when nothing differs
- * @param offences a peer is banned after so many batches with forged records
+ * @param offences a peer is banned after this many batches with forged records
  * @param banMillis how long a ban lasts
  * @param progress remembers how far days were streamed; null to keep it in memory only
  */

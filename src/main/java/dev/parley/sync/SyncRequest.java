@@ -90,7 +90,7 @@ sealed interface SyncRequest<A extends SyncAnswer> {
   /**
    * The records of a day in (hlc, key) order.
    *
-   * @param after the {@linkplain RecordPosition position} behind which to begin, empty for none
+   * @param after the {@linkplain RecordPosition position} after which to begin, empty for none
    */
   record Day(Domain domain, int day, Bytes after) implements SyncRequest<SyncAnswer.Records> {}
 }

@@ -18,13 +18,15 @@ import java.util.function.ObjIntConsumer;
 /** Answers the requests of one peer on one stream, in both versions of the protocol. */
 final class SyncServer {
 
-  /** Younger records may still be on their way by gossip, so they are not compared. */
+  /** Gossip may still be delivering newer records, so they are not compared. */
   static final long LIVE_EDGE_MS = 10_000;
 
   /** Records of one answer. */
   static final int MAX_RECORD_BYTES = 4 << 20;
 
-  /** The first answer to a fetch is smaller, because the peer has nothing to do until it comes. */
+  /**
+   * The first answer to a fetch is smaller, because the peer has nothing to do until it arrives.
+   */
   private static final int FIRST_FETCH_BYTES = 1 << 20;
 
   /**
@@ -149,7 +151,7 @@ final class SyncServer {
     Bytes nonce = SyncRequest.Hello.newNonce(random);
     long edge = Math.max(0, replica.nowMs() - LIVE_EDGE_MS);
     salt = ShortKeys.salt(hello.nonce(), nonce);
-    // The edge of this node holds for both, because the request has none.
+    // This node's edge applies to both nodes, because the request has none.
     span = new Span(Math.max(hello.cutoffMs(), replica.cutoffMs()), edge);
     shared.sketches().remove(session);
     shared.sketches().expire(replica.nowMs());

@@ -11,7 +11,10 @@ import java.util.function.ObjIntConsumer;
 /** Compares all domains with one peer, one after the other, over one stream. */
 final class SyncSession implements SessionStats.Listener {
 
-  /** Memberships before the messages that depend on them; messages last, as they are the most. */
+  /**
+   * Memberships before the messages that depend on them; messages last, since they are the most
+   * numerous.
+   */
   private static final List<Domain> ORDER =
       List.of(Domain.MEMBERS, Domain.IDENTITY, Domain.READS, Domain.MESSAGES);
 
@@ -20,7 +23,7 @@ final class SyncSession implements SessionStats.Listener {
 
   private static final int MIN_RECORDS = 16;
 
-  /** After this time the session ends; the next one goes on where it was. */
+  /** After this time the session ends; the next one continues from there. */
   private static final long MAX_MILLIS = 120_000;
 
   private final Loop loop;

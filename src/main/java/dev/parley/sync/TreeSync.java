@@ -17,7 +17,7 @@ import java.util.Set;
 
 /**
  * The asking side of version 1: descends the hash trees to the buckets that differ, and compares
- * their items. It takes some kilobytes for each difference, and an attacker can forge its leaves,
+ * their items. It takes a few kilobytes for each difference, and an attacker can forge its leaves,
  * so it is used only with peers that do not support version 2.
  */
 final class TreeSync {
@@ -28,10 +28,10 @@ final class TreeSync {
   /** Buckets of one request; with a million records, each has 16 items. */
   private static final int MAX_BUCKETS = 2_048;
 
-  /** Keys of one request; their records are some megabytes. */
+  /** Keys of one request; their records are a few megabytes. */
   private static final int MAX_KEYS = 8_192;
 
-  /** The next session finds the others. */
+  /** The most differences in one session; the next session finds the others. */
   private static final int MAX_DIFFERENCES = 1 << 20;
 
   private final Replica replica;
@@ -49,7 +49,7 @@ final class TreeSync {
     this.stats = new SessionStats(domain, channel, listener);
   }
 
-  /** What was done until now, also after a failure. */
+  /** The result so far, also after a failure. */
   SyncReport report() {
     return stats.report();
   }

@@ -92,7 +92,7 @@ class RunningNodesTest {
     Result result = new Shell().run("doctor", "--node", url(ann), "--data", data);
     assertThat(result.code()).isEqualTo(1);
     assertThat(result.out()).isEmpty();
-    assertThat(result.err()).contains("is no operator of", "`operators`").hasLineCount(1);
+    assertThat(result.err()).contains("is not an operator of", "`operators`").hasLineCount(1);
   }
 
   @Test

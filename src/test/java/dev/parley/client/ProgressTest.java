@@ -12,7 +12,7 @@ class ProgressTest {
   private static final Address BOB = SigningKey.random().address();
   private static final Recipient CHAT = new Recipient.Peer(BOB);
 
-  private final Progress progress = new Progress(2);
+  private final StreamCursors progress = new StreamCursors(2);
   private long position;
 
   private void tell(int events) {
@@ -23,29 +23,29 @@ class ProgressTest {
 
   @Test
   void the_node_in_use_goes_on_exactly_where_it_was() {
-    progress.reach(0, "a1");
-    progress.reach(0, "a2");
+    progress.advance(0, "a1");
+    progress.advance(0, "a2");
     assertThat(progress.cursor(0)).isEqualTo("a2");
     assertThat(progress.cursor(1)).isNull();
   }
 
   @Test
   void another_node_begins_a_little_earlier() {
-    progress.note(1, "b1");
-    progress.note(1, "b2");
-    progress.note(1, "b3");
+    progress.recordStandby(1, "b1");
+    progress.recordStandby(1, "b2");
+    progress.recordStandby(1, "b3");
     assertThat(progress.cursor(1)).isEqualTo("b2");
   }
 
   @Test
   void a_cursor_is_too_old_when_what_came_since_could_be_repeated() {
-    progress.note(1, "b1");
-    tell(Progress.MEMORY / 2);
+    progress.recordStandby(1, "b1");
+    tell(StreamCursors.MAX_REMEMBERED / 2);
     assertThat(progress.cursor(1)).isEqualTo("b1");
-    progress.note(1, "b2");
+    progress.recordStandby(1, "b2");
     tell(1);
     assertThat(progress.cursor(1)).isEqualTo("b2");
-    tell(Progress.MEMORY / 2);
+    tell(StreamCursors.MAX_REMEMBERED / 2);
     assertThat(progress.cursor(1)).isNull();
   }
 

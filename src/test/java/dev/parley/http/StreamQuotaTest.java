@@ -3,7 +3,7 @@ package dev.parley.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.http.StreamQuota.Place;
+import dev.parley.http.StreamQuota.Slot;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.RandomRecords;
 import java.util.ArrayList;
@@ -18,14 +18,14 @@ class StreamQuotaTest {
   /** Of 16 connections, 12 may be streams. */
   private final StreamQuota quota = new StreamQuota(StreamLimits.defaults().withCounts(2, 8), 16);
 
-  private Place take(Object ip) {
+  private Slot take(Object ip) {
     return quota.take(ip, random.address(), () -> lost.add(ip));
   }
 
   @Test
   void a_user_has_a_limit_whatever_the_address() {
     Address alice = random.address();
-    Place first = quota.take("1", alice, () -> {});
+    Slot first = quota.take("1", alice, () -> {});
     quota.take("2", alice, () -> {});
 
     assertThatThrownBy(() -> quota.take("3", alice, () -> {})).hasMessageContaining("address");

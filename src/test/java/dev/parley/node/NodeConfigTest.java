@@ -243,7 +243,7 @@ class NodeConfigTest {
             .withRates(38, 39)
             .withTimes(
                 Duration.ofSeconds(40),
-                SocketLimits.DEFAULT.patience(),
+                SocketLimits.DEFAULT.pongTimeout(),
                 SocketLimits.DEFAULT.arrival());
     return new SignalingServerOptions(
         new SocketOptions("::1", 30, true, limits),
@@ -492,8 +492,8 @@ class NodeConfigTest {
     "'port = 1', did you mean http.port?",
     "'[htp]\nport = 1', did you mean http.port?",
     "'[http]\nprot = 1', did you mean http.port?",
-    "'http = 3000', but a table: its settings stand below a line [http]",
-    "'[http]\nhost = 127.0.0.1', texts stand in quotes"
+    "'http = 3000', but a table: put its settings below a line [http]",
+    "'[http]\nhost = 127.0.0.1', put strings in quotes"
   })
   void a_mistake_is_answered_with_what_was_probably_meant(String toml, String hint) {
     assertThat(refusal(toml.replace("\\n", "\n"))).contains(hint).hasLineCount(1);

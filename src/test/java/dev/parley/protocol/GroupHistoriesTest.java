@@ -118,7 +118,7 @@ class GroupHistoriesTest {
     GroupOracle oracle = new GroupOracle(world.ops());
     List<MemberOp> taking =
         world.ops().stream()
-            .filter(op -> GroupOp.of(op).isTaking() && oracle.past(op) != null)
+            .filter(op -> GroupOp.of(op).isRevoking() && oracle.past(op) != null)
             .toList();
     for (MemberOp add : world.ops()) {
       if (GroupOp.of(add).isAdd()

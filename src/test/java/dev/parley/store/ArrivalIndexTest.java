@@ -42,7 +42,7 @@ class ArrivalIndexTest {
   @Test
   void the_newest_million_is_found_and_nothing_older() {
     Random random = new Random(1);
-    int count = Arrivals.KEPT + Arrivals.KEPT / 3;
+    int count = ArrivalLog.KEPT + ArrivalLog.KEPT / 3;
     long[] tags = new long[count];
     long[] others = new long[count];
     for (int i = 0; i < count; i++) {
@@ -52,7 +52,7 @@ class ArrivalIndexTest {
     }
     for (long tag = 1; tag < 2_000_000; tag += tag < 60 ? 1 : 50_001) {
       List<Long> expected = new ArrayList<>();
-      for (int i = count - 1; i >= count - Arrivals.KEPT; i--) {
+      for (int i = count - 1; i >= count - ArrivalLog.KEPT; i--) {
         if (tags[i] == tag || others[i] == tag) {
           expected.add((long) i);
         }

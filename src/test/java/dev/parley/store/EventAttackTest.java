@@ -49,7 +49,7 @@ class EventAttackTest {
       store.local(Records.dialog(alice, mallory, "m" + i, NOW + i));
     }
     feed.advance();
-    String other = Arrivals.at(store.database, 3).cursor().substring(1);
+    String other = ArrivalLog.at(store.database, 3).cursor().substring(1);
     for (String cursor :
         List.of(
             "1-00000000",
@@ -78,7 +78,7 @@ class EventAttackTest {
     store.local(message);
     feed.advance();
     String cursor = feed.open(bob).cursor;
-    String empty = Arrivals.at(store.database, 0).cursor();
+    String empty = ArrivalLog.at(store.database, 0).cursor();
     try (TestStore other = new TestStore(directory.resolve("other"))) {
       other.local(Records.dialog(alice, bob, "another", NOW));
       TestFeed its = new TestFeed(other);
@@ -99,8 +99,8 @@ class EventAttackTest {
     store.local(Records.toGroup(alice, group, ChatKind.GROUP, "he is gone", NOW + 3));
     feed.advance();
     assertThat(live.events).hasSize(1);
-    for (long number = 0; number <= Arrivals.last(store.database).number(); number++) {
-      TestStream again = feed.open(mallory, Arrivals.at(store.database, number).cursor());
+    for (long number = 0; number <= ArrivalLog.last(store.database).number(); number++) {
+      TestStream again = feed.open(mallory, ArrivalLog.at(store.database, number).cursor());
       assertThat(again.events).noneMatch(event -> event.record() instanceof Message);
     }
     store.local(Records.toGroup(alice, group, ChatKind.GROUP, "still", NOW + 4));
@@ -124,6 +124,6 @@ class EventAttackTest {
     }
     feed.advance();
     assertThat(stream.events).isEmpty();
-    assertThat(feed.open(alice, Arrivals.at(store.database, 2).cursor()).events).isEmpty();
+    assertThat(feed.open(alice, ArrivalLog.at(store.database, 2).cursor()).events).isEmpty();
   }
 }

@@ -132,7 +132,7 @@ class EventFeedTest {
   }
 
   private String cursorOf(long number) {
-    return Arrivals.at(store.database, number).cursor();
+    return ArrivalLog.at(store.database, number).cursor();
   }
 
   @Test
@@ -207,15 +207,15 @@ class EventFeedTest {
     send(alice, bob, 1);
     TestStream first = feed.open(bob);
     String old = first.cursor;
-    skipTo(Arrivals.KEPT + 1L);
+    skipTo(ArrivalLog.KEPT + 1L);
     assertThat(feed.open(bob, old).resyncs).isEmpty();
-    skipTo(Arrivals.KEPT + 2L);
+    skipTo(ArrivalLog.KEPT + 2L);
     assertThat(feed.open(bob, old).resyncs).containsExactly(Resync.EXPIRED);
   }
 
   /** Lets the newest arrival have this number. */
   private void skipTo(long number) {
-    Arrival arrival = Arrivals.at(store.database, 1);
+    Arrival arrival = ArrivalLog.at(store.database, 1);
     store.damage(Column.ARRIVALS, Arrival.keyOf(number), arrival.encode());
     feed = new TestFeed(store);
   }
@@ -223,7 +223,7 @@ class EventFeedTest {
   @Test
   void who_has_missed_too_much_reads_the_lists_again_and_is_live() throws RocksDBException {
     String cursor = feed.open(bob).cursor;
-    Arrivals arrivals = new Arrivals(store.database);
+    ArrivalLog arrivals = new ArrivalLog(store.database);
     try (WriteBatch batch = new WriteBatch()) {
       Hash message = Records.dialog(alice, bob, "gone", NOW).key();
       for (int i = 0; i <= MissedEvents.MAX_MISSED; i++) {

@@ -71,7 +71,7 @@ class EventHistoriesTest {
     }
     List<String> cursors = new ArrayList<>();
     for (int step = 0; step < records.size(); step++) {
-      cursors.add(Arrivals.last(store.database).cursor());
+      cursors.add(ArrivalLog.last(store.database).cursor());
       live(records.get(step), step, live);
     }
     Set<Hash> repeated = repeated();
@@ -147,7 +147,7 @@ class EventHistoriesTest {
    */
   private Set<Hash> repeated() {
     Map<Hash, Integer> arrivals = new HashMap<>();
-    Arrivals.after(
+    ArrivalLog.after(
         store.database,
         0,
         Integer.MAX_VALUE,

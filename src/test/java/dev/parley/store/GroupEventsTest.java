@@ -79,7 +79,7 @@ class GroupEventsTest {
   }
 
   private String cursor() {
-    return Arrivals.last(store.database).cursor();
+    return ArrivalLog.last(store.database).cursor();
   }
 
   @Test
@@ -211,7 +211,7 @@ class GroupEventsTest {
   void members_are_told_what_others_have_read_unless_very_many_listen() {
     MemberOp last = create;
     List<Address> members = new ArrayList<>();
-    for (int i = 0; i < Audience.MAX_READERS; i++) {
+    for (int i = 0; i < SubscriberRegistry.MAX_READERS; i++) {
       members.add(user(100 + i));
       last = take(add(alice, members.get(i), Role.MEMBER, last));
     }

@@ -24,8 +24,8 @@ class ListenerTest {
   private final Address alice = Records.user(1);
   private final Queue<LiveEvents> sent = new ArrayDeque<>();
   private final ArrayDeque<Promise<Void>> unanswered = new ArrayDeque<>();
-  private final Audience audience = new Audience(this::send, new Random(1));
-  private final Listener listener = audience.heard("listener", 0);
+  private final SubscriberRegistry audience = new SubscriberRegistry(this::send, new Random(1));
+  private final Listener listener = audience.touchListener("listener", 0);
   private final Event large =
       new Event(
           "1-00000000",
@@ -45,7 +45,7 @@ class ListenerTest {
   }
 
   private void tell() {
-    audience.tell(large, audience.find(Tag.user(alice)));
+    audience.enqueue(large, audience.find(Tag.user(alice)));
     audience.send();
   }
 
@@ -54,8 +54,8 @@ class ListenerTest {
     open(1);
     open(2);
     Event small = new Event("2-00000000", message("a"), ChatKind.DM, null, null);
-    audience.tell(small, audience.find(Tag.user(alice)));
-    audience.tell(small, audience.find(Tag.user(alice)));
+    audience.enqueue(small, audience.find(Tag.user(alice)));
+    audience.enqueue(small, audience.find(Tag.user(alice)));
     audience.send();
     Delivery both = new Delivery(small, List.of(1L, 2L));
     assertThat(sent).containsExactly(new LiveEvents(1, List.of(both, both)));

@@ -69,7 +69,7 @@ final class TestStore implements AutoCloseable {
     options = StoreOptions.at(directory);
     InstantSource time = () -> Instant.ofEpochMilli(nowMs);
     database = Database.open(options);
-    Arrivals.begin(database);
+    ArrivalLog.begin(database);
     trees = MerkleTrees.load(database);
     days = new DayDigests(database, time::millis);
     clock = new HybridClock(time);

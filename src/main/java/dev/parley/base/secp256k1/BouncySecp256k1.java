@@ -16,7 +16,7 @@ import org.bouncycastle.math.ec.ECPoint;
 import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 import org.bouncycastle.util.BigIntegers;
 
-/** BouncyCastle: slower, but wherever Java runs. */
+/** The BouncyCastle implementation: slower than the native one, but portable. */
 public final class BouncySecp256k1 implements Secp256k1 {
 
   private static final int NUMBER_LENGTH = 32;
@@ -31,7 +31,7 @@ public final class BouncySecp256k1 implements Secp256k1 {
   }
 
   /**
-   * @param name what logs call it, which may say why it was chosen
+   * @param name the name in logs, which may include why this implementation was chosen
    */
   BouncySecp256k1(String name) {
     this.name = name;
@@ -62,7 +62,7 @@ public final class BouncySecp256k1 implements Secp256k1 {
     return key.isInfinity() ? null : encode(key);
   }
 
-  /** The curve's point with r as x and the asked parity of y; null if there is none. */
+  /** The curve's point with r as x and the given parity of y; null if there is none. */
   private ECPoint point(byte[] signature, int parity) {
     byte[] compressed = new byte[1 + NUMBER_LENGTH];
     compressed[0] = (byte) (2 | parity);
@@ -79,7 +79,7 @@ public final class BouncySecp256k1 implements Secp256k1 {
     return Arrays.copyOf(signRecoverable(hash, privateKey), SIGNATURE_LENGTH);
   }
 
-  /** The recovery id comes with the signature: to try both costs three times as much again. */
+  /** Computes the recovery id while signing: finding it by trial would add three times the cost. */
   @Override
   public byte[] signRecoverable(byte[] hash, byte[] privateKey) {
     requireHash(hash);
@@ -99,12 +99,12 @@ public final class BouncySecp256k1 implements Secp256k1 {
     byte[] signature = new byte[SIGNATURE_LENGTH + 1];
     BigIntegers.asUnsignedByteArray(signed[0], signature, 0, NUMBER_LENGTH);
     BigIntegers.asUnsignedByteArray(low, signature, NUMBER_LENGTH, NUMBER_LENGTH);
-    // The other s belongs to the opposite point.
+    // Negating s also negates the point, which flips the parity.
     signature[SIGNATURE_LENGTH] = (byte) (nonce.isOdd() ^ isHigh ? 1 : 0);
     return signature;
   }
 
-  /** Remembers the last point: that of the nonce, from which a signature is made. */
+  /** Remembers the last computed point, which is the nonce point of the signature. */
   private static final class NonceMultiplier extends FixedPointCombMultiplier {
 
     private ECPoint point;

@@ -3,10 +3,10 @@ package dev.parley.base.secp256k1;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/** The choice between native and portable, made once a process because a library loads once. */
+/** Chooses the native or the portable implementation, once per process. */
 final class FastestSecp256k1 {
 
-  /** What the portable implementation signs the check's hash with, and the check's public key. */
+  /** The expected signature and public key of the self-test, from the portable implementation. */
   private static final String SIGNED =
       "9d0bad576719d32ae76bedb34c774866673cbde3f4e12951555c9408e6ce774b"
           + "2876e7102f204f6bfee26c967c3926ce702cf97d4b010062e193f763190f677600";
@@ -32,7 +32,7 @@ final class FastestSecp256k1 {
     }
   }
 
-  /** A library that loads may still be the wrong one. */
+  /** A self-test: a library that loads may still compute wrong results. */
   private static void check(Secp256k1 fast) {
     byte[] hash = new byte[Secp256k1.HASH_LENGTH];
     byte[] key = new byte[Secp256k1.PRIVATE_KEY_LENGTH];
@@ -47,7 +47,7 @@ final class FastestSecp256k1 {
             && fast.verify(fast.publicKey(key), hash, signature)
             && !fast.verify(fast.publicKey(key), key, signature);
     if (!right) {
-      throw new IllegalStateException("the native library computes something else");
+      throw new IllegalStateException("the native library computes wrong results");
     }
   }
 

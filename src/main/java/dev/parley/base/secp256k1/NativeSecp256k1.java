@@ -8,7 +8,7 @@ public final class NativeSecp256k1 implements Secp256k1 {
 
   private final fr.acinq.secp256k1.Secp256k1 library;
 
-  /** Loads the library; throws an exception or a linkage error where there is none. */
+  /** Loads the library; throws an exception or a linkage error if it is not available. */
   public NativeSecp256k1() {
     library = fr.acinq.secp256k1.Secp256k1.get();
   }
@@ -37,7 +37,7 @@ public final class NativeSecp256k1 implements Secp256k1 {
       byte[] numbers = Arrays.copyOf(signature, SIGNATURE_LENGTH);
       return withoutPrefix(library.ecdsaRecover(numbers, hash, recoveryId));
     } catch (Secp256k1Exception e) {
-      // Its answer to numbers out of range and to an r that is on no point.
+      // The library throws if a number is out of range, or if no curve point has r as its x.
       return null;
     }
   }

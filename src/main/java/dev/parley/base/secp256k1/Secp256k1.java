@@ -2,9 +2,7 @@ package dev.parley.base.secp256k1;
 
 import java.util.Arrays;
 
-/**
- * ECDSA over secp256k1. Implementations are stateless, safe for any thread, and agree bit for bit.
- */
+/** ECDSA over secp256k1. Implementations are stateless, thread-safe, and give identical results. */
 public interface Secp256k1 {
 
   /**
@@ -29,7 +27,7 @@ public interface Secp256k1 {
   /**
    * Whether a key signed a hash.
    *
-   * @param publicKey in its compressed form; false if it is no point of the curve
+   * @param publicKey in its compressed form; false if it is not a point on the curve
    * @param signature r and s, both in range and s low
    */
   boolean verify(byte[] publicKey, byte[] hash, byte[] signature);
@@ -50,7 +48,7 @@ public interface Secp256k1 {
    */
   byte[] publicPoint(byte[] privateKey);
 
-  /** What does the work, for logs. */
+  /** The name of the implementation, for logs. */
   String name();
 
   /** The public key in its compressed form of 33 bytes. */
@@ -65,7 +63,7 @@ public interface Secp256k1 {
   /** Like {@link #sign}, followed by the recovery id, 0 or 1. */
   default byte[] signRecoverable(byte[] hash, byte[] privateKey) {
     byte[] signature = Arrays.copyOf(sign(hash, privateKey), SIGNATURE_LENGTH + 1);
-    // There are only two ids, so trying one tells which it is.
+    // There are only two ids, so it is enough to try one.
     boolean zero = Arrays.equals(publicPoint(privateKey), recover(hash, signature, 0));
     signature[SIGNATURE_LENGTH] = (byte) (zero ? 0 : 1);
     return signature;

@@ -14,9 +14,9 @@ final class AttemptWindow {
   }
 
   /**
-   * Counts an attempt, if there were fewer than so many in the window.
+   * Counts an attempt, unless the window already has {@code most}.
    *
-   * @return 0, or for how many nanoseconds there can be no other
+   * @return 0 if it is allowed, otherwise the nanoseconds until the next one is
    */
   long take(int most, long now) {
     if (isOver(now)) {
@@ -30,7 +30,7 @@ final class AttemptWindow {
     return 0;
   }
 
-  /** Whether forgetting it would change nothing. */
+  /** Whether the window is empty or has expired, so that it can be removed. */
   boolean isOver(long now) {
     return attempts == 0 || now - beganAt >= lengthNanos;
   }

@@ -39,11 +39,11 @@ public final class DeliveryReceipts {
   }
 
   /** Switches to acknowledgements by the client. */
-  public void byWord(boolean acknowledges) {
+  public void useClientAcks(boolean acknowledges) {
     acknowledged = acknowledges;
   }
 
-  public boolean areByWord() {
+  public boolean usesClientAcks() {
     return acknowledged;
   }
 
@@ -54,7 +54,7 @@ public final class DeliveryReceipts {
 
   /** Whether there is memory to keep one more message until it has arrived. */
   public boolean haveRoom(int bytes) {
-    return socket.mayOwe(unproven, unproven + bytes);
+    return socket.canHoldUnconfirmed(unproven, unproven + bytes);
   }
 
   /**
@@ -64,15 +64,15 @@ public final class DeliveryReceipts {
    *     then
    */
   public Future<Void> pass(byte[] letter) {
-    owe(letter.length);
+    addUnconfirmed(letter.length);
     return pushes
         .push(letter)
         .compose(sent -> confirmed())
-        .onComplete(settled -> owe(-letter.length));
+        .onComplete(settled -> addUnconfirmed(-letter.length));
   }
 
-  private void owe(int bytes) {
-    socket.owes(unproven, unproven + bytes);
+  private void addUnconfirmed(int bytes) {
+    socket.updateUnconfirmed(unproven, unproven + bytes);
     unproven += bytes;
   }
 

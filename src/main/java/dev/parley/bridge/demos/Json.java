@@ -34,7 +34,7 @@ public final class Json {
     int from = scanner.skipSpace(0);
     int to = scanner.endOfValue(from, 0);
     if (scanner.skipSpace(to) != bytes.length) {
-      throw new InvalidJson("Unexpected character behind the value at byte " + to);
+      throw new InvalidJson("Unexpected character after the value at byte " + to);
     }
     return new Json(bytes, from, to);
   }

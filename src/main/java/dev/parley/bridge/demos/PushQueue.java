@@ -32,7 +32,7 @@ public final class PushQueue {
   private long requests;
   private long answeredAt;
   private boolean calm = true;
-  private boolean calming;
+  private boolean awaiting;
   private boolean overdue;
   private long timer;
 
@@ -47,7 +47,7 @@ public final class PushQueue {
    * @return completes when it is sent: a ping after that reaches the network together with it
    */
   public Future<Void> push(byte[] frame) {
-    return isCalm() ? send(frame) : hold(frame);
+    return isClientReady() ? send(frame) : hold(frame);
   }
 
   private Future<Void> send(byte[] frame) {
@@ -56,7 +56,7 @@ public final class PushQueue {
         : Future.failedFuture("the client is gone");
   }
 
-  private boolean isCalm() {
+  private boolean isClientReady() {
     return calm
         || open == 0
             && held.isEmpty()
@@ -85,7 +85,7 @@ public final class PushQueue {
           if (open == 0 && overdue) {
             release();
           } else {
-            calmDown();
+            awaitClientReady();
           }
         });
   }
@@ -100,7 +100,7 @@ public final class PushQueue {
     Held waiting = new Held(frame, Promise.promise());
     held.add(waiting);
     heldBytes += frame.length;
-    calmDown();
+    awaitClientReady();
     return waiting.sent().future();
   }
 
@@ -115,11 +115,11 @@ public final class PushQueue {
    * The first pong proves that the client has received the answer; the second one that its event
    * loop has turned since, so its next request would have arrived.
    */
-  private void calmDown() {
-    if (calming || open > 0 || held.isEmpty()) {
+  private void awaitClientReady() {
+    if (awaiting || open > 0 || held.isEmpty()) {
       return;
     }
-    calming = true;
+    awaiting = true;
     long before = requests;
     socket
         .confirm()
@@ -127,11 +127,11 @@ public final class PushQueue {
         .compose(paused -> socket.confirm())
         .onComplete(
             turned -> {
-              calming = false;
+              awaiting = false;
               if (turned.failed() || requests == before && open == 0) {
                 release();
               } else {
-                calmDown();
+                awaitClientReady();
               }
             });
   }

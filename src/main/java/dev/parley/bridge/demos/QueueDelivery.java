@@ -94,7 +94,7 @@ public final class QueueDelivery {
   }
 
   /** There is a new message in the queue. */
-  public void goOn(long sequence) {
+  public void onNewMessage(long sequence) {
     sentTo = Math.min(sentTo, sequence - 1);
     more = true;
     read();
@@ -128,7 +128,7 @@ public final class QueueDelivery {
   }
 
   private Future<List<WaitingLetter>> waiting() {
-    // What an earlier connection has received is removed first, or it would be sent again.
+    // First removes messages delivered on an earlier connection, or they would be sent again.
     Future<Void> removal =
         firstRead.future().isComplete() ? Future.succeededFuture() : order.removal(name);
     return removal.transform(done -> mail.waiting(realm, name, sentTo, MOST_UNPROVEN - unproven));

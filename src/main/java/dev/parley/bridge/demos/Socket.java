@@ -59,7 +59,7 @@ public final class Socket {
   private long waitingBytes;
   private long held;
   private long unsent;
-  private long heardAt;
+  private long lastReceivedAt;
   private long arrivingSince = NOTHING;
   private long finishingSince = NOTHING;
   private int closeCode = NORMAL;
@@ -75,8 +75,8 @@ public final class Socket {
     this.server = server;
     this.channel = channel;
     this.visitor = visitor;
-    this.heardAt = server.now();
-    this.bucket = messageBucket(server.limits().socketRate(), heardAt);
+    this.lastReceivedAt = server.now();
+    this.bucket = messageBucket(server.limits().socketRate(), lastReceivedAt);
   }
 
   /** Holds the messages of two seconds. */
@@ -122,13 +122,13 @@ public final class Socket {
   }
 
   /** Whether there is memory to keep unconfirmed messages. */
-  boolean mayOwe(long before, long after) {
-    return server.owed().allows(after, before);
+  boolean canHoldUnconfirmed(long before, long after) {
+    return server.unconfirmedBudget().allows(after, before);
   }
 
   /** Updates the memory of unconfirmed messages. */
-  void owes(long before, long after) {
-    server.owed().changed(before, after);
+  void updateUnconfirmed(long before, long after) {
+    server.unconfirmedBudget().changed(before, after);
   }
 
   /** Releases reserved memory. */
@@ -144,7 +144,7 @@ public final class Socket {
     if (pause > 0 && !slowed && !gone) {
       slowed = true;
       server.counters().slowed.increment();
-      channel.eventLoop().schedule(this::mayGoOn, pause, TimeUnit.MILLISECONDS);
+      channel.eventLoop().schedule(this::resumeReading, pause, TimeUnit.MILLISECONDS);
     }
   }
 
@@ -204,7 +204,7 @@ public final class Socket {
   void frameArrived(int bytes) {
     // Bytes that arrived with the upgrade request weren't counted.
     halfArrived = Math.max(0, halfArrived - bytes);
-    heardAt = server.now();
+    lastReceivedAt = server.now();
     arrivingSince = NOTHING;
     pinged = false;
     charge(1);
@@ -272,28 +272,28 @@ public final class Socket {
   }
 
   /** Pings idle clients and disconnects dead ones. */
-  void look(long now) {
+  void checkTimeouts(long now) {
     SocketLimits limits = server.limits();
     if (finishing) {
-      if (now - finishingSince > limits.patience().toNanos()) {
+      if (now - finishingSince > limits.pongTimeout().toNanos()) {
         cut(Reason.SILENT);
       }
     } else if (!channel.config().isAutoRead()) {
-      // While reading is paused, silence says nothing.
-      heardAt = now;
+      // While reading is paused, the client doesn't count as idle.
+      lastReceivedAt = now;
       pings.notRead(now);
     } else if (arrivingSince != NOTHING && now - arrivingSince > limits.arrival().toNanos()) {
       cut(Reason.ARRIVED_TOO_SLOWLY);
-    } else if (isSilent(now, limits.silence().plus(limits.patience()).toNanos())) {
+    } else if (isSilent(now, limits.silence().plus(limits.pongTimeout()).toNanos())) {
       cut(Reason.SILENT);
-    } else if (!pinged && now - heardAt > limits.silence().toNanos()) {
+    } else if (!pinged && now - lastReceivedAt > limits.silence().toNanos()) {
       pinged = true;
       send(new PingWebSocketFrame());
     }
   }
 
-  private boolean isSilent(long now, long patience) {
-    return pinged && now - heardAt > patience || pings.missingFor(now) > patience;
+  private boolean isSilent(long now, long timeoutNanos) {
+    return pinged && now - lastReceivedAt > timeoutNanos || pings.missingFor(now) > timeoutNanos;
   }
 
   private boolean write(WebSocketFrame frame, int bytes) {
@@ -353,7 +353,7 @@ public final class Socket {
       if (handled.next().isComplete()) {
         handling = false;
       } else {
-        handled.next().onComplete(done -> goOn());
+        handled.next().onComplete(done -> handleNext());
       }
     }
     if (finishing) {
@@ -362,7 +362,7 @@ public final class Socket {
     }
   }
 
-  private void goOn() {
+  private void handleNext() {
     handling = false;
     handleWaiting();
     read();
@@ -378,7 +378,7 @@ public final class Socket {
     }
   }
 
-  private void mayGoOn() {
+  private void resumeReading() {
     slowed = false;
     read();
   }

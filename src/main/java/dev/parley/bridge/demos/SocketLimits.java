@@ -6,22 +6,22 @@ import java.time.Duration;
 /**
  * Limits for the clients of one server. Start from {@link #DEFAULT}.
  *
- * @param messageBytes of one message, 1 MiB; a longer one ends the connection
- * @param sockets open at once, 10 000; further ones are closed as they come
- * @param socketsPerIp those of one IP address (of IPv6: one /64), 1 000; further ones are closed
- * @param arrivingBytes of all messages that are arriving or wait for their turn, beyond the first
- *     16 KiB of each socket, 16 MiB, and a quarter of it for one IP address; a client that needs
- *     more is disconnected
- * @param unsentBytes queued for slow clients, beyond the first 64 KiB of each, 32 MiB; a client
- *     that needs more is disconnected
- * @param unsentPerSocket the same for one socket, 4 MiB; one message may go above it
- * @param waiting messages of one socket that wait for their turn, 256; then it is not read
- * @param socketRate messages a second of one socket, 2 000; then it is read more slowly
- * @param ipRate messages a second of one IP address, 10 000; then its sockets are read more slowly
- * @param silence after which a client gets a ping, 100 s
- * @param patience for the pong, 16 s; then the client is disconnected
- * @param arrival within which a message that has begun must be complete, 60 s; otherwise the client
+ * @param messageBytes the size of one message, 1 MiB; a longer one ends the connection
+ * @param sockets the number of open sockets, 10 000; further ones are closed at once
+ * @param socketsPerIp the same for one IP address (IPv6: one /64), 1 000
+ * @param arrivingBytes the size of all partial and queued incoming messages, beyond the first 16
+ *     KiB of each socket, 16 MiB, and a quarter of it for one IP address; a client that needs more
  *     is disconnected
+ * @param unsentBytes the bytes queued for slow clients, beyond the first 64 KiB of each, 32 MiB; a
+ *     client that needs more is disconnected
+ * @param unsentPerSocket the same for one socket, 4 MiB; one message may exceed it
+ * @param waiting the queued incoming messages of one socket, 256; then reading pauses
+ * @param socketRate messages per second of one socket, 2 000; then it is read more slowly
+ * @param ipRate messages per second of one IP address, 10 000; then its sockets are read more
+ *     slowly
+ * @param silence the idle time after which a client gets a ping, 100 s
+ * @param patience the timeout of the pong, 16 s; then the client is disconnected
+ * @param arrival the timeout of a partial message, 60 s; then the client is disconnected
  */
 public record SocketLimits(
     int messageBytes,
@@ -34,7 +34,7 @@ public record SocketLimits(
     int socketRate,
     int ipRate,
     Duration silence,
-    Duration patience,
+    Duration pongTimeout,
     Duration arrival) {
 
   public static final SocketLimits DEFAULT =
@@ -75,7 +75,7 @@ public record SocketLimits(
     return Records.with(this, "socketRate", socketRate, "ipRate", ipRate);
   }
 
-  public SocketLimits withTimes(Duration silence, Duration patience, Duration arrival) {
-    return Records.with(this, "silence", silence, "patience", patience, "arrival", arrival);
+  public SocketLimits withTimes(Duration silence, Duration pongTimeout, Duration arrival) {
+    return Records.with(this, "silence", silence, "pongTimeout", pongTimeout, "arrival", arrival);
   }
 }

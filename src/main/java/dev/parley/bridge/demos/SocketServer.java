@@ -59,7 +59,7 @@ public final class SocketServer {
   private final SocketCounters counters;
   private final SocketMemoryBudget arriving;
   private final SocketMemoryBudget unsent;
-  private final SocketMemoryBudget owed;
+  private final SocketMemoryBudget unconfirmedBudget;
   private final ClientsByIp byIp;
   private final Map<Channel, Visitor> newcomers = new HashMap<>();
   private final Set<Socket> sockets = new LinkedHashSet<>();
@@ -83,7 +83,7 @@ public final class SocketServer {
     this.counters = counters;
     this.arriving = new SocketMemoryBudget(options.limits().arrivingBytes(), ARRIVING_FREE);
     this.unsent = new SocketMemoryBudget(options.limits().unsentBytes(), UNSENT_FREE);
-    this.owed = new SocketMemoryBudget(options.limits().unsentBytes(), OWED_FREE);
+    this.unconfirmedBudget = new SocketMemoryBudget(options.limits().unsentBytes(), OWED_FREE);
     this.byIp = new ClientsByIp(options.limits());
   }
 
@@ -107,12 +107,12 @@ public final class SocketServer {
     stopping = true;
     vertx.cancelTimer(looking);
     Promise<Void> all = Promise.promise();
-    long impatience = vertx.setTimer(GOODBYE_MILLIS, late -> all.tryComplete());
+    long timeoutTimer = vertx.setTimer(GOODBYE_MILLIS, late -> all.tryComplete());
     List<Socket> open = List.copyOf(sockets);
     open.forEach(socket -> socket.finish(GOING_AWAY));
     Future.join(open.stream().map(Socket::ended).toList()).onComplete(done -> all.tryComplete());
     return all.future()
-        .onComplete(done -> vertx.cancelTimer(impatience))
+        .onComplete(done -> vertx.cancelTimer(timeoutTimer))
         .eventually(server::close)
         .eventually(port::release);
   }
@@ -130,8 +130,8 @@ public final class SocketServer {
   }
 
   /** The budget for unconfirmed messages. */
-  SocketMemoryBudget owed() {
-    return owed;
+  SocketMemoryBudget unconfirmedBudget() {
+    return unconfirmedBudget;
   }
 
   ContextInternal context() {
@@ -184,7 +184,7 @@ public final class SocketServer {
         .map(
             found -> {
               port = found;
-              looking = vertx.setPeriodic(lookMillis(), timer -> look());
+              looking = vertx.setPeriodic(checkIntervalMillis(), timer -> checkTimeouts());
               return this;
             });
   }
@@ -291,20 +291,20 @@ public final class SocketServer {
         .onComplete(answered -> request.connection().close());
   }
 
-  private void look() {
+  private void checkTimeouts() {
     long now = now();
-    List.copyOf(sockets).forEach(socket -> socket.look(now));
+    List.copyOf(sockets).forEach(socket -> socket.checkTimeouts(now));
     byIp.forget(now);
     counters.holding(arriving.used(), unsent.used());
   }
 
   /** The check interval, fitting the shortest timeout. */
-  private long lookMillis() {
+  private long checkIntervalMillis() {
     SocketLimits limits = options.limits();
     long shortest =
         Math.min(
             limits.arrival().toMillis(),
-            Math.min(limits.silence().toMillis(), limits.patience().toMillis()));
+            Math.min(limits.silence().toMillis(), limits.pongTimeout().toMillis()));
     return Math.max(1, Math.min(LOOK_MILLIS, shortest / 4));
   }
 

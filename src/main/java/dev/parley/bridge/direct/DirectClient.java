@@ -25,11 +25,11 @@ public final class DirectClient {
     this.vertx = vertx;
     this.port = port;
     this.options = options;
-    int patience = (int) options.deadlines().keyExchange().toMillis();
+    int timeoutMillis = (int) options.deadlines().keyExchange().toMillis();
     client =
         vertx.createNetClient(
             new NetClientOptions()
-                .setConnectTimeout(patience)
+                .setConnectTimeout(timeoutMillis)
                 .setTcpKeepAlive(true)
                 .setTcpNoDelay(true));
   }

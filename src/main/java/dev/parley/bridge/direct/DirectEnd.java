@@ -6,7 +6,7 @@ public enum DirectEnd {
   LEFT(true, "the session was closed"),
   /** The other side closed it. */
   PEER_LEFT(true, "the other side closed the connection"),
-  /** A Parley always says goodbye. */
+  /** The connection ended without the goodbye that a Parley always sends. */
   NO_GOODBYE(false, "the connection was cut: what the other side said last may be missing"),
   CUT_OFF(false, "the connection ended in the middle of a message"),
   RESET(false, "the connection was reset"),
@@ -27,7 +27,7 @@ public enum DirectEnd {
     return orderly;
   }
 
-  /** For people. */
+  /** The description for the user. */
   public String text() {
     return text;
   }

@@ -33,7 +33,7 @@ public final class DirectSession {
 
   private static final int TOLD_ONE_BY_ONE = 5;
   private static final int TOLD_THEN = 25;
-  private static final long PARTING_MILLIS = 2_000;
+  private static final long CLOSE_TIMEOUT_MILLIS = 2_000;
 
   private final Vertx vertx;
   private final Context context;
@@ -86,7 +86,7 @@ public final class DirectSession {
     safetyCode = SafetyCode.of(box, own, theirs);
     files = new FileExchange(this, options, listener);
     watchdog = new IdleWatchdog(options.deadlines(), System.nanoTime());
-    watching = vertx.setPeriodic(lookEvery(options.deadlines()), id -> look());
+    watching = vertx.setPeriodic(checkInterval(options.deadlines()), id -> checkTimeouts());
     socket.handler(this::arrived);
     socket.exceptionHandler(cause -> failure = cause);
     socket.endHandler(end -> ended());
@@ -98,7 +98,7 @@ public final class DirectSession {
     onContext(
         () -> {
           this.handler = handler;
-          return readOn();
+          return resumeReading();
         });
     return this;
   }
@@ -138,7 +138,7 @@ public final class DirectSession {
     onContext(
         () -> {
           pausedByUser = false;
-          return readOn();
+          return resumeReading();
         });
   }
 
@@ -176,9 +176,9 @@ public final class DirectSession {
     files.abandon();
     control(new Goodbye());
     writer.end();
-    // A timeout, in case that the other side doesn't read.
-    long impatience = vertx.setTimer(PARTING_MILLIS, id -> shut(DirectEnd.LEFT));
-    closed.future().onComplete(end -> vertx.cancelTimer(impatience));
+    // A timeout, in case the other side doesn't read.
+    long timeoutTimer = vertx.setTimer(CLOSE_TIMEOUT_MILLIS, id -> shut(DirectEnd.LEFT));
+    closed.future().onComplete(end -> vertx.cancelTimer(timeoutTimer));
     socket.end().onComplete(end -> finish(DirectEnd.LEFT));
     return closed.future().mapEmpty();
   }
@@ -226,13 +226,13 @@ public final class DirectSession {
     watchdog.read(completed, reader.available() > 0 && isOpen(), System.nanoTime());
   }
 
-  private static long lookEvery(Deadlines deadlines) {
+  private static long checkInterval(Deadlines deadlines) {
     long shorter = Math.min(deadlines.frame().toMillis(), deadlines.silence().toMillis());
     return Math.max(1, shorter / IdleWatchdog.LOOKS);
   }
 
-  private void look() {
-    switch (watchdog.look(isOpen(), System.nanoTime())) {
+  private void checkTimeouts() {
+    switch (watchdog.checkTimeouts(isOpen(), System.nanoTime())) {
       case STALLED -> shut(DirectEnd.STALLED);
       case SILENT -> shut(DirectEnd.SILENT);
       case ASK -> control(new Ping(0));
@@ -251,10 +251,10 @@ public final class DirectSession {
     return Future.succeededFuture();
   }
 
-  private Future<Void> readOn() {
+  private Future<Void> resumeReading() {
     readFrames();
     if (isOpen()) {
-      watchdog.heard(System.nanoTime());
+      watchdog.touch(System.nanoTime());
       socket.resume();
     }
     return Future.succeededFuture();
@@ -265,14 +265,14 @@ public final class DirectSession {
       damaged(finding.flaw());
       return;
     }
-    if (classifier.isSpent()) {
+    if (classifier.isExhausted()) {
       shut(DirectEnd.SPENT);
       return;
     }
-    watchdog.heard(System.nanoTime());
+    watchdog.touch(System.nanoTime());
     if (classifier.isMarked() && watchdog.begin()) {
       emit(new DirectEvent.ParleyFound());
-      hello.begin(new Hello(files.areTaken(), files.limit()));
+      hello.begin(new Hello(files.acceptsFiles(), files.limit()));
     }
     if (finding.missing() > 0) {
       emit(new DirectEvent.Missing(finding.missing()));
@@ -282,7 +282,7 @@ public final class DirectSession {
       farewell = line.startsWith("!") && line.endsWith(" left the chat");
       emit(new DirectEvent.Line(line));
     } else if (finding.kind() == NonceSequence.CONTROL) {
-      obey(finding.text());
+      handleControl(finding.text());
     }
   }
 
@@ -297,7 +297,7 @@ public final class DirectSession {
     }
   }
 
-  private void obey(byte[] text) {
+  private void handleControl(byte[] text) {
     ControlMessage control;
     try {
       control = ControlMessage.decode(text);
@@ -315,18 +315,18 @@ public final class DirectSession {
     } else if (control instanceof Goodbye) {
       farewell = true;
     } else {
-      files.obey(control);
+      files.handleControl(control);
     }
   }
 
-  /** Sends a control message; fails if the other side is no Parley. */
+  /** Sends a control message; fails if the other side is not a Parley. */
   Future<Void> control(ControlMessage control) {
     return classifier.isMarked()
         ? writer.write(NonceSequence.CONTROL, control.encode())
-        : Future.failedFuture(new DirectException("the other side is no Parley"));
+        : Future.failedFuture(new DirectException("the other side is not Parley"));
   }
 
-  boolean isWithParley() {
+  boolean isPeerParley() {
     return classifier.isMarked();
   }
 
@@ -343,7 +343,7 @@ public final class DirectSession {
       hold(() -> pausedByDisk = true);
     } else if (pausedByDisk) {
       pausedByDisk = false;
-      readOn();
+      resumeReading();
     }
   }
 

@@ -34,7 +34,7 @@ final class FileExchange {
     this.listener = listener;
   }
 
-  boolean areTaken() {
+  boolean acceptsFiles() {
     return options.downloads().isPresent();
   }
 
@@ -46,7 +46,7 @@ final class FileExchange {
     if (sending != null || preparing) {
       return refused("one file at a time, and one is on its way already");
     }
-    if (!session.isWithParley() || partner == null) {
+    if (!session.isPeerParley() || partner == null) {
       return refused(
           "the other side has not shown that it is a Parley, which it does with its first line;"
               + " p2p-chat takes no files");
@@ -121,7 +121,7 @@ final class FileExchange {
     }
   }
 
-  void obey(ControlMessage control) {
+  void handleControl(ControlMessage control) {
     if (control instanceof Hello hello) {
       partner = partner == null ? hello : partner;
     } else if (control instanceof Offer offer) {
@@ -152,7 +152,7 @@ final class FileExchange {
 
   private void consider(Offer offer) {
     boolean ours = offer.id() % 2 == 0 == listener;
-    if (!areTaken() || ours) {
+    if (!acceptsFiles() || ours) {
       session.control(new Refuse(offer.id(), Reason.CANNOT_STORE));
     } else if (receiving != null) {
       session.control(new Refuse(offer.id(), Reason.BUSY));

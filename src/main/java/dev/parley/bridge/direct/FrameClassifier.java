@@ -62,7 +62,7 @@ final class FrameClassifier {
   }
 
   /** Whether the replay protection for a peer without frame numbers is exhausted. */
-  boolean isSpent() {
+  boolean isExhausted() {
     return seen.size() >= remembered;
   }
 

@@ -14,7 +14,7 @@ final class IdleWatchdog {
   private static final int SILENCES = 3;
 
   /** What the caller must do. */
-  enum Sight {
+  enum Result {
     NOTHING,
     ASK,
     STALLED,
@@ -26,13 +26,13 @@ final class IdleWatchdog {
   private boolean marked;
   private boolean insideFrame;
   private long frameSince;
-  private long heardAt;
+  private long lastReceivedAt;
   private long askedAt;
 
   IdleWatchdog(Deadlines deadlines, long now) {
     frame = deadlines.frame().toNanos();
     silence = deadlines.silence().toNanos();
-    heardAt = now;
+    lastReceivedAt = now;
     askedAt = now;
   }
 
@@ -43,8 +43,8 @@ final class IdleWatchdog {
     return first;
   }
 
-  void heard(long now) {
-    heardAt = now;
+  void touch(long now) {
+    lastReceivedAt = now;
   }
 
   /**
@@ -65,17 +65,17 @@ final class IdleWatchdog {
    *
    * @param listening whether this side is reading, so that silence is the other side's
    */
-  Sight look(boolean listening, long now) {
+  Result checkTimeouts(boolean listening, long now) {
     if (insideFrame && now - frameSince > frame) {
-      return Sight.STALLED;
+      return Result.STALLED;
     } else if (!marked || !listening) {
-      return Sight.NOTHING;
-    } else if (now - heardAt > silence) {
-      return Sight.SILENT;
-    } else if (now - heardAt > silence / SILENCES && now - askedAt > silence / SILENCES) {
+      return Result.NOTHING;
+    } else if (now - lastReceivedAt > silence) {
+      return Result.SILENT;
+    } else if (now - lastReceivedAt > silence / SILENCES && now - askedAt > silence / SILENCES) {
       askedAt = now;
-      return Sight.ASK;
+      return Result.ASK;
     }
-    return Sight.NOTHING;
+    return Result.NOTHING;
   }
 }

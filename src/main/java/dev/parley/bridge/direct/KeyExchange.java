@@ -31,8 +31,8 @@ final class KeyExchange {
     this.options = options;
     new SecureRandom().nextBytes(secret);
     own = NaclBox.publicKey(secret);
-    long patience = options.deadlines().keyExchange().toMillis();
-    deadline = vertx.setTimer(patience, id -> fail("the other side sent no key in time"));
+    long timeoutMillis = options.deadlines().keyExchange().toMillis();
+    deadline = vertx.setTimer(timeoutMillis, id -> fail("the other side sent no key in time"));
   }
 
   /** Does the key exchange on a socket; a failure closes it. */

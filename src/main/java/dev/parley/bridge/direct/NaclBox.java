@@ -55,7 +55,7 @@ final class NaclBox {
     return new NaclBox(hSalsa20(raw));
   }
 
-  /** With an input of zeros, as {@code crypto_box_beforenm} has it. */
+  /** HSalsa20 with an input of zeros, as in {@code crypto_box_beforenm}. */
   private static byte[] hSalsa20(byte[] raw) {
     int[] input = new int[16];
     for (int i = 0; i < 4; i++) {

@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * People whose conversations are not shown. It is known on this device only: neither they nor the
- * node learn of it.
+ * The blocked users, whose conversations are hidden. The list is stored only on this device:
+ * neither these users nor the node can see it.
  */
 final class Blocked {
 
@@ -19,7 +19,7 @@ final class Blocked {
   private Set<Address> users;
 
   /**
-   * @param store has the addresses, one after the other
+   * @param store contains the concatenated addresses
    */
   Blocked(DeviceStore store) {
     this.store = store;

@@ -6,9 +6,9 @@ import java.util.List;
 import org.jline.utils.WCWidth;
 
 /**
- * Text as the cells of a terminal. Characters from others that could command the terminal are
- * written as what they are. Those that join or colour emoji are left out, because terminals don't
- * agree on the width of the result.
+ * Lays out text in terminal cells. Control characters are escaped, since the text is untrusted.
+ * Emoji joiners and modifiers are dropped, because terminals don't agree on the width of the
+ * result.
  */
 final class Cells {
 
@@ -16,12 +16,12 @@ final class Cells {
   private static final int FIRST_SKIN_TONE = 0x1f3fb;
   private static final int LAST_SKIN_TONE = 0x1f3ff;
 
-  /** Marks on one letter; more are used to paint over other lines. */
+  /** The limit of combining marks on one letter; more could paint over other lines. */
   private static final int MAX_MARKS = 4;
 
   private Cells() {}
 
-  /** The text in one line. */
+  /** Escapes text so that it is safe to show in one line. */
   static String visible(String text) {
     StringBuilder safe = new StringBuilder(text.length());
     int marks = 0;
@@ -62,7 +62,7 @@ final class Cells {
     return text.codePoints().map(Cells::width).sum();
   }
 
-  /** Visible text in exactly so many columns: cut, or filled up with spaces. */
+  /** Truncates or pads visible text to exactly this many columns. */
   static String fit(String text, int columns) {
     int width = width(text);
     if (width <= columns) {
@@ -75,7 +75,7 @@ final class Cells {
     return begin + '…' + " ".repeat(columns - 1 - width(begin));
   }
 
-  /** The index behind the last character that still fits into so many columns. */
+  /** The index after the last character that fits into this many columns. */
   static int end(String text, int from, int columns) {
     int width = 0;
     int i = from;

@@ -19,7 +19,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** One conversation: its place in the list, the messages that are loaded, what is being typed. */
+/** The state of one conversation: its position in the list, loaded messages and typed text. */
 final class Chat {
 
   private static final int MAX_ENTRIES = 5_000;
@@ -34,28 +34,28 @@ final class Chat {
   /** Whether the newest message was encrypted, null before there is one. */
   Boolean encrypted;
 
-  /** The members of a group that the node has told, and their roles. */
+  /** The members of a group and their roles, as reported by the node. */
   Map<Address, Role> members = Map.of();
 
-  /** The last message of each member that asks for keys. */
+  /** The latest key request of each member. */
   final Map<Address, ReadMessage> keyRequests = new BoundedMap<>(MAX_REQUESTS);
 
   /** The title of a group, as its admin wrote it; empty in a dialog. */
   String title = "";
 
-  /** Whether the user has ever answered; otherwise it waits among the new people. */
+  /** Whether the user has ever answered; otherwise the chat is listed under "New people". */
   boolean accepted = true;
 
   int unread;
   boolean unreadCapped;
 
-  /** When the last message came, in Unix milliseconds. */
+  /** The time of the last message, in Unix milliseconds. */
   long activity;
 
   /** The hlc up to which the user has read. */
   long readUpTo;
 
-  /** The first message that the user had not seen when he opened the conversation, or null. */
+  /** The first message that was unread when the user opened the conversation, or null. */
   Entry firstNew;
 
   ReadPosition peerRead;
@@ -66,24 +66,24 @@ final class Chat {
   boolean loaded;
   boolean loading;
 
-  /** What is at the bottom of the window; null for the newest message. */
-  Place place;
+  /** The scroll position; null for the newest message. */
+  ScrollPosition place;
 
-  /** A message to go to when it is loaded, or null. */
+  /** The message to scroll to once it is loaded, or null. */
   Entry wanted;
 
-  /** The messages that bring files, by the numbers under which these can be saved. */
+  /** The ids of messages with attachments, in the order of their numbers for /save. */
   private final List<Hash> files = new ArrayList<>();
 
   private int onTheWay;
 
   /**
-   * A place in the history.
+   * A scroll position.
    *
-   * @param bottom the lowest message that can be seen
+   * @param bottom the lowest visible message
    * @param hidden how many of its lines are below the window
    */
-  record Place(Entry bottom, int hidden) {}
+  record ScrollPosition(Entry bottom, int hidden) {}
 
   Chat(Recipient recipient) {
     this.recipient = recipient;
@@ -103,7 +103,7 @@ final class Chat {
     }
   }
 
-  /** Adds messages. They replace those that are there already, which may not have been readable. */
+  /** Adds messages, replacing earlier copies, which may have been unreadable. */
   void add(Collection<Entry> more) {
     more.forEach(entries::remove);
     entries.addAll(more);
@@ -114,10 +114,10 @@ final class Chat {
     }
   }
 
-  /** Adds a message that has just come, and removes its copy that was on its way. */
+  /** Adds a message that has just arrived, and removes its pending copy. */
   void arrived(Entry entry) {
     entries.stream()
-        .filter(Entry::isOnTheWay)
+        .filter(Entry::isPending)
         .filter(sent -> sent.author().equals(entry.author()) && sent.text().equals(entry.text()))
         .findFirst()
         .ifPresent(entries::remove);
@@ -133,7 +133,7 @@ final class Chat {
     }
   }
 
-  /** The number under which the file of a message can be saved, 0 while it is on its way. */
+  /** The number of a message's file for /save; 0 while the message is pending. */
   int fileNumber(Entry entry) {
     return files.indexOf(entry.id()) + 1;
   }
@@ -148,26 +148,26 @@ final class Chat {
   /** The number of the newest file, 0 if there is none. */
   int newestFile() {
     return entries.descendingSet().stream()
-        .filter(entry -> entry.file() != null && !entry.isOnTheWay())
+        .filter(entry -> entry.file() != null && !entry.isPending())
         .findFirst()
         .map(this::fileNumber)
         .orElse(0);
   }
 
   /**
-   * Adds a message that is to be sent.
+   * Adds a pending message.
    *
-   * @param file what it brings, or null
+   * @param file the attachment, or null
    */
   Entry send(String text, long ts, Address self, Attachment file) {
-    Entry entry = Entry.onTheWay(onTheWay++, ts, self, text, file);
+    Entry entry = Entry.pending(onTheWay++, ts, self, text, file);
     entries.add(entry);
     place = null;
     accepted = true;
     return entry;
   }
 
-  /** Remembers a message that asks for keys, unless the user wrote it. */
+  /** Remembers a key request, unless the user wrote it. */
   void noteRequest(ReadMessage read, Address self) {
     Address author = read.message().author();
     if (KeyRequest.of(read).isPresent() && !author.equals(self)) {
@@ -184,19 +184,19 @@ final class Chat {
     return kind == ChatKind.CHANNEL;
   }
 
-  /** Removes a message that was on its way. */
+  /** Removes a pending message. */
   void remove(Entry sent) {
     entries.remove(sent);
   }
 
-  /** Says why a message is still on its way. */
+  /** Sets the remark that explains why a message is still pending. */
   void remark(Entry sent, String remark) {
     if (entries.remove(sent)) {
       entries.add(sent.withRemark(remark));
     }
   }
 
-  /** The first message by others after a place, null if there is none. */
+  /** The first message by others after a read position; null if there is none. */
   Entry firstAfter(long position, Address self) {
     return entries.stream()
         .filter(entry -> entry.hlc() > position && !entry.author().equals(self))
@@ -204,7 +204,7 @@ final class Chat {
         .orElse(null);
   }
 
-  /** Whether a message may become readable by another one. */
+  /** Whether any message is waiting for a key that another message may contain. */
   boolean waitsForKey() {
     return entries.stream().anyMatch(Entry::waitsForKey);
   }
@@ -219,7 +219,7 @@ final class Chat {
   /** The hlc of the newest message that a node has stored, 0 if there is none. */
   long newest() {
     return entries.descendingSet().stream()
-        .filter(entry -> !entry.isOnTheWay())
+        .filter(entry -> !entry.isPending())
         .mapToLong(Entry::hlc)
         .findFirst()
         .orElse(0);

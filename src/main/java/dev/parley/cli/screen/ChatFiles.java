@@ -5,10 +5,10 @@ import dev.parley.client.history.LocalHistory;
 import java.nio.file.Path;
 
 /**
- * What the chat keeps on this device.
+ * The local storage of the chat.
  *
- * @param history what the user has read
- * @param blocked whom the user doesn't want to hear of
+ * @param history the messages that the user has read
+ * @param blocked the list of blocked users
  * @param downloads the directory for files that the user saves
  */
 public record ChatFiles(LocalHistory history, DeviceStore blocked, Path downloads) {}

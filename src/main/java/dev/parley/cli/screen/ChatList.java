@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The user's conversations, those with the latest activity first, and people who are new last. */
+/** The user's conversations, sorted by latest activity, with unanswered requests last. */
 final class ChatList {
 
   private static final int MAX_CHATS = 2_000;
@@ -35,7 +35,7 @@ final class ChatList {
     open = chat;
   }
 
-  /** The conversation with somebody. It is new if there was none. */
+  /** Returns the conversation with a recipient, and creates it if there is none. */
   Chat with(Recipient recipient) {
     Chat known = chats.get(recipient);
     if (known != null) {
@@ -64,7 +64,7 @@ final class ChatList {
     }
   }
 
-  /** Takes over what the node lists. */
+  /** Updates the conversations from the node's list. */
   void update(List<Conversation> lines) {
     lines.forEach(line -> with(line.recipient()).update(line));
     if (open != null && open.loaded) {
@@ -81,7 +81,7 @@ final class ChatList {
     return chat.recipient instanceof Recipient.Peer peer && blocked.contains(peer.address());
   }
 
-  /** The next conversation with unread messages below the open one, or from the top again. */
+  /** The next conversation with unread messages after the open one; wraps around at the end. */
   Optional<Chat> nextUnread() {
     List<Chat> sorted = sorted();
     int from = sorted.indexOf(open) + 1;
@@ -93,7 +93,7 @@ final class ChatList {
         .findFirst();
   }
 
-  /** The conversation so many lines below the open one; a negative number means above. */
+  /** The conversation {@code step} lines below the open one; a negative number means above. */
   Optional<Chat> neighbour(int step) {
     List<Chat> sorted = sorted();
     int at = sorted.indexOf(open);

@@ -6,14 +6,14 @@ import java.util.List;
 /** What the screen shows. For use by one thread. */
 final class ChatModel {
 
-  /** What typed text is for. */
+  /** The purpose of the input line. */
   enum Mode {
     WRITE,
     JUMP,
     SEARCH
   }
 
-  /** Whether messages come. */
+  /** The state of the connection to the node. */
   enum Connection {
     CONNECTING("Connecting…"),
     LIVE("Connected."),
@@ -31,26 +31,26 @@ final class ChatModel {
   final Blocked blocked;
   final ChatList chats;
 
-  /** What is typed while no conversation is open, or to find one. */
+  /** The input line for searches and jumps, also used while no conversation is open. */
   final InputLine question = new InputLine();
 
   Mode mode = Mode.WRITE;
 
-  /** What the question has found. */
+  /** The results of the search or jump. */
   Choice choice = Choice.NONE;
 
   Connection connection = Connection.CONNECTING;
 
-  /** When each other node was known to hold the same messages as this one. */
+  /** For each other node, the time up to which it is known to have the same messages. */
   List<Long> equalSince = List.of();
 
-  /** Lines that a command has printed, in place of the conversation; empty for none. */
+  /** The output of a command, shown instead of the conversation; empty for none. */
   List<String> page = List.of();
 
-  /** How many of them are above the window. */
+  /** The number of output lines that are scrolled out above the window. */
   int pageTop;
 
-  /** A line about what went wrong or was done, until the next key; empty for none. */
+  /** An error or status message, shown until the next key press; empty for none. */
   String notice = "";
 
   ChatModel(Address self, Blocked blocked) {
@@ -65,7 +65,7 @@ final class ChatModel {
     return mode == Mode.WRITE && chats.open() != null ? chats.open().input : question;
   }
 
-  /** Whether messages can be seen now. */
+  /** Whether the messages of a conversation are visible now. */
   boolean showsMessages() {
     return chats.open() != null && page.isEmpty() && mode == Mode.WRITE;
   }

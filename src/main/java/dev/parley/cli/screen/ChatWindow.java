@@ -43,8 +43,8 @@ public final class ChatWindow {
   private boolean isDrawDue;
 
   /**
-   * @param marksRead whether others learn what the user has read
-   * @param rings whether the terminal's bell tells of unread messages
+   * @param marksRead whether to publish the user's read positions
+   * @param rings whether to ring the terminal's bell for unread messages
    */
   public ChatWindow(
       Terminal terminal,
@@ -52,13 +52,13 @@ public final class ChatWindow {
       ChatFiles files,
       boolean marksRead,
       boolean rings) {
-    // Else lines could be copied from the screen as letters.
+    // Otherwise box-drawing characters could be copied from the screen as letters.
     System.setProperty(TerminalBuilder.PROP_DISABLE_ALTERNATE_CHARSET, "true");
     this.terminal = terminal;
     this.display = new Display(terminal, true);
     this.thread = Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "screen"));
     this.model = new ChatModel(client.plain().address(), new Blocked(files.blocked()));
-    Answers answers = new Answers(model, this::change);
+    ScreenCallbacks answers = new ScreenCallbacks(model, this::change);
     HistoryClient history = HistoryClient.of(client, files.history());
     this.loader = new Loader(client, history, model, answers, marksRead);
     this.outbox = new Outbox(client, model, answers);
@@ -120,7 +120,7 @@ public final class ChatWindow {
     try {
       return actions.press(press, view());
     } catch (RuntimeException e) {
-      model.notice = Answers.text(e);
+      model.notice = ScreenCallbacks.text(e);
       return Optional.empty();
     }
   }
@@ -138,7 +138,7 @@ public final class ChatWindow {
             try {
               change.run();
             } catch (RuntimeException e) {
-              model.notice = Answers.text(e);
+              model.notice = ScreenCallbacks.text(e);
             }
             drawSoon();
           });
@@ -147,7 +147,7 @@ public final class ChatWindow {
     }
   }
 
-  /** Draws once after all that is waiting to be done. */
+  /** Schedules one redraw after all queued tasks. */
   private void drawSoon() {
     if (!isDrawDue) {
       isDrawDue = true;

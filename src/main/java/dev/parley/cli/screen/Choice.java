@@ -12,7 +12,7 @@ record Choice(List<Line> lines, int chosen) {
   static final Choice NONE = new Choice(List.of(), 0);
 
   /**
-   * One of them.
+   * One result.
    *
    * @param message the message that was found, null for the conversation
    */

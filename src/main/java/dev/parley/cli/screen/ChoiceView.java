@@ -7,7 +7,7 @@ import java.util.List;
 import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStyle;
 
-/** The conversations or messages that a question has found. */
+/** Draws the results of a search or jump. */
 final class ChoiceView {
 
   private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Does what a typed line says: sends it, or runs the command that it is. */
+/** Handles a typed line: sends it as a message, or runs it as a command. */
 final class Commands {
 
   static final List<String> NAMES =
@@ -68,7 +68,7 @@ final class Commands {
 
   private final EncryptedClient client;
   private final ChatModel model;
-  private final Answers answers;
+  private final ScreenCallbacks answers;
   private final Loader loader;
   private final Outbox outbox;
   private final KeyCommands keys;
@@ -77,7 +77,7 @@ final class Commands {
   Commands(
       EncryptedClient client,
       ChatModel model,
-      Answers answers,
+      ScreenCallbacks answers,
       Loader loader,
       Outbox outbox,
       Path downloads) {
@@ -171,7 +171,7 @@ final class Commands {
     answers.use(change, done -> loader.loadMembers(group));
   }
 
-  /** Addresses behind the title are those of the first members. */
+  /** Creates a group. Addresses after the title are its first members. */
   private void create(ChatKind kind, String text) {
     Deque<String> words = new ArrayDeque<>(List.of(text.split(" ")));
     List<Address> members = new ArrayList<>();
@@ -219,7 +219,7 @@ final class Commands {
     model.notice = "Blocked. They don't learn of it. To undo it: /unblock " + user;
   }
 
-  /** Shows somebody again, or who is hidden. */
+  /** Unblocks a user, or lists the blocked users if none is named. */
   private void unblock(String who) {
     if (who.isEmpty()) {
       model.page = model.blocked.users().stream().map(this::named).sorted().toList();
@@ -258,7 +258,7 @@ final class Commands {
           .forEach(named::add);
     }
     if (named.size() > 1) {
-      throw new Malformed(named.size() + " are called so; use the address");
+      throw new Malformed(named.size() + " have this name; use the address");
     }
     return named.isEmpty() ? Recipient.parse(who) : named.get(0);
   }

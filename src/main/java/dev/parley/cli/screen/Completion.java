@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Completes the word at the cursor to a command or a name; the next Tab takes the next one. */
+/** Tab completion of commands and names. Each further Tab selects the next match. */
 final class Completion {
 
   private final ChatModel model;
@@ -16,7 +16,7 @@ final class Completion {
     this.model = model;
   }
 
-  /** Begins anew with the next Tab. */
+  /** Clears the matches, so that the next Tab searches again. */
   void reset() {
     found = List.of();
   }

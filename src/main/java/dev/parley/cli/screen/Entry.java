@@ -16,12 +16,12 @@ import java.util.Comparator;
 /**
  * A message in a conversation.
  *
- * @param hlc its place; messages on their way are behind all others
- * @param id null on its way
+ * @param hlc the sort key; pending messages come after all others
+ * @param id null while the message is pending
  * @param ts when its author signed it, in Unix milliseconds
- * @param text as its author wrote it, with whatever characters
- * @param remark how it is protected, if not as it should be; and why it was not sent
- * @param file what it brings, or null
+ * @param text the original text, not escaped
+ * @param remark a warning about its encryption, or the reason why it was not sent
+ * @param file the attachment, or null
  */
 record Entry(
     long hlc, Hash id, long ts, Address author, String text, String remark, Attachment file)
@@ -71,11 +71,11 @@ record Entry(
     return read.message().kind() == ChatKind.CHANNEL ? "" : "not encrypted";
   }
 
-  static Entry onTheWay(int number, long ts, Address author, String text, Attachment file) {
+  static Entry pending(int number, long ts, Address author, String text, Attachment file) {
     return new Entry(FIRST_ON_THE_WAY + number, null, ts, author, text, "", file);
   }
 
-  /** The signed time, brought into range. */
+  /** The signed time, clamped to the valid range. */
   ZonedDateTime time(ZoneId zone) {
     return time(ts, zone);
   }
@@ -88,7 +88,7 @@ record Entry(
     return remark.equals(Protection.Reason.WAITING.toString());
   }
 
-  boolean isOnTheWay() {
+  boolean isPending() {
     return id == null;
   }
 

@@ -10,7 +10,7 @@ final class FileCommands {
 
   private final EncryptedClient client;
   private final ChatModel model;
-  private final Answers answers;
+  private final ScreenCallbacks answers;
   private final Outbox outbox;
   private final Path downloads;
 
@@ -18,7 +18,11 @@ final class FileCommands {
    * @param downloads where files are saved
    */
   FileCommands(
-      EncryptedClient client, ChatModel model, Answers answers, Outbox outbox, Path downloads) {
+      EncryptedClient client,
+      ChatModel model,
+      ScreenCallbacks answers,
+      Outbox outbox,
+      Path downloads) {
     this.client = client;
     this.model = model;
     this.answers = answers;
@@ -39,7 +43,7 @@ final class FileCommands {
   /**
    * Saves a file.
    *
-   * @param number stands behind the message; empty for the latest file
+   * @param number the number that is shown after the message; empty for the latest file
    */
   void save(Chat chat, String number) {
     int wanted = number.isEmpty() ? chat.newestFile() : parse(number);

@@ -9,14 +9,14 @@ import dev.parley.client.history.SearchPage.Found;
 import java.util.List;
 import java.util.Locale;
 
-/** Finds conversations by their names, and messages by their words, while they are typed. */
+/** Incremental search: finds conversations by name and messages by words, as the user types. */
 final class Finder {
 
   private static final int MAX_FOUND = 200;
 
   private final ChatModel model;
   private final Loader loader;
-  private final Answers answers;
+  private final ScreenCallbacks answers;
   private final EncryptedClient client;
   private final LocalHistory history;
 
@@ -25,7 +25,7 @@ final class Finder {
   Finder(
       ChatModel model,
       Loader loader,
-      Answers answers,
+      ScreenCallbacks answers,
       EncryptedClient client,
       LocalHistory history) {
     this.model = model;
@@ -47,7 +47,7 @@ final class Finder {
     model.choice = Choice.NONE;
   }
 
-  /** Finds again, since the words have changed. */
+  /** Repeats the search after the input has changed. */
   void update() {
     if (model.mode == Mode.JUMP) {
       model.choice = new Choice(chats(words().toLowerCase(Locale.ROOT)), 0);
@@ -68,7 +68,7 @@ final class Finder {
         .toList();
   }
 
-  /** Searches what this device has read, once at a time. */
+  /** Searches the local history, with at most one search running at a time. */
   private void search() {
     String words = words();
     if (words.isEmpty() || searching) {
@@ -81,7 +81,7 @@ final class Finder {
         page -> found(words, page.found()),
         failure -> {
           searching = false;
-          model.notice = Answers.text(failure);
+          model.notice = ScreenCallbacks.text(failure);
         });
   }
 
@@ -105,7 +105,7 @@ final class Finder {
     return text.toLowerCase(Locale.ROOT).contains(words);
   }
 
-  /** Opens the line on which the cursor is. */
+  /** Opens the selected result. */
   void take() {
     if (model.choice.lines().isEmpty()) {
       return;

@@ -1,6 +1,6 @@
 package dev.parley.cli.screen;
 
-import dev.parley.cli.screen.Chat.Place;
+import dev.parley.cli.screen.Chat.ScrollPosition;
 import dev.parley.protocol.Hlc;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -14,8 +14,8 @@ import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
 
 /**
- * The messages of a conversation as lines of a width. Only what can be seen is laid out, from the
- * bottom up.
+ * Draws the messages of a conversation at a given width. Only the visible ones are laid out, from
+ * the bottom up.
  */
 final class HistoryView {
 
@@ -41,9 +41,9 @@ final class HistoryView {
     this.lastOwn = chat.lastOwn(model.self).orElse(null);
   }
 
-  /** At most so many lines, down to the place where the reader is. */
+  /** Draws at most {@code height} lines, ending at the scroll position. */
   List<AttributedString> draw(int height) {
-    Place from = chat.place;
+    ScrollPosition from = chat.place;
     Entry entry = from == null ? last() : from.bottom();
     int hidden = from == null ? 0 : from.hidden();
     List<AttributedString> upwards = new ArrayList<>();
@@ -60,7 +60,7 @@ final class HistoryView {
   }
 
   /**
-   * Moves the reader up, or down if {@code lines} is negative, but not beyond the first message.
+   * Scrolls up, or down if {@code lines} is negative, but not beyond the first message.
    *
    * @return whether there may be earlier messages that have to be loaded
    */
@@ -68,7 +68,7 @@ final class HistoryView {
     if (chat.entries.isEmpty()) {
       return chat.earlier != null;
     }
-    Place from = chat.place == null ? new Place(last(), 0) : chat.place;
+    ScrollPosition from = chat.place == null ? new ScrollPosition(last(), 0) : chat.place;
     chat.place = move(from, lines);
     int missing = height - draw(height).size();
     if (missing > 0) {
@@ -77,8 +77,8 @@ final class HistoryView {
     return chat.earlier != null && (missing > 0 || draw(2 * height).size() < 2 * height);
   }
 
-  /** The place so many lines higher; null for the end. */
-  private Place move(Place from, int lines) {
+  /** The scroll position {@code lines} lines higher; null for the end. */
+  private ScrollPosition move(ScrollPosition from, int lines) {
     Entry entry = from.bottom();
     int hidden = from.hidden() + lines;
     while (hidden < 0) {
@@ -91,12 +91,12 @@ final class HistoryView {
     for (int size = lines(entry).size(); hidden >= size; size = lines(entry).size()) {
       Entry above = chat.entries.lower(entry);
       if (above == null) {
-        return new Place(entry, size - 1);
+        return new ScrollPosition(entry, size - 1);
       }
       hidden -= size;
       entry = above;
     }
-    return hidden == 0 && entry.equals(last()) ? null : new Place(entry, hidden);
+    return hidden == 0 && entry.equals(last()) ? null : new ScrollPosition(entry, hidden);
   }
 
   private Entry last() {
@@ -113,7 +113,7 @@ final class HistoryView {
       lines.add(rule("new", NEW));
     }
     addText(entry, lines);
-    if (entry.equals(lastOwn) && !entry.isOnTheWay()) {
+    if (entry.equals(lastOwn) && !entry.isPending()) {
       lines.add(new AttributedString(" ".repeat(INDENT) + state(entry), QUIET));
     }
     return lines;
@@ -122,7 +122,7 @@ final class HistoryView {
   private void addText(Entry entry, List<AttributedString> lines) {
     String name = Cells.fit(model.names.of(entry.author()), 24).stripTrailing();
     String remark = entry.remark().isEmpty() ? "" : " (" + entry.remark() + ")";
-    // The name takes the place of as many columns of the first line.
+    // Reserve the width of the name in the first line.
     String first = "\u00a0".repeat(Cells.width(name) + 1);
     List<String> text = Cells.wrap(first + ' ' + text(entry) + remark, width - INDENT);
     AttributedStringBuilder line = new AttributedStringBuilder();
@@ -145,7 +145,7 @@ final class HistoryView {
     return entry.text().isEmpty() ? label : entry.text() + ' ' + label;
   }
 
-  /** How far the user's last message has come. */
+  /** The delivery status of the user's last message. */
   private String state(Entry entry) {
     if (chat.peerRead != null && chat.peerRead.position() >= entry.hlc()) {
       return "Read " + TIME.format(Entry.time(chat.peerRead.ts(), zone));

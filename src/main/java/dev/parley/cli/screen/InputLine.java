@@ -106,7 +106,7 @@ final class InputLine {
     return at;
   }
 
-  /** Steps over a letter together with its marks. */
+  /** The position one letter to the left, skipping combining marks. */
   private int before() {
     int at = cursor;
     while (at > 0) {

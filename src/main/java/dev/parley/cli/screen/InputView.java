@@ -4,7 +4,7 @@ import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
 
-/** The line that is being typed. One that is too long is shown around the cursor. */
+/** Draws the input line. If it is too long, the part around the cursor is shown. */
 final class InputView {
 
   private final AttributedString line;

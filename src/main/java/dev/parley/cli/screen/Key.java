@@ -1,6 +1,6 @@
 package dev.parley.cli.screen;
 
-/** What the user presses, by what it does. */
+/** The keys, named after their actions. */
 enum Key {
   TYPED,
   PASTED,
@@ -32,7 +32,7 @@ enum Key {
   CLEAR_OR_LEAVE,
   LEAVE_IF_EMPTY,
 
-  /** The beginning of a sequence, which says more. */
+  /** The start of an escape sequence; the following characters identify the key. */
   SEQUENCE,
   UNKNOWN;
 

@@ -5,7 +5,7 @@ import dev.parley.cli.screen.Key.Press;
 import java.util.List;
 import java.util.Optional;
 
-/** Does what the keys say. */
+/** Handles key presses. */
 final class KeyActions {
 
   /** The exit code after Ctrl+C. */
@@ -37,7 +37,7 @@ final class KeyActions {
     }
     Chat open = model.chats.open();
     if (model.showsMessages() && open.unread > 0 && open.place == null) {
-      loader.readOn(open);
+      loader.markAllRead(open);
     }
     return end;
   }
@@ -56,7 +56,7 @@ final class KeyActions {
     return Optional.empty();
   }
 
-  /** The keys of a question and its answers. */
+  /** Handles a key in search or jump mode; false if it was not handled. */
   private boolean choose(Press press) {
     if (model.mode == Mode.WRITE) {
       return false;
@@ -141,7 +141,7 @@ final class KeyActions {
     }
   }
 
-  /** Brings back the text of the last own message. */
+  /** Puts the text of the user's last message into the input line. */
   private void recall() {
     Chat open = model.chats.open();
     if (open != null && open.input.isEmpty()) {

@@ -10,26 +10,26 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
 
-/** Asks others for the keys of earlier messages, and gives them to who asks. */
+/** The commands /ask and /give, which request and share the keys of earlier messages. */
 final class KeyCommands {
 
   private static final DateTimeFormatter DATE = DateTimeFormatter.ofLocalizedDate(FormatStyle.LONG);
 
   private final EncryptedClient client;
   private final ChatModel model;
-  private final Answers answers;
+  private final ScreenCallbacks answers;
 
-  /** What the user has seen, and can agree to; or null. */
+  /** The offer that was shown to the user and awaits confirmation, or null. */
   private KeyOffer offer;
 
-  KeyCommands(EncryptedClient client, ChatModel model, Answers answers) {
+  KeyCommands(EncryptedClient client, ChatModel model, ScreenCallbacks answers) {
     this.client = client;
     this.model = model;
     this.answers = answers;
   }
 
   /**
-   * Asks for the keys of everything here that this device cannot decrypt.
+   * Asks for the keys of all messages in a chat that this device cannot decrypt.
    *
    * @param named null if the user named nobody
    */
@@ -44,7 +44,7 @@ final class KeyCommands {
                     : "Asked " + model.names.of(whom) + " for the keys of " + count + " messages.");
   }
 
-  /** Says first who could read what. Typed again, it gives the keys. */
+  /** The first call shows who could read which messages; the second call sends the keys. */
   void give(Chat chat, Address named) {
     Address receiver = named == null ? asker(chat) : named;
     if (offer != null && offer.chat().equals(chat.recipient) && offer.receiver().equals(receiver)) {
@@ -76,7 +76,7 @@ final class KeyCommands {
                 + '.';
   }
 
-  /** Who has asked, if it was one only. */
+  /** The default receiver: the only user who has asked for keys, otherwise the dialog's peer. */
   private static Address asker(Chat chat) {
     return chat.keyRequests.size() == 1 ? chat.keyRequests.keySet().iterator().next() : peer(chat);
   }

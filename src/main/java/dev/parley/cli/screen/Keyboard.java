@@ -6,17 +6,17 @@ import org.jline.keymap.BindingReader;
 import org.jline.keymap.KeyMap;
 import org.jline.utils.NonBlockingReader;
 
-/** Reads keys. The sequences are those of xterm, which all terminals of today send. */
+/** Reads key presses. It expects xterm's escape sequences, which all modern terminals send. */
 final class Keyboard {
 
   private static final String ESCAPE = "\u001b";
 
-  /** How long a sequence may take to come over a slow connection. */
+  /** The timeout for the rest of an escape sequence, long enough for a slow connection. */
   private static final long SEQUENCE_MILLIS = 150;
 
   private static final String PASTE_END = ESCAPE + "[201~";
 
-  /** What follows after the beginning of a sequence. */
+  /** Maps escape sequences, without their prefix, to keys. */
   private static final Map<String, Key> SEQUENCES =
       Map.ofEntries(
           Map.entry("200~", Key.PASTED),

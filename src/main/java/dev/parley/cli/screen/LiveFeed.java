@@ -19,13 +19,13 @@ import io.vertx.core.Future;
 import io.vertx.core.streams.ReadStream;
 import java.util.List;
 
-/** Brings live events into the model, one after the other. */
+/** Applies live events to the model, one at a time. */
 final class LiveFeed {
 
   private final EncryptedClient client;
   private final HistoryClient history;
   private final ChatModel model;
-  private final Answers answers;
+  private final ScreenCallbacks answers;
   private final Loader loader;
   private final Outbox outbox;
   private final Runnable bell;
@@ -35,7 +35,7 @@ final class LiveFeed {
       EncryptedClient client,
       HistoryClient history,
       ChatModel model,
-      Answers answers,
+      ScreenCallbacks answers,
       Loader loader,
       Outbox outbox,
       Runnable bell) {
@@ -59,7 +59,7 @@ final class LiveFeed {
                     none -> {},
                     refused -> {
                       model.connection = Connection.OFFLINE;
-                      model.notice = Answers.text(refused);
+                      model.notice = ScreenCallbacks.text(refused);
                     }))
         .handler(this::receive)
         .fetch(1);
@@ -69,7 +69,7 @@ final class LiveFeed {
     events.handler(null);
   }
 
-  /** Decrypts what has come, and asks for the next event when this one is shown. */
+  /** Decrypts an event, and requests the next one after this one is shown. */
   private void receive(LiveEvent event) {
     Future<List<ReadMessage>> read =
         client
@@ -88,7 +88,7 @@ final class LiveFeed {
           events.fetch(1);
         },
         failure -> {
-          model.notice = Answers.text(failure);
+          model.notice = ScreenCallbacks.text(failure);
           events.fetch(1);
         });
   }
@@ -128,7 +128,7 @@ final class LiveFeed {
 
   private void connected() {
     model.connection = Connection.LIVE;
-    answers.use(client.keys().check(), status -> model.notice = Answers.text(status));
+    answers.use(client.keys().check(), status -> model.notice = ScreenCallbacks.text(status));
     loader.refresh();
     loader.askStatus();
     Chat open = model.chats.open();
@@ -153,7 +153,7 @@ final class LiveFeed {
       chat.accepted = true;
       chat.unread = 0;
     } else if (chat == model.chats.open() && chat.place == null && model.showsMessages()) {
-      loader.readOn(chat);
+      loader.markAllRead(chat);
     } else {
       chat.unread++;
       if (chat.accepted && !model.chats.isBlocked(chat)) {

@@ -1,6 +1,6 @@
 package dev.parley.cli.screen;
 
-import dev.parley.cli.screen.Chat.Place;
+import dev.parley.cli.screen.Chat.ScrollPosition;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MemberPage;
 import dev.parley.client.MemberPage.Member;
@@ -22,7 +22,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Fetches what the screen shows, when it is needed. */
+/** Loads the data for the screen on demand. */
 final class Loader {
 
   private static final int CONVERSATIONS = 200;
@@ -30,26 +30,26 @@ final class Loader {
   private static final int MESSAGES = 100;
   private static final int MEMBERS = 500;
 
-  /** As many as the client fetches at a time. */
+  /** The number of names that the client fetches at a time. */
   private static final int NAMES = 8;
 
-  /** A comparison of nodes leaves out the newest records, which may still be on their way. */
+  /** A comparison of nodes skips the newest records, which may still be in transit. */
   private static final long NOT_COMPARED_MS = 10_000;
 
   private final EncryptedClient client;
   private final HistoryClient history;
   private final ChatModel model;
-  private final Answers answers;
+  private final ScreenCallbacks answers;
   private final boolean marksRead;
 
   /**
-   * @param marksRead whether others learn what the user has read
+   * @param marksRead whether to publish the user's read positions
    */
   Loader(
       EncryptedClient client,
       HistoryClient history,
       ChatModel model,
-      Answers answers,
+      ScreenCallbacks answers,
       boolean marksRead) {
     this.client = client;
     this.history = history;
@@ -75,7 +75,7 @@ final class Loader {
         });
   }
 
-  /** Opens a conversation and counts it as read. */
+  /** Opens a conversation and marks it as read. */
   void open(Chat chat) {
     model.chats.open(chat);
     chat.place = null;
@@ -88,7 +88,7 @@ final class Loader {
     loadMembers(chat);
   }
 
-  /** Asks who is in a group, and what it is called now. */
+  /** Loads the members and the current title of a group. */
   void loadMembers(Chat chat) {
     if (chat.recipient instanceof Recipient.Group group) {
       answers.use(
@@ -113,7 +113,7 @@ final class Loader {
           boolean isJoined =
               page.messages().stream().anyMatch(read -> chat.entries.contains(Entry.of(read)));
           if (!isJoined) {
-            chat.entries.removeIf(entry -> !entry.isOnTheWay());
+            chat.entries.removeIf(entry -> !entry.isPending());
           }
           if (!isJoined || !chat.loaded) {
             chat.earlier = page.next();
@@ -124,32 +124,32 @@ final class Loader {
           if (chat == model.chats.open()) {
             read(chat);
           }
-          goOn(chat);
+          scrollToWanted(chat);
         });
   }
 
-  /** Goes to a message, and loads the history until there. */
+  /** Scrolls to a message, loading earlier pages until it is found. */
   void open(Chat chat, Entry message) {
     open(chat);
     chat.wanted = message;
-    goOn(chat);
+    scrollToWanted(chat);
   }
 
-  private void goOn(Chat chat) {
+  private void scrollToWanted(Chat chat) {
     if (chat.wanted == null || !chat.loaded) {
       return;
     }
     Entry found = chat.entries.ceiling(chat.wanted);
     boolean isBefore = chat.entries.lower(chat.wanted) != null;
     if (chat.earlier == null || isBefore) {
-      chat.place = found == null ? null : new Place(found, 0);
+      chat.place = found == null ? null : new ScrollPosition(found, 0);
       chat.wanted = null;
     } else {
       loadEarlier(chat);
     }
   }
 
-  /** Loads the messages before those that are there. */
+  /** Loads the next page of earlier messages. */
   void loadEarlier(Chat chat) {
     if (chat.earlier == null || chat.loading) {
       return;
@@ -161,11 +161,11 @@ final class Loader {
           chat.loading = false;
           chat.earlier = answer.page().next();
           add(chat, answer.page());
-          goOn(chat);
+          scrollToWanted(chat);
         },
         failure -> {
           chat.loading = false;
-          model.notice = Answers.text(failure);
+          model.notice = ScreenCallbacks.text(failure);
         });
   }
 
@@ -183,16 +183,16 @@ final class Loader {
     }
   }
 
-  /** Counts a conversation that is opened as read, and marks what is new in it. */
+  /** Marks an opened conversation as read, and remembers its first new message. */
   private void read(Chat chat) {
     if (chat.unread > 0 || chat.firstNew == null) {
       chat.firstNew = chat.firstAfter(chat.readUpTo, model.self);
     }
-    readOn(chat);
+    markAllRead(chat);
   }
 
-  /** Counts all that is there as read. */
-  void readOn(Chat chat) {
+  /** Marks all loaded messages as read. */
+  void markAllRead(Chat chat) {
     long before = chat.readUpTo;
     chat.readUpTo = Math.max(before, chat.newest());
     chat.unread = 0;

@@ -10,15 +10,15 @@ import java.nio.file.Path;
 /**
  * A file on this machine that somebody wants to send.
  *
- * @param text what the message with it says, may be empty
+ * @param text the text of the accompanying message; may be empty
  */
 public record LocalFile(Path path, String text) {
 
   private static final String HOME = "~/";
 
   /**
-   * Parses a path with a text behind it. The path may have spaces, and quotes or backslashes as
-   * terminals put them in when a file is dropped there.
+   * Parses a path followed by a text. The path may contain spaces, and the quotes or backslashes
+   * that terminals insert when a file is dropped on them.
    */
   public static LocalFile parse(String words) {
     String line = words.strip();

@@ -8,10 +8,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Tells whether two names look alike. */
+/** Detects names that look alike (homoglyphs). */
 final class Lookalike {
 
-  /** Letters of other alphabets behind the Latin ones that they look like. */
+  /** Each entry is a Latin letter followed by the characters that look like it. */
   private static final List<String> TWINS =
       List.of(
           "aаαɑ",
@@ -49,7 +49,7 @@ final class Lookalike {
 
   private Lookalike() {}
 
-  /** The same text for all names that look like this one. */
+  /** Normalizes a name, so that names that look alike give the same string. */
   static String of(String name) {
     return Normalizer.normalize(name, Form.NFKD)
         .replaceAll("[\\p{M}\\p{Cf}\\s]", "")

@@ -8,17 +8,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What users and conversations are called on the screen. */
+/** The display names of users and conversations. */
 final class Names {
 
   private static final int MAX_NAMES = 10_000;
 
   private final Address self;
 
-  /** Names that users gave themselves; empty for those who did not. */
+  /** The names that users have chosen; an empty string for a user without one. */
   private final Map<Address, String> known = new BoundedMap<>(MAX_NAMES);
 
-  /** Who has a name that looks like somebody else's. */
+  /** The users whose name looks like another user's name. */
   private Set<Address> ambiguous = Set.of();
 
   Names(Address self) {
@@ -47,8 +47,8 @@ final class Names {
   }
 
   /**
-   * "You", the user's name, or a shortened address. Names that look alike have the end of the
-   * address.
+   * Returns "You", the user's name, or a shortened address. If names look alike, the end of the
+   * address is appended.
    */
   String of(Address user) {
     if (user.equals(self)) {

@@ -22,29 +22,29 @@ final class Outbox {
 
   private static final int MAX_WAITING = 100;
 
-  /** They stay in memory until they are sent. */
+  /** The limit of queued files, which stay in memory until they are sent. */
   private static final int MAX_FILES = 10;
 
   private static final Set<String> BUSY = Set.of("rate_limited", "overloaded", "unavailable");
 
   private final EncryptedClient client;
   private final ChatModel model;
-  private final Answers answers;
+  private final ScreenCallbacks answers;
   private final Queue<Letter> letters = new ArrayDeque<>();
 
   private boolean sending;
 
-  /** The id under which the first message may have been stored, or null. */
+  /** The id of the first queued message if it may already be stored, otherwise null. */
   private Hash unconfirmed;
 
   /**
-   * A message that waits.
+   * A queued message.
    *
    * @param file null for none
    */
   private record Letter(Chat chat, Entry entry, FileUpload file, Fallback fallback) {}
 
-  Outbox(EncryptedClient client, ChatModel model, Answers answers) {
+  Outbox(EncryptedClient client, ChatModel model, ScreenCallbacks answers) {
     this.client = client;
     this.model = model;
     this.answers = answers;
@@ -70,7 +70,7 @@ final class Outbox {
     return true;
   }
 
-  /** Sends what is waiting. */
+  /** Sends the next queued message. */
   void sendNext() {
     if (sending || letters.isEmpty()) {
       return;
@@ -89,7 +89,7 @@ final class Outbox {
     if (isStored) {
       Letter letter = letters.remove();
       letter.chat().remove(letter.entry());
-      goOn();
+      finishAndSendNext();
     } else {
       send(letters.element());
     }
@@ -126,10 +126,10 @@ final class Outbox {
     if (!sent.excluded().isEmpty()) {
       model.notice = sent.excluded().size() + " in this group have no key and can't read it.";
     }
-    goOn();
+    finishAndSendNext();
   }
 
-  private void goOn() {
+  private void finishAndSendNext() {
     sending = false;
     sendNext();
   }
@@ -145,7 +145,7 @@ final class Outbox {
       wait(failure);
     } else {
       giveBack(letters.remove(), failure);
-      goOn();
+      finishAndSendNext();
     }
   }
 
@@ -155,7 +155,7 @@ final class Outbox {
     letters.forEach(letter -> letter.chat().remark(letter.entry(), reason));
   }
 
-  /** Lets the user change a message that was refused. */
+  /** Puts a refused message back into the input line, so that the user can edit it. */
   private void giveBack(Letter letter, Throwable failure) {
     Chat chat = letter.chat();
     chat.remove(letter.entry());
@@ -167,6 +167,6 @@ final class Outbox {
             ? "Not sent: "
                 + model.names.of(refused.users().get(0))
                 + " has no key. /unencrypted before the text sends it unencrypted."
-            : "Not sent. " + Answers.text(failure);
+            : "Not sent. " + ScreenCallbacks.text(failure);
   }
 }

@@ -12,10 +12,10 @@ import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
 
-/** Draws the model for a terminal of a size. */
+/** Draws the model for a given terminal size. */
 final class ScreenView {
 
-  /** Below this width, the conversation needs all of it. */
+  /** Below this width, the list of conversations is hidden. */
   private static final int WIDTH_WITH_LIST = 60;
 
   private static final int SMALLEST_LIST = 20;
@@ -29,7 +29,7 @@ final class ScreenView {
   private final int listWidth;
   private final ZoneId zone;
 
-  /** What went wrong or was done, above the input. */
+  /** The error or status message above the input line. */
   private final List<AttributedString> notice;
 
   /**
@@ -62,7 +62,7 @@ final class ScreenView {
     return height - 2 - notice.size();
   }
 
-  /** The same without the title. */
+  /** The main height without the title line. */
   int historyHeight() {
     return mainHeight() - 1;
   }

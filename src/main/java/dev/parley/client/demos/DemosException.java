@@ -66,7 +66,7 @@ public final class DemosException extends RuntimeException {
     if (details.startsWith("Recipient is offline")) {
       return "the recipient is away, and the server keeps no messages for them";
     } else if (details.equals("Registration challenge required")) {
-      return "the server takes no free names, only ids that are made of a key";
+      return "the server accepts no chosen names, only ids that are derived from a key";
     }
     return details.isEmpty() ? code : details;
   }

@@ -24,14 +24,14 @@ final class DemosFrameReader {
   /** Parses a frame; empty if it isn't a JSON object or is too large. */
   static Optional<JsonObject> parse(String frame) {
     try {
-      return isModest(frame) ? Optional.of(new JsonObject(frame)) : Optional.empty();
+      return isWithinLimits(frame) ? Optional.of(new JsonObject(frame)) : Optional.empty();
     } catch (IOException | DecodeException e) {
       return Optional.empty();
     }
   }
 
   /** Counts tokens before parsing, since one byte of JSON can take forty bytes as objects. */
-  private static boolean isModest(String frame) throws IOException {
+  private static boolean isWithinLimits(String frame) throws IOException {
     try (JsonParser parser = JSON.createParser(frame)) {
       int tokens = 0;
       int depth = 0;

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
  */
 public final class L2psClient {
 
-  /** As many of the longest messages that a server takes fit into one answer. */
+  /** The largest page that fits into one response, even with messages of the maximum size. */
   public static final int MAX_PAGE = 50;
 
   private static final int MAX_ONLINE = 100_000;
@@ -271,7 +271,7 @@ public final class L2psClient {
           online.remove(peer);
           listener.left(peer);
         }
-        case "error" -> listener.complaint(DemosException.of(frame));
+        case "error" -> listener.error(DemosException.of(frame));
         default -> {}
       }
       return Future.succeededFuture();

@@ -37,5 +37,5 @@ public interface L2psListener {
   default void connection(ConnectionState state) {}
 
   /** An error that belongs to no request. */
-  default void complaint(DemosException error) {}
+  default void error(DemosException error) {}
 }

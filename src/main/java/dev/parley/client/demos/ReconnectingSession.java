@@ -153,7 +153,8 @@ final class ReconnectingSession implements ServerConnection.Owner {
     return new UnreachableException(
         options.url(),
         failure instanceof UpgradeRejectedException
-            ? new IOException("something else than a Demos messaging server answers there", failure)
+            ? new IOException(
+                "something other than a Demos messaging server answers there", failure)
             : failure);
   }
 
@@ -233,7 +234,8 @@ final class ReconnectingSession implements ServerConnection.Owner {
     calls.interrupt(lostConnection());
     if (was && !closed) {
       if (System.nanoTime() - registeredAt >= options.lastRetry().toNanos()) {
-        // A delay, since two programs with one identity would disconnect each other all the time.
+        // Reset the backoff only after a stable connection: two programs with one identity
+        // would otherwise disconnect each other all the time.
         failures = 0;
       }
       protocol.connection(ConnectionState.LOST);
@@ -246,7 +248,8 @@ final class ReconnectingSession implements ServerConnection.Owner {
   }
 
   /**
-   * Half of the delay is random, so that clients of a restarted server don't return together.
+   * Reconnects with exponential backoff. Half of the delay is random, so that the clients of a
+   * restarted server don't all reconnect at once.
    *
    * @param least the delay that the server requested
    */

@@ -35,7 +35,7 @@ final class ServerConnection {
   /** How long a closing connection waits for the next frame. */
   private static final long DRAIN_MS = 3_000;
 
-  /** How often it waits for more. */
+  /** The maximum number of such waits. */
   private static final int MAX_DRAINS = 20;
 
   private final Vertx vertx;
@@ -82,11 +82,11 @@ final class ServerConnection {
     if (!done.isComplete()) {
       busy = true;
       socket.pause();
-      done.onComplete(end -> context.runOnContext(go -> readOn()));
+      done.onComplete(end -> context.runOnContext(go -> resumeReading()));
     }
   }
 
-  private void readOn() {
+  private void resumeReading() {
     busy = false;
     progress = true;
     silentTicks = 0;

@@ -68,7 +68,7 @@ public final class SignalingClient {
     return call(discovery());
   }
 
-  /** The same without a registration, so no queued messages are delivered. */
+  /** Lists the online clients without registering, so no queued messages are delivered. */
   public static Future<List<String>> discover(Vertx vertx, DemosOptions server) {
     UnregisteredConnection<List<String>> visit = new UnregisteredConnection<>(discovery());
     ReconnectingSession session = new ReconnectingSession(vertx, server, visit);
@@ -157,7 +157,8 @@ public final class SignalingClient {
     }
 
     /**
-     * A chosen name signs the encryption key, like the original client; a key id signs a challenge.
+     * The bytes to sign: for a chosen name the encryption key, as in the original client; for a key
+     * id, a challenge.
      */
     private Future<byte[]> toSign(ReconnectingSession.Registration registration) {
       KemPublicKey key = options.kem().publicKey();
@@ -192,7 +193,7 @@ public final class SignalingClient {
     /** Responses have no request id, so there is one request at a time. */
     private int registered(JsonObject answer) {
       if (!Boolean.TRUE.equals(DemosFrameReader.payload(answer).getValue("success"))) {
-        throw new UntrustedAnswerException("it is no registration");
+        throw new UntrustedAnswerException("it does not confirm the registration");
       }
       return 1;
     }
@@ -213,7 +214,7 @@ public final class SignalingClient {
           keys.left(DemosFrameReader.text(payload, "peerId"));
           listener.disconnected(DemosFrameReader.text(payload, "peerId"));
         }
-        case "error" -> listener.complaint(DemosException.of(frame));
+        case "error" -> listener.error(DemosException.of(frame));
         default -> {}
       }
       return Future.succeededFuture();
@@ -225,7 +226,7 @@ public final class SignalingClient {
       Optional<SealedMessage> sealed = SignalingFrames.sealed(payload);
       if (from.length() > MAX_SENDER_LENGTH || sealed.isEmpty()) {
         return listener.unreadable(
-            new Unreadable(from, "not encrypted as this client knows it", retained));
+            new Unreadable(from, "not encrypted in a format that this client knows", retained));
       }
       Optional<Instant> stored =
           DemosFrameReader.number(payload, "timestamp").map(Instant::ofEpochMilli);

@@ -52,5 +52,5 @@ public interface SignalingListener {
   default void connection(ConnectionState state) {}
 
   /** An error that belongs to no request. */
-  default void complaint(DemosException error) {}
+  default void error(DemosException error) {}
 }

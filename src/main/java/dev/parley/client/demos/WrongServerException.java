@@ -11,7 +11,7 @@ public final class WrongServerException extends RuntimeException {
     super(message);
   }
 
-  /** Replaces a confusing error if this is its cause. */
+  /** Replaces a confusing error if its cause is a server of the other protocol. */
   static <T> Future<T> recognize(Throwable failure, boolean signalingWanted) {
     boolean other =
         failure instanceof DemosException error && error.isOfSignaling() != signalingWanted;

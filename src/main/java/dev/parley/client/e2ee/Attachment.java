@@ -19,9 +19,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A file that a message brings, as its author describes it.
+ * The description of a file that is attached to a message, as given by its author.
  *
- * @param key opens the parts of the file
+ * @param key decrypts the parts of the file
  * @param sha256 of the whole file
  * @param size in bytes
  * @param since when the first part was signed, in Unix milliseconds
@@ -39,9 +39,7 @@ public record Attachment(
   private static final int FIXED = 80;
   private static final int MAX_NAME = 255 - FIXED;
 
-  /**
-   * The end of a name says what kind of file it is, so a long one is cut before so many letters.
-   */
+  /** A long name keeps this many characters at its end, to preserve the file extension. */
   private static final int KEPT_END = 12;
 
   private static final String NOT_IN_NAMES = "/\\:*?\"<>|";
@@ -49,7 +47,7 @@ public record Attachment(
   private static final Pattern OUTSIDE = Pattern.compile("^[. ]+|[. ]+$");
   private static final int MAX_COPIES = 1_000;
 
-  /** The file that a message brings, after it was decrypted; empty if there is none. */
+  /** The attachment of a decrypted message; empty if there is none. */
   public static Optional<Attachment> of(Message message) {
     return message.type() == 0 ? in(message.control()) : Optional.empty();
   }
@@ -87,7 +85,7 @@ public record Attachment(
     }
   }
 
-  /** The item in the control of the message that brings the file. */
+  /** Encodes this attachment as an item for the control of a message. */
   Bytes toControl() {
     byte[] end = shortened(name).getBytes(StandardCharsets.UTF_8);
     ByteBuffer value = ByteBuffer.allocate(FIXED + end.length);
@@ -106,7 +104,7 @@ public record Attachment(
     return letters.toString();
   }
 
-  /** A name as it can be shown, and be that of a file anywhere. */
+  /** Sanitizes a name, so that it is safe to display and to use as a file name. */
   static String clean(String name) {
     StringBuilder safe = new StringBuilder();
     name.codePoints()
@@ -129,14 +127,14 @@ public record Attachment(
         : "[%s, %d.%d MB]".formatted(shown, size / 1_000_000, size / 100_000 % 10);
   }
 
-  /** What a message says, for a list: its text, or the label of the file if it has none. */
+  /** The summary of a message for a list: its text, or the file's label if it has no text. */
   public static String summary(String text, Bytes control) {
     return text.isEmpty() ? in(control).map(Attachment::label).orElse("") : text;
   }
 
   /**
-   * Writes the file into a directory, under its name. A file that is there stays: then a number
-   * stands behind the name.
+   * Saves the file in a directory, under its name. If that name exists, a number is added: no file
+   * is overwritten.
    */
   public Path save(Path directory, byte[] content) throws IOException {
     String whole = name.isEmpty() ? "file" : name;
@@ -154,7 +152,7 @@ public record Attachment(
     throw new FileAlreadyExistsException(directory.resolve(whole).toString());
   }
 
-  /** Without the key, which a log must not contain. */
+  /** Omits the key, which a log must not contain. */
   @Override
   public String toString() {
     return label();

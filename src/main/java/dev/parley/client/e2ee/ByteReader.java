@@ -20,7 +20,7 @@ final class ByteReader {
     return Bytes.of(bytes);
   }
 
-  /** Bytes behind their length in four bytes. */
+  /** Reads bytes with a four-byte length prefix. */
   Bytes sized() {
     require(Integer.BYTES);
     return bytes(in.getInt());
@@ -49,7 +49,7 @@ final class ByteReader {
     return bytes(in.remaining());
   }
 
-  /** Throws unless there are so many bytes left. */
+  /** Throws unless this many bytes are left. */
   void require(int length) {
     if (length < 0 || length > in.remaining()) {
       throw new Malformed("it is cut off");

@@ -7,14 +7,14 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What a device knows of a user.
+ * The cached identity of a user on this device.
  *
- * @param blob of the newest identity that it has seen, empty if it has seen none
- * @param ts the signed time of that identity. An older one never replaces it, whoever shows it.
- * @param checkedMs when a node was asked for it last, 0 if never
+ * @param blob the blob of the newest identity seen, empty if none was seen
+ * @param ts the signed time of that identity. An older identity never replaces it.
+ * @param checkedMs when it was last requested from a node, 0 if never
  * @param hasKey whether that identity has a key to which others can encrypt
- * @param hadKey whether any identity of the user that it has seen had one
- * @param plainAllowed whether this device's user agreed to write to him without encryption
+ * @param hadKey whether any identity seen so far had such a key
+ * @param plainAllowed whether this device's user agreed to write to this user without encryption
  */
 record Contact(
     Bytes blob, long ts, long checkedMs, boolean hasKey, boolean hadKey, boolean plainAllowed) {
@@ -36,7 +36,7 @@ record Contact(
     return Math.abs(nowMs - checkedMs) < FRESH_MS;
   }
 
-  /** Whether the name is as good as new: people change it less often than their keys. */
+  /** Whether the cached name is still fresh. Names are cached longer, as they change less often. */
   boolean hasFreshName(long nowMs) {
     return Math.abs(nowMs - checkedMs) < FRESH_NAME_MS;
   }

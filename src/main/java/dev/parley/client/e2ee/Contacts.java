@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /** Looks up the keys of other users, and remembers the newest ones. */
 final class Contacts {
 
-  /** Each costs a request and the check of a signature. */
+  /** The limit of names per call: each one costs a request and a signature check. */
   private static final int MAX_NAMES = 8;
 
   private final ParleyClient client;
@@ -25,7 +25,7 @@ final class Contacts {
     this.device = device;
   }
 
-  /** Asks the node for those whose identity is unknown or a day old; then the state knows them. */
+  /** Fetches the identities that are unknown or older than a day; returns the updated state. */
   Future<DeviceState> refresh(Collection<Address> users) {
     return client
         .compute(device::state)
@@ -41,8 +41,8 @@ final class Contacts {
   }
 
   /**
-   * The names that users gave themselves, of those who did. The node is asked for a few that are
-   * unknown or a week old; the next call asks for others.
+   * The names of the users who have one. Each call fetches a few of the names that are unknown or
+   * older than a week; the next call fetches more.
    */
   Future<Map<Address, String>> names(Collection<Address> users) {
     return client
@@ -72,7 +72,7 @@ final class Contacts {
     return names;
   }
 
-  /** Asks the node for these users, whatever is known of them. */
+  /** Fetches the identities of these users, even if they are cached. */
   Future<DeviceState> fetch(List<Address> users) {
     List<Future<Optional<Identity>>> answers = users.stream().map(client::identity).toList();
     return Future.all(answers)
@@ -97,7 +97,7 @@ final class Contacts {
     return changed;
   }
 
-  /** Notes an identity that an event has brought. */
+  /** Stores an identity from a live event. */
   Future<DeviceState> learn(Identity identity) {
     return client.compute(
         () ->

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a device must remember to encrypt and decrypt.
+ * The state that a device needs to encrypt and decrypt.
  *
  * @param keyring the user's secrets
  * @param own the user's own identity
- * @param contacts other users, those seen last at the end
+ * @param contacts other users, the most recently updated last
  * @param sentKeys by group
  * @param givenKeys by chat: keys of old messages that others gave to this user
  */
@@ -47,7 +47,9 @@ record DeviceState(
       keys = List.copyOf(keys);
     }
 
-    /** Adds the keys of a message with this signed time. If there are too many, the oldest go. */
+    /**
+     * Adds the keys of a message with this signed time. Above the limit, the oldest are evicted.
+     */
     private GivenKeys with(List<MessageKey> more, long ts) {
       Map<Hash, MessageKey> all = new LinkedHashMap<>();
       keys.forEach(key -> all.put(key.id(), key));
@@ -99,7 +101,7 @@ record DeviceState(
     return new DeviceState(keyring, own, contacts, sentKeys, changed);
   }
 
-  /** Without secrets that open nothing any more. The clock must be right. */
+  /** A copy without the secrets whose messages have all expired. The clock must be right. */
   DeviceState withoutOld(long nowMs) {
     Map<Hash, SentKey> sent = new LinkedHashMap<>(sentKeys);
     sent.values().removeIf(key -> key.ts() + GivenKeys.KEPT_MS < nowMs);
@@ -108,7 +110,7 @@ record DeviceState(
     return new DeviceState(keyring.withoutOld(nowMs), own, contacts, sent, given);
   }
 
-  /** A copy with an entry at the end; if there are too many, the first one goes. */
+  /** A copy with an entry added at the end; above the limit, the first entry is evicted. */
   private static <K, V> Map<K, V> with(Map<K, V> map, K key, V value, int max) {
     Map<K, V> copy = new LinkedHashMap<>(map);
     copy.remove(key);

@@ -23,7 +23,7 @@ import java.util.function.Function;
 /** Converts a {@link DeviceState} from and to JSON. */
 final class DeviceStateJson {
 
-  /** Vert.x's default codec starts with the whole of Jackson, which takes long. */
+  /** Vert.x's default codec initializes all of Jackson, which is slow. */
   private static final JacksonCodec CODEC = new JacksonCodec();
 
   private DeviceStateJson() {}
@@ -41,7 +41,7 @@ final class DeviceStateJson {
     return Bytes.of(CODEC.toString(json).getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Reads what {@link #write} wrote; nothing is the state of a new device. */
+  /** Reads the output of {@link #write}; empty content gives the state of a new device. */
   static DeviceState read(Bytes content) {
     if (content.isEmpty()) {
       return DeviceState.EMPTY;

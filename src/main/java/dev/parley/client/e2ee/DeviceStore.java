@@ -4,23 +4,23 @@ import dev.parley.protocol.Bytes;
 import java.util.function.UnaryOperator;
 
 /**
- * Stores what a device must remember to encrypt and decrypt, its secrets among it. The methods may
- * block, and are not called on event loops.
+ * Stores the state that a device needs to encrypt and decrypt, including its secrets. The methods
+ * may block, and are not called on event loops.
  */
 public interface DeviceStore {
 
-  /** What was stored last, empty at first. */
+  /** The stored content; initially empty. */
   Bytes read();
 
   /**
-   * Replaces what is stored, as one step: other processes may do the same.
+   * Updates the content atomically, also with respect to other processes.
    *
-   * @param change gets what is stored now. If it returns that same object, nothing is written.
-   * @return what is stored then
+   * @param change gets the current content. If it returns that same object, nothing is written.
+   * @return the new content
    */
   Bytes update(UnaryOperator<Bytes> change);
 
-  /** Forgets everything when the program ends. */
+  /** A store in memory, whose content is lost when the program ends. */
   static DeviceStore inMemory() {
     return new DeviceStore() {
       private Bytes content = Bytes.EMPTY;

@@ -20,10 +20,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A client that encrypts what it sends end to end and decrypts what it reads, on top of a {@link
- * ParleyClient}. Thread-safe.
+ * A client with end-to-end encryption, on top of a {@link ParleyClient}. Thread-safe.
  *
- * <p>Channels and groups of more than {@link #MAX_MEMBERS} are not encrypted. To anybody else it
+ * <p>Channels and groups of more than {@link #MAX_MEMBERS} are not encrypted. In all other chats it
  * sends plain text only if the user agrees.
  */
 public final class EncryptedClient {
@@ -63,9 +62,9 @@ public final class EncryptedClient {
 
   /** What is sent when a message cannot be encrypted for all its readers. */
   public enum Fallback {
-    /** Nothing to one user; to a group the encrypted message, which some members cannot read. */
+    /** In a dialog, sending fails. A group gets the message encrypted; some can't read it. */
     NONE,
-    /** Plain text. In a dialog with somebody who never had a key, this counts from then on. */
+    /** Sends plain text. In a dialog with a user who never had a key, the choice is remembered. */
     PLAIN_TEXT
   }
 
@@ -100,10 +99,10 @@ public final class EncryptedClient {
   }
 
   /**
-   * Sends a file, and then a message that brings it. After a failure, the same upload goes on where
-   * it was.
+   * Sends a file, and then a message with it as attachment. After a failure, sending the same
+   * upload again resumes it.
    *
-   * @param text what the message says, may be empty
+   * @param text the text of the message; may be empty
    * @return fails as the other {@link #send(Recipient, Draft, WriteConcern, Fallback)} does
    */
   public Future<Sent> send(
@@ -112,13 +111,13 @@ public final class EncryptedClient {
   }
 
   /**
-   * Fetches the file that a message brings.
+   * Downloads the attachment of a message.
    *
    * @param author of the message
    * @param sentMs the signed time of the message
    * @param file see {@link Attachment#of}
-   * @return fails with {@link IncompleteFileException} if the node lacks some of it, and with
-   *     {@link dev.parley.base.Malformed} if it is another one than the message says
+   * @return fails with {@link IncompleteFileException} if the node lacks some parts, and with
+   *     {@link dev.parley.base.Malformed} if its hash differs from the one in the message
    */
   public Future<byte[]> file(Recipient chat, Address author, long sentMs, Attachment file) {
     return files.fetch(chat, author, sentMs, file);
@@ -139,9 +138,9 @@ public final class EncryptedClient {
   }
 
   /**
-   * Decrypts messages of a chat that came in another way, as live events for instance. Those that
-   * wait for a key can be tried again when others have come. Messages to a group by strangers are
-   * left out.
+   * Decrypts messages of a chat that arrived in another way, for example as live events. Messages
+   * that wait for a key can be retried after more messages have arrived. Group messages whose
+   * author was never a member are left out.
    */
   public Future<List<ReadMessage>> open(Recipient with, List<Message> messages) {
     return keys.status()
@@ -164,8 +163,8 @@ public final class EncryptedClient {
   }
 
   /**
-   * Notes what an event says of keys and groups. Pass all {@link ParleyClient#events} to this
-   * method before the messages among them to {@link #open}.
+   * Updates the cached keys and groups from an event. Pass each of the {@link ParleyClient#events}
+   * to this method before passing its message to {@link #open}.
    */
   public Future<Void> note(LiveEvent event) {
     if (event instanceof LiveEvent.GroupChange change) {
@@ -180,25 +179,25 @@ public final class EncryptedClient {
   }
 
   /**
-   * Gives the user a name that everybody can see, of at most 64 bytes; an empty one removes it.
+   * Sets the user's public name, of at most 64 bytes; an empty name removes it.
    *
-   * @return fails with {@link Malformed} if it has characters that deceive
+   * @return fails with {@link Malformed} if it has control or invisible characters
    */
   public Future<Void> setName(String name) {
     return keys.publishName(name).mapEmpty();
   }
 
   /**
-   * The names that users gave themselves, of those who did. Some may be missing at first, since it
-   * asks the node for a few at a time. A name proves nothing: show a part of the address with it.
+   * The names of the users who have one. Some may be missing at first, since they are fetched a few
+   * at a time. A name proves nothing: show a part of the address with it.
    */
   public Future<Map<Address, String>> names(Collection<Address> users) {
     return contacts.names(users);
   }
 
   /**
-   * Prepares to give the keys of a chat's old messages to somebody who lost his, or who is new in a
-   * group. Ask the user before it is sent: the receiver can read all these messages then.
+   * Prepares to give the keys of a chat's old messages to a user who lost their keys or is new in a
+   * group. Ask the user before sending the offer: it lets the receiver read all these messages.
    */
   public Future<KeyOffer> offerKeys(Recipient chat, Address receiver) {
     return offerKeys(chat, KeyRequest.ofAll(receiver));
@@ -210,9 +209,9 @@ public final class EncryptedClient {
   }
 
   /**
-   * Asks somebody for the keys of what this device cannot decrypt in a chat.
+   * Asks a user for the keys of the messages in a chat that this device cannot decrypt.
    *
-   * @return how many texts that are; if there are none, nobody is asked
+   * @return the number of such text messages; if it is 0, no request is sent
    */
   public Future<Integer> askForKeys(Recipient chat, Address whom) {
     return keys.status().compose(status -> oldKeys.ask(chat, whom));

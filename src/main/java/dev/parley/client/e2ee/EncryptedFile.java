@@ -18,9 +18,9 @@ import java.util.Arrays;
 import java.util.function.UnaryOperator;
 
 /**
- * A {@link DeviceStore} in a file that only the user's signing key opens. That key is itself
- * encrypted with a passphrase, so without it a stolen file tells nothing but its length, which is
- * rounded up. Several processes may use the file at the same time.
+ * A {@link DeviceStore} in a file that is encrypted with the user's signing key. That key is itself
+ * protected by a passphrase, so a stolen file reveals only its length, which is rounded up. Several
+ * processes may use the file at the same time.
  */
 public final class EncryptedFile implements DeviceStore {
 
@@ -50,7 +50,7 @@ public final class EncryptedFile implements DeviceStore {
 
   @Override
   public Bytes update(UnaryOperator<Bytes> change) {
-    // The system's lock is for other processes only.
+    // The file lock excludes only other processes, not other threads.
     synchronized (EncryptedFile.class) {
       return updateLocked(change);
     }

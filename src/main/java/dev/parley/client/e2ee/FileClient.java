@@ -17,13 +17,13 @@ import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.BitSet;
 
-/** Sends files, and fetches those that messages bring. */
+/** Uploads and downloads attachments. */
 final class FileClient {
 
   private static final long MAX_AGE_MS = Duration.ofHours(1).toMillis();
   private static final int PAGE = 500;
 
-  /** Other files of the same time may lie in between, but not without end: this is 32 MiB. */
+  /** Limits the search to 32 MiB; parts of other files may be mixed in with the wanted ones. */
   private static final int MAX_PAGES = 64;
 
   private final ParleyClient client;
@@ -35,8 +35,8 @@ final class FileClient {
   }
 
   /**
-   * Sends a file, and then the message that brings it. After a failure, the same upload goes on
-   * where it was; an {@link UnconfirmedException} is about the message.
+   * Sends a file, and then the message with it as attachment. After a failure, sending the same
+   * upload again resumes it. An {@link UnconfirmedException} refers to the message, not to a part.
    *
    * @param text may be empty
    */
@@ -67,13 +67,13 @@ final class FileClient {
             });
   }
 
-  /** A part can be sent twice without harm. */
+  /** Unwraps an {@link UnconfirmedException}, since sending a part twice is harmless. */
   private static <T> Future<T> unconfirmed(Throwable failure) {
     return Future.failedFuture(
         failure instanceof UnconfirmedException lost ? lost.getCause() : failure);
   }
 
-  /** What was found of a file. */
+  /** The parts of a file that were found so far. */
   private static final class Parts {
 
     private final Attachment file;
@@ -114,7 +114,7 @@ final class FileClient {
         throw new IncompleteFileException(found.cardinality(), file.parts());
       }
       if (!FileUpload.sha256(content).equals(file.sha256())) {
-        throw new Malformed("file", "is damaged: its hash is another one than the message says");
+        throw new Malformed("file", "is damaged: its hash differs from the one in the message");
       }
       return content;
     }
@@ -126,7 +126,7 @@ final class FileClient {
    * @param author of the message
    * @param sentMs when the message was signed
    * @return fails with {@link IncompleteFileException} if parts are missing, and with {@link
-   *     Malformed} if it is another file than the message says
+   *     Malformed} if its hash differs from the one in the message
    */
   Future<byte[]> fetch(Recipient chat, Address author, long sentMs, Attachment file) {
     Hash id = chat.chat(client.address());

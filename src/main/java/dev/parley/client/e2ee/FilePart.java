@@ -8,14 +8,14 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A part of a file, in the control field of a record of its own. It is encrypted with the file's
- * key, which is in the message that brings the file.
+ * A part of a file, in the control field of a separate record. It is encrypted with the file's key,
+ * which is in the message that has the attachment.
  *
- * @param content the last part ends with zeros
+ * @param content the bytes; the last part is padded with zeros
  */
 record FilePart(int index, byte[] content) {
 
-  /** With less than 60 000 bytes, its record fits into what all libp2p implementations accept. */
+  /** Keeps the record below 60 000 bytes, a size that all libp2p implementations accept. */
   static final int BYTES = 56 * 1024;
 
   private static final int STEP = 1024;
@@ -41,7 +41,7 @@ record FilePart(int index, byte[] content) {
         .array();
   }
 
-  /** Decrypts a part; empty if it is of another file, or not what the author has sealed. */
+  /** Decrypts a part; empty if it belongs to another file or fails authentication. */
   static Optional<FilePart> open(MessageKey key, MessageContext context, Bytes control) {
     if (control.length() < HEADER) {
       return Optional.empty();

@@ -11,8 +11,7 @@ import java.security.SecureRandom;
 import java.util.Optional;
 
 /**
- * A file to send. It remembers which parts the nodes have, so that sending it again goes on where
- * it was interrupted.
+ * A file to send. It remembers which parts were sent, so that an interrupted upload can be resumed.
  */
 public final class FileUpload {
 
@@ -40,7 +39,7 @@ public final class FileUpload {
   }
 
   /**
-   * Prepares a file. A picture loses what the camera wrote into it, such as the place.
+   * Prepares a file. Metadata such as the location is removed from pictures.
    *
    * @throws Malformed if it is empty, or larger than {@link Attachment#MAX_BYTES}
    */
@@ -65,9 +64,7 @@ public final class FileUpload {
     return file;
   }
 
-  /**
-   * Readers look for parts of the last hour before the message: earlier ones have to be repeated.
-   */
+  /** Restarts an upload that is too old: readers search only the hour before the message. */
   void begin(long nowMs, long maxAgeMs) {
     if (nowMs - file.since() > maxAgeMs) {
       sent = 0;
@@ -82,7 +79,7 @@ public final class FileUpload {
     return FilePart.seal(key, context, content, sent);
   }
 
-  /** Notes that the nodes have the next part. */
+  /** Records that the next part was sent. */
   void sent(long ts) {
     if (sent == 0) {
       Attachment old = file;

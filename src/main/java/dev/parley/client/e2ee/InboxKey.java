@@ -25,7 +25,7 @@ final class InboxKey {
 
   static InboxKey of(byte[] privateKey) {
     byte[] publicKey = new byte[BYTES];
-    // Its own method for the base point begins with a table, which costs more than a few keys.
+    // The library's base point method first builds a table, which costs more than a few keys.
     X25519.scalarMult(privateKey, 0, BASE_POINT, 0, publicKey, 0);
     return new InboxKey(privateKey, Bytes.of(publicKey));
   }
@@ -35,24 +35,24 @@ final class InboxKey {
   }
 
   /**
-   * The secret that this pair has in common with the owner of {@code other}.
+   * Computes the X25519 shared secret with the owner of {@code other}.
    *
-   * @throws Malformed if {@code other} has it in common with everybody
+   * @throws Malformed if {@code other} has small order, so that anybody could compute the secret
    */
   byte[] agree(Bytes other) {
     byte[] common = new byte[BYTES];
     if (!X25519.calculateAgreement(privateKey, 0, other.view(), 0, common, 0)) {
-      throw new Malformed("key", "is one on which every secret agrees");
+      throw new Malformed("key", "has small order and is not safe to use");
     }
     return common;
   }
 
-  /** Whether messages can be encrypted to a public key; they cannot to one of small order. */
+  /** Whether messages can be encrypted to a public key; false for a key of small order. */
   static boolean isUsable(Bytes publicKey) {
     return X25519.calculateAgreement(new byte[BYTES], 0, publicKey.view(), 0, new byte[BYTES], 0);
   }
 
-  /** The public key, so that a log never contains the private one. */
+  /** Shows only the public key, so that a log never contains the private one. */
   @Override
   public String toString() {
     return "InboxKey[" + publicKey + "]";

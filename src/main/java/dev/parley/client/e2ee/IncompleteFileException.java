@@ -1,6 +1,6 @@
 package dev.parley.client.e2ee;
 
-/** The node does not have all parts of a file: they are on their way, or deleted after 30 days. */
+/** The node lacks parts of a file: they have not arrived yet, or were deleted after 30 days. */
 public final class IncompleteFileException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -26,12 +26,12 @@ public final class KeyOffer {
     return chat;
   }
 
-  /** Who can read the old messages then. */
+  /** The user who will be able to read the old messages. */
   public Address receiver() {
     return receiver;
   }
 
-  /** How many texts the keys open. */
+  /** The number of text messages that the keys decrypt. */
   public int messages() {
     return messages;
   }

@@ -9,11 +9,11 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * Asks for the keys of a chat's old messages.
+ * A request for the keys of a chat's old messages.
  *
- * @param asker who gets them if the user agrees
+ * @param asker the user who gets the keys if the request is granted
  * @param fromMs when the first of the messages was stamped, in Unix milliseconds
- * @param toMs when the last one was
+ * @param toMs when the last one was stamped
  */
 public record KeyRequest(Address asker, long fromMs, long toMs) {
 
@@ -23,7 +23,7 @@ public record KeyRequest(Address asker, long fromMs, long toMs) {
 
   public KeyRequest {
     if (fromMs < 0 || fromMs > toMs || toMs > Hlc.MAX_PHYSICAL_MS) {
-      throw new Malformed("period", "must be one of stamps");
+      throw new Malformed("period", "must be a valid time range");
     }
   }
 
@@ -32,7 +32,7 @@ public record KeyRequest(Address asker, long fromMs, long toMs) {
     return new KeyRequest(asker, 0, Hlc.MAX_PHYSICAL_MS);
   }
 
-  /** Empty if a message asks for no keys. */
+  /** Parses the key request in a message; empty if the message is not one. */
   public static Optional<KeyRequest> of(ReadMessage read) {
     return read.protection() instanceof Protection.Encrypted && read.message().type() == TYPE
         ? of(read.message().author(), read.message().control())

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The part of a sealed message that says how its readers come by the {@link MessageKey}. */
+/** The part of a sealed message that says how its readers obtain the {@link MessageKey}. */
 sealed interface KeySource {
 
   /** The number that stands for this kind of source. */
@@ -53,7 +53,7 @@ sealed interface KeySource {
       return new Pair(in.bytes(InboxKey.BYTES), in.bytes(InboxKey.BYTES));
     }
 
-    /** Empty if {@code own} is the pair of neither user. */
+    /** Derives the message key; empty if {@code own} contains neither of the two inbox keys. */
     Optional<MessageKey> find(MessageContext context, List<InboxKey> own) {
       return own.stream()
           .filter(key -> key.publicKey().equals(from) || key.publicKey().equals(to))
@@ -159,7 +159,7 @@ sealed interface KeySource {
       return Optional.empty();
     }
 
-    /** Another key may begin with the same bytes, then this one does not fit. */
+    /** Decrypts a slot; empty on failure, since another inbox key may have the same prefix. */
     private Optional<MessageKey> unwrap(Slot slot, Hash id, MessageContext context, InboxKey own) {
       MessageKey pair = MessageKey.between(own, from, own.publicKey(), context);
       try {

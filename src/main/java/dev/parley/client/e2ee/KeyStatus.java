@@ -6,22 +6,23 @@ import java.time.Instant;
 public sealed interface KeyStatus {
 
   /**
-   * It has, and others can find the public one.
+   * This device has the keys, and the public key is published.
    *
-   * @param since when the present key was published
+   * @param since when the current key was published
    */
   record Ready(long epoch, Instant since) implements KeyStatus {}
 
   /**
-   * The keys were made or replaced on another device. This one needs its words, or a new beginning.
+   * The keys were created or replaced on another device. This device needs the words from there, or
+   * a new beginning (a key reset).
    *
    * @param since when they were published
    */
   record Elsewhere(Instant since) implements KeyStatus {}
 
   /**
-   * The node shows no key of the user, and may hide one. So a key is published only if the user
-   * says that no other device has any.
+   * The node shows no key of the user, but it may be hiding one. So a key is published only if the
+   * user confirms that no other device has keys.
    *
    * @param seenBefore whether this device has seen one
    */

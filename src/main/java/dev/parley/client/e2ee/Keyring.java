@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The secrets of its user that a device holds. There is one line of epochs, and after a new
- * beginning also the one before, which opens old messages.
+ * The user's secrets on this device. They form one line (a hash chain) of epochs. After a new
+ * beginning (a key reset), the previous line is also kept, to decrypt old messages.
  *
  * @param lines the newest last
  */
@@ -19,7 +19,10 @@ record Keyring(List<Line> lines) {
 
   static final Keyring EMPTY = new Keyring(List.of());
 
-  /** Messages are kept for 30 days and the rest of a day; a sender may be cut off for a week. */
+  /**
+   * How long an old secret is needed: messages are kept for 30 days plus the rest of a day, and a
+   * sender may be offline for a week.
+   */
   static final long NEEDED_MS = Duration.ofDays(30 + 1 + 7).toMillis();
 
   private static final int MAX_STEPS = 1_000;
@@ -28,8 +31,8 @@ record Keyring(List<Line> lines) {
    * Consecutive epochs. Only the oldest secret is kept, since the later ones derive from it.
    *
    * @param latest the newest epoch that was announced
-   * @param replaced when epochs were replaced: the entry of the last of them holds the time for all
-   *     since the entry before
+   * @param replaced the times at which epochs were replaced; an entry covers its own epoch and all
+   *     epochs since the previous entry
    * @param endedMs when another line replaced this one, 0 while it is in use
    */
   record Line(UserSecret oldest, long latest, NavigableMap<Long, Long> replaced, long endedMs) {
@@ -55,7 +58,7 @@ record Keyring(List<Line> lines) {
           .filter(secret -> secret.inboxKey().publicKey().equals(announced.key()));
     }
 
-    /** An identity with one of its epochs was announced: it has replaced all epochs before. */
+    /** Records that an epoch of this line was announced, which replaces all earlier epochs. */
     private Line announced(long epoch, long ts) {
       NavigableMap<Long, Long> times = new TreeMap<>(replaced.headMap(epoch, false));
       if (epoch > oldest.epoch()) {
@@ -89,7 +92,7 @@ record Keyring(List<Line> lines) {
     lines = List.copyOf(lines);
   }
 
-  /** Adds a new line, which nobody knows of yet. */
+  /** Adds a new line that is not published yet. */
   Keyring with(UserSecret secret) {
     return new Keyring(
         Stream.concat(lines.stream(), Stream.of(Line.of(secret, secret.epoch()))).toList());
@@ -111,7 +114,7 @@ record Keyring(List<Line> lines) {
   }
 
   /**
-   * Notes what the user's identity has become.
+   * Updates the lines after the user's identity has changed.
    *
    * @param ts its signed time
    */
@@ -131,7 +134,7 @@ record Keyring(List<Line> lines) {
     return new Keyring(changed);
   }
 
-  /** Deletes the secrets that open nothing any more. The clock must be right. */
+  /** Deletes the secrets whose messages have all expired. The clock must be right. */
   Keyring withoutOld(long nowMs) {
     return new Keyring(
         lines.stream()
@@ -141,7 +144,7 @@ record Keyring(List<Line> lines) {
   }
 
   /**
-   * Adds the secret that another device has shown, if the announced key derives from it.
+   * Adds the secret from another device, if the announced key derives from it.
    *
    * @param words the secret, of an unknown epoch
    */
@@ -157,7 +160,7 @@ record Keyring(List<Line> lines) {
     return Optional.empty();
   }
 
-  /** The device may have the same line from a later or an earlier epoch on. */
+  /** Adds a line. If the device already has it, keeps the copy that starts at the earlier epoch. */
   private Keyring replaceCurrent(Line line, IdentityBlob announced) {
     List<Line> others = new ArrayList<>();
     Line longest = line;

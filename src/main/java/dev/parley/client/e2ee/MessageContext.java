@@ -5,7 +5,7 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Message;
 
-/** The chat and author of a message. What was sealed for one context does not open in another. */
+/** The chat and author of a message. A message can be decrypted only in its own context. */
 record MessageContext(Hash chat, Address author, boolean isDialog) {
 
   static MessageContext of(Message message) {

@@ -9,8 +9,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The secret under which an author encrypts messages of one chat. Its id is public and belongs to
- * no other key: so one message cannot say different things to readers with different keys.
+ * The secret with which an author encrypts messages of one chat. Its public id is a key commitment:
+ * no other key has that id, so one message cannot decrypt to different texts for different readers.
  */
 final class MessageKey {
 
@@ -18,7 +18,7 @@ final class MessageKey {
 
   private final byte[] secret;
 
-  /** Null until it is asked for: most of the keys that a device stores are not. */
+  /** Computed lazily, since the ids of most stored keys are never needed. */
   private volatile Hash id;
 
   private MessageKey(byte[] secret) {
@@ -32,7 +32,7 @@ final class MessageKey {
     return new MessageKey(secret.clone());
   }
 
-  /** Keys one behind the other. */
+  /** Parses concatenated keys. */
   static List<MessageKey> all(Bytes secrets) {
     ByteReader in = new ByteReader(secrets);
     List<MessageKey> keys = new ArrayList<>();
@@ -116,7 +116,7 @@ final class MessageKey {
     return Arrays.hashCode(secret);
   }
 
-  /** The id, so that a log never contains the secret. */
+  /** Shows only the id, so that a log never contains the secret. */
   @Override
   public String toString() {
     return "MessageKey[" + id() + "]";

@@ -24,7 +24,7 @@ final class MessageReader {
 
   private static final int PAGE = 100;
 
-  /** For one page of messages: who signed a lot of them must not cause many requests. */
+  /** The limit of key lookups per page, so that a hostile author cannot cause many requests. */
   private static final int MAX_LOOKUPS = 32;
 
   private static final long USUAL_DELAY_MS = 2_000;
@@ -74,7 +74,7 @@ final class MessageReader {
         message.key().toHex(), "its author " + message.author() + " was never in the group");
   }
 
-  /** Reads the group again if somebody wrote who was not in it before. */
+  /** Returns the group from the cache, or reloads it if a message has an unknown author. */
   private Future<VerifiedGroup> groupOf(Hash chat, List<Message> messages) {
     return groups
         .find(chat)
@@ -94,7 +94,7 @@ final class MessageReader {
         .compose(all -> lookUpKeys(with, all, group, Limits.MAX_STAMP_DISTANCE_MS));
   }
 
-  /** In the order of their time, as the first messages may hold the keys of later ones. */
+  /** Decrypts in chronological order, since earlier messages may hold the keys of later ones. */
   private Future<List<ReadMessage>> openAll(List<Message> messages, VerifiedGroup group) {
     return client.compute(
         () -> {
@@ -110,7 +110,7 @@ final class MessageReader {
     return openAll(all.stream().map(ReadMessage::record).toList(), group);
   }
 
-  /** Somebody may have given keys for messages that are older. */
+  /** Decrypts again if one of the messages gives keys for older messages. */
   private Future<List<ReadMessage>> useGivenKeys(List<ReadMessage> all, VerifiedGroup group) {
     boolean isUseful =
         all.stream().anyMatch(read -> read.message().type() == Opener.KEYS)
@@ -118,7 +118,7 @@ final class MessageReader {
     return isUseful ? openAgain(all, group) : Future.succeededFuture(all);
   }
 
-  /** Another device may have renewed the user's keys since this one has asked for them. */
+  /** Checks the user's keys and retries: another device may have renewed them meanwhile. */
   private Future<List<ReadMessage>> renewOwnKeys(List<ReadMessage> all, VerifiedGroup group) {
     return client
         .compute(() -> device.state().own().checkedMs())
@@ -167,7 +167,7 @@ final class MessageReader {
   /** The author and signed time of a message that holds a key. */
   private record KeyPlace(Address author, long ts) {
 
-    /** Empty if the message was not written on the same day: then it does not hold the key. */
+    /** Where a message's key is; empty if that time is later, or two or more days earlier. */
     private static Optional<KeyPlace> of(Message message) {
       SealedControl sealed = SealedControl.parse(message.control(), MessageContext.of(message));
       long ts = ((Earlier) sealed.source()).ts();

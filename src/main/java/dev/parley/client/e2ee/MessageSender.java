@@ -141,10 +141,10 @@ final class MessageSender {
     return receipt;
   }
 
-  /** Sends a message that only one of those who are in the chat now can read, besides the user. */
+  /** Sends a message that only the user and one current participant of the chat can read. */
   Future<Void> sendTo(Recipient chat, Address reader, Draft draft) {
     return requireInChat(chat, reader)
-        // Who lost his keys has new ones since a moment ago.
+        // Bypass the cache: a reader who lost their keys may have just published new ones.
         .compose(isThere -> contacts.fetch(List.of(reader)))
         .compose(state -> client.compute(() -> sealTo(state, chat, reader, draft)))
         .compose(encrypted -> client.send(chat, encrypted, WriteConcern.COMMITTED))

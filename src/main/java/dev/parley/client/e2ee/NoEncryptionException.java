@@ -23,12 +23,14 @@ public final class NoEncryptionException extends RuntimeException {
     this.hadKey = hadKey;
   }
 
-  /** Who could not read the message if it was encrypted. */
+  /** The users who could not read the message if it were encrypted. */
   public List<Address> users() {
     return users;
   }
 
-  /** Whether there was a key before. Then a node may hide it, and the user is asked each time. */
+  /**
+   * Whether a key was seen earlier. If so, a node may hide it, and the user must agree each time.
+   */
   public boolean hadKey() {
     return hadKey;
   }

@@ -47,7 +47,7 @@ final class OldKeys {
     this.sender = sender;
   }
 
-  /** Collects the keys that have opened a message of the chat. No others are ever given away. */
+  /** Collects the keys that have decrypted a message of the chat. No other keys are given away. */
   Future<KeyOffer> offer(Recipient chat, KeyRequest request) {
     Found found = new Found();
     MessageFilter period = new MessageFilter(PAGE, null, request.fromMs(), request.toMs(), false);
@@ -92,7 +92,7 @@ final class OldKeys {
     }
   }
 
-  /** Asks for the keys of all that cannot be opened. Returns how many texts that are. */
+  /** Asks for the keys of all messages that cannot be decrypted; returns their number. */
   Future<Integer> ask(Recipient chat, Address whom) {
     LongSummaryStatistics closed = new LongSummaryStatistics();
     return readAll(

@@ -10,7 +10,7 @@ import org.bouncycastle.crypto.params.KeyParameter;
 /** ChaCha20-Poly1305 (RFC 8439) under a key and nonce that are derived together for one use. */
 final class OneTimeCipher {
 
-  /** The key and, behind it, the nonce. */
+  /** The length of the key followed by the nonce. */
   static final int KEY_BYTES = 32 + 12;
 
   static final int TAG_BYTES = 16;

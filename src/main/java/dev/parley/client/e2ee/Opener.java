@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Decrypts messages for one user, and remembers their keys while the program runs. */
+/** Decrypts messages for one user, and caches their keys in memory. */
 final class Opener {
 
   /** The type of a message that gives keys of older ones. */
@@ -37,7 +37,7 @@ final class Opener {
   private final Map<KeyOfChat, MessageKey> known =
       Collections.synchronizedMap(new BoundedMap<>(MAX_KEYS));
 
-  /** Keys that were seen to be for others. */
+  /** The keys that are known not to be encrypted for this user. */
   private final Map<KeyOfChat, Boolean> forOthers =
       Collections.synchronizedMap(new BoundedMap<>(MAX_KEYS));
 
@@ -45,7 +45,7 @@ final class Opener {
 
   private record OwnKeysOf(Keyring keyring, List<OwnKey> keys) {}
 
-  /** A key counts in its chat alone: anybody can copy its id into another one. */
+  /** A key is valid only in its own chat, since anybody can copy its id into another chat. */
   private record KeyOfChat(Hash chat, Hash id) {}
 
   Opener(Address self, Device device) {
@@ -83,7 +83,7 @@ final class Opener {
     }
   }
 
-  /** Opens the beginning of a conversation's newest message, if its key is at hand. */
+  /** Decrypts the preview of a conversation's newest message, if its key is available. */
   Optional<Draft> open(Conversation conversation) {
     DeviceState state = device.state();
     Preview last = conversation.last();
@@ -107,7 +107,7 @@ final class Opener {
     return new ReadMessage(message, message, new Protection.Unreadable(reason));
   }
 
-  /** The key of a message may come with another one, unless that was not for this user. */
+  /** Why a key is missing: an earlier message may still deliver it, unless it was for others. */
   private Reason reason(SealedControl sealed, KeyOfChat key) {
     if (sealed.source() instanceof Earlier && !forOthers.containsKey(key)) {
       return Reason.WAITING;
@@ -130,7 +130,7 @@ final class Opener {
     if (cached == null || cached.keyring != keyring) {
       cached = new OwnKeysOf(keyring, keyring.ownKeys());
       ownKeys = cached;
-      // Now they may be for this user.
+      // With the new keyring, these keys may be readable.
       forOthers.clear();
     }
     return cached.keys;

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /**
- * The user's own keys for encrypted messages, which all his devices share. They are published in
- * his identity and renewed every week.
+ * The user's own keys for encrypted messages, shared by all of the user's devices. The public key
+ * is published in the user's identity and rotated every week.
  */
 public final class OwnKeys {
 
@@ -33,8 +33,8 @@ public final class OwnKeys {
   }
 
   /**
-   * Makes the first keys of a user whose signing key was just made. They are published without a
-   * question, since no other device can have any.
+   * Creates the first keys of a user whose signing key was just created. They are published without
+   * asking, since no other device can have keys.
    */
   public static void create(DeviceStore store, SecureRandom random) {
     new Device(store)
@@ -45,7 +45,7 @@ public final class OwnKeys {
                     : state);
   }
 
-  /** The status, as of a day ago at most. */
+  /** The status, cached for at most a day. */
   public Future<KeyStatus> status() {
     return client
         .compute(device::state)
@@ -103,7 +103,7 @@ public final class OwnKeys {
         .compose(due -> due.isPresent() ? publish(due.get()) : client.compute(() -> status(state)));
   }
 
-  /** The secret whose key is to be published now without asking. */
+  /** The secret whose key should be published now without asking the user, if any. */
   private Optional<UserSecret> due(DeviceState state) {
     Contact own = state.own();
     if (own.key().isEmpty()) {
@@ -145,7 +145,7 @@ public final class OwnKeys {
                     .compose(receipt -> client.compute(() -> published(blob, receipt.ts()))));
   }
 
-  /** Publishes a name beside the keys. */
+  /** Publishes a name in the identity, keeping the key. */
   Future<KeyStatus> publishName(String name) {
     return check().compose(status -> publish(() -> named(status, name)));
   }
@@ -183,16 +183,16 @@ public final class OwnKeys {
   }
 
   /**
-   * Replaces the user's keys by random ones. His other devices need the new words; nobody can read
-   * old messages with them.
+   * Replaces the user's keys with random ones. The user's other devices need the new words, which
+   * cannot decrypt old messages.
    */
-  public Future<KeyStatus> beginAnew() {
+  public Future<KeyStatus> reset() {
     return check()
         .compose(before -> client.compute(() -> begin(device.state())))
         .compose(this::publish);
   }
 
-  /** Stores the secret before anybody can encrypt to it. */
+  /** Creates a new secret, and stores it before anybody can encrypt to it. */
   private UserSecret begin(DeviceState before) {
     long epoch = before.own().key().map(IdentityBlob::epoch).orElse(0L);
     UserSecret secret = UserSecret.random(epoch + 1, random);
@@ -200,7 +200,7 @@ public final class OwnKeys {
     return secret;
   }
 
-  /** 24 words with which another device gets the keys, and reads what this one can. */
+  /** The 24 words that give another device the keys, so that it can read the same messages. */
   public Future<Mnemonic> words() {
     return status()
         .compose(
@@ -218,9 +218,9 @@ public final class OwnKeys {
   }
 
   /**
-   * Takes the keys that another device shows as words.
+   * Imports the keys from the words of another device.
    *
-   * @return fails with {@link Malformed} if they do not lead to the keys that the user has now
+   * @return fails with {@link Malformed} if the user's current keys do not derive from them
    */
   public Future<KeyStatus> enterWords(Mnemonic words) {
     return check()

@@ -6,7 +6,7 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Utf8;
 import java.nio.ByteBuffer;
 
-/** The form in which a message is encrypted: filled with zeros, so that its length says little. */
+/** The plaintext format of an encrypted message, padded with zeros to hide its exact length. */
 final class PaddedContent {
 
   /** With the slots of the largest group, this still fits into a record. */
@@ -31,7 +31,7 @@ final class PaddedContent {
     return out.array();
   }
 
-  /** The next power of two, above a kilobyte the next whole kilobyte. */
+  /** Rounds up to a power of two, or above one kilobyte to whole kilobytes. */
   static int padded(int length) {
     if (length > STEP) {
       return (length + STEP - 1) / STEP * STEP;

@@ -9,10 +9,10 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Decrypts the beginnings of messages in a list of conversations. */
+/** Decrypts the previews in a list of conversations. */
 final class Previews {
 
-  /** How many conversations may need requests of their own, because the key is elsewhere. */
+  /** The limit of conversations for which an extra request is sent to find the key. */
   private static final int MAX_REQUESTS = 8;
 
   private final ParleyClient client;
@@ -60,7 +60,7 @@ final class Previews {
         : conversation;
   }
 
-  /** Reads the whole message, and with it the one that holds its key. */
+  /** Fetches the whole message and, if necessary, the message that holds its key. */
   private Future<Conversation> read(Conversation conversation) {
     return client
         .messages(conversation.recipient(), MessageFilter.latest(1))

@@ -3,16 +3,16 @@ package dev.parley.client.e2ee;
 import dev.parley.protocol.Address;
 import java.util.Set;
 
-/** How a message was protected on its way. */
+/** The encryption state of a message. */
 public sealed interface Protection {
 
-  /** Not at all: every node could read it. */
+  /** It was not encrypted: every node could read it. */
   record None() implements Protection {}
 
   /**
    * It was encrypted, and this device could open it.
    *
-   * @param outsiders who could read it too, but was no member of the group
+   * @param outsiders users who could also read it, but were not members of the group
    * @param excluded members who could not read it
    * @param toReplacedKey whether it was encrypted for a key that a new beginning had replaced: its
    *     author was shown an old identity, and whoever has the old keys can read it

@@ -3,10 +3,10 @@ package dev.parley.client.e2ee;
 import dev.parley.protocol.Message;
 
 /**
- * A message as its author wrote it.
+ * A message after decryption.
  *
- * @param message with the decrypted content, which its id and signature are not about
- * @param record the message as the node carries it
+ * @param message the message with the decrypted content, which its id and signature do not cover
+ * @param record the message as the node stores it
  */
 public record ReadMessage(Message message, Message record, Protection protection) {
 
@@ -14,8 +14,8 @@ public record ReadMessage(Message message, Message record, Protection protection
   private static final int LAST_SILENT = 9;
 
   /**
-   * Whether there is nothing to show: clients tell each other something, or others who are not this
-   * user.
+   * Whether to hide the message from the user: it is a control message between clients, a part of a
+   * file, or a non-text message for other readers.
    */
   public boolean isSilent() {
     boolean isForOthers = isUnreadable(Protection.Reason.NO_KEY) && message.type() != 0;

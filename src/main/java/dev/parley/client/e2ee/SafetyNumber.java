@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.StringJoiner;
 
 /**
- * The number that two people compare to know that nobody stands between them. It is about their
- * addresses, whose keys sign all others: so it never changes.
+ * The number that two people compare to rule out a man-in-the-middle attack. It derives from their
+ * addresses, whose keys sign all their other keys, so it never changes.
  */
 public final class SafetyNumber {
 

@@ -16,8 +16,8 @@ import java.util.Optional;
  * An encrypted message in the control field of a record.
  *
  * @param keyId the id of the key
- * @param salt makes each message's cipher key another one
- * @param header everything before the encrypted part, which it authenticates
+ * @param salt gives each message a different cipher key
+ * @param header everything before the encrypted part; it is authenticated with that part
  * @param box the encrypted part
  */
 record SealedControl(KeySource source, Hash keyId, Bytes salt, Bytes header, Bytes box) {
@@ -33,7 +33,7 @@ record SealedControl(KeySource source, Hash keyId, Bytes salt, Bytes header, Byt
     return message.textUtf8().length == 0 && isIn(message.control());
   }
 
-  /** The same for the control of a message without text. */
+  /** Whether the control of a message without text is an encrypted message. */
   static boolean isIn(Bytes control) {
     return control.length() > BEGINNING
         && control.at(0) == PROFILE.at(0)
@@ -78,7 +78,7 @@ record SealedControl(KeySource source, Hash keyId, Bytes salt, Bytes header, Byt
     return seal(source, key, context, content, Bytes.of(salt));
   }
 
-  /** The same with a given salt, which must not be used twice. */
+  /** Encrypts with a given salt, which must not be used twice. */
   static Bytes seal(
       KeySource source, MessageKey key, MessageContext context, Draft content, Bytes salt) {
     ByteBuffer header = ByteBuffer.allocate(BEGINNING + Hash.LENGTH + source.length() + SALT_BYTES);

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /** Encrypts messages of one user. */
 final class Sealer {
 
-  /** The type of an encrypted record, unless it is a text: then it counts as unread. */
+  /** The record type of encrypted non-text messages. Texts keep type 0, to count as unread. */
   private static final int OTHER_TYPE = 3;
 
   private final Address self;
@@ -28,7 +28,7 @@ final class Sealer {
   /**
    * An encrypted message to a group.
    *
-   * @param key what to remember once the node has accepted it; its time is not known before
+   * @param key the key to store once the node has accepted the message; its time is unknown before
    */
   record ToGroup(Draft draft, SentKey key) {}
 

@@ -11,12 +11,12 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * A copy of the user's secret in a key file, beside the signing key that decrypts it. A device that
- * gets such a file needs no words.
+ * A copy of the user's secret in a key file, encrypted with the signing key in that file. A device
+ * that gets such a file needs no words.
  */
 public final class SecretCopy {
 
-  /** The name of the copy among the members of a key file. */
+  /** The name of the JSON field in the key file that holds the copy. */
   public static final String MEMBER = "parley";
 
   private static final int SALT_BYTES = 16;

@@ -46,7 +46,7 @@ record SentKey(MessageKey key, long ts, int uses, Hash audience) {
             == Math.floorDiv(nowMs + MARGIN_MS, Hlc.DAY_MS);
   }
 
-  /** The same with the time of the message that holds it, unless that was an earlier one. */
+  /** A copy with the time of the message that holds the key, unless the time is already set. */
   SentKey sentAt(long sentMs) {
     return ts == 0 ? new SentKey(key, sentMs, uses, audience) : this;
   }

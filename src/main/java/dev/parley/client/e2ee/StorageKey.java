@@ -8,12 +8,12 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 
 /**
- * A key for what a device stores. It derives from the user's signing key, so that one passphrase
- * opens all.
+ * The key for a device's local storage. It derives from the user's signing key, so that one
+ * passphrase unlocks everything.
  */
 public final class StorageKey {
 
-  /** By how much sealed content is longer. */
+  /** The number of bytes that encryption adds. */
   public static final int OVERHEAD = 12 + OneTimeCipher.TAG_BYTES;
 
   private static final int KEY_BYTES = 32;
@@ -29,7 +29,7 @@ public final class StorageKey {
     return new StorageKey(Hkdf.derive(null, user.privateKey(), "storage", KEY_BYTES));
   }
 
-  /** The key for one purpose or file; those for others are unrelated to it. */
+  /** Derives an independent key for one purpose or file. */
   public StorageKey derive(Bytes purpose) {
     return new StorageKey(Hkdf.derive(null, key, "derived", KEY_BYTES, purpose));
   }

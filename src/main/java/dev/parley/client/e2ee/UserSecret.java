@@ -6,9 +6,10 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 
 /**
- * The secret that all devices of a user hold, for one epoch. Each epoch's secret derives from the
- * one before, and nobody can compute it backwards. So a device that deletes the secrets of past
- * epochs can no longer read what was sent in them, nor can who steals it.
+ * The secret that all devices of a user hold, for one epoch. The secrets form a hash chain: each
+ * derives from the previous one, and cannot be computed backwards. This gives forward secrecy:
+ * after a device deletes the secrets of past epochs, neither it nor a thief can read their
+ * messages.
  */
 final class UserSecret {
 

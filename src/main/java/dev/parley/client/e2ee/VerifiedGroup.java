@@ -14,9 +14,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A group as it follows from what its members signed, whatever the node says.
+ * The state of a group, computed from its signed ops without trusting the node.
  *
- * @param isComplete whether the node showed all ops that lead to the heads that it names
+ * @param isComplete whether the node returned all ops that lead to the heads that it reports
  */
 record VerifiedGroup(GroupState state, boolean isComplete) {
 
@@ -25,7 +25,7 @@ record VerifiedGroup(GroupState state, boolean isComplete) {
     if (state.group() == null) {
       throw new UntrustedAnswerException("it lacks the op that created the group");
     }
-    // Of very many heads a node names some.
+    // If there are too many heads, a node reports only some of them.
     boolean isComplete =
         state.heads().size() > Limits.PREV_OPS
             ? state.heads().containsAll(history.heads())
@@ -37,7 +37,7 @@ record VerifiedGroup(GroupState state, boolean isComplete) {
     return state.group().kind();
   }
 
-  /** Whether its messages are encrypted: it is no channel, and not too large. */
+  /** Whether its messages are encrypted: it is not a channel, and not too large. */
   boolean isEncrypted() {
     return kind() == ChatKind.GROUP && members().size() <= EncryptedClient.MAX_MEMBERS;
   }
@@ -52,7 +52,7 @@ record VerifiedGroup(GroupState state, boolean isComplete) {
     return members;
   }
 
-  /** Who was a member at the time of a stamp. */
+  /** The members at the time of a stamp. */
   SortedSet<Address> membersAt(long hlc) {
     SortedSet<Address> members = new TreeSet<>();
     state.users().forEach((user, membership) -> addIf(wasMember(membership, hlc), user, members));
@@ -73,7 +73,7 @@ record VerifiedGroup(GroupState state, boolean isComplete) {
     return member;
   }
 
-  /** Whether a user is or ever was somebody whose messages this group shows. */
+  /** Whether a user has ever had the right to write in this group. */
   boolean mayHaveWritten(Address user) {
     return state.membership(user).grants().stream()
         .anyMatch(grant -> grant.isAdmin() || kind() == ChatKind.GROUP);

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 
-/** A cache of {@link VerifiedGroup}s. Others learn of a change after a minute at most. */
+/** A cache of {@link VerifiedGroup}s. Entries expire after a minute. */
 final class VerifiedGroups {
 
   private static final int MAX = 256;

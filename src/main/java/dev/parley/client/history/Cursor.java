@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 
 /**
- * The place of a message in its chat, written as nodes do: the hlc and the first 8 digits of the
- * id. So a list that a node began can go on here.
+ * The position of a message in its chat, in the nodes' cursor format: the hlc and the first 8
+ * digits of the id. So paging that started at a node can continue in the local history.
  */
 record Cursor(long hlc, int id) implements Comparable<Cursor> {
 

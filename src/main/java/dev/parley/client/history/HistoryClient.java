@@ -19,8 +19,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A client that keeps what it reads in a {@link LocalHistory}. It goes on there where the node has
- * deleted older messages, and lists what is there if no node answers. Thread-safe.
+ * A client that saves the messages it reads in a {@link LocalHistory}. It falls back to that
+ * history for older messages that the node has deleted, and when no node answers. Thread-safe.
  */
 public final class HistoryClient {
 
@@ -36,15 +36,15 @@ public final class HistoryClient {
     return new HistoryClient(client, history);
   }
 
-  /** The history, to search it and to add messages that events brought. */
+  /** The history, for searching and for adding messages from live events. */
   public LocalHistory history() {
     return history;
   }
 
   /**
-   * Lists messages of a chat. Fails if the node does and nothing is stored.
+   * Lists messages of a chat. Fails if the request fails and nothing is stored.
    *
-   * @param filter with the oldest messages first, a page has only what the node has
+   * @param filter if it lists the oldest first, a node's page is not extended from the history
    */
   public Future<Answer<ReadPage>> messages(Recipient with, MessageFilter filter) {
     return answer(
@@ -110,7 +110,7 @@ public final class HistoryClient {
     throw failure instanceof Exception known ? known : new IllegalStateException(failure);
   }
 
-  /** Adds to the node's last page what was read before it deleted that. */
+  /** Extends the node's last page with older messages from the local history. */
   private ReadPage withOlder(Recipient with, MessageFilter filter, ReadPage page) {
     if (page.next() != null || filter.oldestFirst()) {
       return page;

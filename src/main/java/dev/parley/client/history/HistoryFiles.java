@@ -27,7 +27,7 @@ final class HistoryFiles {
     lock = new WriteLock(directory);
   }
 
-  /** Changes files while nobody else does. */
+  /** Changes files under the write lock. */
   void change(WriteLock.Change change) {
     lock.run(change);
   }
@@ -49,7 +49,7 @@ final class HistoryFiles {
     return found;
   }
 
-  /** Deletes the oldest periods while there is too much, but never the newest one. */
+  /** Deletes the oldest periods while the size limit is exceeded, but never the newest one. */
   void makeRoom() throws IOException {
     List<Partition> parts = new ArrayList<>(partitions());
     parts.sort(Comparator.comparing(Partition::period));
@@ -70,7 +70,7 @@ final class HistoryFiles {
     }
   }
 
-  /** Deletes the partitions, and what a crash has left of new ones. */
+  /** Deletes the partitions, and temporary files left by a crash. */
   void deleteAll() throws IOException {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "{.,}[0-9]*-*")) {
       for (Path file : files) {

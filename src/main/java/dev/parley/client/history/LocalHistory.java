@@ -56,7 +56,7 @@ public final class LocalHistory {
     chats = new StoredChats(new EncryptedFile(directory.resolve("chats"), user));
   }
 
-  /** The history of a user in a directory, which need not be there yet. */
+  /** Opens a user's history in a directory, which does not have to exist yet. */
   public static LocalHistory in(Path directory, SigningKey user) {
     return in(directory, user, MAX_BYTES);
   }
@@ -70,8 +70,8 @@ public final class LocalHistory {
   }
 
   /**
-   * Adds messages. Those that it has already are left out, and so are those that could not be
-   * decrypted, that show nothing, or that claim to come from the future.
+   * Adds messages. Skips duplicates, and messages that could not be decrypted, are hidden from the
+   * user, or have a time far in the future.
    */
   public void add(Collection<ReadMessage> messages) {
     int next = Partition.periodOf(System.currentTimeMillis()) + 1;
@@ -109,7 +109,7 @@ public final class LocalHistory {
     if (all.isEmpty()) {
       files.makeRoom();
     }
-    if (MessageBatch.areSmall(batches)) {
+    if (MessageBatch.needsCompaction(batches)) {
       all.addAll(added);
       log.replace(MessageBatch.encode(all));
     } else {
@@ -135,7 +135,7 @@ public final class LocalHistory {
   /**
    * Searches all chats.
    *
-   * @param words of which a message must contain all; case and accents do not count
+   * @param words a message must contain all of them, ignoring case and accents
    */
   public SearchPage search(String words, MessageFilter filter) {
     SearchWords wanted = SearchWords.parse(words);
@@ -183,14 +183,14 @@ public final class LocalHistory {
         .flatMap(batch -> MessageBatch.decode(batch, wanted).stream());
   }
 
-  /** Notes conversations as an inbox lists them. */
+  /** Stores conversations from a page of the inbox. */
   public void addConversations(Collection<Conversation> conversations) {
     files.change(() -> chats.add(conversations));
   }
 
   /**
-   * The conversations that were noted, the latest activity first, with the newest message that was
-   * read in each. The counts of unread messages are as they were noted.
+   * The stored conversations, latest activity first, each with the newest message that was read.
+   * The unread counts are those from when the conversations were stored.
    */
   public List<Conversation> conversations() {
     Map<Hash, Conversation> all = chats.read();

@@ -23,13 +23,13 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 
 /**
- * Encodes messages as batches, in CBOR. The summary of a batch has the chats, and the texts as
- * {@link SearchWords#fold} makes them: what decides whether a message is looked for. The body has
- * all else, which is most of it.
+ * Encodes messages as batches, in CBOR. The summary of a batch has the fields that queries filter
+ * by: the chats, and the texts after {@link SearchWords#fold}. The body has all other fields, and
+ * is the larger part.
  */
 final class MessageBatch {
 
-  /** A batch ends when a part is this long. */
+  /** A batch ends when its summary or body reaches this size. */
   private static final int BYTES = 64 * 1024;
 
   private static final int MAX_SMALL = 64;
@@ -37,7 +37,7 @@ final class MessageBatch {
 
   private MessageBatch() {}
 
-  /** Messages of one chat get into the same batches. */
+  /** Encodes messages, grouped by chat. */
   static List<Batch> encode(List<ReadMessage> messages) {
     List<Batch> batches = new ArrayList<>();
     CborWriter summary = new CborWriter(256);
@@ -68,15 +68,15 @@ final class MessageBatch {
     return batches;
   }
 
-  /** What a search finds: the text, and the name of a file. */
+  /** The searchable text of a message: its text and the name of its attachment. */
   private static String words(Message message) {
     return Attachment.of(message)
         .map(file -> message.text() + ' ' + file.name())
         .orElseGet(message::text);
   }
 
-  /** Whether a file has so many small batches, one for each live message, that it reads slowly. */
-  static boolean areSmall(List<Batch> batches) {
+  /** Whether a file needs compaction: many small batches, one per live message, slow down reads. */
+  static boolean needsCompaction(List<Batch> batches) {
     long bytes =
         batches.stream().mapToLong(batch -> batch.summary().length + batch.body().length).sum();
     return batches.size() > MAX_SMALL + 2 * bytes / BYTES;

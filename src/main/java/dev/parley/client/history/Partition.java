@@ -7,9 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A part of the history that has a file of its own: the messages of 30 days in a sixteenth of the
- * chats. So a page of a chat needs only small files, and their names do not tell how many chats
- * there are.
+ * A part of the history with its own file: the messages of 30 days in one of 16 shards of the
+ * chats. So a page of a chat needs only small files, and the file names do not reveal the number of
+ * chats.
  *
  * @param period 30 days, counted from 1970
  * @param shard 0 to 15

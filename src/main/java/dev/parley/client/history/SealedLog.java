@@ -22,18 +22,19 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * An append-only file of encrypted batches. Each opens only at its place in its file. A batch that
- * is damaged, or that a crash has cut off, is left out; those behind it are found again.
+ * An append-only file of encrypted batches. A batch can be decrypted only at its own offset in its
+ * own file. A batch that is damaged or truncated by a crash is skipped; later batches are still
+ * found.
  *
- * <p>The file is 16 random bytes, then for each batch a {@link Frame} and its two sealed parts. Who
- * writes must hold the lock of the directory; reading needs none.
+ * <p>The file is 16 random bytes, then for each batch a {@link Frame} and its two sealed parts.
+ * Writers must hold the lock of the directory; readers need no lock.
  */
 final class SealedLog {
 
   private static final int MAX_BYTES = 32 * 1024 * 1024;
   private static final int SALT_BYTES = 16;
 
-  /** Decryptions that fail before the rest of a file is given up. */
+  /** The number of failed decryptions after which the rest of a file is skipped. */
   private static final int MAX_FAILURES = 1_000;
 
   private final Path file;
@@ -45,22 +46,22 @@ final class SealedLog {
   }
 
   /**
-   * What is written at once.
+   * The unit of writing.
    *
    * @param summary tells whether the body is worth decrypting
    */
   record Batch(byte[] summary, byte[] body) {}
 
   /**
-   * The lengths of the sealed parts of a batch, and their place in the file. The summary is behind
-   * the body: where it opens, no crash has cut the batch off.
+   * The lengths of the sealed parts of a batch, and their offset in the file. The summary comes
+   * after the body, so a summary that decrypts proves that the batch is not truncated.
    */
   private record Frame(int at, int summaryLength, int bodyLength) {
 
     private static final int LENGTH = 2 * Integer.BYTES;
     private static final int MAX_PART = 320 * 1024;
 
-    /** The frame at a place, if it can be one. */
+    /** Reads the frame at an offset; empty if its lengths are invalid. */
     private static Optional<Frame> read(byte[] content, int at) {
       ByteBuffer in = ByteBuffer.wrap(content, at, LENGTH);
       Frame frame = new Frame(at, in.getInt(), in.getInt());
@@ -87,7 +88,7 @@ final class SealedLog {
       return summary() + summaryLength;
     }
 
-    /** What a part is bound to. */
+    /** The associated data that binds a part to its position. */
     private byte[] context(int part) {
       return ByteBuffer.allocate(4 * Integer.BYTES)
           .putInt(at)

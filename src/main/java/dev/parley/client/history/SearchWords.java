@@ -9,12 +9,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The words of a search. A text matches if it contains all of them, also inside other words; case
- * and accents do not count.
+ * The words of a search. A text matches if it contains all of them, also inside other words,
+ * ignoring case and accents.
  */
 record SearchWords(List<String> folded) {
 
-  /** The length of a folded text, in UTF-16. */
+  /** The maximum length of a folded text, in UTF-16 code units. */
   static final int MAX_FOLDED = Limits.TEXT_BYTES;
 
   private static final Pattern SPACE = Pattern.compile("\\s+");
@@ -40,9 +40,9 @@ record SearchWords(List<String> folded) {
   }
 
   /**
-   * A text without case and accents. In upper case more is equal than in lower case: "ß" is "SS",
-   * and both forms of sigma are one. Of signs that stand for whole words, so that a text grows, the
-   * last ones may be cut off.
+   * Folds case and removes accents. It uses upper case, which unifies more than lower case: "ß"
+   * becomes "SS", and both forms of sigma become one. Normalization expands some signs to whole
+   * words; if the text gets too long, its end is cut off.
    */
   static String fold(String text) {
     String decomposed = Normalizer.normalize(text, Normalizer.Form.NFKD);

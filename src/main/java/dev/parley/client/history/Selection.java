@@ -34,7 +34,7 @@ record Selection(MessageFilter filter, Cursor after) {
     return after == null || (filter.oldestFirst() ? order > 0 : order < 0);
   }
 
-  /** Whether a partition can have such messages. */
+  /** Whether a partition can contain selected messages. */
   boolean touches(Partition partition) {
     long fromMs = filter.fromMs();
     long toMs = filter.toMs();
@@ -56,12 +56,12 @@ record Selection(MessageFilter filter, Cursor after) {
     return filter.oldestFirst() ? order : order.reversed();
   }
 
-  /** Whether so many messages fill a page and show that there is another one. */
+  /** Whether there are enough messages to fill a page and to know that another one follows. */
   boolean isFull(List<ReadMessage> sorted) {
     return sorted.size() > filter.limit();
   }
 
-  /** Cuts a page off. No page ends between messages with the same cursor. */
+  /** Returns the first page. A page never ends between messages with the same cursor. */
   Page page(List<ReadMessage> sorted) {
     int end = Math.min(filter.limit(), sorted.size());
     while (end > 0 && end < sorted.size() && cursor(sorted, end).equals(cursor(sorted, end - 1))) {

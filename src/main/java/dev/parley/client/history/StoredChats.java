@@ -36,7 +36,7 @@ final class StoredChats {
     return decode(store.read());
   }
 
-  /** Adds or replaces conversations. When there are too many, the least active ones go. */
+  /** Adds or replaces conversations. Above the limit, the least recently active are evicted. */
   void add(Collection<Conversation> conversations) {
     store.update(
         stored -> {
@@ -105,7 +105,7 @@ final class StoredChats {
         : text.substring(0, text.offsetByCodePoints(0, MAX_TEXT));
   }
 
-  /** The same object if nothing has changed, so that nothing is written. */
+  /** Encodes the conversations; returns {@code stored} itself if unchanged, to skip the write. */
   private static Bytes changed(Bytes stored, Map<Hash, Conversation> all) {
     CborWriter out = new CborWriter(512);
     latestFirst(all.values()).stream().limit(MAX_CHATS).forEach(one -> write(out, one));
@@ -163,7 +163,7 @@ final class StoredChats {
     return new ReadPosition(in.uint(), in.uint());
   }
 
-  /** Its control is left out: it may be long, and nothing shows it. */
+  /** Writes a preview without its control, which may be long and is never shown. */
   private static void write(CborWriter out, Preview last) {
     out.array(7).bytes(last.id()).bytes(last.author()).uint(last.ts()).uint(last.hlc());
     out.uint(last.type()).text(beginning(Attachment.summary(last.text(), last.control())));

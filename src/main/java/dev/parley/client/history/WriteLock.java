@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** A lock under which one thread of one process at a time changes the files of a directory. */
+/** An exclusive lock, across threads and processes, for changing the files of a directory. */
 final class WriteLock {
 
   static final String FILE = "lock";
@@ -26,7 +26,7 @@ final class WriteLock {
   }
 
   void run(Change change) {
-    // The system's lock is for other processes only.
+    // The file lock excludes only other processes, not other threads.
     synchronized (WriteLock.class) {
       try {
         createDirectory();
@@ -43,7 +43,7 @@ final class WriteLock {
     }
   }
 
-  /** Closed to others, where the system knows owners. */
+  /** Creates the directory. On POSIX systems only the owner can access it. */
   private void createDirectory() throws IOException {
     if (Files.isDirectory(directory)) {
       return;

@@ -1,5 +1,5 @@
 /**
- * A local history of what a user has read. It outlives the time for which nodes keep messages, and
- * is there without a connection.
+ * A local history of the messages that a user has read. It keeps them longer than nodes do, and
+ * works offline.
  */
 package dev.parley.client.history;

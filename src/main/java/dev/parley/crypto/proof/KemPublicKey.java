@@ -18,7 +18,9 @@ public final class KemPublicKey {
 
   public static final int LENGTH = 1184;
 
-  /** Twelve bits each: all but the last 32 bytes are numbers that must be below this. */
+  /**
+   * The ML-KEM modulus q. Except for its last 32 bytes, a key consists of 12-bit numbers below q.
+   */
   private static final int MODULUS = 3329;
 
   private static final int SEED_BYTES = 32;
@@ -31,7 +33,7 @@ public final class KemPublicKey {
     this.parameters = new MLKEMPublicKeyParameters(MLKEMParameters.ml_kem_768, encoded.toArray());
   }
 
-  /** Throws {@link IllegalArgumentException} if these bytes are no key. */
+  /** Throws {@link IllegalArgumentException} if these bytes are not a valid key. */
   public static KemPublicKey of(byte[] encoded) {
     return parse(encoded)
         .orElseThrow(() -> new IllegalArgumentException("not an ML-KEM-768 public key"));

@@ -30,7 +30,7 @@ public final class ProofKey {
     this.signing = signing;
   }
 
-  /** The Ed25519 key with this seed of 32 bytes (RFC 8032), signing what it is given as text. */
+  /** The Ed25519 key with this seed of 32 bytes (RFC 8032). It signs its input as text. */
   public static ProofKey ed25519(byte[] seed) {
     if (seed.length != Ed25519.SECRET_KEY_SIZE) {
       throw new IllegalArgumentException("an ed25519 seed has 32 bytes, not " + seed.length);

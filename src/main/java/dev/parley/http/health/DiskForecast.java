@@ -4,20 +4,20 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 
-/** Foretells when a disk is full, if its free space goes on to shrink as in the last week. */
+/** Predicts when the disk will be full, if free space keeps shrinking as in the last week. */
 final class DiskForecast {
 
   private static final long SAMPLE_MS = TimeUnit.MINUTES.toMillis(30);
   private static final long WEEK_MS = TimeUnit.DAYS.toMillis(7);
 
-  /** Compaction takes and frees much space within shorter times. */
+  /** Shorter periods are misleading, because compaction uses and frees much space. */
   static final long MIN_SPAN_MS = TimeUnit.HOURS.toMillis(6);
 
   private record Sample(long ms, long freeBytes) {}
 
   private final Deque<Sample> samples = new ArrayDeque<>();
 
-  /** Adds the free space; keeps one value for each half an hour. */
+  /** Adds a sample of the free space; keeps one every half hour. */
   void add(long nowMs, long freeBytes) {
     if (!samples.isEmpty() && nowMs < samples.getLast().ms()) {
       // The clock was set back.

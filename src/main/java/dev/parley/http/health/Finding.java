@@ -3,7 +3,7 @@ package dev.parley.http.health;
 import dev.parley.http.health.Problem.Code;
 import java.util.Map;
 
-/** A problem that there is now, whenever it began. */
+/** A current problem, without its start time. */
 record Finding(Code code, String reason, Map<String, Long> values) {
 
   static Finding of(Code code, String reason) {

@@ -8,7 +8,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Finds a node's problems from regular observations, and remembers their beginning. */
+/** Finds a node's problems from regular observations, and remembers when each began. */
 public final class HealthMonitor {
 
   private final RecentCounts counts = new RecentCounts();
@@ -17,7 +17,7 @@ public final class HealthMonitor {
   private Map<Code, Problem> problems = Map.of();
   private Observation now;
 
-  /** Adds an observation. There should be one every ten seconds, and there must be a first. */
+  /** Adds an observation. Call it every ten seconds, and before any other method. */
   public void observe(Observation observation) {
     now = observation;
     counts.add(now);
@@ -59,7 +59,7 @@ public final class HealthMonitor {
     return List.copyOf(problems.values());
   }
 
-  /** The connected peers and those that were lost lately; those with something to see first. */
+  /** The connected and the recently lost peers; peers with problems come first. */
   public List<PeerView> peers() {
     return peers.peers();
   }
@@ -97,7 +97,7 @@ public final class HealthMonitor {
         };
     String problem = problems.isEmpty() ? "" : problems().get(0).code().title() + ". ";
     long free = now.condition().freeBytes();
-    String space = free == 0 ? "" : " " + Words.bytes(free) + " free.";
+    String space = free == 0 ? "" : " " + HumanFormat.bytes(free) + " free.";
     return first + problem + peersInWords() + space;
   }
 
@@ -113,6 +113,6 @@ public final class HealthMonitor {
           : "%d other nodes hold the same.".formatted(all);
     }
     return "%s, %d %s the same."
-        .formatted(Words.count(all, "other node"), same, same == 1 ? "holds" : "hold");
+        .formatted(HumanFormat.count(all, "other node"), same, same == 1 ? "holds" : "hold");
   }
 }

@@ -18,7 +18,7 @@ final class NetworkChecks {
   private NetworkChecks() {}
 
   static void reachability(NetworkState state, List<Finding> found) {
-    // A node that does not listen has no address, and is meant to be so.
+    // A node that does not listen has no address, and is unreachable on purpose.
     if (state.addresses().isEmpty() || !state.discovery().reachability().equals("unreachable")) {
       return;
     }
@@ -67,7 +67,8 @@ final class NetworkChecks {
               Code.PEERS_DIFFER,
               "For more than five minutes no peer was found to hold the same; %s at most."
                   .formatted(
-                      Words.count(records, "record") + (records == 1 ? " differs" : " differ")),
+                      HumanFormat.count(records, "record")
+                          + (records == 1 ? " differs" : " differ")),
               Map.of("peers", (long) connected.size(), "records", records)));
     }
   }
@@ -77,7 +78,7 @@ final class NetworkChecks {
       found.add(
           new Finding(
               Code.FORGED_RECORDS,
-              Words.count(records, "record") + " in the last ten minutes.",
+              HumanFormat.count(records, "record") + " in the last ten minutes.",
               Map.of("records", records)));
     }
   }

@@ -26,7 +26,7 @@ final class PeerLog {
     state.peers().forEach(peer -> now.put(peer.id(), peer));
     connected.forEach(
         (id, peer) -> {
-          // Others only came to ask something.
+          // Skip peers that never synced: they only connected for a query.
           boolean wasCompared = !peer.domains().isEmpty();
           if (wasCompared && !now.containsKey(id)) {
             lost.put(id, new PeerView(peer, nowMs));
@@ -38,7 +38,7 @@ final class PeerLog {
     lost.values().removeIf(peer -> nowMs - peer.lostMs() > KEPT_MS);
   }
 
-  /** All peers, those with something to see first. */
+  /** All peers; peers with problems come first. */
   List<PeerView> peers() {
     List<PeerView> peers = new ArrayList<>(lost.values());
     connected.values().forEach(peer -> peers.add(new PeerView(peer, 0)));

@@ -15,7 +15,7 @@ public record PeerView(Peer peer, long lostMs) {
 
   private static final long SILENT_MS = 30_000;
 
-  /** One word for a peer. */
+  /** The state of a peer in one word. */
   public enum State {
     /** Its last comparisons failed, or it is gone. */
     SILENT,
@@ -23,7 +23,7 @@ public record PeerView(Peer peer, long lostMs) {
     AHEAD,
     /** It lacks records that this node has. */
     BEHIND,
-    /** It was not compared with yet. */
+    /** No comparison with it has finished yet. */
     NEW,
     SAME;
 

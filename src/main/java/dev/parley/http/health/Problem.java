@@ -8,7 +8,7 @@ import java.util.Map;
  *
  * @param sinceMs when it began, in milliseconds since 1970
  * @param reason what was observed, with its figures
- * @param values the figures by name, for other languages
+ * @param values the figures by name, for translations of the text
  */
 public record Problem(Code code, long sinceMs, String reason, Map<String, Long> values) {
 
@@ -16,13 +16,13 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
     values = Map.copyOf(values);
   }
 
-  /** How bad it is. */
+  /** The severity. */
   public enum Level {
-    /** The node does not do its work. */
+    /** The node does not work. */
     ERROR,
-    /** It works, and somebody should look after it. */
+    /** The node works, but needs attention. */
     WARNING,
-    /** It passes, or nothing can be done. */
+    /** The problem is temporary, or nothing can be done about it. */
     NOTE;
 
     @Override
@@ -69,7 +69,7 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
     WRONG_PEER(
         Level.WARNING,
         "Somebody else answers for a bootstrap peer",
-        "Ask its operator. If he has lost the key, replace the address by the new one.",
+        "Ask its operator. If the key was lost, replace the address with the new one.",
         "run/problems#a-bootstrap-node-that-has-lost-its-key"),
     CLOCK_DIFFERS(
         Level.WARNING,
@@ -122,7 +122,7 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
     FORGED_RECORDS(
         Level.NOTE,
         "A peer sends forged records",
-        "Nothing: they are refused, and a peer that goes on is banned.",
+        "Nothing: they are refused, and a peer that continues is banned.",
         "run/network");
 
     private final Level level;

@@ -39,7 +39,7 @@ final class RecentCounts {
     return grown(observation -> observation.network().sync().refused());
   }
 
-  /** Counters start again at zero when the part that counts is restarted. */
+  /** The growth of a counter, never negative: counters are reset when their component restarts. */
   private long grown(ToLongFunction<Observation> counter) {
     long first = counter.applyAsLong(samples.getFirst());
     return Math.max(0, counter.applyAsLong(last) - first);

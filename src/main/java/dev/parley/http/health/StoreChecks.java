@@ -12,13 +12,13 @@ final class StoreChecks {
 
   private static final long SOON_MS = TimeUnit.DAYS.toMillis(30);
 
-  /** So many multiples of the limit must be free. */
+  /** Disk space is low below this multiple of the minimum free space. */
   private static final int LOW = 4;
 
   /** Half of the writer's queue. */
   private static final int MANY_QUEUED = 8_192;
 
-  /** A single client may run into its limit. */
+  /** Fewer rate-limited requests are normal: a single client may hit its limit. */
   private static final int MANY_LIMITED = 100;
 
   private StoreChecks() {}
@@ -31,7 +31,7 @@ final class StoreChecks {
       String reason =
           free < min
               ? "The disk of the data directory is nearly full: %s are free, and %s must be."
-                  .formatted(Words.bytes(free), Words.bytes(min))
+                  .formatted(HumanFormat.bytes(free), HumanFormat.bytes(min))
               : sentence(condition.refusal());
       found.add(Finding.of(Code.NOT_WRITABLE, reason));
       return;
@@ -41,14 +41,14 @@ final class StoreChecks {
           new Finding(
               Code.DISK_LOW,
               "%s are free. Below %s, messages are refused."
-                  .formatted(Words.bytes(free), Words.bytes(min)),
+                  .formatted(HumanFormat.bytes(free), HumanFormat.bytes(min)),
               Map.of("free", free, "min_free", min)));
     } else if (fullInMs != null && fullInMs < SOON_MS) {
       found.add(
           new Finding(
               Code.DISK_FILLING,
               "%s are free, and used up in %s at the present rate."
-                  .formatted(Words.bytes(free), Words.time(fullInMs)),
+                  .formatted(HumanFormat.bytes(free), HumanFormat.time(fullInMs)),
               Map.of("free", free, "full_in_ms", fullInMs)));
     }
   }
@@ -62,8 +62,8 @@ final class StoreChecks {
               Code.OVERLOADED,
               "%s refused in the last ten minutes; %s for the disk now."
                   .formatted(
-                      Words.count(overloaded, "request") + was(overloaded),
-                      Words.count(queued, "record") + (queued == 1 ? " waits" : " wait")),
+                      HumanFormat.count(overloaded, "request") + was(overloaded),
+                      HumanFormat.count(queued, "record") + (queued == 1 ? " waits" : " wait")),
               Map.of("requests", overloaded)));
     }
     long internal = counts.incidents(Observation.Incidents::internal);
@@ -71,7 +71,7 @@ final class StoreChecks {
       found.add(
           new Finding(
               Code.INTERNAL_ERRORS,
-              Words.count(internal, "request") + " failed in the last ten minutes.",
+              HumanFormat.count(internal, "request") + " failed in the last ten minutes.",
               Map.of("requests", internal)));
     }
     long limited = counts.incidents(Observation.Incidents::limited);
@@ -82,8 +82,8 @@ final class StoreChecks {
               Code.LIMITS,
               "In the last ten minutes, %s came too fast, and %s closed for new ones."
                   .formatted(
-                      Words.count(limited, "request"),
-                      Words.count(connections, "connection") + was(connections)),
+                      HumanFormat.count(limited, "request"),
+                      HumanFormat.count(connections, "connection") + was(connections)),
               Map.of("requests", limited, "connections", connections)));
     }
   }

@@ -1,2 +1,2 @@
-/** What is wrong with a node, since when and why, in words for its operator. */
+/** Health checks: finds a node's problems, and describes them for its operator. */
 package dev.parley.http.health;

@@ -5,10 +5,10 @@ import java.util.List;
 /**
  * A page of the documentation, with its first heading as the title.
  *
- * @param name the path of its file below the directory, without the ending
+ * @param name the path of its file below the directory, without the extension
  * @param chapter empty for the index
- * @param html without what all pages share
- * @param languages of the examples that are there in several ones
+ * @param html the content, without the shared layout
+ * @param languages the languages in which its examples are offered
  * @param sections the first one is the page's beginning
  */
 public record Article(
@@ -20,10 +20,10 @@ public record Article(
     List<Section> sections) {
 
   /**
-   * What stands below a heading.
+   * The text below one heading.
    *
-   * @param level of the heading, from 1
-   * @param text as people read it, for the search
+   * @param level the level of the heading, from 1
+   * @param text the plain text, for the search
    */
   public record Section(String anchor, int level, String title, String text) {}
 

@@ -13,14 +13,15 @@ import java.util.stream.Stream;
  */
 public final class ClientFiles {
 
-  /** The page is here; its files have names with hashes of their content. */
+  /** The directory of the client's files, whose names contain content hashes. */
   public static final String DIRECTORY = "/client/";
 
   private static final String RESOURCES = "/web" + DIRECTORY;
 
   /**
-   * The page holds keys: only its own scripts run, and nothing can turn text into HTML. The one
-   * policy for trusted types lets it name the address of its service worker.
+   * A strict Content Security Policy, because the page holds keys: only its own scripts run, and
+   * nothing can turn text into HTML. The only Trusted Types policy lets the page set the URL of its
+   * service worker.
    */
   private static final String POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self';"
@@ -39,10 +40,10 @@ public final class ClientFiles {
 
   private static final Pattern HASHED = Pattern.compile(".*-[0-9A-Z]{8}\\.\\w+");
 
-  /** Browsers ask for it with a header of their own. */
+  /** The path of the service worker. Browsers request it with the Service-Worker header. */
   public static final String WORKER = "/worker.js";
 
-  /** Removes itself: without the client, nobody needs one. */
+  /** A service worker that unregisters itself, for jars without the client. */
   private static final byte[] NO_WORKER =
       ("addEventListener('install', () => skipWaiting());"
               + "addEventListener('activate', event => event.waitUntil(registration.unregister()));")
@@ -59,7 +60,7 @@ public final class ClientFiles {
       String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
       boolean isHashed = HASHED.matcher(name).matches();
       files.put(
-          DIRECTORY + name, isHashed ? Page.lasting(type, content) : Page.file(type, content));
+          DIRECTORY + name, isHashed ? Page.immutable(type, content) : Page.file(type, content));
     }
     if (files.size() > 1) {
       files.put("/", Page.html(POLICY, Resources.text(RESOURCES + "index.html")));
@@ -68,7 +69,7 @@ public final class ClientFiles {
     return files;
   }
 
-  /** Where a browser finds the page and its files; empty without them. */
+  /** The URL paths of the page and its files; empty if the jar has no client. */
   public static List<String> paths() {
     List<String> names = names();
     return names.isEmpty()

@@ -43,7 +43,7 @@ final class CodeLanguages {
     return keys.stream().map(key -> new Language(key, TITLES.get(key))).toList();
   }
 
-  /** Adds for which choices a block is shown. */
+  /** Adds attributes that say for which language choices a block is shown. */
   void describe(Node node, String tag, Map<String, String> attributes) {
     String shown = choices.get(node);
     if (shown != null && tag.equals("pre")) {
@@ -52,7 +52,9 @@ final class CodeLanguages {
     }
   }
 
-  /** A choice that an example lacks shows the same language in another way, or else the first. */
+  /**
+   * Picks a block for each language: the exact one, else its base language, else the first block.
+   */
   private void choose(List<FencedCodeBlock> example) {
     for (String key : keys) {
       FencedCodeBlock shown =

@@ -16,7 +16,7 @@ public final class Documentation {
 
   private Documentation() {}
 
-  /** Reads and renders all pages, which takes some tenths of a second. */
+  /** Reads and renders all pages, which takes a few tenths of a second. */
   public static List<Article> load(Target target) {
     Map<String, GeneratedSection> generated =
         ServiceLoader.load(GeneratedSection.class, Documentation.class.getClassLoader()).stream()

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The documentation as files, for any web server, or for a browser without one. */
+/** Exports the documentation as static files, for a web server or for reading offline. */
 public final class DocumentationFiles {
 
   private static final List<String> SHARED =

@@ -1,8 +1,8 @@
 package dev.parley.http.pages;
 
 /**
- * A part of the documentation that follows from the code, so that it cannot be out of date. A page
- * has it in place of a paragraph that is one link with the title {@code generated: NAME}.
+ * A part of the documentation that is generated from the code, so that it cannot be out of date. It
+ * replaces a paragraph that is a single link with the title {@code generated: NAME}.
  * Implementations are found by {@link java.util.ServiceLoader}.
  */
 public interface GeneratedSection {

@@ -44,7 +44,7 @@ public final class Gzip {
     return compress(content, Deflater.DEFAULT_COMPRESSION);
   }
 
-  /** For single responses: half a MiB takes an event loop some milliseconds. */
+  /** For single responses: half a MiB takes an event loop a few milliseconds. */
   public static Buffer compressQuickly(Buffer content) {
     return compress(content.getBytes(), Deflater.BEST_SPEED);
   }

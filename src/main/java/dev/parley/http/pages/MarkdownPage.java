@@ -29,7 +29,7 @@ final class MarkdownPage {
   private static final String GENERATED = "generated: ";
   private static final String OPENAPI = "/openapi.json";
 
-  /** Only a node can try requests. */
+  /** The interactive API reference, which exists only on a node. */
   private static final String API = "/api";
 
   private static final List<Extension> EXTENSIONS = List.of(TablesExtension.create());
@@ -73,7 +73,7 @@ final class MarkdownPage {
     }
   }
 
-  /** The pages linked below a heading of the second level, and the first such heading. */
+  /** Maps each linked page to its chapter: the level 2 heading above its first link. */
   Map<String, String> chapters() {
     return chapters;
   }
@@ -174,7 +174,7 @@ final class MarkdownPage {
       visitChildren(link);
     }
 
-    /** Puts a drawing into the page itself, so that it needs no address of its own. */
+    /** Inlines an image as a data URL, so that it needs no path of its own. */
     @Override
     public void visit(Image image) {
       URI drawing = URI.create("/docs/" + name).resolve(image.getDestination());

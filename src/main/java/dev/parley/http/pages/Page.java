@@ -9,13 +9,13 @@ import io.vertx.core.http.HttpServerResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** A file that changes only with the software, in memory: as it is, compressed, and its ETags. */
+/** A static file in memory, in plain and compressed form, with its ETags. */
 public final class Page {
 
   private static final int MIN_GZIP_BYTES = 1_024;
   private static final String FILE_POLICY = "default-src 'none'; sandbox";
 
-  /** It applies to what the worker does. */
+  /** The Content Security Policy of the service worker. */
   private static final String WORKER_POLICY =
       "default-src 'none'; script-src 'self'; connect-src 'self'";
 
@@ -52,13 +52,13 @@ public final class Page {
     return new Page(contentType, FILE_POLICY, FOR_MINUTES, content);
   }
 
-  /** A script that browsers run beside the pages below {@code /}. */
+  /** A service worker with the scope {@code /}. */
   static Page worker(byte[] content) {
     return new Page(SCRIPT, WORKER_POLICY, IF_UNCHANGED, content);
   }
 
-  /** A file whose name changes with its content. */
-  static Page lasting(String contentType, byte[] content) {
+  /** A file that may be cached forever, because its name changes with its content. */
+  static Page immutable(String contentType, byte[] content) {
     return new Page(contentType, FILE_POLICY, FOR_A_YEAR, content);
   }
 
@@ -72,10 +72,10 @@ public final class Page {
     if (policy.equals(WORKER_POLICY)) {
       response.putHeader("service-worker-allowed", "/");
     }
-    // Also without a body: browsers replace the headers of what they have.
+    // Also needed in a 304: browsers replace the headers of their cached copy.
     response.putHeader("content-security-policy", policy);
     if (policy.equals(FILE_POLICY)) {
-      // The page of the reference is sandboxed, so for browsers it is of another origin.
+      // The API reference is sandboxed, so browsers treat it as another origin.
       response.putHeader(HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN, "*");
     }
     if (isKnown(request.getHeader(HttpHeaders.IF_NONE_MATCH))) {

@@ -5,12 +5,12 @@ import dev.parley.http.pages.Article.Section;
 import java.util.List;
 import java.util.Set;
 
-/** The HTML around an article: header, tree of the chapters, and links to the pages beside it. */
+/** The HTML around an article: header, chapter tree, and links to the previous and next page. */
 final class PageLayout {
 
   /**
-   * Allows the node's own styles, images and scripts. Scripts run as those of another origin: what
-   * the web client stores is closed to them.
+   * Allows the node's own styles, images and scripts. Scripts run in a sandbox, so they cannot read
+   * the web client's storage.
    */
   static final String POLICY =
       "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self';"
@@ -22,7 +22,7 @@ final class PageLayout {
   static final String STYLE = "style.css";
   static final String ICON = "favicon.svg";
 
-  /** Here examples are for people who use this node; elsewhere for those who run one. */
+  /** Chapters whose examples are for users of this node; other chapters are for operators. */
   private static final Set<String> FOR_USERS = Set.of("start", "build");
 
   private final List<Article> all;
@@ -30,7 +30,7 @@ final class PageLayout {
   private final String pageCode;
 
   /**
-   * @param pageCode by which a node knows its own pages; empty in files
+   * @param pageCode the secret by which a node recognizes its own pages; empty in exported files
    */
   PageLayout(List<Article> all, Target target, String pageCode) {
     this.all = all;
@@ -102,7 +102,9 @@ final class PageLayout {
             isOnNode ? "<a href=\"/#operator\">Operator</a>" : "");
   }
 
-  /** All chapters. That of the page is open, and the page shows its sections. */
+  /**
+   * The navigation tree. The current chapter is expanded, and the current page lists its sections.
+   */
   private String tree(Article shown) {
     StringBuilder html =
         new StringBuilder("<nav id=\"tree\" popover aria-label=\"Documentation\">\n<ul>\n");
@@ -153,7 +155,7 @@ final class PageLayout {
     return html.append("</ul>\n").toString();
   }
 
-  /** The choice works without scripts: the style sheet hides what was not chosen. */
+  /** The language selector. It works without scripts: the style sheet hides the other languages. */
   private static String languages(Article article) {
     if (article.languages().isEmpty()) {
       return "";

@@ -18,7 +18,7 @@ public final class Pages {
 
   /**
    * The reference has inline styles, and calls this node only. Its script is large and not ours:
-   * the sandbox keeps it from what other pages of this node store in the browser.
+   * the sandbox stops it from reading the browser storage of this node's other pages.
    */
   private static final String REFERENCE_POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline';"
@@ -40,9 +40,9 @@ public final class Pages {
   }
 
   /**
-   * Reads the files. Documentation and the script of the reference are read when asked for.
+   * Reads the files. Documentation and the script of the reference are loaded lazily.
    *
-   * @param pageCode by which the node knows its own pages, though they are in a sandbox
+   * @param pageCode the secret by which the node recognizes its own sandboxed pages
    */
   public static Pages load(String pageCode) {
     Map<String, Page> pages = new HashMap<>(files());
@@ -81,14 +81,14 @@ public final class Pages {
         : once(articles, vertx, this::renderArticles).map(all -> all.get(articlePath(path)));
   }
 
-  /** A jar without the web client begins with the documentation. */
+  /** Without the web client, the home page is the documentation. */
   private static String articlePath(String path) {
     return path.equals("/") ? "/docs" : path;
   }
 
   /**
-   * Makes something off the event loop when it is first asked for. All event loops share it, and
-   * each goes on with it on its own thread.
+   * Computes a value lazily on a worker thread. All event loops share it, and each gets the result
+   * on its own thread.
    */
   private static <T> Future<T> once(
       AtomicReference<Future<T>> made, Vertx vertx, Callable<T> maker) {

@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * The text of all pages for the search in the browser: a script that hands over an array, since
- * pages in files cannot fetch. Addresses are relative to the script.
+ * The search index: the text of all pages. It is a script and not JSON, because pages opened from
+ * the disk cannot use fetch. Addresses are relative to the script.
  */
 final class SearchIndex {
 

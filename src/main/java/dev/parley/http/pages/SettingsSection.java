@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
 
 /**
  * All settings with their defaults, from the comments of {@code conf/node.toml}. A comment belongs
- * to the settings below it, up to the next empty line; one without any is about its table.
+ * to the settings below it, up to the next empty line; a comment without settings describes its
+ * table.
  */
 public final class SettingsSection implements GeneratedSection {
 

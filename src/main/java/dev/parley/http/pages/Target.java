@@ -1,6 +1,6 @@
 package dev.parley.http.pages;
 
-/** Where the documentation is read, which decides how its pages name each other. */
+/** Where the documentation is served, which decides the form of its links. */
 public enum Target {
   /** On a node, by absolute paths. */
   NODE {
@@ -27,7 +27,7 @@ public enum Target {
     }
   };
 
-  /** The address of a page in a link of another one. */
+  /** The link from one page to another. */
   abstract String page(String from, String name);
 
   /** The address of a file, such as the style sheet. */

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Runs tasks in their order, a limited number at once. What waits already is not added again. For
- * one context.
+ * Runs tasks in order, with limited concurrency. An item that is already waiting is not added
+ * again. For one context.
  */
 final class LimitedQueue<T> {
 
@@ -30,7 +30,7 @@ final class LimitedQueue<T> {
 
   private void next() {
     if (starting) {
-      // A task that ended at once: the loop below goes on.
+      // A task completed synchronously: the loop below is still running.
       return;
     }
     starting = true;

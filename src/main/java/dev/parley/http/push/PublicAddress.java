@@ -2,7 +2,7 @@ package dev.parley.http.push;
 
 import java.net.InetAddress;
 
-/** Recognises IP addresses of the public internet (RFC 6890). */
+/** Recognises public IP addresses (RFC 6890). */
 public final class PublicAddress {
 
   private PublicAddress() {}

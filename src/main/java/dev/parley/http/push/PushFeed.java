@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * Follows the events of many users, and reads again what was lost on the way. See {@link
- * EventQuery}. For one context.
+ * Follows the events of many users, and reads lost events again. See {@link EventQuery}. For one
+ * context.
  */
 final class PushFeed {
 
@@ -74,7 +74,7 @@ final class PushFeed {
     }
   }
 
-  /** Tells the feed that somebody listens, and finds out what was lost. */
+  /** Sends a keep-alive to the feed, and detects lost events. */
   void check() {
     failed.forEach(this::readFromCursor);
     failed.clear();
@@ -94,12 +94,12 @@ final class PushFeed {
     expected = answer.sent();
   }
 
-  /** The others are being read. */
+  /** Reads all live streams again. The other streams are already being read. */
   private void readAll() {
     List.copyOf(numbers.values()).forEach(this::readFromCursor);
   }
 
-  /** With another number, so that live events on their way are not taken for new ones. */
+  /** Reads a stream again under a new number, so that live events still in transit are ignored. */
   private void readFromCursor(Stream stream) {
     if (users.get(stream.user) != stream) {
       return;

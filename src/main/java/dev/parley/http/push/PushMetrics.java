@@ -10,9 +10,9 @@ import java.util.Map;
 /** Metrics of Web Push. */
 public final class PushMetrics {
 
-  /** What became of a notification. */
+  /** The result of sending a notification. */
   enum Result {
-    /** The push service took it. */
+    /** The push service accepted it. */
     SENT,
     /** The browser has no subscription any more. */
     GONE,

@@ -6,12 +6,12 @@ import java.net.UnknownHostException;
 import java.util.function.Predicate;
 
 /**
- * How push services are reached. Tests have one of their own.
+ * How push services are reached. Tests use their own implementation.
  *
  * @param resolver looks a name up; may block
  * @param allowed the addresses to which the node connects
  * @param port of all push services
- * @param trust whose certificates are accepted, null for those that Java knows
+ * @param trust the trusted certificates, null for Java's defaults
  */
 public record PushNetwork(
     Resolver resolver, Predicate<InetAddress> allowed, int port, TrustOptions trust) {
@@ -29,8 +29,8 @@ public record PushNetwork(
   }
 
   /**
-   * The addresses of a host. All of them must be allowed: a name that leads to the node's own
-   * network as well is not that of a push service. Blocks on the network.
+   * The addresses of a host. All of them must be allowed: a real push service never resolves to the
+   * node's own network (SSRF protection). Blocks on the network.
    */
   InetAddress[] find(String host) throws UnknownHostException {
     InetAddress[] found = resolver.resolve(host);

@@ -8,11 +8,12 @@ import java.util.List;
 /**
  * Options of Web Push. Immutable; start from {@link #DEFAULT}.
  *
- * @param directory where the node's key for it and the subscriptions are kept; null for no Web Push
+ * @param directory where the VAPID key and the subscriptions are kept; null for no Web Push
  * @param hosts push services that are allowed besides those of the known browsers
  * @param contact a mailto: or https: URL of the operator for push services, empty for none
- * @param delay how long a message waits for a device that shows it, 5 s
- * @param quiet how long a user gets no second notification unless he has been there, 5 min
+ * @param delay how long to wait before notifying, in case a device shows the message, 5 s
+ * @param quiet the minimum time between two notifications, unless the user was online in between, 5
+ *     min
  * @param network how push services are reached
  */
 public record PushOptions(

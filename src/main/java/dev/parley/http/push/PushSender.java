@@ -26,7 +26,7 @@ final class PushSender {
   private static final int CONNECT_MS = 5_000;
   private static final int TIMEOUT_MS = 10_000;
 
-  /** Who is offline for longer sees what is new when he opens the page. */
+  /** The TTL. A user who is offline for longer sees the new messages when opening the page. */
   private static final long KEPT_SECONDS = TimeUnit.DAYS.toSeconds(1);
 
   private final WebPush push;
@@ -61,14 +61,16 @@ final class PushSender {
         .onFailure(failure -> metrics.count(Result.UNREACHABLE));
   }
 
-  /** Java names IPv4 addresses first, which a machine with IPv6 alone does not reach. */
+  /**
+   * Tries the first address, then the last: Java lists IPv4 first, and the host may be IPv6-only.
+   */
   private Future<HttpClientRequest> connect(List<RequestOptions> attempts) {
     return client
         .request(attempts.get(0))
         .recover(failure -> client.request(attempts.get(attempts.size() - 1)));
   }
 
-  /** A request to each address that was checked. Blocks on the network for the name. */
+  /** Creates a request for each checked address. Blocks on the DNS lookup. */
   private List<RequestOptions> attempts(Subscription to) throws Exception {
     PushNetwork network = push.options().network();
     InetAddress[] addresses = network.find(to.host());
@@ -96,7 +98,7 @@ final class PushSender {
         .putHeader("Content-Length", "0");
   }
 
-  /** The status of the response. Its content is dropped as it comes. */
+  /** Sends the request and returns the response status. The response body is discarded. */
   private static Future<Integer> exchange(HttpClientRequest request) {
     return request
         .send()

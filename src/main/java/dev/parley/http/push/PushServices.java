@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** The push services to which this node sends; all others could be victims of its requests. */
+/** The allowlist of push services, so that nobody can make the node attack other hosts (SSRF). */
 final class PushServices {
 
   static final String FIELD = "endpoint";
@@ -16,14 +16,14 @@ final class PushServices {
 
   private static final Set<String> KNOWN = Set.of("fcm.googleapis.com", "web.push.apple.com");
 
-  /** Of these, all names below. */
+  /** All subdomains of these domains are allowed. */
   private static final List<String> KNOWN_ZONES =
       List.of(".push.services.mozilla.com", ".notify.windows.com");
 
   private final List<String> named;
 
   /**
-   * @param named hosts of the settings
+   * @param named additional hosts from the settings
    */
   PushServices(List<String> named) {
     this.named = named.stream().map(host -> host.toLowerCase(Locale.ROOT)).toList();
@@ -52,7 +52,7 @@ final class PushServices {
     if (endpoint.length() > MAX_LENGTH) {
       throw new Malformed(FIELD, "must have at most " + MAX_LENGTH + " characters");
     }
-    // A URI may have letters of other languages, which are no header or request line.
+    // A URI may contain non-ASCII letters, which are invalid in a header or request line.
     if (!endpoint.chars().allMatch(c -> c > ' ' && c < 0x7f)) {
       throw new Malformed(FIELD, "must be an https URL");
     }

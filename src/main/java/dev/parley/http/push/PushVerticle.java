@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notifies users whose page is closed of messages in conversations that they have accepted. What
- * strangers write notifies nobody.
+ * Notifies users whose page is closed of messages in conversations that they have accepted.
+ * Messages from strangers cause no notification.
  */
 public final class PushVerticle extends VerticleBase {
 
@@ -36,8 +36,8 @@ public final class PushVerticle extends VerticleBase {
   private static final int LATEST = 64;
 
   /**
-   * @param until when the user may get the next one, by a monotonic clock
-   * @param visits of the user before it
+   * @param until when the user may get the next notification, by a monotonic clock
+   * @param visits the user's visit count at the time of the notification
    */
   private record Notified(long until, long visits) {}
 
@@ -45,10 +45,11 @@ public final class PushVerticle extends VerticleBase {
   private final Addresses addresses;
   private final Predicate<Address> isThere;
   private final PushMetrics metrics;
-  private final Map<Address, News> news = new HashMap<>();
-  private final LimitedQueue<News> decisions = new LimitedQueue<>(MAX_QUERIES, this::decide);
+  private final Map<Address, PendingNotification> news = new HashMap<>();
+  private final LimitedQueue<PendingNotification> decisions =
+      new LimitedQueue<>(MAX_QUERIES, this::decide);
 
-  /** Who gets no second notification yet. */
+  /** Users who were notified recently, and get no further notification yet. */
   private final Map<Address, Notified> quiet = new HashMap<>();
 
   private WorkerExecutor worker;
@@ -70,7 +71,7 @@ public final class PushVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    // Looking up names may take long, and must not keep others waiting.
+    // DNS lookups may be slow, and must not block the shared worker pool.
     worker = vertx.createSharedWorkerExecutor("parley-push-" + deploymentID(), WORKERS);
     reader = new ReaderClient(vertx, addresses, MAX_QUERIES);
     sender = new PushSender(vertx, push, worker, metrics);
@@ -106,37 +107,37 @@ public final class PushVerticle extends VerticleBase {
         new PushFiles(push.options().directory()).write(lines);
       }
     } catch (IOException e) {
-      LOG.warn("who gets notifications cannot be saved: {}", e.toString());
+      LOG.warn("the push subscriptions cannot be saved: {}", e.toString());
       push.subscriptions().keepChanges();
     }
     return null;
   }
 
   private void arrived(Address user, Event event) {
-    if (!News.isNews(user, event) || isQuiet(user)) {
+    if (!PendingNotification.deservesNotification(user, event) || isQuiet(user)) {
       return;
     }
-    News latest = news.get(user);
+    PendingNotification latest = news.get(user);
     if (latest == null) {
-      News first = new News(user);
+      PendingNotification first = new PendingNotification(user);
       latest = first;
       news.put(user, first);
-      // Who has the page open somewhere, or is just opening it, reads it there.
-      vertx.setTimer(push.options().delay().toMillis(), timer -> ripe(first));
+      // Wait first: a user who has the page open, or is just opening it, needs no notification.
+      vertx.setTimer(push.options().delay().toMillis(), timer -> notifyUser(first));
     }
     latest.add(event);
     if (latest.isFull()) {
-      ripe(latest);
+      notifyUser(latest);
     }
   }
 
-  private void ripe(News latest) {
+  private void notifyUser(PendingNotification latest) {
     if (news.remove(latest.user, latest) && !isThere.test(latest.user)) {
       decisions.add(latest);
     }
   }
 
-  private Future<?> decide(News latest) {
+  private Future<?> decide(PendingNotification latest) {
     return reader
         .conversations(new Query.Conversations(latest.user, InboxFilter.ACCEPTED, LATEST, null))
         .onSuccess(

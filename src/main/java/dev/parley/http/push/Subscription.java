@@ -7,15 +7,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /**
- * A browser that wants to be told when something is new.
+ * A browser that wants push notifications.
  *
- * @param endpoint where its push service takes notifications for it; who knows it can send some
+ * @param endpoint the browser's URL at its push service; anyone who knows it can send notifications
  */
 public record Subscription(Address user, URI endpoint) {
 
   private static final int ID_BYTES = 16;
 
-  /** The same for the same endpoint of a user, and no help to find that out. */
+  /** A stable id: a hash of user and endpoint, which does not reveal the endpoint. */
   public String id() {
     byte[] named = (user + " " + endpoint).getBytes(StandardCharsets.US_ASCII);
     return HexFormat.of().formatHex(Blake3.hash(named), 0, ID_BYTES);

@@ -10,22 +10,22 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** All subscriptions of a node, within limits. Thread-safe, and never on the disk. */
+/** All subscriptions of a node, within limits. Thread-safe; does no disk I/O. */
 public final class Subscriptions {
 
   static final int PER_USER = 5;
   static final int MAX = 10_000;
 
-  /** New ones of an IP address in a day. Addresses of users cost nothing, so they are no limit. */
+  /** New subscriptions per IP address and day. The user limit is not enough: new users are free. */
   static final int PER_IP = 100;
 
-  /** A user who was not there for so long has no subscriptions any more. */
+  /** The subscriptions of a user expire after this time without a visit. */
   static final long KEPT_MS = TimeUnit.DAYS.toMillis(30);
 
   private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
   private static final int MAX_IPS = 10_000;
 
-  /** There is no room for another one. */
+  /** Thrown when a limit of subscriptions is reached. */
   public static final class TooMany extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -80,7 +80,7 @@ public final class Subscriptions {
       throw new TooMany("too many browsers of this IP address asked for notifications today");
     }
     if (size >= MAX) {
-      throw new TooMany("this node sends notifications to no more browsers");
+      throw new TooMany("this node has reached its limit of push subscriptions");
     }
   }
 
@@ -93,7 +93,7 @@ public final class Subscriptions {
     see(owner, seenMs);
   }
 
-  /** The file tells days only, so it is not written whenever somebody comes. */
+  /** Records a visit. The file is rewritten only if the day has changed, not at each visit. */
   private void see(Owner owner, long nowMs) {
     changed |= nowMs / DAY_MS != owner.seenMs / DAY_MS;
     owner.seenMs = Math.max(owner.seenMs, nowMs);
@@ -119,7 +119,7 @@ public final class Subscriptions {
     return true;
   }
 
-  /** The user has come. */
+  /** Records a visit of the user. */
   public synchronized void seen(Address user, long nowMs) {
     Owner owner = owners.get(user);
     if (owner != null) {
@@ -127,7 +127,7 @@ public final class Subscriptions {
     }
   }
 
-  /** How often the user has come since the node was started. */
+  /** The number of the user's visits since the node started. */
   synchronized long visits(Address user) {
     Owner owner = owners.get(user);
     return owner == null ? 0 : owner.visits;
@@ -148,7 +148,7 @@ public final class Subscriptions {
     return size;
   }
 
-  /** The lines for the file, null if it has them already. */
+  /** The lines to save; null if nothing has changed. */
   synchronized List<String> changes() {
     if (!changed) {
       return null;
@@ -164,12 +164,12 @@ public final class Subscriptions {
     return lines;
   }
 
-  /** The file could not be written. */
+  /** Marks the state as unsaved again, after a failed write. */
   synchronized void keepChanges() {
     changed = true;
   }
 
-  /** Takes a line of the file, unless the settings do not allow its host any more. */
+  /** Loads a line of the file, unless the settings no longer allow its host. */
   synchronized void read(String line) {
     String[] parts = line.split(" ", 3);
     try {
@@ -178,7 +178,7 @@ public final class Subscriptions {
         put(new Subscription(Address.parse(parts[0]), services.check(parts[2])), seenMs);
       }
     } catch (Malformed | NumberFormatException e) {
-      // Whoever it was subscribes again with his next visit.
+      // Drop the line. The user subscribes again at the next visit.
       changed = true;
     }
   }

@@ -20,8 +20,8 @@ import java.util.Base64;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The key with which a node names itself to push services (VAPID, RFC 8292). Browsers bind their
- * subscriptions to it, so it must outlive restarts.
+ * The key with which a node identifies itself to push services (VAPID, RFC 8292). Browsers bind
+ * their subscriptions to it, so it must survive restarts.
  */
 public final class VapidKey {
 
@@ -61,7 +61,7 @@ public final class VapidKey {
     }
   }
 
-  /** A new secret key, and its public key in the next line. */
+  /** Generates a key pair as two lines: the private key, then the public key. */
   private static String generate() throws GeneralSecurityException {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
     generator.initialize(new ECGenParameterSpec("secp256r1"));

@@ -15,7 +15,9 @@ public record WebPush(PushOptions options, VapidKey key, Subscriptions subscript
 
   private static final Logger LOG = LoggerFactory.getLogger(WebPush.class);
 
-  /** Reads key and subscriptions. Blocks on the disk. A node works without them too. */
+  /**
+   * Reads key and subscriptions. Blocks on the disk. If that fails, the node runs without Web Push.
+   */
   public static WebPush load(PushOptions options) {
     Subscriptions subscriptions = new Subscriptions(new PushServices(options.hosts()));
     VapidKey key = null;

@@ -1,2 +1,2 @@
-/** Web Push: tells people whose page is closed that something is new, without saying what. */
+/** Web Push: notifies users whose page is closed. Notifications have no content. */
 package dev.parley.http.push;

@@ -20,9 +20,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds out whether others can dial this host, by asking peers to do so, and dials those that ask
- * for it. Each network of peers has one vote, so that one operator cannot decide alone where there
- * are others.
+ * Finds out whether this host is reachable by asking peers to dial it back, and does the same for
+ * them. Each network of peers has one vote, so that one operator cannot outvote the others.
  */
 public final class AutoNat {
 
@@ -51,7 +50,7 @@ public final class AutoNat {
   private final Map<IpGroup, Vote> votes = new LinkedHashMap<>();
   private boolean asking;
 
-  /** What a network answered; null if nothing. Only a dial that was tried counts. */
+  /** A network's answer; the status is null without one. Only an attempted dial counts. */
   private record Vote(Status status, long at) {}
 
   private AutoNat(Host host, Host dialler, Runnable changed) {
@@ -73,7 +72,7 @@ public final class AutoNat {
     return new AutoNat(host, dialler, changed);
   }
 
-  /** What most of the networks found that have tried lately. */
+  /** The majority of the recent votes; a tie counts as reachable. */
   public Reachability reachability() {
     long now = host.loop().now();
     int reached = 0;
@@ -146,8 +145,8 @@ public final class AutoNat {
   }
 
   /**
-   * Where this host may be: the addresses that it tells everybody, and the one from which the peer
-   * sees it come, with the ports on which it listens. That is how a forwarded port is found.
+   * The candidate addresses of this host: the announced ones, and the IP address that the peer
+   * observes combined with their ports. This finds a forwarded port.
    */
   private List<Multiaddr> addresses(PeerInfo info) {
     Set<Multiaddr> addresses = new LinkedHashSet<>(host.addresses());

@@ -113,10 +113,10 @@ final class AutoNatMessage {
   }
 
   /**
-   * What became of the dial.
+   * The result of a dial-back.
    *
-   * @param text for people, why it failed
-   * @param address where the peer was reached; null if nowhere
+   * @param text the reason of a failure, for people
+   * @param address where the peer was reached; null if it wasn't
    */
   record Response(Status status, String text, Multiaddr address) {
 

@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Dials peers that ask for it. Only at the IP address from which they ask, and only a few times a
- * minute: so nobody can use this host to attack others.
+ * Dials back peers that ask for it. It dials only the IP address of the request, with a rate limit,
+ * so that nobody can use this host to attack others.
  */
 final class DialBackServer {
 
@@ -47,13 +47,13 @@ final class DialBackServer {
   private final PartialMessageBudget partialRequests = new PartialMessageBudget(64 << 10);
   private final Loop.Timer period;
 
-  /** How often each peer asked in this period; as many peers as there are dials at most. */
+  /** The requests of each peer in this period; the total dial limit bounds its size. */
   private final Map<PeerId, Integer> dials = new HashMap<>();
 
   private int dialsInAll;
 
   /**
-   * Begins to answer.
+   * Registers the protocol handler.
    *
    * @param dialler a host with a key of its own: the peer must not mistake the dial for the
    *     connection that it has already

@@ -7,7 +7,7 @@ import java.util.Map;
 /** Exponential backoff: after each failure the pause doubles, until a success ends it. */
 final class Backoff<K> {
 
-  /** The oldest failure is forgotten first; that costs one dial too many. */
+  /** The oldest failure is evicted first; its backoff then ends early. */
   private static final int MAX_REMEMBERED = 4_096;
 
   /** Enough for every sensible maximum. */

@@ -21,10 +21,10 @@ final class ConnectionGater {
   /** When there are more bans, the oldest one ends. */
   private static final int MAX_BANS = 10_000;
 
-  /** Forgetting a machine lets it connect a few times too often. */
+  /** Evicting a machine resets its rate limit, which allows it a few extra connects. */
   private static final int MAX_MACHINES = 4_096;
 
-  /** So soon a machine may open all its connections anew. */
+  /** In this time the token bucket refills by a machine's connection limit. */
   private static final int REFILL_SECONDS = 4;
 
   private final Loop loop;

@@ -31,7 +31,7 @@ final class Connections {
    */
   private static final int MAX_PER_PEER = 4;
 
-  /** Is told of opened and closed connections. */
+  /** Is notified of opened and closed connections. */
   interface Watcher {
 
     void opened(PeerConnection connection, boolean first);

@@ -24,7 +24,7 @@ final class Dial {
   /** One for IPv4, one for IPv6, one more. */
   private static final int MAX_AT_ONCE = 3;
 
-  /** Opens and upgrades links, and is told the results. */
+  /** Opens and upgrades links, and is notified of the results. */
   interface Attempts {
 
     Future<Link> link(Multiaddr address, long timeoutMillis);

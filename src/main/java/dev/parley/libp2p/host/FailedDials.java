@@ -14,12 +14,12 @@ import java.util.Map;
  */
 final class FailedDials {
 
-  /** So many offline peers may share one IP address. */
+  /** Allows for this many offline peers that share one IP address. */
   private static final int FAILURES_BEFORE_SPARING = 32;
 
   private static final long SPARED_MILLIS = 60_000;
 
-  /** The oldest is forgotten first; that costs its machine a few dials more. */
+  /** The oldest is evicted first; its machine may then be dialled a few more times. */
   private static final int MAX_MACHINES = 4_096;
 
   private record Failures(int count, long last) {}

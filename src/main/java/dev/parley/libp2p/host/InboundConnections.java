@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /** Listens, and turns accepted links into connections. */
 final class InboundConnections {
 
-  private static final Logger log = LoggerFactory.getLogger(InboundConnections.class);
+  private static final Logger LOG = LoggerFactory.getLogger(InboundConnections.class);
 
   /** The same as in js-libp2p. */
   private static final long UPGRADE_MILLIS = 10_000;
@@ -93,7 +93,7 @@ final class InboundConnections {
     }
     Refusal refusal = gater.enter(remote, connections.count() + upgrading.size());
     if (refusal != null) {
-      log.debug("refusing {}: {}", remote, refusal);
+      LOG.debug("refusing {}: {}", remote, refusal);
       accepted.close(new Libp2pException(Reason.DENIED, "not let in: " + refusal));
       return;
     }
@@ -120,7 +120,7 @@ final class InboundConnections {
               }
             },
             failure -> {
-              log.debug("the handshake with {} failed: {}", remote, failure.toString());
+              LOG.debug("the handshake with {} failed: {}", remote, failure.toString());
               context.counters().refused(reason(failure));
               gater.leave(remote);
               done(link);
@@ -150,18 +150,18 @@ final class InboundConnections {
   private void pauseIfFull() {
     if (hurry == null && isFull()) {
       listeners.forEach(Listener::pause);
-      hurryLater();
+      scheduleEviction();
     }
   }
 
-  private void hurryLater() {
+  private void scheduleEviction() {
     Loop loop = context.loop();
-    hurry = loop.schedule(slowest().getValue() - loop.now(), this::hurry);
+    hurry = loop.schedule(slowest().getValue() - loop.now(), this::evictSlowest);
   }
 
-  private void hurry() {
+  private void evictSlowest() {
     if (!dropSlowest()) {
-      hurryLater();
+      scheduleEviction();
     }
   }
 

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /** A connection to a peer over an upgraded link. */
 final class PeerConnection implements Connection {
 
-  private static final Logger log = LoggerFactory.getLogger(PeerConnection.class);
+  private static final Logger LOG = LoggerFactory.getLogger(PeerConnection.class);
 
   /** The same as in js-libp2p. */
   private static final long NEGOTIATION_MILLIS = 10_000;
@@ -220,7 +220,7 @@ final class PeerConnection implements Connection {
     try {
       handler.handle(stream);
     } catch (RuntimeException e) {
-      log.warn("the handler of {} failed; the stream is reset", protocol, e);
+      LOG.warn("the handler of {} failed; the stream is reset", protocol, e);
       stream.reset();
     }
   }
@@ -234,7 +234,7 @@ final class PeerConnection implements Connection {
   public Future<Void> close(String reason) {
     if (!closing) {
       closing = true;
-      log.debug("closing the connection to {}: {}", remotePeer, reason);
+      LOG.debug("closing the connection to {}: {}", remotePeer, reason);
       session.close(null);
     }
     return closed.future();

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 /** A libp2p host over any {@link Transport}. */
 public final class PeerHost implements Host, Connections.Watcher {
 
-  private static final Logger log = LoggerFactory.getLogger(PeerHost.class);
+  private static final Logger LOG = LoggerFactory.getLogger(PeerHost.class);
 
   /** How often idle connections and expired entries are removed. */
   private static final long SWEEP_MILLIS = 5_000;
@@ -83,7 +83,7 @@ public final class PeerHost implements Host, Connections.Watcher {
     sweep = loop.every(SWEEP_MILLIS, this::sweep);
   }
 
-  /** The limit holds for each direction. */
+  /** The stream limit applies to each direction, so yamux gets twice that number. */
   private YamuxOptions yamux() {
     return YamuxOptions.DEFAULT
         .withMaxStreams(2 * options.limits().streamsPerConnection())
@@ -309,7 +309,7 @@ public final class PeerHost implements Host, Connections.Watcher {
   public void opened(PeerConnection connection, boolean first) {
     dialer.connected(connection);
     if (first) {
-      tell(listener -> listener.connected(connection));
+      notifyListeners(listener -> listener.connected(connection));
     }
     if (!connection.isClosed()) {
       identify.opened(connection);
@@ -318,27 +318,27 @@ public final class PeerHost implements Host, Connections.Watcher {
 
   @Override
   public void closed(PeerConnection connection, boolean last, Throwable cause) {
-    log.debug("the connection {} is closed: {}", connection, cause == null ? "orderly" : cause);
+    LOG.debug("the connection {} is closed: {}", connection, cause == null ? "orderly" : cause);
     gater.leave(connection.remoteAddress());
     identify.closed(connection);
     if (last) {
-      tell(listener -> listener.disconnected(connection.remotePeer()));
+      notifyListeners(listener -> listener.disconnected(connection.remotePeer()));
     }
   }
 
   private void identified(Connection connection, PeerInfo info) {
     if (connection instanceof PeerConnection ours && !ours.isClosed()) {
       ours.identified(info);
-      tell(listener -> listener.identified(connection, info));
+      notifyListeners(listener -> listener.identified(connection, info));
     }
   }
 
-  private void tell(Consumer<PeerListener> news) {
+  private void notifyListeners(Consumer<PeerListener> news) {
     for (PeerListener listener : List.copyOf(listeners)) {
       try {
         news.accept(listener);
       } catch (RuntimeException e) {
-        log.warn("a listener to peers failed", e);
+        LOG.warn("a listener to peers failed", e);
       }
     }
   }
@@ -351,11 +351,11 @@ public final class PeerHost implements Host, Connections.Watcher {
       identify.close();
       ping.close();
       dialer.close();
-      Loop.Timer impatience = loop.schedule(GOODBYE_MILLIS, closed::tryComplete);
+      Loop.Timer timeoutTimer = loop.schedule(GOODBYE_MILLIS, closed::tryComplete);
       Future.join(inbound.close(), connections.closeAll("the host closes"))
           .onComplete(
               done -> {
-                impatience.cancel();
+                timeoutTimer.cancel();
                 closed.tryComplete();
               });
     }

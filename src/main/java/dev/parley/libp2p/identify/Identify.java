@@ -57,7 +57,7 @@ public final class Identify {
   private boolean closed;
 
   /**
-   * Begins to answer; the host must be ready to register protocols.
+   * Registers the protocol handlers; the host must be ready for that.
    *
    * @param identified called after the address book was updated, for the first answer and each
    *     change
@@ -77,7 +77,7 @@ public final class Identify {
 
   /** Asks the peer of a new connection. */
   public void opened(Connection connection) {
-    ask(acquaintance(connection));
+    ask(exchangeOf(connection));
   }
 
   public void closed(Connection connection) {
@@ -108,7 +108,7 @@ public final class Identify {
     exchanges.clear();
   }
 
-  private IdentifyExchange acquaintance(Connection connection) {
+  private IdentifyExchange exchangeOf(Connection connection) {
     return exchanges.computeIfAbsent(
         connection, opened -> new IdentifyExchange(opened, loop.now()));
   }
@@ -131,7 +131,7 @@ public final class Identify {
 
   private void answered(IdentifyExchange peer, PeerInfo info) {
     peer.answered = true;
-    heard(peer, info);
+    onIdentified(peer, info);
   }
 
   private void notIdentified(IdentifyExchange peer, Throwable failure) {
@@ -143,7 +143,7 @@ public final class Identify {
   }
 
   private void answer(Stream stream) {
-    IdentifyExchange peer = acquaintance(stream.connection());
+    IdentifyExchange peer = exchangeOf(stream.connection());
     if (!peer.mayTalk(loop.now())) {
       stream.reset();
       return;
@@ -174,7 +174,7 @@ public final class Identify {
   }
 
   private void pushed(Stream stream) {
-    IdentifyExchange peer = acquaintance(stream.connection());
+    IdentifyExchange peer = exchangeOf(stream.connection());
     if (!peer.mayTalk(loop.now())) {
       stream.reset();
       return;
@@ -182,7 +182,7 @@ public final class Identify {
     IdentifyReader.read(stream, loop, options.timeoutMillis())
         .map(message -> verifier.push(peer.connection, message, peer.info))
         .onComplete(
-            info -> heard(peer, info),
+            info -> onIdentified(peer, info),
             failure ->
                 LOG.debug(
                     "a push of {} is not believed: {}",
@@ -190,12 +190,12 @@ public final class Identify {
                     failure.toString()));
   }
 
-  private void heard(IdentifyExchange peer, PeerInfo info) {
+  private void onIdentified(IdentifyExchange peer, PeerInfo info) {
     if (isOver(peer)) {
       return;
     }
     peer.info = info;
-    believe(peer);
+    updateAddressBook(peer);
     observed.observed(peer.connection, info.observedAddress());
     identified.accept(peer.connection, info);
     if (peer.told != 0) {
@@ -203,14 +203,14 @@ public final class Identify {
     }
   }
 
-  private void believe(IdentifyExchange peer) {
+  private void updateAddressBook(IdentifyExchange peer) {
     PeerInfo info = peer.info;
     host.addressBook()
         .addFromPeer(
             info.peer(),
             options.believePrivateAddresses()
                 ? info.addresses()
-                : Reach.believable(info.addresses(), peer.connection.remoteAddress()),
+                : Reach.plausible(info.addresses(), peer.connection.remoteAddress()),
             options.addressLifetimeMillis());
   }
 
@@ -218,7 +218,7 @@ public final class Identify {
     exchanges.values().removeIf(peer -> peer.connection.isClosed());
     for (IdentifyExchange peer : exchanges.values()) {
       if (peer.info != null) {
-        believe(peer);
+        updateAddressBook(peer);
       }
     }
   }

@@ -22,7 +22,7 @@ final class IdentifyVerifier {
 
   private final LongSupplier wallClock;
 
-  /** The newest record of each peer, the one unused for longest first. */
+  /** An LRU cache of the newest record of each peer. */
   private final Map<PeerId, PeerRecord> newest = new BoundedMap<>(MAX_RECORDS);
 
   IdentifyVerifier(LongSupplier wallClock) {

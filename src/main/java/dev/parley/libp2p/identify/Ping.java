@@ -30,7 +30,7 @@ public final class Ping {
   private final Map<PeerId, Pinger> pingers = new LinkedHashMap<>();
   private boolean closed;
 
-  /** Begins to answer; the host must be ready to register protocols. */
+  /** Registers the protocol handler; the host must be ready for that. */
   public Ping(Host host) {
     this.host = host;
     host.handle(PROTOCOL, LIMITS, stream -> new PingAnswers(stream, host.loop()));

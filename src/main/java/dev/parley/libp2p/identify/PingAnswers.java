@@ -36,7 +36,7 @@ final class PingAnswers {
     stream.exceptionHandler(failure -> {});
     stream.closeHandler(cause -> idle.cancel());
     stream.endHandler(end -> stream.end());
-    stream.drainHandler(drained -> goOn());
+    stream.drainHandler(drained -> resumeReading());
     stream.handler(this::asked);
   }
 
@@ -81,10 +81,10 @@ final class PingAnswers {
 
   private void nextSecond() {
     waiting = false;
-    goOn();
+    resumeReading();
   }
 
-  private void goOn() {
+  private void resumeReading() {
     if (!waiting && !stream.writeQueueFull()) {
       stream.resume();
     }

@@ -56,7 +56,7 @@ final class BootstrapDialer {
   void open() {
     if (next == null && !closed) {
       pause = FIRST_PAUSE_MILLIS;
-      knock();
+      dialAndReschedule();
     }
   }
 
@@ -73,9 +73,9 @@ final class BootstrapDialer {
     entered();
   }
 
-  private void knock() {
+  private void dialAndReschedule() {
     long chance = host.loop().random().nextInt((int) pause / 2 + 1);
-    next = host.loop().schedule(pause / 2 + chance, this::knock);
+    next = host.loop().schedule(pause / 2 + chance, this::dialAndReschedule);
     pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
     seeds.forEach(this::connect);
     remembered().forEach(peer -> host.connect(peer).onSuccess(connected::accept));

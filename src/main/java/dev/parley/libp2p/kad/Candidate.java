@@ -17,8 +17,8 @@ final class Candidate {
   /** More sources aren't stored. */
   private static final int MAX_TELLERS = 4;
 
-  /** A source is distrusted after so many of its peers have failed and none has answered. */
-  private static final int PATIENCE = 4;
+  /** A source is distrusted after this many of its peers have failed and none has answered. */
+  private static final int MIN_FAILED_REPORTS = 4;
 
   final PeerId peer;
   final KademliaKey key;
@@ -34,8 +34,8 @@ final class Candidate {
   private final List<Candidate> sources = new ArrayList<>(1);
   private List<Multiaddr> addresses;
   private int attempts;
-  private int toldAndAnswered;
-  private int toldAndFailed;
+  private int reportedAndAnswered;
+  private int reportedAndFailed;
 
   /** The progress of the query to this peer. */
   enum State {
@@ -45,19 +45,19 @@ final class Candidate {
     FAILED
   }
 
-  Candidate(PeerAddresses told, Candidate teller, int path, IpNetwork subnet) {
-    this.peer = told.peer();
+  Candidate(PeerAddresses reported, Candidate source, int path, IpNetwork subnet) {
+    this.peer = reported.peer();
     this.key = KademliaKey.of(peer);
-    this.addresses = told.addresses();
+    this.addresses = reported.addresses();
     this.path = path;
     this.subnet = subnet;
-    this.known = teller == null;
+    this.known = source == null;
     if (!known) {
-      sources.add(teller);
+      sources.add(source);
     }
   }
 
-  PeerAddresses whereabouts() {
+  PeerAddresses peerAddresses() {
     return new PeerAddresses(peer, addresses);
   }
 
@@ -69,7 +69,7 @@ final class Candidate {
   void answered(PeerQuery.Answer answer, IpNetwork proven) {
     state = State.ANSWERED;
     subnet = proven;
-    sources.forEach(teller -> teller.toldAndAnswered++);
+    sources.forEach(source -> source.reportedAndAnswered++);
     if (answer.dialled()) {
       addresses = merged(List.of(answer.from().withoutPeer()), addresses);
     }
@@ -77,23 +77,23 @@ final class Candidate {
 
   void failed() {
     state = State.FAILED;
-    sources.forEach(teller -> teller.toldAndFailed++);
+    sources.forEach(source -> source.reportedAndFailed++);
   }
 
   /** Adds a source. If the peer had failed, it is tried again at the new addresses. */
-  void toldAgain(PeerAddresses told, Candidate teller) {
-    if (sources.contains(teller)) {
+  void addSource(PeerAddresses reported, Candidate source) {
+    if (sources.contains(source)) {
       return;
     }
     if (!known && sources.size() < MAX_TELLERS) {
-      sources.add(teller);
+      sources.add(source);
     }
-    boolean news = !addresses.containsAll(told.addresses());
+    boolean news = !addresses.containsAll(reported.addresses());
     if (news && state == State.FAILED && attempts < MAX_ATTEMPTS) {
       state = State.HEARD_OF;
-      addresses = told.addresses();
+      addresses = reported.addresses();
     } else if (news && state == State.HEARD_OF) {
-      addresses = merged(addresses, told.addresses());
+      addresses = merged(addresses, reported.addresses());
     }
   }
 
@@ -108,16 +108,16 @@ final class Candidate {
   }
 
   /** Whether all sources of this peer are distrusted. */
-  boolean isDoubted() {
-    for (Candidate teller : sources) {
-      if (!teller.tellsLies()) {
+  boolean hasOnlyDistrustedSources() {
+    for (Candidate source : sources) {
+      if (!source.reportsBadPeers()) {
         return false;
       }
     }
     return !known;
   }
 
-  private boolean tellsLies() {
-    return toldAndFailed >= PATIENCE && toldAndFailed > 3 * toldAndAnswered;
+  private boolean reportsBadPeers() {
+    return reportedAndFailed >= MIN_FAILED_REPORTS && reportedAndFailed > 3 * reportedAndAnswered;
   }
 }

@@ -15,7 +15,7 @@ import java.util.List;
 /** A Kademlia node (DHT) on a libp2p host. Its methods are for the host's loop. */
 public final class Kademlia {
 
-  /** js-libp2p sends up to ten client in parallel, each on its own stream. */
+  /** js-libp2p sends up to ten requests in parallel, each on its own stream. */
   private static final StreamLimits STREAMS = new StreamLimits(32, 64);
 
   private final Host host;

@@ -22,7 +22,7 @@ final class KademliaServer {
   /** The same as in js-libp2p. */
   private static final long IDLE_MILLIS = 10_000;
 
-  /** More peers than that are not connected. */
+  /** More than the number of peers that are ever connected. */
   private static final int MAX_ACCOUNTS = 4_096;
 
   private final Loop loop;

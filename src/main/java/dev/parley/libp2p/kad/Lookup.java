@@ -123,16 +123,16 @@ final class Lookup {
     candidate.asked();
     Query query = new Query(candidate);
     query.slowness = loop.schedule(SLOW_MILLIS, query::isSlow);
-    peers.ask(candidate.whereabouts(), name).onComplete(query::ended);
+    peers.ask(candidate.peerAddresses(), name).onComplete(query::ended);
   }
 
-  private void hear(PeerAddresses told, Candidate teller) {
-    Candidate known = shortlist.get(KademliaKey.of(told.peer()));
+  private void addCandidate(PeerAddresses reported, Candidate source) {
+    Candidate known = shortlist.get(KademliaKey.of(reported.peer()));
     if (known != null) {
-      known.toldAgain(told, teller);
+      known.addSource(reported, source);
       return;
     }
-    shortlist.add(new Candidate(told, teller, teller.path, subnets.of(told.addresses())));
+    shortlist.add(new Candidate(reported, source, source.path, subnets.of(reported.addresses())));
   }
 
   /** A query in progress. */
@@ -162,7 +162,7 @@ final class Lookup {
       if (outcome.succeeded()) {
         PeerQuery.Answer answer = outcome.result();
         candidate.answered(answer, subnets.of(answer.from()));
-        answer.closer().forEach(told -> hear(told, candidate));
+        answer.closer().forEach(reported -> addCandidate(reported, candidate));
       } else {
         candidate.failed();
       }

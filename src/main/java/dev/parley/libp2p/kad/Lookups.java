@@ -59,7 +59,7 @@ final class Lookups {
 
   Future<List<PeerAddresses>> closest(byte[] name) {
     return run(lookup(name, () -> false), name)
-        .map(found -> found.stream().map(Candidate::whereabouts).toList());
+        .map(found -> found.stream().map(Candidate::peerAddresses).toList());
   }
 
   Future<PeerAddresses> find(PeerId peer) {
@@ -76,7 +76,7 @@ final class Lookups {
   }
 
   private Future<PeerAddresses> found(PeerId peer, Candidate candidate) {
-    List<Multiaddr> said = candidate == null ? List.of() : candidate.whereabouts().addresses();
+    List<Multiaddr> said = candidate == null ? List.of() : candidate.peerAddresses().addresses();
     if (host.connection(peer) != null) {
       return Future.succeededFuture(connected(peer, said));
     }

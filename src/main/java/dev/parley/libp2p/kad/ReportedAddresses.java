@@ -25,10 +25,10 @@ final class ReportedAddresses {
   }
 
   /** The peers in a response that can be queried: at most k, without duplicates. */
-  List<PeerAddresses> usable(List<KademliaMessage.Peer> told, Multiaddr teller) {
+  List<PeerAddresses> usable(List<KademliaMessage.Peer> reported, Multiaddr source) {
     Map<PeerId, PeerAddresses> usable = new LinkedHashMap<>();
-    for (KademliaMessage.Peer peer : told) {
-      List<Multiaddr> addresses = dialable(peer.id(), peer.addresses(), teller);
+    for (KademliaMessage.Peer peer : reported) {
+      List<Multiaddr> addresses = dialable(peer.id(), peer.addresses(), source);
       boolean fits = usable.size() < k || usable.containsKey(peer.id());
       if (peer.id().equals(self) || addresses.isEmpty() || !fits) {
         counters.ignoredPeers++;
@@ -41,12 +41,12 @@ final class ReportedAddresses {
   }
 
   /** The dialable addresses of a peer whose scope is plausible for the reporting peer. */
-  List<Multiaddr> dialable(PeerId peer, Collection<Multiaddr> told, Multiaddr teller) {
+  List<Multiaddr> dialable(PeerId peer, Collection<Multiaddr> reported, Multiaddr source) {
     List<Multiaddr> addresses = new ArrayList<>();
-    for (Multiaddr address : told) {
+    for (Multiaddr address : reported) {
       PeerId named = address.peer();
       boolean meant = named == null || named.equals(peer);
-      if (meant && address.isTcp() && isShared(address, teller)) {
+      if (meant && address.isTcp() && isShared(address, source)) {
         addresses.add(address.withoutPeer());
       }
       if (addresses.size() == KademliaMessage.MAX_ADDRESSES) {
@@ -57,14 +57,14 @@ final class ReportedAddresses {
   }
 
   /** The addresses of a peer that another peer can use. */
-  List<Multiaddr> tellable(Collection<Multiaddr> addresses, Multiaddr asker) {
-    List<Multiaddr> told = new ArrayList<>();
+  List<Multiaddr> usableBy(Collection<Multiaddr> addresses, Multiaddr asker) {
+    List<Multiaddr> reported = new ArrayList<>();
     for (Multiaddr address : addresses) {
-      if (told.size() < KademliaMessage.MAX_ADDRESSES && isShared(address, asker)) {
-        told.add(address);
+      if (reported.size() < KademliaMessage.MAX_ADDRESSES && isShared(address, asker)) {
+        reported.add(address);
       }
     }
-    return told;
+    return reported;
   }
 
   private boolean isShared(Multiaddr address, Multiaddr other) {

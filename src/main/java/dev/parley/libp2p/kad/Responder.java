@@ -49,9 +49,9 @@ final class Responder {
   }
 
   private List<KademliaMessage.Peer> closer(byte[] name, Connection asker) {
-    List<KademliaMessage.Peer> told = new ArrayList<>();
+    List<KademliaMessage.Peer> answer = new ArrayList<>();
     PeerId wanted = peer(name);
-    tellWanted(wanted, asker, told);
+    addWantedPeer(wanted, asker, answer);
     List<Contact> nearest =
         table.closest(
             KademliaKey.of(name),
@@ -61,37 +61,37 @@ final class Responder {
                     && !contact.peer.equals(wanted)
                     && !contact.peer.equals(asker.remotePeer()));
     for (Contact contact : nearest) {
-      tell(contact.peer, contact.addresses(), asker, told);
+      addPeer(contact.peer, contact.addresses(), asker, answer);
     }
-    return told.subList(0, Math.min(told.size(), options.k()));
+    return answer.subList(0, Math.min(answer.size(), options.k()));
   }
 
   /** Adds the requested peer itself, if this node knows it. */
-  private void tellWanted(PeerId wanted, Connection asker, List<KademliaMessage.Peer> told) {
+  private void addWantedPeer(PeerId wanted, Connection asker, List<KademliaMessage.Peer> answer) {
     if (wanted == null || wanted.equals(asker.remotePeer())) {
       return;
     }
     if (wanted.equals(host.peerId())) {
-      tell(wanted, host.addresses(), asker, told);
+      addPeer(wanted, host.addresses(), asker, answer);
       return;
     }
     Contact contact = table.get(wanted);
     Connection connection = host.connection(wanted);
     PeerInfo info = connection == null ? null : connection.info();
     if (contact != null) {
-      tell(wanted, contact.addresses(), asker, told);
+      addPeer(wanted, contact.addresses(), asker, answer);
     } else if (info != null) {
       List<Multiaddr> said =
           reported.dialable(wanted, info.addresses(), connection.remoteAddress());
-      tell(wanted, said, asker, told);
+      addPeer(wanted, said, asker, answer);
     }
   }
 
-  private void tell(
-      PeerId peer, List<Multiaddr> addresses, Connection asker, List<KademliaMessage.Peer> told) {
+  private void addPeer(
+      PeerId peer, List<Multiaddr> addresses, Connection asker, List<KademliaMessage.Peer> answer) {
     List<Multiaddr> fitting = new ArrayList<>();
     int room = addressBytesPerPeer;
-    for (Multiaddr address : reported.tellable(addresses, asker.remoteAddress())) {
+    for (Multiaddr address : reported.usableBy(addresses, asker.remoteAddress())) {
       room -= address.encoded().length + ADDRESS_OVERHEAD;
       if (room < 0) {
         break;
@@ -99,7 +99,7 @@ final class Responder {
       fitting.add(address);
     }
     if (!fitting.isEmpty()) {
-      told.add(new KademliaMessage.Peer(peer, fitting, host.connection(peer) != null));
+      answer.add(new KademliaMessage.Peer(peer, fitting, host.connection(peer) != null));
     }
   }
 

@@ -112,7 +112,7 @@ final class Shortlist {
 
   private static boolean mayCount(Candidate candidate) {
     return switch (candidate.state) {
-      case HEARD_OF -> !candidate.isDoubted();
+      case HEARD_OF -> !candidate.hasOnlyDistrustedSources();
       case ASKED, ANSWERED -> true;
       case FAILED -> false;
     };

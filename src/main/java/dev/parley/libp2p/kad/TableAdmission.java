@@ -77,7 +77,7 @@ final class TableAdmission {
       }
       return;
     }
-    Contact newcomer = newcomer(connection, info);
+    Contact newcomer = newContact(connection, info);
     if (unidentified.remove(peer)) {
       enter(newcomer);
       return;
@@ -116,7 +116,7 @@ final class TableAdmission {
       }
       return;
     }
-    enter(newcomer(connection, info));
+    enter(newContact(connection, info));
   }
 
   private void awaitIdentification(PeerId peer) {
@@ -222,7 +222,7 @@ final class TableAdmission {
     proceed();
   }
 
-  private Contact newcomer(Connection connection, PeerInfo info) {
+  private Contact newContact(Connection connection, PeerInfo info) {
     IpNetwork subnet = subnets.of(connection.remoteAddress());
     Contact newcomer = new Contact(connection.remotePeer(), subnet, List.of(), now());
     introduce(newcomer, connection, info);
@@ -243,7 +243,7 @@ final class TableAdmission {
     if (connection.isInitiator()) {
       all.add(connection.remoteAddress().withoutPeer());
     }
-    for (Multiaddr address : reported.tellable(info.addresses(), connection.remoteAddress())) {
+    for (Multiaddr address : reported.usableBy(info.addresses(), connection.remoteAddress())) {
       PeerId named = address.peer();
       Multiaddr bare = address.withoutPeer();
       if ((named == null || named.equals(peer)) && !all.contains(bare)) {

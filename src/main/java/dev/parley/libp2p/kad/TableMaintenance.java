@@ -23,10 +23,10 @@ final class TableMaintenance {
   private static final int DEEPEST_BY_CHANCE = 10;
 
   /**
-   * A contact is removed after failing during so many refreshes: not earlier, so that the two parts
-   * of a split network find each other again.
+   * A contact is removed after failing during this many refreshes: not earlier, so that the two
+   * parts of a split network find each other again.
    */
-  private static final int PATIENCE = 12;
+  private static final int MAX_SUSPECT_REFRESHES = 12;
 
   private static final int NAME_LENGTH = 34;
 
@@ -100,7 +100,7 @@ final class TableMaintenance {
       bootstrapDialer.open();
     } else if (!inside && settling == null && refreshing == null) {
       bootstrapDialer.entered();
-      settling = host.loop().schedule(SETTLE_MILLIS, this::lookAround);
+      settling = host.loop().schedule(SETTLE_MILLIS, this::refreshAfterSettling);
     }
   }
 
@@ -108,7 +108,7 @@ final class TableMaintenance {
     return table.closest(self, 1, contact -> !contact.isSuspect()).isEmpty();
   }
 
-  private void lookAround() {
+  private void refreshAfterSettling() {
     settling = null;
     refresh();
   }
@@ -163,7 +163,7 @@ final class TableMaintenance {
     long now = host.loop().now();
     for (Contact contact : new ArrayList<>(table.contacts())) {
       if (contact.isSuspect()
-          && now - contact.suspectSince() > PATIENCE * options.refreshMillis()) {
+          && now - contact.suspectSince() > MAX_SUSPECT_REFRESHES * options.refreshMillis()) {
         table.remove(contact.peer);
       } else if (now - contact.seenAt() > options.refreshMillis()) {
         admission.check(contact.peer, contact.addresses());

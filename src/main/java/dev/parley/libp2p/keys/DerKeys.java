@@ -8,7 +8,7 @@ import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
 import java.security.spec.X509EncodedKeySpec;
 
-/** RSA and ECDSA signatures by Java itself. Only for peers that have such keys, which are few. */
+/** Verifies RSA and ECDSA signatures with the JDK. Few peers have such keys. */
 final class DerKeys {
 
   private static final int MIN_RSA_BITS = 2_048;

@@ -10,7 +10,7 @@ import java.util.Arrays;
  */
 final class DerSignature {
 
-  /** Of the curve: r and s are below it. */
+  /** The order of the curve: r and s are below it. */
   static final BigInteger ORDER =
       new BigInteger("fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141", 16);
 

@@ -10,7 +10,7 @@ public final class PeerSignatures {
 
   private PeerSignatures() {}
 
-  /** The public half of a secret of 32 bytes. */
+  /** Derives the public key from a secret of 32 bytes. */
   public static byte[] publicKey(KeyType type, byte[] secret) {
     return switch (type) {
       case ED25519 -> Ed25519.publicKey(secret);
@@ -19,14 +19,14 @@ public final class PeerSignatures {
     };
   }
 
-  /** Signs with a private key whose public half is known, which Ed25519 would compute again. */
+  /** Signs a message. It takes the public key too, which Ed25519 would otherwise compute again. */
   public static byte[] sign(KeyType type, byte[] secret, byte[] key, byte[] message) {
     return type == KeyType.ED25519
         ? Ed25519.sign(secret, key, message)
         : DerEcdsa.FASTEST.sign(secret, message);
   }
 
-  /** False for bytes that are no signature too. */
+  /** Verifies a signature; false also if it is malformed. */
   public static boolean verify(KeyType type, byte[] key, byte[] message, byte[] signature) {
     return switch (type) {
       case ED25519 -> Ed25519.verify(key, message, signature);

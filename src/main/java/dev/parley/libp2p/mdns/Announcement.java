@@ -31,8 +31,8 @@ record Announcement(PeerId peer, List<Multiaddr> addresses, long ttlSeconds) {
   }
 
   /**
-   * Writes an announcement: libp2p reads the texts. Resolvers such as that of go-libp2p also want
-   * to know the host and its IP addresses, and of several text records they take only one.
+   * Writes an announcement; libp2p reads its TXT record. Resolvers such as that of go-libp2p also
+   * need the host and its IP addresses, and read only one TXT record.
    */
   static DnsPacket packet(
       String service, String peerName, PeerId peer, List<Multiaddr> addresses, long ttlSeconds) {

@@ -15,7 +15,7 @@ final class FoundPeers {
   /** Limits what one machine can announce. */
   static final int MAX_PEERS_PER_SOURCE = 16;
 
-  /** A known peer is reported again after this time, in case that the connection was lost. */
+  /** A known peer is reported again after this time, in case the connection was lost. */
   private static final long RENEWAL_MILLIS = 60_000;
 
   /**
@@ -32,7 +32,7 @@ final class FoundPeers {
       InetAddress source, List<Multiaddr> addresses, long toldAt, long expiresAt) {}
 
   /** Stores an announcement; true if it should be reported. */
-  boolean isNews(Announcement announced, InetAddress source, long now) {
+  boolean shouldReport(Announcement announced, InetAddress source, long now) {
     if (announced.ttlSeconds() == 0) {
       Found known = peers.get(announced.peer());
       if (known != null && known.source.equals(source)) {

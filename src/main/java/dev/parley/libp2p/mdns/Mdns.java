@@ -44,12 +44,12 @@ public final class Mdns {
   /** The specification requires a random name of 32 to 63 letters. */
   private static final int NAME_LENGTH = 40;
 
-  /** A machine with several peers on it says this much when all of them start. */
+  /** The burst size: a machine with several peers sends this many packets when all start. */
   private static final int PACKETS_AT_ONCE = 50;
 
   private static final int PACKETS_PER_SECOND = 5;
 
-  /** All machines together may send so many times as much as one, however many they are. */
+  /** The total rate limit is this multiple of the limit of one machine. */
   private static final int BUSY_MACHINES = 10;
 
   private static final int MAX_MACHINES = 512;
@@ -186,7 +186,7 @@ public final class Mdns {
     try {
       DnsPacket read = DnsPacket.decode(packet);
       if (read.isResponse()) {
-        heard(read, source);
+        onPacket(read, source);
       } else {
         asked(read);
       }
@@ -214,16 +214,17 @@ public final class Mdns {
     lan.send(new DnsPacket(true, List.of(), List.of(pointer)).encoded());
   }
 
-  private void heard(DnsPacket packet, InetAddress source) {
+  private void onPacket(DnsPacket packet, InetAddress source) {
     for (Announcement announced : Announcement.in(packet, options.service(), this::isLocal)) {
-      boolean news = !announced.peer().equals(self) && peers.isNews(announced, source, loop.now());
+      boolean news =
+          !announced.peer().equals(self) && peers.shouldReport(announced, source, loop.now());
       if (news) {
-        tell(announced);
+        notifyFound(announced);
       }
     }
   }
 
-  private void tell(Announcement announced) {
+  private void notifyFound(Announcement announced) {
     try {
       found.accept(announced.peer(), announced.addresses());
     } catch (RuntimeException e) {

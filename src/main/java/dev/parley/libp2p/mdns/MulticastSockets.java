@@ -47,14 +47,14 @@ public final class MulticastSockets implements Multicast {
 
   private MulticastSockets(VertxLoop loop) {
     this.context = loop.context();
-    this.looking = loop.every(LOOK_MILLIS, this::look);
+    this.looking = loop.every(LOOK_MILLIS, this::refreshNetworks);
   }
 
   /** Opens the IPv4 and IPv6 sockets; fails if neither works. To be called on the loop. */
   public static Future<Multicast> open(VertxLoop loop) {
     MulticastSockets opened = new MulticastSockets(loop);
     return Future.join(opened.open4(), opened.open6())
-        .transform(both -> opened.look())
+        .transform(both -> opened.refreshNetworks())
         .compose(seen -> opened.orNothing());
   }
 
@@ -109,7 +109,7 @@ public final class MulticastSockets implements Multicast {
     return new InetSocketAddress(NetUtil.createInetAddressFromIpAddressString(literal), PORT);
   }
 
-  private Future<Void> look() {
+  private Future<Void> refreshNetworks() {
     return context
         .executeBlocking(LocalNetworks::find)
         .onSuccess(

@@ -42,7 +42,7 @@ final class LazyDuplex implements ForwardingDuplex {
     try {
       String message;
       while (!answered && (message = MultistreamMessage.tryRead(bytes)) != null) {
-        heard(message);
+        onMessage(message);
       }
     } catch (Malformed e) {
       close(new Libp2pException(Reason.VIOLATION, e.getMessage()));
@@ -54,7 +54,7 @@ final class LazyDuplex implements ForwardingDuplex {
     }
   }
 
-  private void heard(String message) {
+  private void onMessage(String message) {
     if (!greeted && message.equals(MultistreamMessage.HEADER)) {
       greeted = true;
     } else if (message.equals(protocol)) {

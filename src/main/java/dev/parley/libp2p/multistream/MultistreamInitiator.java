@@ -24,7 +24,7 @@ final class MultistreamInitiator implements Negotiation.Side {
   }
 
   @Override
-  public void heard(String message, Negotiation negotiation) {
+  public void onMessage(String message, Negotiation negotiation) {
     boolean header = first && message.equals(MultistreamMessage.HEADER);
     first = false;
     if (header) {

@@ -22,7 +22,7 @@ final class MultistreamResponder implements Negotiation.Side {
   }
 
   @Override
-  public void heard(String message, Negotiation negotiation) {
+  public void onMessage(String message, Negotiation negotiation) {
     if (!greeted) {
       greet(message, negotiation);
     } else if (++proposals > MAX_PROPOSALS) {

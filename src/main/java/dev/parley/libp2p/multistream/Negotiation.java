@@ -20,7 +20,7 @@ final class Negotiation {
   /** One side of the negotiation. */
   interface Side {
 
-    void heard(String message, Negotiation negotiation);
+    void onMessage(String message, Negotiation negotiation);
   }
 
   private final Duplex duplex;
@@ -71,7 +71,7 @@ final class Negotiation {
     if (over) {
       return;
     }
-    hear(bytes);
+    receive(bytes);
     speak();
     if (failure != null) {
       fail(failure, true);
@@ -82,13 +82,13 @@ final class Negotiation {
     }
   }
 
-  private void hear(ByteBuf bytes) {
+  private void receive(ByteBuf bytes) {
     try {
       String message;
       while (agreed == null
           && failure == null
           && (message = MultistreamMessage.tryRead(bytes)) != null) {
-        side.heard(message, this);
+        side.onMessage(message, this);
       }
     } catch (Malformed e) {
       refuse(Reason.VIOLATION, e.getMessage());

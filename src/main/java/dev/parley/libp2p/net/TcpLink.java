@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /** A TCP connection as a link. */
 final class TcpLink extends ChannelInboundHandlerAdapter implements Link {
 
-  private static final Logger log = LoggerFactory.getLogger(TcpLink.class);
+  private static final Logger LOG = LoggerFactory.getLogger(TcpLink.class);
 
   /** The upper layers read at most one Noise message (64 KiB and 2 bytes) at once. */
   private static final int MAX_UNREAD = 256 << 10;
@@ -84,7 +84,7 @@ final class TcpLink extends ChannelInboundHandlerAdapter implements Link {
   @Override
   public void pause() {
     paused = true;
-    readOn();
+    resumeReading();
   }
 
   @Override
@@ -105,7 +105,7 @@ final class TcpLink extends ChannelInboundHandlerAdapter implements Link {
   public void closeHandler(Consumer<Throwable> handler) {
     closeHandler = handler;
     if (closed) {
-      later(this::tellClosed);
+      later(this::notifyClosed);
     }
   }
 
@@ -178,7 +178,7 @@ final class TcpLink extends ChannelInboundHandlerAdapter implements Link {
       try {
         channel.config().setOption(ChannelOption.SO_LINGER, 0);
       } catch (ChannelException gone) {
-        log.debug("{} was faster in closing", remoteAddress);
+        LOG.debug("{} closed the connection first", remoteAddress);
       }
     }
     channel.close();
@@ -222,7 +222,7 @@ final class TcpLink extends ChannelInboundHandlerAdapter implements Link {
         again = reader != offeredTo || offerAgain && unread.readableBytes() < before;
       }
     } catch (RuntimeException failure) {
-      log.debug("what {} sent cannot be read: {}", remoteAddress, failure.toString());
+      LOG.debug("what {} sent cannot be read: {}", remoteAddress, failure.toString());
       abort(failure);
     }
     offering = false;
@@ -244,14 +244,14 @@ final class TcpLink extends ChannelInboundHandlerAdapter implements Link {
       dropUnread();
       unread = rest;
     }
-    readOn();
+    resumeReading();
     if (inputEnded && !paused && endHandler != null) {
-      tellEnd();
+      notifyEnd();
     }
   }
 
   /** Reads from the socket only while the reader takes bytes (backpressure). */
-  private void readOn() {
+  private void resumeReading() {
     if (!closed) {
       channel.config().setAutoRead(!paused && reader != null);
     }
@@ -272,7 +272,7 @@ final class TcpLink extends ChannelInboundHandlerAdapter implements Link {
     }
   }
 
-  private void tellEnd() {
+  private void notifyEnd() {
     if (endTold || closing) {
       return;
     }
@@ -306,10 +306,10 @@ final class TcpLink extends ChannelInboundHandlerAdapter implements Link {
       cause = new Libp2pException(Reason.UNREACHABLE, "the connection broke");
     }
     dropUnread();
-    context.dispatch(this::tellClosed);
+    context.dispatch(this::notifyClosed);
   }
 
-  private void tellClosed() {
+  private void notifyClosed() {
     Consumer<Throwable> told = closeHandler;
     closeHandler = again -> {};
     told.accept(cause);

@@ -22,7 +22,7 @@ final class TcpListener implements Transport.Listener {
   private final ContextInternal context;
   private final InetSocketAddress socket;
   private List<Multiaddr> reachable = List.of();
-  private long lookedAt;
+  private long refreshedAt;
 
   TcpListener(Channel channel, ContextInternal context) {
     this.channel = channel;
@@ -38,15 +38,15 @@ final class TcpListener implements Transport.Listener {
   @Override
   public List<Multiaddr> reachable() {
     if (socket.getAddress().isAnyLocalAddress()
-        && System.nanoTime() - lookedAt > LOOK_AGAIN_NANOS) {
-      look();
+        && System.nanoTime() - refreshedAt > LOOK_AGAIN_NANOS) {
+      refreshAddresses();
     }
     return reachable;
   }
 
   /** Updates the reachable addresses. */
-  Future<TcpListener> look() {
-    lookedAt = System.nanoTime();
+  Future<TcpListener> refreshAddresses() {
+    refreshedAt = System.nanoTime();
     Promise<TcpListener> promise = Promise.promise();
     context
         .executeBlocking(() -> SocketNames.reachable(socket), false)

@@ -50,10 +50,10 @@ public final class TcpTransport implements Transport {
 
   /** Removes IPv4 wildcard addresses that are covered by an IPv6 wildcard with the same port. */
   public static List<Multiaddr> withoutDoubles(List<Multiaddr> addresses) {
-    return addresses.stream().filter(address -> !isTakenAlong(address, addresses)).toList();
+    return addresses.stream().filter(address -> !isCoveredByDualStack(address, addresses)).toList();
   }
 
-  private static boolean isTakenAlong(Multiaddr address, List<Multiaddr> addresses) {
+  private static boolean isCoveredByDualStack(Multiaddr address, List<Multiaddr> addresses) {
     return "0.0.0.0".equals(address.host())
         && address.port() > 0
         && addresses.contains(Multiaddr.parse("/ip6/::/tcp/" + address.port()));
@@ -160,7 +160,7 @@ public final class TcpTransport implements Transport {
                         promise.fail(bound.cause());
                       }
                     }));
-    return promise.future().compose(TcpListener::look).map(listener -> listener);
+    return promise.future().compose(TcpListener::refreshAddresses).map(listener -> listener);
   }
 
   /** Accepts one connection at a time, so that a pause takes effect at once. */

@@ -77,7 +77,7 @@ final class DecryptingReader {
   void endHandler(Runnable handler) {
     endHandler = handler;
     if (ended) {
-      loop.execute(this::tellEnd);
+      loop.execute(this::notifyEnd);
     }
   }
 
@@ -156,7 +156,7 @@ final class DecryptingReader {
         link.reader(this::received);
       }
     }
-    tellEnd();
+    notifyEnd();
   }
 
   private void deliver(ByteBuf opened) {
@@ -192,7 +192,7 @@ final class DecryptingReader {
   }
 
   /** Reports the end after the last bytes were read, also if the reader is paused for long. */
-  private void tellEnd() {
+  private void notifyEnd() {
     Runnable handler = endHandler;
     boolean waits = paused && unread.isReadable();
     if (ended && handler != null && !waits && !discarded) {

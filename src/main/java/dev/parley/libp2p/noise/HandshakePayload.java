@@ -18,7 +18,7 @@ import java.util.List;
  */
 record HandshakePayload(byte[] identityKey, byte[] signature, List<String> muxers) {
 
-  /** Room for a key of RSA with its signature, and for extensions of others. */
+  /** Room for an RSA key with its signature, and for extensions of other implementations. */
   static final int MAX_LENGTH = 4 << 10;
 
   /** A handshake with more is malformed. */
@@ -29,7 +29,7 @@ record HandshakePayload(byte[] identityKey, byte[] signature, List<String> muxer
   private static final int EXTENSIONS = 4;
   private static final int STREAM_MUXERS = 2;
 
-  /** As long as the longest key of RSA that is accepted. */
+  /** The signature length of the longest accepted RSA key. */
   private static final int MAX_SIGNATURE = 1_024;
 
   private static final int MAX_MUXER_NAME = 256;

@@ -95,7 +95,7 @@ final class SealedChannel implements Duplex {
   public void closeHandler(Consumer<Throwable> handler) {
     closeHandler = handler;
     if (closed) {
-      loop.execute(this::tellClosed);
+      loop.execute(this::notifyClosed);
     }
   }
 
@@ -159,14 +159,14 @@ final class SealedChannel implements Duplex {
     } else if (cause == null) {
       cause = linkCause;
     }
-    tellClosed();
+    notifyClosed();
   }
 
   private static Libp2pException cutOff() {
     return new Libp2pException(Reason.VIOLATION, "the link ended inside an encrypted message");
   }
 
-  private void tellClosed() {
+  private void notifyClosed() {
     Consumer<Throwable> handler = closeHandler;
     if (handler != null) {
       closeHandler = null;

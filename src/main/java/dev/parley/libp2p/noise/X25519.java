@@ -10,7 +10,7 @@ interface X25519 {
   /** A key pair of 32 secret bytes, any bytes. */
   Pair pair(byte[] secret);
 
-  /** The two halves of a key. */
+  /** A key pair. */
   interface Pair {
 
     byte[] publicKey();

@@ -62,7 +62,7 @@ public final class BoundedAddressBook implements AddressBook {
   public void addFromPeer(PeerId peer, Collection<Multiaddr> addresses, long lifetimeMillis) {
     KnownPeer known = peers.get(peer);
     if (known != null) {
-      known.forgetWhatItSaid();
+      known.clearSelfReported();
     }
     for (Multiaddr address : addresses) {
       remember(peer, address, lifetimeMillis, true);
@@ -144,7 +144,7 @@ public final class BoundedAddressBook implements AddressBook {
       return;
     }
     List<KnownPeer> leastWorthFirst = new ArrayList<>(peers.values());
-    leastWorthFirst.sort(KnownPeer.leastWorthFirst());
+    leastWorthFirst.sort(KnownPeer.evictionOrder());
     int dropped = leastWorthFirst.size() / FRACTION_DROPPED + 1;
     leastWorthFirst.subList(0, dropped).forEach(known -> forget(known.peer));
   }

@@ -42,7 +42,7 @@ final class KnownAddress {
   }
 
   /** The eviction rank; addresses that were only reported are removed first. */
-  int worth() {
+  int evictionRank() {
     return wasReached() ? 2 : fromPeer ? 1 : 0;
   }
 
@@ -55,8 +55,9 @@ final class KnownAddress {
         .thenComparing(known -> known.fromPeer, Comparator.reverseOrder());
   }
 
-  static Comparator<KnownAddress> leastWorthFirst() {
-    return Comparator.comparingInt(KnownAddress::worth).thenComparingLong(known -> known.expiresAt);
+  static Comparator<KnownAddress> evictionOrder() {
+    return Comparator.comparingInt(KnownAddress::evictionRank)
+        .thenComparingLong(known -> known.expiresAt);
   }
 
   private int recentFailures(long now) {

@@ -34,14 +34,14 @@ final class KnownPeer {
   }
 
   /** Returns the entry of an address, or adds it; null if the list is full of better ones. */
-  KnownAddress findOrAdd(Multiaddr address, int worth) {
+  KnownAddress findOrAdd(Multiaddr address, int evictionRank) {
     KnownAddress known = find(address);
     if (known != null) {
       return known;
     }
     if (addresses.size() == MAX_ADDRESSES) {
-      KnownAddress least = Collections.min(addresses, KnownAddress.leastWorthFirst());
-      if (least.worth() > worth) {
+      KnownAddress least = Collections.min(addresses, KnownAddress.evictionOrder());
+      if (least.evictionRank() > evictionRank) {
         return null;
       }
       addresses.remove(least);
@@ -51,7 +51,7 @@ final class KnownPeer {
     return known;
   }
 
-  void forgetWhatItSaid() {
+  void clearSelfReported() {
     addresses.forEach(known -> known.fromPeer = false);
   }
 
@@ -71,16 +71,16 @@ final class KnownPeer {
     return addresses.stream().allMatch(known -> known.isExpired(now));
   }
 
-  static Comparator<KnownPeer> leastWorthFirst() {
-    return Comparator.comparingInt(KnownPeer::worth).thenComparingLong(KnownPeer::expiresAt);
+  static Comparator<KnownPeer> evictionOrder() {
+    return Comparator.comparingInt(KnownPeer::evictionRank).thenComparingLong(KnownPeer::expiresAt);
   }
 
-  private int worth() {
-    int worth = 0;
+  private int evictionRank() {
+    int evictionRank = 0;
     for (KnownAddress known : addresses) {
-      worth = Math.max(worth, known.worth());
+      evictionRank = Math.max(evictionRank, known.evictionRank());
     }
-    return worth;
+    return evictionRank;
   }
 
   private long expiresAt() {

@@ -30,7 +30,7 @@ public enum Reach {
     return ip == null ? ofName(host) : of(ip);
   }
 
-  /** Whether an address of this scope may be told to a peer of that scope, or taken from it. */
+  /** Whether an address of this scope may be sent to, or accepted from, a peer of that scope. */
   public boolean isSharedWith(Reach peer) {
     return this != NOWHERE && compareTo(peer) >= 0;
   }
@@ -39,7 +39,7 @@ public enum Reach {
    * Filters addresses that a peer reports. An address with a narrower scope than the reporting
    * peer's own is dropped: it would point into our network.
    */
-  public static List<Multiaddr> believable(Collection<Multiaddr> told, Multiaddr toldFrom) {
+  public static List<Multiaddr> plausible(Collection<Multiaddr> told, Multiaddr toldFrom) {
     Reach source = of(toldFrom);
     return told.stream().filter(address -> of(address).isSharedWith(source)).toList();
   }

@@ -64,7 +64,7 @@ public final class RememberedPeers implements PeerListener {
       Host host, PeersFile file, Executor disk, RememberOptions options) {
     RememberedPeers remembered = new RememberedPeers(host, file, disk, options);
     host.addListener(remembered);
-    remembered.tending = host.loop().every(options.saveMillis(), remembered::tend);
+    remembered.tending = host.loop().every(options.saveMillis(), remembered::maintain);
     disk.execute(
         () -> {
           List<Entry> loaded = file.load();
@@ -87,7 +87,7 @@ public final class RememberedPeers implements PeerListener {
     if (connection.isInitiator() || known != null && known.proven()) {
       return;
     }
-    Reach.believable(info.addresses(), connection.remoteAddress()).stream()
+    Reach.plausible(info.addresses(), connection.remoteAddress()).stream()
         .findFirst()
         .ifPresent(
             address -> remember(new Entry(info.peer(), address, host.loop().wallClock(), false)));
@@ -209,7 +209,7 @@ public final class RememberedPeers implements PeerListener {
     }
   }
 
-  private void tend() {
+  private void maintain() {
     seeConnected();
     if (changed && !writing) {
       write();
@@ -247,7 +247,7 @@ public final class RememberedPeers implements PeerListener {
       changed = true;
       LOG.warn("{}: {}", failure.getMessage(), String.valueOf(failure.getCause()));
     }
-    // The host goes on without the file.
+    // The host continues without the file.
     done.complete();
   }
 }

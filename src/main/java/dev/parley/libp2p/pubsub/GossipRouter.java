@@ -125,12 +125,12 @@ final class GossipRouter {
   }
 
   /** A peer has reopened its stream, and may have lost its state. */
-  void heardAgain(Peer peer) {
+  void onStreamReopened(Peer peer) {
     topics.repeat(peer);
   }
 
   /** Until the own stream is negotiated, the protocol version of the peer's stream is assumed. */
-  void heardIn(Peer peer, Protocol protocol) {
+  void onInboundProtocol(Peer peer, Protocol protocol) {
     if (peer.link.isFull()) {
       peer.protocol = protocol;
       topics.moved(peer);
@@ -204,7 +204,7 @@ final class GossipRouter {
     return Future.failedFuture(new Libp2pException(reason, message));
   }
 
-  /** Leaves all topics and tells the peers if their streams have room. */
+  /** Leaves all topics, and notifies the peers whose streams have room. */
   void close() {
     heartbeat.stop();
     List.copyOf(topics.all()).forEach(JoinedTopic::leave);

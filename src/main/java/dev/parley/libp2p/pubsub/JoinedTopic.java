@@ -81,7 +81,7 @@ final class JoinedTopic implements Topic {
   }
 
   /** Subscribers that get all messages outside of the mesh: direct and FloodSub peers. */
-  Set<Peer> beside() {
+  Set<Peer> outsideMesh() {
     return beside;
   }
 

@@ -85,7 +85,7 @@ final class Mesh {
     }
     long backoff = backoffs.remaining(peer.id, now());
     if (backoff > 0 && !peer.parted.get(topic.index())) {
-      // After a restart a peer doesn't know its backoff: it is told the rest once, without a
+      // After a restart a peer doesn't know its backoff: it gets the remaining time once, without a
       // penalty.
       prune(peer, Backoffs.wholeSeconds(backoff), List.of());
     } else if (backoff > 0) {
@@ -131,7 +131,7 @@ final class Mesh {
   /** Keeps the size of the mesh within its bounds, at each heartbeat. */
   void maintain() {
     backoffs.expire(now() - slack());
-    dropPoor();
+    pruneLowScores();
     if (peers.size() < options.low()) {
       graftSome(options.degree() - peers.size(), peer -> true);
     }
@@ -144,7 +144,7 @@ final class Mesh {
     graftOpportunistically();
   }
 
-  private void dropPoor() {
+  private void pruneLowScores() {
     for (Peer peer : List.copyOf(peers)) {
       if (scores.score(peer.stats) < 0) {
         refuse(peer, false);

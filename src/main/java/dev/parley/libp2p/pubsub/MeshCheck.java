@@ -22,7 +22,7 @@ final class MeshCheck {
 
   static final long INTERVAL_MILLIS = 10_000;
 
-  /** A peer may have refused a message that this host accepted, but not so often. */
+  /** A peer may have refused a message that this host accepted, but not this often. */
   static final int MAX_UNANSWERED = 3;
 
   /** After a reconnect, the same peer isn't reconnected for this time. */
@@ -143,7 +143,7 @@ final class MeshCheck {
     return true;
   }
 
-  /** The peer may be grafted again after a backoff, and is checked anew then. */
+  /** The peer may be grafted again after a backoff; its check then starts again. */
   private void leave(Peer peer) {
     topics.all().forEach(topic -> topic.mesh().drop(peer));
     peer.check.asked.clear();

@@ -139,11 +139,11 @@ final class MessageReceiver {
     switch (authenticity.verify(message)) {
       case REJECT -> reject(peer, topic);
       case IGNORE -> counters.ignored++;
-      case ACCEPT -> genuine(peer, message);
+      case ACCEPT -> onAuthentic(peer, message);
     }
   }
 
-  private void genuine(Peer peer, EncodedMessage message) {
+  private void onAuthentic(Peer peer, EncodedMessage message) {
     seen.add(message.messageId().hash(), loop.now());
     if (message.dataLength() >= idontwantThreshold) {
       sender.dontWant(message, peer);

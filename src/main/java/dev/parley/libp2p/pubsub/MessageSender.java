@@ -71,7 +71,7 @@ final class MessageSender {
   }
 
   private int publishBeside(EncodedMessage message) {
-    return publish(message, message.joinedTopic().beside(), true);
+    return publish(message, message.joinedTopic().outsideMesh(), true);
   }
 
   /** Other subscribers, while the mesh is too small. */
@@ -96,7 +96,7 @@ final class MessageSender {
       forward(message, source, others, peer);
     }
     // There are few peers beside the mesh, usually none.
-    for (Peer peer : topic.beside()) {
+    for (Peer peer : topic.outsideMesh()) {
       if (isTrusted(peer)) {
         forward(message, source, others, peer);
       }

@@ -21,7 +21,7 @@ final class Outbox {
   private static final int OVERHEAD = 32;
 
   /** This host's messages may wait longer by this factor, since no other peer has them. */
-  private static final int OWN_PATIENCE = 6;
+  private static final int OWN_EXPIRY_FACTOR = 6;
 
   /**
    * If a peer ends the stream within this time after a long message, that is taken as the reason.
@@ -79,7 +79,7 @@ final class Outbox {
     announcements.clear();
     announced = 0;
     expire(forwarded, now - staleMillis);
-    expire(own, now - OWN_PATIENCE * staleMillis);
+    expire(own, now - OWN_EXPIRY_FACTOR * staleMillis);
   }
 
   private void expire(MessageQueue queue, long before) {
@@ -125,9 +125,9 @@ final class Outbox {
   }
 
   /**
-   * The stream was lost. rust-libp2p ends it after a message of more than 64 KiB, and after a few
-   * times for good. So such a peer gets no long messages any more; they reach it by other ways,
-   * such as sync.
+   * The stream was lost. rust-libp2p ends it after a message of more than 64 KiB, and permanently
+   * after a few times. So such a peer gets no more long messages; they reach it in other ways, such
+   * as sync.
    */
   void interrupted(long now) {
     refusesLong |= now - longSentAt < REFUSAL_MILLIS;

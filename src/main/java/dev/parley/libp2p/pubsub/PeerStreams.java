@@ -33,13 +33,13 @@ final class PeerStreams implements PeerLink {
 
   private static final long FIRST_RETRY_MILLIS = 1_000;
 
-  /** After so many failures in a row, the next attempt waits for a new identify message. */
+  /** After this many failures in a row, the next attempt waits for a new identify message. */
   private static final int MAX_FAILURES = 6;
 
   /** A peer that half-closes the stream within this time only says that it won't write on it. */
   private static final long HALF_CLOSE_MILLIS = 1_000;
 
-  /** The stream is reopened so often even after an early half-close. */
+  /** The stream is reopened this many times even after an early half-close. */
   private static final int MAX_EARLY_ENDS = 3;
 
   /** After this time a lost stream doesn't count as a failure. */
@@ -196,9 +196,9 @@ final class PeerStreams implements PeerLink {
     if (paused) {
       framed.pause();
     }
-    router.heardIn(peer, Protocol.of(stream.protocol()));
+    router.onInboundProtocol(peer, Protocol.of(stream.protocol()));
     if (heard) {
-      router.heardAgain(peer);
+      router.onStreamReopened(peer);
     }
     heard = true;
     framed.handler(rpc -> received(framed, rpc));

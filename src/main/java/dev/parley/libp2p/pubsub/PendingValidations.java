@@ -21,7 +21,7 @@ final class PendingValidations {
   private static final Logger LOG = LoggerFactory.getLogger(PendingValidations.class);
 
   private final GossipLimits limits;
-  private final long patienceMillis;
+  private final long timeoutMillis;
   private final Loop loop;
   private final Verdict verdict;
   private final Map<MessageId, Pending> pending = new LinkedHashMap<>();
@@ -45,9 +45,9 @@ final class PendingValidations {
     }
   }
 
-  PendingValidations(GossipLimits limits, long patienceMillis, Loop loop, Verdict verdict) {
+  PendingValidations(GossipLimits limits, long timeoutMillis, Loop loop, Verdict verdict) {
     this.limits = limits;
-    this.patienceMillis = patienceMillis;
+    this.timeoutMillis = timeoutMillis;
     this.loop = loop;
     this.verdict = verdict;
   }
@@ -66,7 +66,7 @@ final class PendingValidations {
       verdict.on(message, peer, List.of(), result(judgement));
       return;
     }
-    Pending entry = new Pending(message, peer, loop.now() + patienceMillis);
+    Pending entry = new Pending(message, peer, loop.now() + timeoutMillis);
     pending.put(message.messageId(), entry);
     peer.pending++;
     if (peer.pending >= limits.pendingPerPeer() / 2 || isCrowded()) {

@@ -16,14 +16,14 @@ final class Promises {
   /** Further ones aren't tracked. */
   static final int MAX_PROMISES = 10_000;
 
-  private final long patienceMillis;
+  private final long timeoutMillis;
   private final Map<MessageId, List<Promise>> byId = new LinkedHashMap<>();
   private int count;
 
   private record Promise(Peer peer, long due) {}
 
-  Promises(long patienceMillis) {
-    this.patienceMillis = patienceMillis;
+  Promises(long timeoutMillis) {
+    this.timeoutMillis = timeoutMillis;
   }
 
   void add(Peer peer, MessageId id, long now) {
@@ -32,7 +32,7 @@ final class Promises {
     }
     List<Promise> promises = byId.computeIfAbsent(id, key -> new ArrayList<>(1));
     if (promises.stream().noneMatch(promise -> promise.peer == peer)) {
-      promises.add(new Promise(peer, now + patienceMillis));
+      promises.add(new Promise(peer, now + timeoutMillis));
       count++;
     }
   }

@@ -79,7 +79,7 @@ final class RpcHandler {
     }
     counters.unknownTopics += rpc.unknownTopics;
     counters.refused += rpc.surplus;
-    rpc.subscriptions.forEach(subscription -> topics.heard(peer, subscription));
+    rpc.subscriptions.forEach(subscription -> topics.onSubscription(peer, subscription));
     take(peer, rpc, 0);
   }
 
@@ -95,17 +95,17 @@ final class RpcHandler {
   /** Handles messages from an index on; reading from the peer is paused until all are done. */
   private void take(Peer peer, Rpc rpc, int from) {
     int to = Math.min(from + MESSAGES_IN_A_TURN, rpc.messages.size());
-    for (int i = from; i < to && isHeard(peer); i++) {
+    for (int i = from; i < to && acceptsRpcsFrom(peer); i++) {
       receiver.receive(peer, rpc.messages.get(i));
     }
-    if (to < rpc.messages.size() && isHeard(peer)) {
+    if (to < rpc.messages.size() && acceptsRpcsFrom(peer)) {
       if (from == 0) {
         peer.hold();
       }
       loop.execute(() -> take(peer, rpc, to));
       return;
     }
-    if (isHeard(peer)) {
+    if (acceptsRpcsFrom(peer)) {
       control(peer, rpc);
     }
     banIfHostile(peer);
@@ -118,7 +118,7 @@ final class RpcHandler {
    * Whether the peer's RPCs are still handled: handlers may have disconnected it or lowered its
    * score.
    */
-  private boolean isHeard(Peer peer) {
+  private boolean acceptsRpcsFrom(Peer peer) {
     return !peer.gone && !closed && !isGraylisted(peer);
   }
 

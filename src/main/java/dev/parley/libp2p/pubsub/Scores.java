@@ -66,7 +66,7 @@ final class Scores {
       if (topic.index() < stats.topics.length && stats.topics[topic.index()] != null) {
         TopicCounters counters = stats.in(topic);
         counters.pruned(topic.options().scoring(), loop.now());
-        counters.forgetMerits();
+        counters.clearPositive();
       }
     }
     state++;

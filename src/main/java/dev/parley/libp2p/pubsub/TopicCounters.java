@@ -66,7 +66,7 @@ final class TopicCounters {
   }
 
   /** Clears the positive counters, when the peer disconnects. */
-  void forgetMerits() {
+  void clearPositive() {
     firstDeliveries = 0;
   }
 

@@ -10,7 +10,7 @@ import java.util.Map;
 /** The joined topics and their subscribers. */
 final class Topics {
 
-  /** The backoffs of so many left topics are kept. */
+  /** The backoffs of this many left topics are kept. */
   static final int MAX_LEFT = 64;
 
   private static final int MAX_NAME = 1_024;
@@ -110,7 +110,7 @@ final class Topics {
   }
 
   /** Handles a SUBSCRIBE or UNSUBSCRIBE of a peer. */
-  void heard(Peer peer, Subscription subscription) {
+  void onSubscription(Peer peer, Subscription subscription) {
     JoinedTopic topic = subscription.topic();
     if (topic == null) {
       counters.unknownTopics++;
@@ -128,8 +128,7 @@ final class Topics {
   }
 
   /**
-   * Stores a subscription to an unknown topic, for the case that it is joined later: peers send it
-   * only once.
+   * Stores a subscription to an unknown topic, in case it is joined later: peers send it only once.
    */
   private static void rememberOther(Peer peer, long hash) {
     if (peer.otherTopics.size() < Peer.MAX_OTHER_TOPICS) {

@@ -39,7 +39,7 @@ final class BufferBudget {
   }
 
   /** Whether the budget was exhausted and now has room again. */
-  boolean takeRelief() {
+  boolean hasRoomAgain() {
     if (!wasCrowded || unsent > limit / 4) {
       return false;
     }

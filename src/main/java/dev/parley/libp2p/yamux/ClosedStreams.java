@@ -8,7 +8,7 @@ import dev.parley.libp2p.Loop;
 final class ClosedStreams {
 
   /** A stream is reset after one to two of these periods without progress. */
-  private static final long PATIENCE_MILLIS = 10_000;
+  private static final long SWEEP_MILLIS = 10_000;
 
   private final Loop loop;
   private final Streams streams;
@@ -22,7 +22,7 @@ final class ClosedStreams {
   /** Starts the timer, if it isn't running. */
   void begin() {
     if (timer == null) {
-      timer = loop.schedule(PATIENCE_MILLIS, this::sweep);
+      timer = loop.schedule(SWEEP_MILLIS, this::sweep);
     }
   }
 
@@ -36,7 +36,7 @@ final class ClosedStreams {
     timer = null;
     boolean others = false;
     for (YamuxStream stream : streams.all()) {
-      if (stream.isLingering() && !stream.takeStirred()) {
+      if (stream.isLingering() && !stream.takeActivity()) {
         stream.abort(new Libp2pException(Reason.TIMEOUT, "the other side did not end the stream"));
       }
       others |= stream.isLingering();

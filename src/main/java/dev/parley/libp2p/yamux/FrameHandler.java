@@ -84,7 +84,7 @@ final class FrameHandler implements FrameReader.Target {
 
   @Override
   public void goAway(int code) {
-    session.goneAway(code);
+    session.onGoAway(code);
   }
 
   @Override

@@ -24,10 +24,10 @@ final class FrameScheduler {
   /** The most queued bytes that are still sent before a reset; the rest is dropped. */
   private static final int MAX_LAST_WORDS = 4 << 10;
 
-  /** After so many bytes, other tasks of the loop run first. */
+  /** After this many bytes, other tasks of the loop run first. */
   private static final int MAX_TURN = 256 << 10;
 
-  /** With so many unsent responses, reading stops. */
+  /** With this many unsent responses, reading stops. */
   private static final int MAX_ANSWERS = 16 << 10;
 
   private final Duplex channel;
@@ -55,7 +55,7 @@ final class FrameScheduler {
   }
 
   /** Sends queued bytes before a reset, if they are few and the window allows it. */
-  void lastWords(YamuxStream stream) {
+  void flushBeforeReset(YamuxStream stream) {
     int count = stream.outgoing().sendable(MAX_LAST_WORDS);
     if (count > 0 && !stopped && stream.outgoing().waiting() == count) {
       stream.outgoing().send(answers, count);
@@ -91,7 +91,7 @@ final class FrameScheduler {
   }
 
   /** Whether too many responses are unsent, so that reading must stop. */
-  boolean isClogged() {
+  boolean isBacklogged() {
     return answers.readableBytes() >= MAX_ANSWERS;
   }
 
@@ -123,7 +123,7 @@ final class FrameScheduler {
     }
     YamuxStream stream;
     while ((stream = drained.poll()) != null) {
-      stream.outgoing().tellDrained();
+      stream.outgoing().notifyDrained();
     }
     flushed.run();
   }

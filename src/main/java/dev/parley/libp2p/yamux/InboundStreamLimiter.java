@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 final class InboundStreamLimiter {
 
   /**
-   * Streams that are reset, refused, or without a word: a peer in trouble makes hundreds at once,
-   * and then none; one that never stops wants to be a burden.
+   * The burst size for wasted streams (reset, refused or unused). An honest peer in trouble causes
+   * hundreds at once and then stops; a peer that never stops is an attacker.
    */
   private static final int WASTED_AT_ONCE = 1_000;
 
@@ -62,7 +62,7 @@ final class InboundStreamLimiter {
     }
     if (handler == null || streams.isFull()) {
       sender.control(Frame.WINDOW_UPDATE, Frame.RST, id, 0);
-      waste();
+      countWasted();
       return;
     }
     YamuxStream stream = new YamuxStream(session, id, false);
@@ -73,11 +73,11 @@ final class InboundStreamLimiter {
   /** Counts a removed stream as wasted if it was reset or never used. */
   void removed(YamuxStream stream, boolean reset) {
     if (!stream.isOpened() && (reset || !stream.incoming().sawBytes())) {
-      waste();
+      countWasted();
     }
   }
 
-  private void waste() {
+  private void countWasted() {
     if (!wasted.tryTake(loop.now())) {
       session.violated("too many streams were opened without being used");
     }

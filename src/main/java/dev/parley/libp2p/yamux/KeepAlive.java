@@ -7,8 +7,8 @@ import dev.parley.libp2p.Loop;
 /** Sends pings to measure the round trip and to detect a dead connection. */
 final class KeepAlive {
 
-  /** A peer that sends data but no ping responses counts as dead after so many timeouts. */
-  private static final int PATIENCE = 4;
+  /** A peer that sends data but no ping responses counts as dead after this many timeouts. */
+  private static final int MAX_TIMEOUT_FACTOR = 4;
 
   /** Nobody needs to measure the round trip as often as this. */
   private static final int PINGS_PER_SECOND = 100;
@@ -24,7 +24,7 @@ final class KeepAlive {
   private int value;
   private boolean waiting;
   private long sentAt;
-  private long heardAt;
+  private long lastReceivedAt;
   private long roundTrip = -1;
 
   KeepAlive(Loop loop, YamuxOptions options, FrameScheduler sender, Runnable dead) {
@@ -32,8 +32,8 @@ final class KeepAlive {
     this.options = options;
     this.sender = sender;
     this.dead = dead;
-    this.heardAt = loop.now();
-    this.questions = new TokenBucket(PINGS_PER_SECOND, PINGS_AT_ONCE, heardAt);
+    this.lastReceivedAt = loop.now();
+    this.questions = new TokenBucket(PINGS_PER_SECOND, PINGS_AT_ONCE, lastReceivedAt);
   }
 
   void start() {
@@ -51,8 +51,8 @@ final class KeepAlive {
   }
 
   /** Data has arrived. */
-  void heard() {
-    heardAt = loop.now();
+  void touch() {
+    lastReceivedAt = loop.now();
   }
 
   void asked(int question) {
@@ -87,9 +87,9 @@ final class KeepAlive {
   /** On a slow link the response may wait behind data, so data counts as a sign of life. */
   private void check() {
     long now = loop.now();
-    long silent = now - Math.max(sentAt, heardAt);
+    long silent = now - Math.max(sentAt, lastReceivedAt);
     if (silent >= options.pingTimeoutMillis()
-        || now - sentAt >= PATIENCE * options.pingTimeoutMillis()) {
+        || now - sentAt >= MAX_TIMEOUT_FACTOR * options.pingTimeoutMillis()) {
       dead.run();
     } else {
       timer = loop.schedule(options.pingTimeoutMillis() - silent, this::check);

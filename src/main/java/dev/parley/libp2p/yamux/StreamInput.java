@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 /** The receiving side of a stream: its window, its buffer and its reader. */
 final class StreamInput {
 
-  /** A window that is used up within so many round trips is enlarged. */
+  /** A window that is used up within this many round trips is enlarged. */
   private static final int FAST_ROUND_TRIPS = 4;
 
   private final YamuxStream stream;
@@ -161,11 +161,11 @@ final class StreamInput {
         stuck = left && !offerAgain;
       }
     }
-    tellEnd(stuck);
+    notifyEnd(stuck);
   }
 
   /** Reports the end after the last byte, or if the reader is stuck at an incomplete message. */
-  private void tellEnd(boolean stuck) {
+  private void notifyEnd(boolean stuck) {
     if (!ended || !kept.isEmpty() && !stuck) {
       return;
     }

@@ -116,7 +116,7 @@ final class StreamOutput {
     return full && waiting.length() <= LOW_WATER && !memory.isCrowded();
   }
 
-  void tellDrained() {
+  void notifyDrained() {
     if (hasDrained()) {
       full = false;
       if (drainHandler != null) {

@@ -16,7 +16,7 @@ public final class YamuxSession {
   /** The protocol id. */
   public static final String PROTOCOL = "/yamux/1.0.0";
 
-  private static final Logger log = LoggerFactory.getLogger(YamuxSession.class);
+  private static final Logger LOG = LoggerFactory.getLogger(YamuxSession.class);
 
   /** How long open streams may continue after the other side has sent GO_AWAY. */
   private static final long GOODBYE_MILLIS = 30_000;
@@ -89,7 +89,7 @@ public final class YamuxSession {
   public void closeHandler(Consumer<Throwable> handler) {
     closeHandler = handler;
     if (closed) {
-      loop.execute(this::tellClosed);
+      loop.execute(this::notifyClosed);
     }
   }
 
@@ -146,7 +146,7 @@ public final class YamuxSession {
     if (!started || closed || !reading) {
       return;
     }
-    keepAlive.heard();
+    keepAlive.touch();
     sender.hold();
     try {
       frames.read(bytes);
@@ -159,9 +159,9 @@ public final class YamuxSession {
 
   /** Whether reading is paused because the other side doesn't read its responses. */
   boolean isStopped() {
-    if (!closed && reading && sender.isClogged()) {
+    if (!closed && reading && sender.isBacklogged()) {
       sender.flush();
-      if (sender.isClogged() && !closed) {
+      if (sender.isBacklogged() && !closed) {
         reading = false;
         channel.pause();
       }
@@ -170,24 +170,24 @@ public final class YamuxSession {
   }
 
   private void flushed() {
-    if (!reading && !closed && !sender.isClogged()) {
+    if (!reading && !closed && !sender.isBacklogged()) {
       reading = true;
       // Deferred, since a flush may happen inside of reading.
-      loop.execute(this::readOn);
+      loop.execute(this::resumeReading);
     }
-    if (memory.takeRelief()) {
-      streams.all().forEach(stream -> stream.outgoing().tellDrained());
+    if (memory.hasRoomAgain()) {
+      streams.all().forEach(stream -> stream.outgoing().notifyDrained());
     }
   }
 
-  private void readOn() {
+  private void resumeReading() {
     if (!closed && reading) {
       channel.resume();
       channel.reader(this::received);
     }
   }
 
-  void goneAway(int code) {
+  void onGoAway(int code) {
     if (code != Frame.NORMAL) {
       String message = "the other side ended the session with code " + code;
       over(new Libp2pException(Reason.CLOSED, message));
@@ -233,7 +233,7 @@ public final class YamuxSession {
   }
 
   /** A stream was closed here, but not yet by the other side. */
-  void lingers() {
+  void onHalfClosed() {
     if (!closed) {
       closedStreams.begin();
     }
@@ -264,10 +264,10 @@ public final class YamuxSession {
         why != null ? why : new Libp2pException(Reason.CLOSED, "the connection is closed");
     streams.all().forEach(stream -> stream.finish(ending));
     channel.close(why);
-    loop.execute(this::tellClosed);
+    loop.execute(this::notifyClosed);
   }
 
-  private void tellClosed() {
+  private void notifyClosed() {
     if (!told && closeHandler != null) {
       told = true;
       closeHandler.accept(cause);
@@ -284,7 +284,7 @@ public final class YamuxSession {
   }
 
   void readerFailed(YamuxStream stream, RuntimeException failure) {
-    log.debug("a handler of {} failed", stream, failure);
+    LOG.debug("a handler of {} failed", stream, failure);
     stream.abort(new Libp2pException(Reason.RESET, "a handler of this side failed", failure));
   }
 

@@ -25,8 +25,8 @@ final class YamuxStream implements Duplex {
 
   private boolean acknowledged;
 
-  /** Whether something was sent since the last {@link #takeStirred}. */
-  private boolean stirred = true;
+  /** Whether something was sent since the last {@link #takeActivity}. */
+  private boolean hadActivity = true;
 
   /** Whether it is in the scheduler's queues. */
   boolean isUrgent;
@@ -85,7 +85,7 @@ final class YamuxStream implements Duplex {
   }
 
   void sendData(ByteBuf target, int count) {
-    stirred = true;
+    hadActivity = true;
     outgoing.send(target, count);
     sendEnd(target);
   }
@@ -103,8 +103,8 @@ final class YamuxStream implements Duplex {
     if (incoming.isFinished()) {
       finish(null);
     } else if (closing) {
-      // The user is told at once; the stream itself waits until the other side ends it.
-      tellClosed();
+      // The user is notified at once; the stream itself waits until the other side ends it.
+      notifyClosed();
     }
   }
 
@@ -121,7 +121,7 @@ final class YamuxStream implements Duplex {
       cause = why;
     }
     session.removed(this, why != null);
-    tellClosed();
+    notifyClosed();
   }
 
   /** Resets and removes the stream. */
@@ -140,13 +140,13 @@ final class YamuxStream implements Duplex {
   }
 
   /** Whether anything was sent since the last call. */
-  boolean takeStirred() {
-    boolean was = stirred;
-    stirred = false;
+  boolean takeActivity() {
+    boolean was = hadActivity;
+    hadActivity = false;
     return was;
   }
 
-  private void tellClosed() {
+  private void notifyClosed() {
     if (!told) {
       told = true;
       if (closeHandler != null) {
@@ -216,13 +216,13 @@ final class YamuxStream implements Duplex {
   @Override
   public void close(Throwable why) {
     if (why != null) {
-      session.sender().lastWords(this);
+      session.sender().flushBeforeReset(this);
       abort(why);
     } else if (!closing && !closed) {
       closing = true;
       incoming.discard();
       outgoing.end();
-      session.lingers();
+      session.onHalfClosed();
       checkFinished();
     }
   }

@@ -31,7 +31,7 @@ public final class Cluster {
 
   private Cluster() {}
 
-  /** Joins the cluster or creates it. Blocks for some seconds. */
+  /** Joins the cluster or creates it. Blocks for a few seconds. */
   public static Future<Vertx> join(VertxOptions options, ClusterOptions cluster) {
     HazelcastInstance member =
         HazelcastInstanceFactory.newHazelcastInstance(
@@ -47,7 +47,7 @@ public final class Cluster {
     // The configuration of Vert.x defines the maps that it needs.
     Config config = ConfigUtil.loadConfig();
     config.getMemberAttributeConfig().setAttribute("__vertx.nodeId", UUID.randomUUID().toString());
-    // Hazelcast would report each cluster to its makers.
+    // Turn off Hazelcast's telemetry.
     config.setProperty("hazelcast.phone.home.enabled", "false");
     config.setProperty("hazelcast.logging.type", "slf4j");
     // The node leaves the cluster itself, when it has stopped.

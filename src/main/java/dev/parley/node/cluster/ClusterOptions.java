@@ -38,7 +38,7 @@ public record ClusterOptions(
     try {
       return InetAddress.getByName(host);
     } catch (UnknownHostException e) {
-      throw new IllegalArgumentException("is no host that can be found", e);
+      throw new IllegalArgumentException("cannot be resolved to an address", e);
     }
   }
 }

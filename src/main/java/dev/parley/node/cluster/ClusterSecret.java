@@ -18,7 +18,7 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public final class ClusterSecret {
 
-  /** Long enough against brute force. */
+  /** Long enough to resist brute force. */
   public static final int MIN_BYTES = 16;
 
   private final byte[] secret;

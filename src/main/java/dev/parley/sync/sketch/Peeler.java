@@ -76,7 +76,7 @@ public final class Peeler {
       }
       // Symbols of real sets never contain more differences than there are symbols.
       if (missingCount + surplusCount > left.size()) {
-        throw new Malformed("symbols", "are those of no set");
+        throw new Malformed("symbols", "do not encode a valid set");
       }
       long element = left.sums[index];
       int sign = left.counts[index];

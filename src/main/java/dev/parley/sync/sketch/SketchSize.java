@@ -9,13 +9,16 @@ public final class SketchSize {
   /** Measured: symbols for each difference, when there are many. */
   private static final double FOR_EACH = 1.36;
 
-  /** Measured: what small differences take in addition, times their square root. */
+  /** Measured: extra symbols for small differences, as a factor of their square root. */
   private static final double IN_ADDITION = 1.5;
 
   /** Asks for 15 % more than estimated, because another round trip costs more. */
   private static final double MARGIN = 1.15;
 
-  /** Each request is at least an eighth of all before, so that bad estimates end soon. */
+  /**
+   * Each request is at least an eighth of all earlier ones, so that a bad estimate costs few round
+   * trips.
+   */
   private static final int MIN_GROWTH = 8;
 
   private SketchSize() {}

@@ -188,7 +188,7 @@ class ChatWindowTest {
     type("\u001b1hello\r");
     sees("Sent");
     EncryptedClient other = client(bob);
-    done(other.keys().beginAnew());
+    done(other.keys().reset());
     Recipient to = new Recipient.Peer(alice.address());
     assertThat(done(other.askForKeys(to, alice.address()))).isEqualTo(2);
     sees("asks for the keys of earlier messages");

@@ -49,7 +49,7 @@ final class SignalingRecorder implements SignalingListener {
   }
 
   @Override
-  public void complaint(DemosException error) {
+  public void error(DemosException error) {
     events.add(error);
   }
 

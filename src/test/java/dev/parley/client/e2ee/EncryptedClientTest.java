@@ -121,7 +121,7 @@ class EncryptedClientTest {
   @Test
   void a_renewed_key_keeps_the_name() {
     await(alice.client().setName("Alice"));
-    await(alice.client().keys().beginAnew());
+    await(alice.client().keys().reset());
 
     assertThat(await(carol.client().names(List.of(alice.address())))).containsValue("Alice");
   }
@@ -270,7 +270,7 @@ class EncryptedClientTest {
     alice.send(bob.recipient(), "one");
     bob.send(alice.recipient(), "two");
     TestDevice other = TestDevice.of(node.url(), CLOCK, bob.key(), DeviceStore.inMemory());
-    await(other.client().keys().beginAnew());
+    await(other.client().keys().reset());
 
     assertThat(await(other.client().askForKeys(alice.recipient(), alice.address()))).isEqualTo(2);
     List<ReadMessage> atAlice = alice.read(bob.recipient());

@@ -163,7 +163,7 @@ class LyingNodeAttackTest {
   void an_old_identity_does_not_replace_a_newer_one() {
     String path = "/identity/" + bob.address();
     Identity old = await(alice.client().plain().identity(bob.address())).orElseThrow();
-    await(bob.client().keys().beginAnew());
+    await(bob.client().keys().reset());
     alice.send(bob.recipient(), "one");
     node.change(path, identity -> RecordJsonReader.identity(old));
     clock.advance(Duration.ofHours(25));
@@ -178,7 +178,7 @@ class LyingNodeAttackTest {
   void a_message_for_a_key_that_was_replaced_long_ago_is_shown_as_such() {
     String path = "/identity/" + bob.address();
     Identity old = await(alice.client().plain().identity(bob.address())).orElseThrow();
-    await(bob.client().keys().beginAnew());
+    await(bob.client().keys().reset());
     clock.advance(Duration.ofHours(25));
     node.change(path, identity -> RecordJsonReader.identity(old));
     alice.send(bob.recipient(), "hello");

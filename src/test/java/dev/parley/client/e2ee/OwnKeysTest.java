@@ -184,7 +184,7 @@ class OwnKeysTest {
     TestDevice phone = second(alice);
     await(phone.client().keys().enterWords(words(alice)));
     bob.send(alice.recipient(), "before");
-    await(alice.client().keys().beginAnew());
+    await(alice.client().keys().reset());
     clock.advance(Duration.ofHours(25));
     bob.send(alice.recipient(), "after");
 
@@ -203,8 +203,8 @@ class OwnKeysTest {
     alice.check();
     TestDevice phone = second(alice);
     await(phone.client().keys().enterWords(words(alice)));
-    await(alice.client().keys().beginAnew());
-    await(phone.client().keys().beginAnew());
+    await(alice.client().keys().reset());
+    await(phone.client().keys().reset());
 
     assertThat(phone.check()).isInstanceOf(Ready.class);
     assertThat(alice.check()).isInstanceOf(Elsewhere.class);

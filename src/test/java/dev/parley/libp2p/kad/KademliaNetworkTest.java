@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 @Tag("slow")
 class KademliaNetworkTest {
 
-  private static final Logger log = LoggerFactory.getLogger(KademliaNetworkTest.class);
+  private static final Logger LOG = LoggerFactory.getLogger(KademliaNetworkTest.class);
   private static final SimOptions INTERNET =
       SimOptions.DEFAULT.withLatency(Latency.around(40, 0.5));
 
@@ -49,7 +49,7 @@ class KademliaNetworkTest {
       bytes += after.sentBytes() - before.sentBytes();
       bytes += after.receivedBytes() - before.receivedBytes();
     }
-    log.info("{} hosts: {} queries, {} bytes a lookup", size, queries / lookups, bytes / lookups);
+    LOG.info("{} hosts: {} queries, {} bytes a lookup", size, queries / lookups, bytes / lookups);
     assertThat(queries / (double) lookups)
         .isLessThan(KadNetwork.K + 2 * Math.log(size) / Math.log(2));
   }

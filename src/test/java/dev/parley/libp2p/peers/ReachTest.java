@@ -56,11 +56,11 @@ class ReachTest {
             Multiaddr.parse("/ip4/192.168.0.1/tcp/80"),
             Multiaddr.parse("/ip4/8.8.8.8/tcp/4001"));
 
-    assertThat(Reach.believable(told, Multiaddr.parse("/ip4/1.2.3.4/tcp/9")))
+    assertThat(Reach.plausible(told, Multiaddr.parse("/ip4/1.2.3.4/tcp/9")))
         .containsExactly(told.get(2));
-    assertThat(Reach.believable(told, Multiaddr.parse("/ip4/192.168.0.7/tcp/9")))
+    assertThat(Reach.plausible(told, Multiaddr.parse("/ip4/192.168.0.7/tcp/9")))
         .containsExactly(told.get(1), told.get(2));
-    assertThat(Reach.believable(told, Multiaddr.parse("/ip4/127.0.0.1/tcp/9"))).isEqualTo(told);
+    assertThat(Reach.plausible(told, Multiaddr.parse("/ip4/127.0.0.1/tcp/9"))).isEqualTo(told);
   }
 
   @ParameterizedTest

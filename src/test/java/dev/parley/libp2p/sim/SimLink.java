@@ -87,7 +87,7 @@ final class SimLink implements Link {
   public void closeHandler(Consumer<Throwable> handler) {
     closeHandler = handler;
     if (closed) {
-      nextTurn(this::tellClosed);
+      nextTurn(this::notifyClosed);
     }
   }
 
@@ -236,10 +236,10 @@ final class SimLink implements Link {
     machine.closed(id);
     inbox.discard();
     outbox.discard();
-    nextTurn(this::tellClosed);
+    nextTurn(this::notifyClosed);
   }
 
-  private void tellClosed() {
+  private void notifyClosed() {
     Consumer<Throwable> handler = closeHandler;
     closeHandler = null;
     if (handler != null) {

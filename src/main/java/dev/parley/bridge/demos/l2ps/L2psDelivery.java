@@ -183,7 +183,7 @@ final class L2psDelivery {
   private Future<Void> kept(Mailing mailing, PostResult posted) {
     Member recipient = mailing.room().member(mailing.letter().to());
     if (recipient != null) {
-      recipient.delivery().goOn(posted.sequence());
+      recipient.delivery().onNewMessage(posted.sequence());
     }
     answer(mailing, recipient == null, false);
     return Future.succeededFuture();
@@ -218,7 +218,7 @@ final class L2psDelivery {
             kept -> {
               Member back = mailing.room().member(mailing.letter().to());
               if (back != null) {
-                back.delivery().goOn(posted.sequence());
+                back.delivery().onNewMessage(posted.sequence());
               }
             })
         .onFailure(lost -> LOG.warn("demos letter lost reason=\"{}\"", lost.getMessage()));

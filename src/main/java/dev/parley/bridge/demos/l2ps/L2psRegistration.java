@@ -103,7 +103,7 @@ final class L2psRegistration {
     if (!stays && session.room() != null) {
       session.room().leave(session);
     }
-    session.receipts().byWord(acknowledges);
+    session.receipts().useClientAcks(acknowledges);
     boolean isNew = room.join(session, address);
     if (options.newestWins()) {
       closeOthers(session);
@@ -112,7 +112,7 @@ final class L2psRegistration {
         room.addresses().stream().filter(other -> !other.equals(address)).toList();
     session.socket().send(answers.registered(request.id(), address, room.network().uid(), others));
     if (isNew) {
-      room.tellOthers(address, answers.joined(address));
+      room.sendToOthers(address, answers.joined(address));
     }
     session.member().delivery().start();
   }

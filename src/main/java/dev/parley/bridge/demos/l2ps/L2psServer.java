@@ -86,7 +86,7 @@ final class L2psServer implements SocketHandler {
 
   private Handled received(L2psSession session, Request request) {
     String type = request.requireType();
-    if (type.equals("ack") && session.receipts().areByWord()) {
+    if (type.equals("ack") && session.receipts().usesClientAcks()) {
       session.receipts().acknowledged(request.members("ackId").get("ackId"));
       return Handled.NOW;
     }
@@ -99,7 +99,7 @@ final class L2psServer implements SocketHandler {
               () -> session.pushes().during(registrations.register(session, request)));
       case "history" -> inOrder(session, request.id(), () -> letters.history(session, request));
       case "discover" -> inOrder(session, request.id(), () -> discover(session, request));
-      case "request_public_key" -> inOrder(session, request.id(), () -> tellKey(session, request));
+      case "request_public_key" -> inOrder(session, request.id(), () -> sendKey(session, request));
       default -> throw request.unknownType();
     };
   }
@@ -112,7 +112,7 @@ final class L2psServer implements SocketHandler {
     return Future.succeededFuture();
   }
 
-  private Future<Void> tellKey(L2psSession session, Request request) {
+  private Future<Void> sendKey(L2psSession session, Request request) {
     session.requireRegistered("Register before requesting public keys");
     Json target = request.members("targetId").get("targetId");
     if (!L2psDelivery.isText(target)) {

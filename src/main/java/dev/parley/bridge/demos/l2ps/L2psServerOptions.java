@@ -11,10 +11,10 @@ import java.util.stream.Collectors;
 /**
  * Options of the L2PS server. Start from {@link #DEFAULT}.
  *
- * @param sockets where it listens, and what one client may take
+ * @param sockets the listen address and the limits for clients
  * @param networks the networks that exist
  * @param newestWins whether a registration closes the other sockets of its address, as in the
- *     reference; else all of them get what comes
+ *     reference; otherwise all of them get its messages
  * @param offlineLimit how many letters of one sender may wait for others, 200
  * @param registrationsPerMinute how many registrations may come from one IP address in a minute,
  *     30; 0 for any number
@@ -41,7 +41,7 @@ public record L2psServerOptions(
    * A network whose members may write to each other.
    *
    * @param uid letters, digits, {@code _} and {@code -}
-   * @param members addresses in hex; nobody means everybody
+   * @param members addresses in hex; an empty set allows everybody
    */
   public record Network(String uid, Set<String> members) {
 

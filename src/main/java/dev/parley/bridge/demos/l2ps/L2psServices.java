@@ -7,11 +7,11 @@ import java.time.InstantSource;
 /**
  * The dependencies of the L2PS server.
  *
- * @param options how to serve
- * @param addresses where the mail listens
- * @param server names its worker threads: the node's peer id
- * @param clock what frames are stamped with, and proofs compared with
- * @param meters where it is counted what happens
+ * @param options the server's options
+ * @param addresses the event bus addresses of the mail store
+ * @param server the node's peer id, used to name the worker threads
+ * @param clock the clock for timestamps of frames and for checking proofs
+ * @param meters the registry for metrics
  */
 public record L2psServices(
     L2psServerOptions options,

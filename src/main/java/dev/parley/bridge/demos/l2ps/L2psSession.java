@@ -15,7 +15,7 @@ final class L2psSession {
   private Room room;
   private Member member;
 
-  /** Its letters on the way to the disk. */
+  /** The pending replies to its messages that are being stored. */
   final OrderedReplies turns = new OrderedReplies();
 
   L2psSession(Vertx vertx, Socket socket) {
@@ -47,7 +47,7 @@ final class L2psSession {
   }
 
   /** Sets its registration; both are null after it has left. */
-  void is(Member newMember, Room newRoom) {
+  void setRegistration(Member newMember, Room newRoom) {
     member = newMember;
     room = newRoom;
   }

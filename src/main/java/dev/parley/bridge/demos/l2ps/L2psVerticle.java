@@ -33,8 +33,8 @@ public final class L2psVerticle extends DemosVerticle {
     Gauge.builder("parley.demos.l2ps.peers", server, L2psServer::present)
         .description("Addresses that are registered now")
         .register(meters);
-    count(meters, "forwarded", "Messages passed on to who was there", server.letters().forwarded);
-    count(meters, "queued", "Messages kept for who was away", server.letters().queued);
+    count(meters, "forwarded", "Messages forwarded to online clients", server.letters().forwarded);
+    count(meters, "queued", "Messages queued for offline clients", server.letters().queued);
     count(meters, "errors", "Requests answered with an error", server.errors);
     return meters;
   }

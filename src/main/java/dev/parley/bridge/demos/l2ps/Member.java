@@ -50,7 +50,7 @@ final class Member implements QueueDelivery.Recipient {
    */
   boolean takesFromQueue() {
     return delivery.isBehind()
-        || sessions.stream().anyMatch(session -> session.receipts().areByWord());
+        || sessions.stream().anyMatch(session -> session.receipts().usesClientAcks());
   }
 
   /** Marks a queued message as live, not as stored while the member was offline. */
@@ -68,7 +68,7 @@ final class Member implements QueueDelivery.Recipient {
   }
 
   /** Sends a frame to all connections. */
-  void tell(byte[] frame) {
+  void send(byte[] frame) {
     List.copyOf(sessions).forEach(session -> session.pushes().push(frame));
   }
 

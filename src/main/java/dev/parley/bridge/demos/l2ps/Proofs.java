@@ -20,7 +20,7 @@ import java.util.TreeSet;
 /**
  * Verifies that a client has its key (specification B.4, B.7). The original server accepts an old
  * proof again from anybody. Here a proof must be recent, and one for a registration is valid once:
- * used ones are stored for some minutes, also over a restart (replay protection).
+ * used ones are stored for a few minutes, even across a restart (replay protection).
  */
 final class Proofs {
 

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 /**
  * A request of a client (specification B.2).
  *
- * @param id of the request, JSON as it was sent; null for none. It goes into the direct answer:
- *     without it, the common client does not take an answer for one (B.11)
+ * @param id the request's id, JSON as it was sent; null for none. The response repeats it, since
+ *     the common client recognises responses by it (B.11)
  */
 record Request(Json type, Json payload, Json timestamp, Bytes id) {
 

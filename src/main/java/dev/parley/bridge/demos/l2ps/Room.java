@@ -51,13 +51,13 @@ final class Room {
   /** Adds a connection; true if its address is new. */
   boolean join(L2psSession session, String address) {
     boolean isNew = !members.containsKey(address);
-    Member member = members.computeIfAbsent(address, this::newcomer);
+    Member member = members.computeIfAbsent(address, this::newMember);
     member.sessions().add(session);
-    session.is(member, this);
+    session.setRegistration(member, this);
     return isNew;
   }
 
-  private Member newcomer(String address) {
+  private Member newMember(String address) {
     Member member = new Member(address, answers);
     member.delivery(new QueueDelivery(vertx, mail, order, realm(), address, member));
     return member;
@@ -66,18 +66,18 @@ final class Room {
   /** Removes a connection. */
   void leave(L2psSession session) {
     Member member = session.member();
-    session.is(null, null);
+    session.setRegistration(null, null);
     member.sessions().remove(session);
     if (member.sessions().isEmpty()) {
       members.remove(member.address());
-      tellOthers(member.address(), answers.left(member.address()));
+      sendToOthers(member.address(), answers.left(member.address()));
     }
   }
 
-  void tellOthers(String address, byte[] frame) {
+  void sendToOthers(String address, byte[] frame) {
     for (Member member : members.values()) {
       if (!member.address().equals(address)) {
-        member.tell(frame);
+        member.send(frame);
       }
     }
   }

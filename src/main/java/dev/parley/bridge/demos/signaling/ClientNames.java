@@ -17,7 +17,7 @@ final class ClientNames {
 
   private ClientNames() {}
 
-  /** Whether a JSON value is a string with at most so many bytes in UTF-8. */
+  /** Whether a JSON value is a non-empty string of at most {@code maxBytes} bytes in UTF-8. */
   static boolean isOne(Json name, int maxBytes) {
     if (!name.isText() || !name.isTruthy() || name.length() > ESCAPED * maxBytes + 2) {
       return false;

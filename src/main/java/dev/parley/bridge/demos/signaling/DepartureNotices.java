@@ -23,7 +23,7 @@ final class DepartureNotices {
   private boolean telling;
 
   /**
-   * @param sessions all that are there; changed by others
+   * @param sessions a live view of all open sessions
    */
   DepartureNotices(Vertx vertx, RegisteredClients clients, Collection<SignalingSession> sessions) {
     this.vertx = vertx;
@@ -35,11 +35,11 @@ final class DepartureNotices {
     left.add(id);
     if (!telling) {
       telling = true;
-      vertx.setTimer(GATHERED_MS, timer -> tell());
+      vertx.setTimer(GATHERED_MS, timer -> send());
     }
   }
 
-  private void tell() {
+  private void send() {
     List<byte[]> frames = new ArrayList<>();
     for (String id : left) {
       // Skips clients that have reconnected, since there is no notice for that.
@@ -48,10 +48,10 @@ final class DepartureNotices {
       }
     }
     left.clear();
-    tell(frames, List.copyOf(sessions), 0);
+    send(frames, List.copyOf(sessions), 0);
   }
 
-  private void tell(List<byte[]> frames, List<SignalingSession> all, int from) {
+  private void send(List<byte[]> frames, List<SignalingSession> all, int from) {
     int next = from;
     int end = from + Math.max(1, FRAMES_A_TURN / Math.max(1, frames.size()));
     for (; next < all.size() && next < end; next++) {
@@ -62,11 +62,11 @@ final class DepartureNotices {
     }
     int reached = next;
     if (!frames.isEmpty() && reached < all.size()) {
-      vertx.setTimer(1, timer -> tell(frames, all, reached));
+      vertx.setTimer(1, timer -> send(frames, all, reached));
     } else if (left.isEmpty()) {
       telling = false;
     } else {
-      vertx.setTimer(GATHERED_MS, timer -> tell());
+      vertx.setTimer(GATHERED_MS, timer -> send());
     }
   }
 }

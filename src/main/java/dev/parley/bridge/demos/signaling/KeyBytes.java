@@ -15,7 +15,7 @@ final class KeyBytes {
   /**
    * Decodes a key.
    *
-   * @return null if there are none, too many, or something else than whole numbers from 0 to 255
+   * @return null if the array is empty, too long, or has anything but integers from 0 to 255
    */
   static byte[] of(Json array) {
     if (!array.isArray() || array.length() > MAX_JSON) {

@@ -156,7 +156,7 @@ final class SignalingDelivery {
   private static boolean isAway(Client target) {
     return target == null
         || target.delivery.late() >= MAX_BEHIND
-        || target.session().receipts().areByWord();
+        || target.session().receipts().usesClientAcks();
   }
 
   private int quota(String to) {
@@ -209,7 +209,7 @@ final class SignalingDelivery {
     } else {
       forwarded.increment();
       acknowledge(mailing, posted);
-      target.delivery.goOn(posted.sequence());
+      target.delivery.onNewMessage(posted.sequence());
     }
     return Future.succeededFuture();
   }
@@ -258,7 +258,7 @@ final class SignalingDelivery {
             kept -> {
               Client back = clients.get(letter.to());
               if (back != null) {
-                back.delivery.goOn(posted.sequence());
+                back.delivery.onNewMessage(posted.sequence());
               }
             })
         .onFailure(lost -> LOG.warn("demos message lost reason=\"{}\"", lost.getMessage()));

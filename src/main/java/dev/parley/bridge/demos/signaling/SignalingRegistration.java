@@ -84,7 +84,7 @@ final class SignalingRegistration {
     } catch (ErrorType.Refused refused) {
       return Future.failedFuture(refused);
     }
-    return verified(wanted).compose(holds -> inTurn(wanted));
+    return verified(wanted).compose(holds -> registerInOrder(wanted));
   }
 
   private Wanted read(SignalingSession session, Json payload) {
@@ -158,13 +158,13 @@ final class SignalingRegistration {
 
   private Future<Void> verified(Wanted wanted) {
     Promise<Void> verified = Promise.promise();
-    long impatience =
+    long timeoutTimer =
         vertx.setTimer(PROOF_MS, late -> verified.tryFail(INTERNAL_ERROR.because(FAILED)));
     workers
         .executeBlocking(() -> verified.future().isComplete() || wanted.proof().holds(), false)
         .onComplete(
             answer -> {
-              vertx.cancelTimer(impatience);
+              vertx.cancelTimer(timeoutTimer);
               if (answer.failed()) {
                 LOG.debug("demos proof not verified reason=\"{}\"", answer.cause().getMessage());
                 verified.tryFail(INTERNAL_ERROR.because(FAILED));
@@ -178,7 +178,7 @@ final class SignalingRegistration {
   }
 
   /** Handles simultaneous registrations of one id one after the other. */
-  private Future<Client> inTurn(Wanted wanted) {
+  private Future<Client> registerInOrder(Wanted wanted) {
     Future<?> before = turns.getOrDefault(wanted.id(), Future.succeededFuture());
     Future<Client> mine = before.transform(done -> admit(wanted));
     turns.put(wanted.id(), mine);
@@ -197,7 +197,7 @@ final class SignalingRegistration {
               Client client =
                   new Client(
                       wanted.id(), wanted.publicKey(), registering.fingerprint(), wanted.session());
-              wanted.session().receipts().byWord(wanted.acknowledges());
+              wanted.session().receipts().useClientAcks(wanted.acknowledges());
               clients.add(client);
               return client;
             });

@@ -127,7 +127,7 @@ final class SignalingServer implements SocketHandler {
 
   private Handled received(SignalingSession session, Json type, Json payload) {
     String name = type.isText() ? type.text() : "";
-    if (name.equals("ack") && session.receipts().areByWord()) {
+    if (name.equals("ack") && session.receipts().usesClientAcks()) {
       session.receipts().acknowledged(payload.members("ackId").get("ackId"));
       return Handled.NOW;
     }
@@ -135,7 +135,7 @@ final class SignalingServer implements SocketHandler {
       case "message" -> letters.post(session, payload);
       case "register" -> inOrder(session, () -> register(session, payload));
       case "discover" -> inOrder(session, () -> discover(session));
-      case "request_public_key" -> inOrder(session, () -> tellKey(session, payload));
+      case "request_public_key" -> inOrder(session, () -> sendKey(session, payload));
       case "register_challenge" -> inOrder(session, () -> challenge(session));
       case "debug_question" -> inOrder(session, () -> ask(session));
       case "bridge" -> inOrder(session, () -> tie(session, type, payload));
@@ -159,7 +159,7 @@ final class SignalingServer implements SocketHandler {
     return Future.succeededFuture();
   }
 
-  private Future<Void> tellKey(SignalingSession session, Json payload) {
+  private Future<Void> sendKey(SignalingSession session, Json payload) {
     String id =
         ClientNames.target(payload.members("targetId").get("targetId"), "Missing target ID");
     Client client = clients.get(id);
@@ -174,10 +174,10 @@ final class SignalingServer implements SocketHandler {
     return mail.value(REALM, id)
         .recover(
             failure -> Future.failedFuture(INTERNAL_ERROR.because("Failed to retrieve public key")))
-        .map(known -> tellKept(session, id, known));
+        .map(known -> sendStoredKey(session, id, known));
   }
 
-  private Void tellKept(SignalingSession session, String id, Optional<Bytes> known) {
+  private Void sendStoredKey(SignalingSession session, String id, Optional<Bytes> known) {
     Bytes key = known.orElseThrow(() -> notFound(id));
     session.answer(ServerFrames.keptPublicKey(id, KnownClient.decode(key).publicKey()));
     return null;

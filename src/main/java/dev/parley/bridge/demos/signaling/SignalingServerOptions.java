@@ -7,13 +7,13 @@ import dev.parley.bridge.demos.SocketOptions;
 /**
  * Options of the signaling server. Start from {@link #DEFAULT}.
  *
- * @param sockets where it listens, and what one client may take
- * @param registerMode what a registration must prove, transitional
- * @param offlineKeys whether the last public key of an id that is away is told to who asks for it,
- *     true: without it the common client cannot write to who is away
+ * @param sockets the listen address and the limits for clients
+ * @param registerMode what a registration must prove; transitional by default
+ * @param offlineKeys whether clients can get the last public key of an offline id; on by default,
+ *     since the common client needs it to write to offline ids
  * @param offlineLimit how many letters of one sender may wait for others, 100
- * @param bridge whether ids may be tied to Parley addresses, which then get what comes for them
- *     while they are away, off
+ * @param bridge whether ids may be linked to Parley addresses, which then get their messages while
+ *     they are offline; off by default
  */
 public record SignalingServerOptions(
     SocketOptions sockets,

@@ -7,12 +7,12 @@ import java.time.InstantSource;
 /**
  * The dependencies of the signaling server.
  *
- * @param options how to serve
- * @param addresses where the mail listens
- * @param server what agreements about the bridge call this server: the node's peer id
- * @param clock what errors are stamped with
- * @param meters where it is counted what happens
- * @param dialogs writes what is bridged; null if nothing is
+ * @param options the server's options
+ * @param addresses the event bus addresses of the mail store
+ * @param server the node's peer id, which names this server in bridge agreements
+ * @param clock the clock for timestamps of errors
+ * @param meters the registry for metrics
+ * @param dialogs writes bridged messages; null if the bridge is off
  */
 public record SignalingServices(
     SignalingServerOptions options,

@@ -19,7 +19,7 @@ final class SignalingSession {
   private String id;
   private String challenge;
 
-  /** Its letters on the way to the disk. */
+  /** The pending replies to its messages that are being stored. */
   final OrderedReplies turns = new OrderedReplies();
 
   SignalingSession(Vertx vertx, Socket socket) {

@@ -34,8 +34,8 @@ public final class SignalingVerticle extends DemosVerticle {
     Gauge.builder("parley.demos.signaling.clients", server.clients(), RegisteredClients::size)
         .description("Client ids that are registered now")
         .register(meters);
-    count(meters, "forwarded", "Messages passed on to who was there", server.letters().forwarded);
-    count(meters, "queued", "Messages kept for who was away", server.letters().queued);
+    count(meters, "forwarded", "Messages forwarded to online clients", server.letters().forwarded);
+    count(meters, "queued", "Messages queued for offline clients", server.letters().queued);
     count(meters, "errors", "Requests answered with an error", server.replies().errors);
     if (server.bridge() != null) {
       count(meters, "bridged", "Messages written to Parley users", server.bridge().bridged);

@@ -10,25 +10,25 @@ import dev.parley.protocol.OpType;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What has arrived for a user in the last seconds. */
-final class News {
+/** The chats in which a user has received something in the last few seconds. */
+final class PendingNotification {
 
-  /** A flood of strangers fills it; then it is looked at sooner. */
+  /** A flood of messages from strangers can reach this limit; then the news is processed early. */
   private static final int MAX_CHATS = 64;
 
   private static final int TEXT = 0;
 
   final Address user;
 
-  /** The chats, and whether it is an invitation: that is no unread message. */
+  /** For each chat, whether the user was invited to it. An invitation does not count as unread. */
   private final Map<Hash, Boolean> chats = new HashMap<>();
 
-  News(Address user) {
+  PendingNotification(Address user) {
     this.user = user;
   }
 
-  /** Whether a notification may be worth it: a text of somebody else, or an invitation by him. */
-  static boolean isNews(Address user, Event event) {
+  /** Whether an event may deserve a notification: a text or an invitation from another user. */
+  static boolean deservesNotification(Address user, Event event) {
     if (event.record().author().equals(user)) {
       return false;
     }

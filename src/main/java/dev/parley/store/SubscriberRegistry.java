@@ -15,13 +15,16 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 
-/** The live streams: found by listener, by user, and by the tags of arrivals. */
-final class Audience {
+/** The registry of live streams, indexed by listener, by user and by tag. */
+final class SubscriberRegistry {
 
-  /** Of all users together, as the memory allows. */
+  /** The limit on (user, tag) pairs of all users together. It bounds the memory. */
   private static final int MAX_MEMBERSHIPS = 1_000_000;
 
-  /** With more of one group, each new message would be followed by millions of events. */
+  /**
+   * Read positions are sent only in groups with at most this many subscribers. In larger groups
+   * each new message would cause millions of events.
+   */
   static final int MAX_READERS = 256;
 
   private final Listener.Wire wire;
@@ -31,17 +34,17 @@ final class Audience {
   private final Map<Long, Set<Subscriber>> byTag = new HashMap<>();
   private int memberships;
 
-  Audience(Listener.Wire wire, Random random) {
+  SubscriberRegistry(Listener.Wire wire, Random random) {
     this.wire = wire;
     this.random = random;
   }
 
-  /** A listener that sends a request. */
-  Listener heard(String address, long now) {
+  /** Returns the listener that sent a request, creating it if necessary, and marks it as alive. */
+  Listener touchListener(String address, long now) {
     Listener listener =
         listeners.computeIfAbsent(
             address, absent -> new Listener(wire, address, random.nextLong()));
-    listener.heard(now);
+    listener.touch(now);
     return listener;
   }
 
@@ -49,7 +52,7 @@ final class Audience {
     return !listeners.isEmpty();
   }
 
-  /** Forgets listeners that were not heard since a time. */
+  /** Removes the listeners that have sent no request since {@code time}. */
   void forgetSilent(long time) {
     List<Listener> silent =
         listeners.values().stream().filter(listener -> listener.isSilentSince(time)).toList();
@@ -62,15 +65,13 @@ final class Audience {
     return users.get(user);
   }
 
-  /** Those with live streams whom an arrival with this tag may concern. */
+  /** The subscribers that an arrival with this tag may concern. */
   Set<Subscriber> find(long tag) {
     return byTag.getOrDefault(tag, Set.of());
   }
 
-  /**
-   * Whether the members of a group are told each other's read positions: if not too many listen.
-   */
-  boolean isToldReads(Hash chat) {
+  /** Whether a group has few enough subscribers that they get each other's read positions. */
+  boolean sharesReadPositions(Hash chat) {
     return find(Tag.group(chat)).size() <= MAX_READERS;
   }
 
@@ -131,8 +132,8 @@ final class Audience {
     }
   }
 
-  /** Adds an event to what the listeners of some users get next. */
-  void tell(Event event, Collection<Subscriber> subscribers) {
+  /** Adds an event to the next message of each listener that serves one of the subscribers. */
+  void enqueue(Event event, Collection<Subscriber> subscribers) {
     Map<Listener, List<Long>> streams = new HashMap<>();
     for (Subscriber subscriber : subscribers) {
       for (Stream stream : subscriber.streams()) {
@@ -144,7 +145,7 @@ final class Audience {
     streams.forEach((listener, numbers) -> listener.add(new Delivery(event, numbers)));
   }
 
-  /** Sends to all listeners what was collected for them. */
+  /** Sends the collected events to their listeners. */
   void send() {
     for (Listener listener : listeners.values()) {
       listener.send();

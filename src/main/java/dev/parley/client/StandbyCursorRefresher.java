@@ -4,22 +4,22 @@ import io.vertx.core.Future;
 import java.time.Duration;
 
 /**
- * Asks the nodes that are not in use for a cursor from time to time, so that each of them could
- * take over the stream without a gap.
+ * Periodically fetches a cursor from each standby node, so that the stream can fail over to any of
+ * them without a gap.
  */
-final class OtherNodes {
+final class StandbyCursorRefresher {
 
   private static final long RENEWAL_MS = Duration.ofMinutes(10).toMillis();
 
-  /** What comes before the first cursor fits into a few chunks. */
+  /** The first cursor arrives within a few chunks. */
   private static final int MAX_CHUNKS = 4;
 
   private final SignedRequests requests;
-  private final Progress progress;
+  private final StreamCursors progress;
   private long renewedMs;
   private long renewedTold;
 
-  OtherNodes(SignedRequests requests, Progress progress) {
+  StandbyCursorRefresher(SignedRequests requests, StreamCursors progress) {
     this.requests = requests;
     this.progress = progress;
   }
@@ -28,12 +28,13 @@ final class OtherNodes {
   void renew(int current) {
     long now = requests.nowMs();
     boolean isDue =
-        Math.abs(now - renewedMs) > RENEWAL_MS || progress.told() - renewedTold > Progress.RENEWAL;
+        Math.abs(now - renewedMs) > RENEWAL_MS
+            || progress.delivered() - renewedTold > StreamCursors.REFRESH_INTERVAL;
     if (!isDue) {
       return;
     }
     renewedMs = now;
-    renewedTold = progress.told();
+    renewedTold = progress.delivered();
     for (int node = 0; node < requests.nodes(); node++) {
       if (node != current) {
         ask(node);
@@ -46,7 +47,7 @@ final class OtherNodes {
         .onSuccess(
             stream ->
                 firstCursor(stream, MAX_CHUNKS)
-                    .onSuccess(cursor -> progress.note(node, cursor))
+                    .onSuccess(cursor -> progress.recordStandby(node, cursor))
                     .onComplete(done -> stream.close()));
   }
 

@@ -2,12 +2,12 @@ package dev.parley.http.health;
 
 import java.util.concurrent.TimeUnit;
 
-/** Figures as people say them. */
-final class Words {
+/** Formats sizes, durations and counts for people. */
+final class HumanFormat {
 
   private static final String[] UNITS = {"kB", "MB", "GB", "TB", "PB", "EB"};
 
-  private Words() {}
+  private HumanFormat() {}
 
   /** Such as {@code 38 GB} or {@code 1.2 MB}. */
   static String bytes(long bytes) {

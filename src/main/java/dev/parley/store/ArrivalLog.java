@@ -9,22 +9,22 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 
 /**
- * The order in which records were new to the node: a row for each, in the same write as the record.
- * Streams of events are resumed by it.
+ * The arrival log: the order in which new records reached the node. Each record gets a row, in the
+ * same write as the record. Event streams are resumed from this log.
  */
-final class Arrivals {
+final class ArrivalLog {
 
-  /** How many of the newest are kept. */
+  /** How many of the newest arrivals are kept. */
   static final int KEPT = 1 << 20;
 
-  /** Older ones are deleted so many at a time. */
+  /** Older arrivals are deleted in chunks of this size. */
   private static final int CHUNK = 1 << 16;
 
   private final Database database;
   private long newest;
 
-  /** Goes on behind the newest row, for the only writer. */
-  Arrivals(Database database) {
+  /** Continues the numbering after the newest row. Only the writer may create an instance. */
+  ArrivalLog(Database database) {
     this.database = database;
     Arrival last = last(database);
     newest = last == null ? 0 : last.number();
@@ -35,7 +35,7 @@ final class Arrivals {
     if (last(database) == null) {
       byte[] unique = new byte[Hash.LENGTH];
       new SecureRandom().nextBytes(unique);
-      // The same as the arrival of a message that has expired.
+      // This row looks like the arrival of an expired message.
       Arrival first = new Arrival(0, Domain.MESSAGES, Hash.of(unique), 0, Tag.NONE, Tag.NONE);
       try (WriteBatch row = new WriteBatch()) {
         row.put(database.handle(Column.ARRIVALS), Arrival.keyOf(0), first.encode());
@@ -73,7 +73,7 @@ final class Arrivals {
     return value == null ? null : Arrival.of(key, value);
   }
 
-  /** Passes on the arrivals behind a number in order, up to {@code limit}; returns how many. */
+  /** Reads up to {@code limit} arrivals after {@code number}, in order; returns how many. */
   static int after(Database database, long number, int limit, Consumer<Arrival> reader) {
     int count = 0;
     try (RocksIterator rows = database.scan(Column.ARRIVALS)) {

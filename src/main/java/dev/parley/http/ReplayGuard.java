@@ -7,12 +7,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Takes each signed request once: a copy of one, sent again while its time is still fresh, would
- * undo what its user did since. Thread-safe.
+ * Replay protection: accepts each signed request only once. A replay within the time window could
+ * undo a later change by the same user. Thread-safe.
  */
-final class RepeatGuard {
+final class ReplayGuard {
 
-  /** An operator who needs more within a minute is a program in a loop. */
+  /** More requests within a minute can only come from a program that is stuck in a loop. */
   private static final int MAX_REQUESTS = 1_000;
 
   private final long startedMs;
@@ -21,13 +21,14 @@ final class RepeatGuard {
   private final Map<Bytes, Long> taken = new LinkedHashMap<>();
 
   /**
-   * @param startedMs requests from before are refused, because nobody knows whether they were taken
+   * @param startedMs requests signed before this time are refused, because the previous run may
+   *     have accepted them
    */
-  RepeatGuard(long startedMs) {
+  ReplayGuard(long startedMs) {
     this.startedMs = startedMs;
   }
 
-  /** Throws if the request was taken before. */
+  /** Remembers a request. Throws if it is a replay. */
   synchronized void take(byte[] signedText, long ts, long nowMs) {
     taken.values().removeIf(until -> until < nowMs);
     if (ts < startedMs) {

@@ -6,10 +6,10 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import java.util.function.LongConsumer;
 
-/** A response that is written bit by bit for as long as the client likes, at the client's pace. */
-final class LongResponse {
+/** A long-lived streamed response, with backpressure. */
+final class StreamedResponse {
 
-  /** Long texts are written in pieces, so that a slow client is seen to make progress. */
+  /** Long texts are written in pieces, so that the progress of a slow client can be seen. */
   private static final int PIECE_BYTES = 16 * 1024;
 
   private final HttpExchange exchange;
@@ -21,11 +21,11 @@ final class LongResponse {
   private int stalledTicks;
 
   /**
-   * @param unsentBytes told when the client has not taken so many bytes at once, and the negative
-   *     number when it has
-   * @param onProgress run when the client has taken a part of what was unsent
+   * @param unsentBytes called with the size of a piece that could not be sent at once, and with the
+   *     negative size when it has been sent
+   * @param onProgress run when the client has received a part of the unsent data
    */
-  LongResponse(HttpExchange exchange, LongConsumer unsentBytes, Runnable onProgress) {
+  StreamedResponse(HttpExchange exchange, LongConsumer unsentBytes, Runnable onProgress) {
     this.exchange = exchange;
     this.unsentBytes = unsentBytes;
     this.onProgress = onProgress;
@@ -40,13 +40,13 @@ final class LongResponse {
   void begin() {
     begun = true;
     exchange.begin(200);
-    // They would take memory for as long as the response lasts, 8 KiB if the client likes.
+    // The headers would stay in memory as long as the response lasts, and may have up to 8 KiB.
     exchange.request().headers().clear();
     ConnectionSettings.onlyWrite(exchange.request().connection());
   }
 
-  /** Whether the client has taken all that was written. */
-  boolean isTaken() {
+  /** Whether all written data has been sent to the client. */
+  boolean isFlushed() {
     return unsent == 0;
   }
 
@@ -70,26 +70,26 @@ final class LongResponse {
     onProgress.run();
   }
 
-  /** Counts a tick, and returns whether nothing was written for so many. */
+  /** Counts a tick, and returns whether nothing was written for this many ticks. */
   boolean isQuiet(int ticks) {
-    return begun && isTaken() && ++quietTicks >= ticks;
+    return begun && isFlushed() && ++quietTicks >= ticks;
   }
 
-  /** Counts a tick, and returns whether the client has taken nothing for so many. */
+  /** Counts a tick, and returns whether the client has received nothing for this many ticks. */
   boolean isStalled(int ticks) {
-    return !isTaken() && ++stalledTicks >= ticks;
+    return !isFlushed() && ++stalledTicks >= ticks;
   }
 
   /**
    * Ends the response and closes the connection.
    *
-   * @param patienceMs how long the client may take for the last words
+   * @param timeoutMs how long the client may take to receive the last data
    */
-  void end(Buffer last, Vertx vertx, long patienceMs) {
+  void end(Buffer last, Vertx vertx, long timeoutMs) {
     HttpConnection connection = exchange.request().connection();
     Future<Void> sent = exchange.response().end(last);
     if (!sent.isComplete()) {
-      vertx.setTimer(patienceMs, late -> ConnectionSettings.abort(connection));
+      vertx.setTimer(timeoutMs, late -> ConnectionSettings.abort(connection));
     }
     sent.onComplete(done -> connection.close());
   }

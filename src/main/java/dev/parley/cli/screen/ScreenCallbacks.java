@@ -8,18 +8,18 @@ import io.vertx.core.Future;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** Hands the answers of a node to the thread of the screen. */
-final class Answers {
+/** Passes the node's responses to the screen thread. */
+final class ScreenCallbacks {
 
   private final ChatModel model;
   private final Executor screen;
 
-  Answers(ChatModel model, Executor screen) {
+  ScreenCallbacks(ChatModel model, Executor screen) {
     this.model = model;
     this.screen = screen;
   }
 
-  /** Uses an answer. A failure is shown. */
+  /** Handles a result on the screen thread, or shows the failure. */
   <T> void use(Future<T> answer, Consumer<T> use) {
     use(answer, use, failure -> model.notice = text(failure));
   }
@@ -37,7 +37,7 @@ final class Answers {
                 }));
   }
 
-  /** Says in a line what happened. */
+  /** A one-line description of a failure. */
   static String text(Throwable failure) {
     if (failure instanceof UnreachableException) {
       return "No connection. Try again later.";
@@ -48,7 +48,7 @@ final class Answers {
     return failure instanceof ApiException refusal ? text(refusal) : message(failure);
   }
 
-  /** Says what to do if this device lacks the user's keys; empty if it has them. */
+  /** Advice for when this device lacks the user's keys; empty if it has them. */
   static String text(KeyStatus status) {
     if (status instanceof KeyStatus.Elsewhere) {
       return "Your keys for encrypted messages are on another device. Type `parley chat keys words`"
