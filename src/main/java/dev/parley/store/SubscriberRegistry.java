@@ -9,7 +9,6 @@ import dev.parley.store.Subscriber.Stream;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -31,7 +30,10 @@ final class SubscriberRegistry {
   private final Random random;
   private final Map<String, Listener> listeners = new HashMap<>();
   private final Map<Address, Subscriber> users = new HashMap<>();
-  private final Map<Long, Set<Subscriber>> byTag = new HashMap<>();
+
+  /** Subscribers with a reference count, since several groups of a user may have the same tag. */
+  private final Map<Long, Map<Subscriber, Integer>> byTag = new HashMap<>();
+
   private int memberships;
 
   SubscriberRegistry(Listener.Wire wire, Random random) {
@@ -67,7 +69,7 @@ final class SubscriberRegistry {
 
   /** The subscribers that an arrival with this tag may concern. */
   Set<Subscriber> find(long tag) {
-    return byTag.getOrDefault(tag, Set.of());
+    return byTag.getOrDefault(tag, Map.of()).keySet();
   }
 
   /** Whether a group has few enough subscribers that they get each other's read positions. */
@@ -119,13 +121,13 @@ final class SubscriberRegistry {
   }
 
   private void add(long tag, Subscriber subscriber) {
-    byTag.computeIfAbsent(tag, absent -> new HashSet<>()).add(subscriber);
+    byTag.computeIfAbsent(tag, absent -> new HashMap<>()).merge(subscriber, 1, Integer::sum);
     memberships++;
   }
 
   private void remove(long tag, Subscriber subscriber) {
-    Set<Subscriber> found = byTag.get(tag);
-    found.remove(subscriber);
+    Map<Subscriber, Integer> found = byTag.get(tag);
+    found.compute(subscriber, (same, count) -> count == 1 ? null : count - 1);
     memberships--;
     if (found.isEmpty()) {
       byTag.remove(tag);
