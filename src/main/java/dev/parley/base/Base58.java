@@ -83,10 +83,13 @@ public final class Base58 {
     while (zeros < text.length() && text.charAt(zeros) == '1') {
       zeros++;
     }
+    if (zeros + used > maxLength) {
+      throw new Malformed("base58", "too long");
+    }
     byte[] value = new byte[zeros + used];
     for (int i = 0; i < used; i++) {
       value[zeros + i] = reversed[used - 1 - i];
     }
-    return value.length > maxLength ? Arrays.copyOf(value, maxLength + 1) : value;
+    return value;
   }
 }

@@ -48,4 +48,12 @@ class Base58Test {
   void a_character_outside_the_alphabet_is_refused(String text) {
     assertThatThrownBy(() -> Base58.decode(text, 40)).isInstanceOf(Malformed.class);
   }
+
+  @Test
+  void one_byte_more_than_the_limit_is_refused() {
+    String text = Base58.encode(new byte[] {1, 2, 3, 4, 5});
+
+    assertThat(Base58.decode(text, 5)).hasSize(5);
+    assertThatThrownBy(() -> Base58.decode(text, 4)).hasMessageContaining("too long");
+  }
 }
