@@ -7,6 +7,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.nio.charset.StandardCharsets;
@@ -133,10 +135,16 @@ final class RequestTimeoutHandler {
 
     @Override
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
-      if (message instanceof LastHttpContent) {
+      if (message instanceof LastHttpContent && !isContinue(message)) {
         unanswered--;
       }
       context.write(message, promise);
+    }
+
+    /** "100 Continue" is an interim response: the final one follows. */
+    private static boolean isContinue(Object message) {
+      return message instanceof HttpResponse response
+          && response.status().equals(HttpResponseStatus.CONTINUE);
     }
   }
 }

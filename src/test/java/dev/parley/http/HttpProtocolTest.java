@@ -236,7 +236,7 @@ class HttpProtocolTest {
     assertThat(reply.header("x-content-type-options")).isEqualTo("nosniff");
   }
 
-  private static String rawSend(TestUser from, TestUser to, String text, String more) {
+  static String rawSend(TestUser from, TestUser to, String text, String more) {
     Message message = Message.dialog(to.address(), 0, text, Bytes.EMPTY, from.unsigned(from.ts));
     return raw(from, "/dialogs/" + to.address() + "/messages", message, text, more);
   }

@@ -88,4 +88,19 @@ class IdleConnectionsAttackTest {
       assertThat(open.get(0).readAnswer()).startsWith("HTTP/1.1 404");
     }
   }
+
+  @Test
+  void a_connection_is_idle_again_after_a_request_with_expect_continue() {
+    try (TestNode node = TestNode.with(store, atMost(1, 1))) {
+      String request =
+          HttpProtocolTest.rawSend(
+              new TestUser(node), new TestUser(node), "hi", "expect: 100-continue\r\n");
+      open(node, 1);
+      assertThat(open.get(0).write(request).readAnswer()).startsWith("HTTP/1.1 100");
+      assertThat(open.get(0).readAnswer()).startsWith("HTTP/1.1 202");
+      open(node, 1);
+
+      assertThat(open.get(1).write(REQUEST).readAnswer()).startsWith("HTTP/1.1 200");
+    }
+  }
 }
