@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,9 @@ record DeviceState(
 
   private static final int MAX_CONTACTS = 4_096;
   private static final int MAX_GROUPS = 256;
+
+  /** The limit for all chats together, since strangers can send keys too. */
+  private static final int MAX_GIVEN_KEYS = 16_384;
 
   /**
    * Keys of old messages of one chat.
@@ -98,6 +102,11 @@ record DeviceState(
   DeviceState withGivenKeys(Hash chat, List<MessageKey> keys, long ts) {
     GivenKeys before = givenKeys.getOrDefault(chat, new GivenKeys(List.of(), 0));
     Map<Hash, GivenKeys> changed = with(givenKeys, chat, before.with(keys, ts), MAX_GROUPS);
+    int count = changed.values().stream().mapToInt(given -> given.keys().size()).sum();
+    for (Iterator<GivenKeys> oldest = changed.values().iterator(); count > MAX_GIVEN_KEYS; ) {
+      count -= oldest.next().keys().size();
+      oldest.remove();
+    }
     return new DeviceState(keyring, own, contacts, sentKeys, changed);
   }
 

@@ -84,6 +84,9 @@ public final class EncryptedFile implements DeviceStore {
     byte[] nonce = new byte[NONCE_BYTES];
     random.nextBytes(nonce);
     byte[] sealed = OneTimeCipher.seal(fileKey(nonce), nonce, text);
+    if (NONCE_BYTES + sealed.length > MAX_BYTES) {
+      throw new Malformed(file + " would be too large to read, and was not changed");
+    }
     return ByteBuffer.allocate(NONCE_BYTES + sealed.length).put(nonce).put(sealed).array();
   }
 

@@ -76,6 +76,15 @@ class EncryptedFileTest {
   }
 
   @Test
+  void content_that_could_not_be_read_again_does_not_replace_the_file() {
+    file.update(before -> text("one"));
+
+    assertThatThrownBy(() -> file.update(before -> Bytes.of(new byte[8 * 1024 * 1024])))
+        .hasMessageContaining("too large");
+    assertThat(file.read()).isEqualTo(text("one"));
+  }
+
+  @Test
   void of_many_writers_at_once_none_loses_what_another_wrote() {
     List<EncryptedFile> writers =
         IntStream.range(0, 4).mapToObj(i -> new EncryptedFile(path, key)).toList();
