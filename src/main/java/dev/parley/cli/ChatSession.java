@@ -208,7 +208,7 @@ final class ChatSession implements Callable<Integer> {
   }
 
   private void add(Address member, Role role) {
-    if (GroupCommand.isLargestEncrypted(link, group())) {
+    if (link.await(link.encrypted().isAtMemberLimit(group()))) {
       throw new Failure(
           "larger groups are not encrypted; `parley chat group add` adds the member anyway");
     }

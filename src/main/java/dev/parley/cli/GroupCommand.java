@@ -63,18 +63,12 @@ final class GroupCommand {
       @Option(names = "--admin", description = "As an admin.") boolean admin,
       @Option(names = "--yes", description = YES) boolean yes) {
     try (BlockingClient link = chat.open()) {
-      if (!yes && isLargestEncrypted(link, group)) {
+      if (!yes && link.await(link.encrypted().isAtMemberLimit(group))) {
         chat.confirm(TOO_LARGE);
       }
       Role role = admin ? Role.ADMIN : Role.MEMBER;
       chat.print(link.await(link.client().groups().add(group, member, role)));
     }
-  }
-
-  /** Whether a group is at the size limit for encryption: one more member turns encryption off. */
-  static boolean isLargestEncrypted(BlockingClient link, Hash group) {
-    MemberPage page = link.await(link.client().groups().members(group, PAGE, null));
-    return page.kind() == ChatKind.GROUP && page.members().size() == EncryptedClient.MAX_MEMBERS;
   }
 
   @Command(description = "Remove a member. Lists the users that this member added.")

@@ -157,13 +157,26 @@ final class Commands {
     switch (words[0]) {
       case "create" -> create(ChatKind.GROUP, rest);
       case "channel" -> create(ChatKind.CHANNEL, rest);
-      case "add" -> change(groups.add(openGroup(), person(rest), Role.MEMBER));
-      case "admin" -> change(groups.add(openGroup(), person(rest), Role.ADMIN));
+      case "add" -> change(add(openGroup(), person(rest), Role.MEMBER));
+      case "admin" -> change(add(openGroup(), person(rest), Role.ADMIN));
       case "remove" -> change(groups.remove(openGroup(), person(rest)));
       case "title" -> change(groups.setTitle(openGroup(), rest));
       case "leave" -> change(groups.leave(openGroup()));
       default -> throw new Malformed("/group create, channel, add, admin, remove, title or leave");
     }
+  }
+
+  private Future<Receipt> add(Hash group, Address member, Role role) {
+    return client
+        .isAtMemberLimit(group)
+        .compose(
+            atLimit -> {
+              if (atLimit) {
+                throw new Malformed(
+                    "larger groups are not encrypted; `parley chat group add` adds the member anyway");
+              }
+              return client.plain().groups().add(group, member, role);
+            });
   }
 
   private void change(Future<Receipt> change) {

@@ -10,6 +10,8 @@ import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.Message;
@@ -86,6 +88,14 @@ public final class EncryptedClient {
   /** The user's own keys. */
   public OwnKeys keys() {
     return keys;
+  }
+
+  /** Whether a group has {@link #MAX_MEMBERS} members, so that one more turns encryption off. */
+  public Future<Boolean> isAtMemberLimit(Hash group) {
+    return client
+        .groups()
+        .members(group, MAX_MEMBERS + 1, null)
+        .map(page -> page.kind() == ChatKind.GROUP && page.members().size() == MAX_MEMBERS);
   }
 
   /**

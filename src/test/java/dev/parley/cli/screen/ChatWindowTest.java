@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
+import dev.parley.client.GroupClient;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
@@ -18,6 +19,9 @@ import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.e2ee.ReadPage;
 import dev.parley.client.history.LocalHistory;
 import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.ByteArrayOutputStream;
@@ -144,6 +148,23 @@ class ChatWindowTest {
     sees(" 1 ");
     type("\r");
     sees("Write to");
+  }
+
+  @Test
+  void a_member_who_would_turn_encryption_off_is_not_added() throws Exception {
+    GroupClient groups = bobClient.plain().groups();
+    Hash group = done(groups.create(ChatKind.GROUP, "Crowd")).chat();
+    done(groups.add(group, alice.address(), Role.ADMIN));
+    for (int members = 2; members < EncryptedClient.MAX_MEMBERS; members++) {
+      done(groups.add(group, SigningKey.random().address(), Role.MEMBER));
+    }
+    type("/to " + group.toHex() + "\r");
+    sees("Crowd");
+    type("/group add " + SigningKey.random().address() + "\r");
+
+    sees("larger groups are not encrypted");
+    assertThat(done(groups.members(group, 500, null)).members())
+        .hasSize(EncryptedClient.MAX_MEMBERS);
   }
 
   @Test
