@@ -175,6 +175,21 @@ test('the keyboard finds, goes on, chooses a message and answers it', async () =
   });
 });
 
+test('if the second file cannot be sent, only that file is in the composer again', async () => {
+  await visit('', {}, async page => {
+    await chat('Ada')(page);
+    const file = name => ({ name, mimeType: 'text/plain', buffer: Buffer.from(name) });
+    await page.locator('.attach input').setInputFiles([file('first.txt'), file('refused.txt')]);
+    await page.locator('.attached li').nth(1).waitFor();
+    await page.locator('#composer').fill('Two files');
+    await page.keyboard.press('Enter');
+    await page.locator('.message', { hasText: 'first.txt' }).waitFor();
+    await page.locator('.attached li', { hasText: 'refused.txt' }).waitFor();
+    assert.equal(await page.locator('.attached li').count(), 1);
+    assert.equal(await page.locator('#composer').inputValue(), '');
+  });
+});
+
 test('a message is found within its conversation', async () => {
   await visit('', {}, async page => {
     await chat('Ada')(page);

@@ -136,6 +136,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
         return files.get(which)!;
       },
       send: async ({ text: words, replyTo, file }) => {
+        if (file?.name === 'refused.txt') throw new Refusal({ code: 'refused', detail: 'no room' });
         called('send', words, ...(replyTo ? [replyTo] : []), ...(file ? [file.name, file.bytes.length, file.width, file.height] : []));
         const content: Content = { type: 'text', text: words, ...(file && { file: { ...file, size: file.bytes.length } }) };
         const next = message(mara, Date.now(), content, { delivery: { state: connection.value.state === 'offline' ? 'waiting' : 'sent' } });

@@ -52,20 +52,27 @@ function Field({ chat, conversation }: { chat: Chat; conversation: Conversation 
     const draft = { text, ...(answered && { replyTo: answered.id }) };
     write('');
     answering.value = null;
-    let taken: readonly NewFile[] = [];
+    // After a failure, only what is not in the outbox yet goes back into the composer.
+    let unsentText = text;
+    let unsent: NewFile[] = [];
     const sent = await run(async () => {
-      taken = await files.take();
+      unsent = [...(await files.take())];
       // The chosen files could not be read.
-      if (!text.trim() && taken.length === 0) return;
+      if (!text.trim() && unsent.length === 0) return;
       if (parley.newPeople.value.some((other) => other.id === chat.id)) await parley.people.accept(chat.id);
-      const [first, ...others] = taken;
+      const [first, ...others] = unsent;
       await chat.send({ ...draft, ...(first && { file: first }) });
-      for (const file of others) await chat.send({ text: '', file });
+      unsentText = '';
+      unsent.shift();
+      for (const file of others) {
+        await chat.send({ text: '', file });
+        unsent.shift();
+      }
       if (chat.later.value) await chat.showNewest();
     });
     if (sent) return;
-    write(text);
-    files.putBack(taken);
+    write(unsentText);
+    files.putBack(unsent);
   };
   const press = (event: KeyboardEvent): void => {
     if (event.key === 'ArrowUp' && !text) {
