@@ -70,7 +70,7 @@ final class DemosSettings {
     try {
       return new Network(uid, members);
     } catch (IllegalArgumentException e) {
-      throw settings.wrong(table + setting, "is not valid: " + e.getMessage());
+      throw settings.wrong(table + setting, "must be valid: " + e.getMessage());
     }
   }
 
