@@ -10,10 +10,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The shell script in front of the jar. */
+@Tag("slow")
+@Order(2)
 class LauncherIT {
 
   @TempDir private Path directory;
@@ -72,11 +76,18 @@ class LauncherIT {
 
       Jar.run(directory, environment, "key", "new", "--light", "--key", key);
       assertThat(run(environment, inbox)).startsWith("0 ");
-      assertThat(archives()).singleElement().asString().matches("inbox-\\d+\\.jsa");
+      assertThat(archives())
+          .filteredOn(name -> name.endsWith(".jsa"))
+          .singleElement()
+          .asString()
+          .matches("client-\\d+\\.jsa");
 
       environment.put("JAVA_OPTS", "-Xlog:class+load");
       assertThat(run(environment, inbox))
           .startsWith("0 ")
+          .contains("picocli.CommandLine source: shared objects file");
+      assertThat(run(environment, "key", "show", "--key", key))
+          .as("other short commands use the same archive")
           .contains("picocli.CommandLine source: shared objects file");
     }
   }

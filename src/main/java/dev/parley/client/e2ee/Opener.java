@@ -46,7 +46,19 @@ final class Opener {
   private record OwnKeysOf(Keyring keyring, List<OwnKey> keys) {}
 
   /** A key is valid only in its own chat, since anybody can copy its id into another chat. */
-  private record KeyOfChat(Hash chat, Hash id) {}
+  private record KeyOfChat(Hash chat, Hash id) {
+
+    // Not generated: a short command would spend 20 ms on linking the generated methods.
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof KeyOfChat that && chat.equals(that.chat) && id.equals(that.id);
+    }
+
+    @Override
+    public int hashCode() {
+      return 31 * chat.hashCode() + id.hashCode();
+    }
+  }
 
   Opener(Address self, Device device) {
     this.self = self;

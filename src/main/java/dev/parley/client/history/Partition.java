@@ -46,4 +46,15 @@ record Partition(int period, int shard) {
   String fileName() {
     return period + "-" + Integer.toHexString(shard);
   }
+
+  // Not generated: a short command would spend 20 ms on linking the generated methods.
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Partition that && period == that.period && shard == that.shard;
+  }
+
+  @Override
+  public int hashCode() {
+    return period * SHARDS + shard;
+  }
 }
