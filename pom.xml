@@ -19,6 +19,11 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
+    <!--
+      Most tests are over before the C2 compiler pays off. Without it, the code cache is too small by default.
+      Some tests measure the heap, so a full collection must leave no dead objects in it.
+    -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Xms1500m -Xmx1500m -Xmn600m -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 ${test.jvm}</argLine>
     <!-- More options for the JVM of the tests, such as -Xint. -->
     <test.jvm></test.jvm>
     <!-- `mvn test` leaves out the tests with these tags; `mvn verify` also runs the slow ones. -->
@@ -240,32 +245,11 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <!-- Most tests are over before the second compiler of the JVM pays off. -->
-          <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${test.jvm}</argLine>
-          <!-- One more than two cores, since tests also wait. -->
-          <forkCount>3</forkCount>
           <runOrder>alphabetical</runOrder>
           <skipTests>${skipUnitTests}</skipTests>
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
         </configuration>
-        <executions>
-          <execution>
-            <id>slow-tests</id>
-            <phase>integration-test</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <groups>slow</groups>
-              <!-- Mixes the rooms: the tests of some mostly wait, and those of others only compute. -->
-              <runOrder>random</runOrder>
-              <runOrderRandomSeed>1</runOrderRandomSeed>
-              <excludedGroups>soak</excludedGroups>
-              <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -392,20 +376,12 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <argLine>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${test.jvm}</argLine>
+          <!-- All slow tests run together: some mostly wait, while others compute. -->
+          <includes><include>**/*Test.java</include><include>**/*IT.java</include></includes>
+          <groups>slow</groups>
+          <excludedGroups>soak</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
-          <properties>
-            <!-- These tests often wait: four run at once. The longest have an @Order and start first. -->
-            <configurationParameters>
-              junit.jupiter.execution.parallel.enabled = true
-              junit.jupiter.execution.parallel.mode.default = concurrent
-              junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = 4
-              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 4
-              junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
-            </configurationParameters>
-          </properties>
           <systemPropertyVariables>
             <parley.jar>${project.build.directory}/parley.jar</parley.jar>
           </systemPropertyVariables>

@@ -24,7 +24,7 @@ async function tryIn(page, place) {
   assert.equal((await list.json()).messages.length, 1);
 }
 
-const browser = await chromium.launch({ executablePath, args: ['--no-sandbox'] });
+const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-gpu', '--disable-software-rasterizer'] });
 try {
   const page = await browser.newPage({ viewport: { width: 1300, height: 900 } });
   await page.goto(node + '/api');

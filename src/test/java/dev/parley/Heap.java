@@ -1,13 +1,12 @@
 package dev.parley;
 
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
 import java.lang.ref.Reference;
 import java.util.function.Supplier;
 
 /** How much memory something keeps. */
 public final class Heap {
-
-  private static final int COLLECTIONS = 4;
 
   private Heap() {}
 
@@ -28,13 +27,14 @@ public final class Heap {
     return threads.getCurrentThreadAllocatedBytes() - before;
   }
 
-  /** The least after some collections: other threads of the JVM allocate meanwhile. */
+  /** The bytes in use after a full collection. Only an {@code @Isolated} test can rely on it. */
   public static long used() {
-    long least = Long.MAX_VALUE;
-    for (int i = 0; i < COLLECTIONS; i++) {
-      System.gc();
-      least = Math.min(least, ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
-    }
-    return least;
+    // The second collection frees what cleaners have released after the first.
+    System.gc();
+    System.gc();
+    return ManagementFactory.getMemoryPoolMXBeans().stream()
+        .filter(pool -> pool.getType() == MemoryType.HEAP)
+        .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+        .sum();
   }
 }

@@ -15,9 +15,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The licences of what others wrote and the finished jar contains. */
+@Tag("slow")
 class ThirdPartyIT {
 
   private static final Path JAR = Path.of(System.getProperty("parley.jar", "target/parley.jar"));

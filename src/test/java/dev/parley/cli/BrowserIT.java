@@ -11,14 +11,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The web client in Chromium. Where there is none, these tests are skipped. */
-@Execution(ExecutionMode.SAME_THREAD)
 @Order(1)
+@Tag("slow")
 class BrowserIT {
 
   private static final Path TESTS = Path.of("src", "test", "web", "browser");

@@ -20,10 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A machine whose clock is a month ahead when it starts, and right the next time. */
+@Tag("slow")
 class ClockIT {
 
   private static final Duration AHEAD = Duration.ofDays(32);

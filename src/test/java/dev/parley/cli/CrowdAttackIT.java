@@ -24,12 +24,14 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Hundreds of clients ask for as much as they may, at once, of a node with the documented heap. */
 @Isolated("it keeps every core busy")
+@Tag("slow")
 class CrowdAttackIT {
 
   private static final Duration PATIENCE = Duration.ofMinutes(3);

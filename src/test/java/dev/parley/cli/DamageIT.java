@@ -26,11 +26,13 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes, one of which has lost a part of its files: it says so, and gets it back. */
 @Order(1)
+@Tag("slow")
 class DamageIT {
 
   private static final int MESSAGES = TestSize.of(1_000, 2_000);

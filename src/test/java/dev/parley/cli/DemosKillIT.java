@@ -18,12 +18,16 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * No letter that was answered as queued is lost when the process dies in the middle of its work.
  */
+@Tag("slow")
+@Order(2)
 class DemosKillIT {
 
   private static final int ROUNDS = TestSize.of(2, 3);

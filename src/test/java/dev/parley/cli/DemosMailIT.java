@@ -37,6 +37,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +46,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Messages wait for several people, who run every command of {@code parley demos} before they read
  * them. All of them arrive, once and in order, from this node's servers and from the original ones.
  */
+@Tag("slow")
+@Order(2)
 class DemosMailIT {
 
   private static final int PEOPLE = TestSize.of(4, 10);

@@ -11,12 +11,16 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The two commands as they are shipped, each in a process of its own. */
+@Tag("slow")
+@Order(2)
 class DirectIT {
 
   private static final Map<String, String> PASSPHRASE =
@@ -130,7 +134,7 @@ class DirectIT {
       listener.sees("-- The other side has proven that it is " + bob);
       connecter.sees("-- The other side has proven that it is " + alice);
       listener.type("/verify");
-      listener.sees("-- All 40 digits");
+      listener.sees("-- If all 40 digits");
       connecter.type("/send photo.jpg");
       listener.sees("-- The other side offers photo.jpg (1.0MB)");
       listener.type("/accept");

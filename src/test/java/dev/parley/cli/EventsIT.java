@@ -20,10 +20,12 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A client listens while its node is killed, the network fails, and the client itself restarts. */
+@Tag("slow")
 class EventsIT {
 
   private static final int ROUNDS = Integer.getInteger("parley.kills", 1);

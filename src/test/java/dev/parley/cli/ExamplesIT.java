@@ -27,10 +27,14 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Bots and scripts of the documentation do what it says, exactly as they are printed. */
+@Tag("slow")
+@Order(2)
 class ExamplesIT {
 
   private static final Path DOCS = Path.of("src/main/resources/docs");

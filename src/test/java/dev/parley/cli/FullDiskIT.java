@@ -20,11 +20,13 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A disk that runs full: writes are refused with words, reads go on, nothing answered is lost. */
 @Order(1)
+@Tag("slow")
 class FullDiskIT {
 
   private static final int TEXT = 8_000;

@@ -18,10 +18,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client that the documentation builds works in each language, exactly as it is printed. */
+@Tag("slow")
+@Order(2)
 class GuideIT {
 
   private static final Path PAGE = Path.of("src/main/resources/docs/build/client.md");

@@ -19,11 +19,15 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nothing that was answered is lost when the process dies in the middle of its work. */
+@Tag("slow")
+@Order(2)
 class KillIT {
 
   private static final int ROUNDS = Integer.getInteger("parley.kills", TestSize.of(2, 10));
@@ -72,7 +76,7 @@ class KillIT {
   }
 
   private List<Writing> writeAndKill(JarNode node) throws Exception {
-    CountDownLatch enough = new CountDownLatch(50 + random.nextInt(2_000));
+    CountDownLatch enough = new CountDownLatch(50 + random.nextInt(TestSize.of(1_000, 2_000)));
     List<Writing> writings = new ArrayList<>();
     for (WriteConcern delivery :
         List.of(

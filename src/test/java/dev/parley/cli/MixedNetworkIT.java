@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * users write short and long texts. For so many seconds as {@code -Dparley.mixed.seconds} says.
  */
 @Tag("soak")
+@Tag("slow")
 class MixedNetworkIT {
 
   private static final int SECONDS = Integer.getInteger("parley.mixed.seconds", 180);

@@ -30,11 +30,13 @@ import java.util.concurrent.CountDownLatch;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes, each a process of its own, and people who write on any of them. */
 @Order(1)
+@Tag("slow")
 class NetworkIT {
 
   /** Far more than it takes, for machines that are busy with other things. */

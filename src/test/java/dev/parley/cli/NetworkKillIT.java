@@ -16,6 +16,8 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Random nodes die while all are written to: nothing that was committed is lost anywhere. For so
  * many seconds as {@code -Dparley.kill.seconds} says.
  */
+@Tag("slow")
+@Order(2)
 class NetworkKillIT {
 
   private static final int SECONDS = Integer.getInteger("parley.kill.seconds", TestSize.of(8, 20));

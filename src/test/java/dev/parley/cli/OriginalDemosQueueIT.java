@@ -13,17 +13,16 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Programs that are written as the documentation of the original clients says: they listen only
  * once they are connected, and send one message right after the other.
  */
-@Execution(ExecutionMode.SAME_THREAD)
 @Order(1)
+@Tag("slow")
 class OriginalDemosQueueIT {
 
   private static final int RUNS = TestSize.of(5, 20);

@@ -13,12 +13,16 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A command whose output is lost has failed: it says so, and ends. */
+@Tag("slow")
+@Order(2)
 class OutputIT {
 
   private static final Map<String, String> PASSPHRASE = Map.of("PARLEY_PASSPHRASE", "x");

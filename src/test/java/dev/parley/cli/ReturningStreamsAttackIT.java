@@ -13,11 +13,13 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A thundering herd: all clients resume their streams at once after their node was killed. */
+@Tag("slow")
 class ReturningStreamsAttackIT {
 
   private static final int CLIENTS = TestSize.of(1_000, 10_000);

@@ -27,10 +27,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What one node writes is on the others, by gossip alone. */
+@Tag("slow")
 class RecordGossipTest {
 
   private static final int NODES = 4;

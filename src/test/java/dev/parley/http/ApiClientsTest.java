@@ -8,12 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Programs of others before the API: a generated client, and the reference in a browser. */
 @Tag("slow")
+@Order(1)
 class ApiClientsTest {
 
   private static final Path WEB = Path.of("src", "main", "resources").toAbsolutePath();

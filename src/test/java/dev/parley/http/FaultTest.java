@@ -9,9 +9,11 @@ import dev.parley.http.TestUser.Reply;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /** Internal errors: the response of the client and the log of the operator. */
+@Isolated("it reads the log")
 class FaultTest {
 
   private final Logger log = (Logger) LoggerFactory.getLogger(HttpExchange.class);

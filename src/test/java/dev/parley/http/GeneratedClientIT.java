@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Programs;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A client that openapi-generator makes from the description of the API, with its defaults. */
 @Order(1)
+@Tag("slow")
 class GeneratedClientIT {
 
   @Test

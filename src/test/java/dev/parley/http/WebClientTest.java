@@ -2,12 +2,14 @@ package dev.parley.http;
 
 import dev.parley.Programs;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The engine of the web client before a node. Its tests are written for Node.js. */
 @Tag("slow")
+@Order(1)
 class WebClientTest {
 
   private static final Path TESTS = Path.of("src", "test", "web", "run.mjs");

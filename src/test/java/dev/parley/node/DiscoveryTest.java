@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class DiscoveryTest {
 
   private static final long MINUTE = 60_000;
@@ -252,7 +253,6 @@ class DiscoveryTest {
   }
 
   @Test
-  @Tag("slow")
   void halves_of_a_divided_network_grow_together() {
     start(6, options -> options);
     cluster.until("all know all", MINUTE, this::allKnowAll);

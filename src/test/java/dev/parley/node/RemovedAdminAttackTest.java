@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An admin who was removed and wants to come back, with the help of a node of its own. */
+@Tag("slow")
 class RemovedAdminAttackTest {
 
   private static final int NODES = 3;

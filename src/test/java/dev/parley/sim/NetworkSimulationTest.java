@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.TestSize;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Networks that suffer and recover, each from a seed. {@link SimulationCommand} runs more. */
 @Tag("slow")
+@Order(1)
 class NetworkSimulationTest {
 
   private static final SimulationOptions OPTIONS = SimulationOptions.fromSeed();

@@ -3,7 +3,6 @@ package dev.parley.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.protocol.Blake3;
-import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -108,19 +107,16 @@ class MerkleTreeTest {
   }
 
   private byte[] naiveLeaves(int parent) {
-    ByteArrayOutputStream leaves = new ByteArrayOutputStream();
-    for (int child = 0; child < 256; child++) {
-      byte[] leaf = new byte[MerkleTree.HASH];
-      for (Element element : elements) {
-        if ((element.key()[0] & 0xff) == parent && (element.key()[1] & 0xff) == child) {
-          for (int i = 0; i < leaf.length; i++) {
-            leaf[i] ^= element.hash()[i];
-          }
+    byte[] leaves = new byte[MerkleTree.FAMILY_BYTES];
+    for (Element element : elements) {
+      if ((element.key()[0] & 0xff) == parent) {
+        int leaf = (element.key()[1] & 0xff) * MerkleTree.HASH;
+        for (int i = 0; i < MerkleTree.HASH; i++) {
+          leaves[leaf + i] ^= element.hash()[i];
         }
       }
-      leaves.writeBytes(leaf);
     }
-    return leaves.toByteArray();
+    return leaves;
   }
 
   private byte[] bytes(int length) {

@@ -26,12 +26,14 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What anti-entropy reads is what the store holds, whichever way it is asked for. */
+@Tag("slow")
 class SyncReadsTest {
 
   private static final Span ALWAYS = new Span(0, Records.NOW * 2);

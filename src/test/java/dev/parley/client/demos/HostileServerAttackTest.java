@@ -21,11 +21,13 @@ import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Attack: a server that wants its clients to fail, to fill their memory or to believe it. */
+@Tag("slow")
 class HostileServerAttackTest {
 
   private static final ProofKeys KEYS = ProofKeys.fromMaster(new byte[32]);

@@ -23,10 +23,12 @@ import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes lose each other, and their users go on changing one group. */
+@Tag("slow")
 class SplitNetworkIT {
 
   private static final NetworkOptions ALONE =

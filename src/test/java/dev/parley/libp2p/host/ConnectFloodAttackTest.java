@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * The attack: one machine connects ten thousand times, over real sockets, and keeps what it gets.
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
  * computed, and others are served meanwhile.
  */
 @Tag("slow")
+@Isolated("it measures the heap")
 class ConnectFloodAttackTest {
 
   private static final int CONNECTS = 10_000;

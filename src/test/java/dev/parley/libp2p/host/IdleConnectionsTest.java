@@ -18,8 +18,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** What connections cost that nobody uses, over real sockets and with real keys. */
+@Isolated("it measures the heap")
+@Tag("slow")
 class IdleConnectionsTest {
 
   private static final int CONNECTIONS = 200;
@@ -28,7 +31,6 @@ class IdleConnectionsTest {
   private static final long MAX_BYTES_EACH = 48 << 10;
 
   @Test
-  @Tag("slow")
   void two_hundred_idle_connections_cost_a_bounded_heap_each() throws Exception {
     Vertx vertx = Vertx.vertx();
     try {

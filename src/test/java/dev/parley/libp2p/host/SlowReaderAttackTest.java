@@ -9,12 +9,16 @@ import dev.parley.libp2p.StreamLimits;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * The attack: a peer asks for much and reads nothing, so that answers pile up. The answer: a
  * careful handler is told to wait; of a careless one, no more piles up than a connection may hold.
  */
+@Isolated("it measures the heap")
+@Tag("slow")
 class SlowReaderAttackTest {
 
   private static final String FILES = "/files/1.0.0";

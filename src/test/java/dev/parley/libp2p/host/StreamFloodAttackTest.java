@@ -11,13 +11,17 @@ import dev.parley.libp2p.StreamLimits;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * The attack: a peer opens streams without end, in a protocol that is answered or in one that is
  * not, and leaves them open. The answer: so many of each protocol, so many in all, and whoever goes
  * on is left.
  */
+@Isolated("it measures the heap")
+@Tag("slow")
 class StreamFloodAttackTest {
 
   private static final String ECHO = "/echo/1.0.0";

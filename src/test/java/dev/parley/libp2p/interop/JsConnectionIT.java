@@ -20,14 +20,13 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** One connection with js-libp2p, whoever dialled, with either kind of key, and what runs on it. */
-@Execution(ExecutionMode.SAME_THREAD)
+@Tag("slow")
 class JsConnectionIT {
 
   /** Far more than a window, so that both sides must give it back. */

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Connections on which nothing is said live on. The tests wait, so they run beside the others. */
 @Order(1)
+@Tag("slow")
 class JsIdleIT {
 
   /** Long enough for every keep-alive of js-libp2p: its muxer pings every 30 s. */

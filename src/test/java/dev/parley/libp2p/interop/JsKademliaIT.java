@@ -6,10 +6,12 @@ import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.kad.PeerAddresses;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Peers find each other through one that knows both, whichever of them are js-libp2p. */
+@Tag("slow")
 class JsKademliaIT {
 
   private final Peers peers = new Peers();

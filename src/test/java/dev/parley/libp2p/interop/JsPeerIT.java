@@ -2,10 +2,12 @@ package dev.parley.libp2p.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Peers of js-libp2p reach each other, so where we do not reach them it is not for their setup. */
+@Tag("slow")
 class JsPeerIT {
 
   @ParameterizedTest

@@ -11,11 +11,13 @@ import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PrivateKey;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Peers that are not who they should be get no connection. */
+@Tag("slow")
 class JsRefusalIT {
 
   private final Peers peers = new Peers();

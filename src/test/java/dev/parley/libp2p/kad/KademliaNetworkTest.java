@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /** Networks of real hosts in virtual time. */
 @Tag("slow")
+@Order(1)
 class KademliaNetworkTest {
 
   private static final Logger LOG = LoggerFactory.getLogger(KademliaNetworkTest.class);
@@ -56,10 +58,11 @@ class KademliaNetworkTest {
 
   @Test
   void lookups_survive_the_death_of_one_in_five() {
-    KadNetwork network = new KadNetwork(new Cluster(3, INTERNET)).start(60).refresh();
-    List<Cluster.Node> nodes = new ArrayList<>(network.cluster.nodes().subList(1, 60));
+    int size = TestSize.of(35, 60);
+    KadNetwork network = new KadNetwork(new Cluster(3, INTERNET)).start(size).refresh();
+    List<Cluster.Node> nodes = new ArrayList<>(network.cluster.nodes().subList(1, size));
     Collections.shuffle(nodes, network.cluster.random());
-    nodes.subList(0, 12).forEach(network.cluster::crash);
+    nodes.subList(0, size / 5).forEach(network.cluster::crash);
 
     List<PeerId> first = network.find(nodes.get(20), network.anyName());
     assertThat(first).hasSize(KadNetwork.K);
@@ -74,7 +77,8 @@ class KademliaNetworkTest {
 
   @Test
   void a_node_that_restarts_is_found_again() {
-    KadNetwork network = new KadNetwork(new Cluster(4, INTERNET)).start(40).refresh();
+    int size = TestSize.of(28, 40);
+    KadNetwork network = new KadNetwork(new Cluster(4, INTERNET)).start(size).refresh();
     Cluster.Node node = network.cluster.node(7);
     network.cluster.crash(node);
     network.cluster.run(120_000);
@@ -91,11 +95,12 @@ class KademliaNetworkTest {
 
   @Test
   void a_network_that_was_divided_grows_together_again() {
-    KadNetwork network = new KadNetwork(new Cluster(5, INTERNET)).start(40).refresh();
+    int size = TestSize.of(26, 40);
+    KadNetwork network = new KadNetwork(new Cluster(5, INTERNET)).start(size).refresh();
     Cluster cluster = network.cluster;
     cluster
         .network()
-        .partition(cluster.nodes().subList(20, 40).stream().map(Cluster.Node::ip).toList());
+        .partition(cluster.nodes().subList(size / 2, size).stream().map(Cluster.Node::ip).toList());
     cluster.run(TestSize.of(30, 60) * 60_000L);
     assertThat(network.find(cluster.node(1), network.anyName())).hasSizeLessThan(KadNetwork.K);
 

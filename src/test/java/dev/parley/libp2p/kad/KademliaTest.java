@@ -11,8 +11,10 @@ import dev.parley.libp2p.sim.Cluster;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class KademliaTest {
 
   private final Cluster cluster = new Cluster(1);

@@ -2,6 +2,7 @@ package dev.parley.libp2p.kad;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.TestSize;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class PoisonedLookupAttackTest {
 
-  private static final int SHARED_BITS = 14;
+  private static final int SHARED_BITS = TestSize.of(12, 14);
 
   private final Swarm swarm = new Swarm(21, 400);
   private final byte[] name = Peers.random(swarm.random).bytes();

@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Many links that do nothing, or stop in the middle, to hold as much memory as they can. */
 @Tag("slow")
+@Isolated("it measures the heap")
 class MemoryAttackTest {
 
   private static final int LINKS = 4_000;

@@ -14,9 +14,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** What is remembered, how long, and how much of it. */
+@Isolated("it measures the heap")
+@Tag("slow")
 class CachesTest {
 
   private final TestNode node = TestNode.on(new VirtualTime(1));

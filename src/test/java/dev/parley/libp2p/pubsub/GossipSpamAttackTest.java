@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.Heap;
 import dev.parley.libp2p.sim.VirtualTime;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** IHAVEs of messages that do not exist, and IWANTs without end. */
+@Isolated("it measures the heap")
+@Tag("slow")
 class GossipSpamAttackTest {
 
   private final VirtualTime time = new VirtualTime(1);

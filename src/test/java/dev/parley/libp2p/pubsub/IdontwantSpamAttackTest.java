@@ -7,9 +7,13 @@ import dev.parley.libp2p.Validation;
 import dev.parley.libp2p.sim.VirtualTime;
 import io.vertx.core.Promise;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** IDONTWANTs that want to be remembered. */
+@Isolated("it measures the heap")
+@Tag("slow")
 class IdontwantSpamAttackTest {
 
   private final VirtualTime time = new VirtualTime(1);

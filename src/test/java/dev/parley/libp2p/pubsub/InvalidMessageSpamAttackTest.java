@@ -7,9 +7,13 @@ import dev.parley.libp2p.Validation;
 import dev.parley.libp2p.sim.VirtualTime;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Messages that the application refuses. */
+@Isolated("it measures the heap")
+@Tag("slow")
 class InvalidMessageSpamAttackTest {
 
   private final VirtualTime time = new VirtualTime(1);

@@ -6,9 +6,13 @@ import dev.parley.Heap;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.sim.VirtualTime;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The same message again and again. */
+@Isolated("it measures the heap")
+@Tag("slow")
 class ReplayAttackTest {
 
   private final VirtualTime time = new VirtualTime(1);

@@ -7,9 +7,13 @@ import dev.parley.libp2p.sim.VirtualTime;
 import dev.parley.libp2p.wire.ProtoWriter;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** CVE-2026-46679: hundreds of thousands of SUBSCRIBE in one RPC. */
+@Isolated("it measures the heap")
+@Tag("slow")
 class SubscribeFloodAttackTest {
 
   private final TestNode node = TestNode.on(new VirtualTime(1));

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class EclipseSimulationTest {
 
-  private static final int HONEST = TestSize.of(60, 100);
+  private static final int HONEST = TestSize.of(45, 100);
   private static final int SYBILS = HONEST;
   private static final int VICTIM = 0;
 

@@ -16,11 +16,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 @Tag("slow")
+@Order(1)
 class GossipSimulationTest {
 
   private static final SimOptions LINKS_OF_50_MILLIS =
@@ -54,7 +56,7 @@ class GossipSimulationTest {
 
   @Test
   void every_message_reaches_every_host_within_400_ms_and_loss_only_makes_it_later() {
-    int hosts = TestSize.of(250, 1_000);
+    int hosts = TestSize.of(120, 1_000);
     LossyStreams lossy = new LossyStreams(0, new Random(1));
     GossipWorld world = world(1, LINKS_OF_50_MILLIS, hosts, 20, made -> made.withSeam(lossy::over));
     world.chatter(20, 300, 10_000);
@@ -90,7 +92,7 @@ class GossipSimulationTest {
 
   @Test
   void every_message_arrives_where_tcp_repairs_one_lost_packet_in_a_hundred() {
-    GossipWorld world = world(2, INTERNET, TestSize.of(80, 200), 16);
+    GossipWorld world = world(2, INTERNET, TestSize.of(50, 200), 16);
     world.chatter(100, 1_500, 20_000);
     coolDown(world, "TCP with 1 % loss");
     assertThat(world.deliveries().ratio()).isGreaterThanOrEqualTo(0.999);
@@ -108,9 +110,10 @@ class GossipSimulationTest {
   @Test
   void a_seed_gives_one_history_and_another_seed_another() {
     SimOptions shredded = INTERNET.withShredded(true);
-    assertThat(history(5, shredded, 60, 12))
-        .isEqualTo(history(5, shredded, 60, 12))
-        .isNotEqualTo(history(6, shredded, 60, 12));
+    int hosts = TestSize.of(30, 60);
+    assertThat(history(5, shredded, hosts, 12))
+        .isEqualTo(history(5, shredded, hosts, 12))
+        .isNotEqualTo(history(6, shredded, hosts, 12));
   }
 
   @Test

@@ -23,7 +23,7 @@ class KademliaSimulationTest {
   private static final SimOptions INTERNET =
       SimOptions.DEFAULT.withLatency(Latency.around(50, 0.6)).withLoss(0.01);
 
-  private static final int HOSTS = TestSize.of(50, 150);
+  private static final int HOSTS = TestSize.of(36, 150);
 
   private long began;
 

@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Records as somebody makes them who has the description and no code of ours. */
+@Tag("slow")
 class ForeignRecordsIT {
 
   private static final Path VECTORS = Path.of("src/test/resources/vectors/protocol-v1.json");

@@ -26,10 +26,12 @@ import java.util.Set;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Messages for who is away, as messages of Parley: a whole node with a real store. */
+@Tag("slow")
 class DialogBridgeTest {
 
   private static final SigningKey USER = SigningKey.random();

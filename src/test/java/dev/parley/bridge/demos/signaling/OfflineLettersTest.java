@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Messages to who is away (specification A.8). */
+@Tag("slow")
 class OfflineLettersTest {
 
   private static final String LIMIT =
@@ -152,7 +153,6 @@ class OfflineLettersTest {
   }
 
   @Test
-  @Tag("slow")
   void what_has_not_arrived_for_sure_is_delivered_again() {
     try (RunningSignaling server = RunningSignaling.start(data);
         TestClient alice = server.connect("alice")) {
@@ -179,7 +179,6 @@ class OfflineLettersTest {
   }
 
   @Test
-  @Tag("slow")
   void a_live_message_that_has_not_arrived_for_sure_waits() {
     try (RunningSignaling server = RunningSignaling.start(data);
         TestClient alice = server.connect("alice")) {
