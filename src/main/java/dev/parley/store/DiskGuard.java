@@ -1,6 +1,7 @@
 package dev.parley.store;
 
 import io.vertx.core.Vertx;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,9 +103,13 @@ public final class DiskGuard {
     if (!health.hasFiles()) {
       return;
     }
+    File disk = options.directory().toFile();
+    if (disk.getTotalSpace() == 0) {
+      LOG.warn("cannot read the free disk space of {}", disk);
+      return;
+    }
+    health.setDiskSpace(disk.getUsableSpace(), options.minFreeDiskBytes());
     try {
-      long free = Files.getFileStore(options.directory()).getUsableSpace();
-      health.setDiskSpace(free, options.minFreeDiskBytes());
       if (!health.isWritable() && mayWrite()) {
         // Clients send no writes while the node isn't ready, so it must try itself.
         database.probe();
@@ -112,8 +117,6 @@ public final class DiskGuard {
       }
     } catch (RocksDBException e) {
       failedAt = System.nanoTime();
-    } catch (IOException e) {
-      LOG.warn("cannot read the free disk space: {}", e.getMessage());
     }
   }
 }

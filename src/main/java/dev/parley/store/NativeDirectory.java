@@ -52,7 +52,8 @@ public final class NativeDirectory implements AutoCloseable {
       throw new IOException(parent + " cannot be written to");
     }
     deleteAbandoned(parent);
-    if (Files.getFileStore(parent).getUsableSpace() < NEEDED_BYTES) {
+    // Not by Files.getFileStore, which fails where the mount point is not listed, as in a chroot.
+    if (parent.toFile().getUsableSpace() < NEEDED_BYTES) {
       throw new IOException(parent + " is full");
     }
     Path path = create(parent);

@@ -160,15 +160,11 @@ public final class Repair {
         DatabaseFiles.size(DatabaseFiles.of(directory, DatabaseFiles.TABLE))
             + DatabaseFiles.size(DatabaseFiles.of(directory, DatabaseFiles.LOG));
     long needed = (long) (size * SPACE) + options.minFreeDiskBytes();
-    try {
-      long free = Files.getFileStore(directory).getUsableSpace();
-      if (free < needed) {
-        throw new StoreException(
-            "the repair writes a new database beside the old one: it needs %d MiB, %d MiB are free"
-                .formatted(needed >> 20, free >> 20));
-      }
-    } catch (IOException e) {
-      throw new StoreException("cannot read the free disk space: " + e, e);
+    long free = directory.toFile().getUsableSpace();
+    if (free < needed) {
+      throw new StoreException(
+          "the repair writes a new database beside the old one: it needs %d MiB, %d MiB are free"
+              .formatted(needed >> 20, free >> 20));
     }
   }
 

@@ -42,7 +42,7 @@ record RepairPaths(Path database, Path unfinished, Path repaired) {
                 + " and repair it there");
       }
     } catch (IOException e) {
-      throw new StoreException("cannot read " + database + ": " + e, e);
+      // The mount point is not listed, as in a chroot. A mounted database would be listed.
     }
   }
 

@@ -19,6 +19,16 @@ final class Mount {
     run("umount", "-l", directory.toString());
   }
 
+  /**
+   * The start of a command whose process sees no mounts, as in a chroot; empty if not permitted.
+   */
+  static List<String> hiddenFromProcess() throws InterruptedException {
+    String hide = "mount --bind /dev/null /proc/$$/mounts && exec \"$@\"";
+    return run("unshare", "-m", "sh", "-c", hide, "sh", "true")
+        ? List.of("unshare", "-m", "sh", "-c", hide, "sh")
+        : List.of();
+  }
+
   private static boolean run(String... command) throws InterruptedException {
     try {
       Process process =

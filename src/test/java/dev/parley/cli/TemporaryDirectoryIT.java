@@ -1,12 +1,14 @@
 package dev.parley.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.cli.Jar.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
@@ -69,6 +71,20 @@ class TemporaryDirectoryIT {
         .hasSize(1)
         .allSatisfy(line -> assertThat(line).contains("mounted noexec", "-Djava.io.tmpdir="));
     assertThat(result.err()).doesNotContain("\tat ");
+  }
+
+  @Test
+  void a_node_starts_where_its_mount_point_is_not_listed() throws Exception {
+    List<String> hidden = Mount.hiddenFromProcess();
+    assumeFalse(hidden.isEmpty(), "mounting is not permitted here");
+    ProcessBuilder starting =
+        Jar.process(directory, temporary(directory), "node", "--http", "127.0.0.1:0");
+    starting.command().addAll(0, hidden);
+
+    try (JarNode node = new JarNode(starting)) {
+      assertThat(node.terminate()).isZero();
+      assertThat(node.log()).doesNotContain("free disk space");
+    }
   }
 
   @Test

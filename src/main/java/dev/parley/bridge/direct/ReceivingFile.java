@@ -77,7 +77,7 @@ final class ReceivingFile {
 
   private Void prepare() throws IOException {
     Files.createDirectories(directory);
-    if (Files.getFileStore(directory).getUsableSpace() < offer.size()) {
+    if (directory.toFile().getUsableSpace() < offer.size()) {
       throw new DirectException("there is not enough room in " + directory);
     }
     return null;
