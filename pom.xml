@@ -26,8 +26,9 @@
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Xms1500m -Xmx1500m -Xmn600m -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 ${test.jvm}</argLine>
     <!-- More options for the JVM of the tests, such as -Xint. -->
     <test.jvm></test.jvm>
-    <!-- `mvn test` leaves out the tests with these tags; `mvn verify` also runs the slow ones. -->
-    <excludedGroups>slow,soak</excludedGroups>
+    <!-- Tags of tests: `mvn test` leaves out the slow ones, which `mvn verify` adds. -->
+    <groups>!slow</groups>
+    <excludedGroups>soak</excludedGroups>
     <skipTests>false</skipTests>
     <parley.web.skip>false</parley.web.skip>
     <skipUnitTests>${skipTests}</skipUnitTests>
@@ -379,7 +380,6 @@
           <!-- All slow tests run together: some mostly wait, while others compute. -->
           <includes><include>**/*Test.java</include><include>**/*IT.java</include></includes>
           <groups>slow</groups>
-          <excludedGroups>soak</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
@@ -426,7 +426,7 @@
       <id>one-test</id>
       <activation><property><name>test</name></property></activation>
       <properties>
-        <excludedGroups>soak</excludedGroups>
+        <groups>any() | none()</groups>
         <spotless.check.skip>true</spotless.check.skip>
         <enforcer.skip>true</enforcer.skip>
       </properties>
