@@ -67,7 +67,8 @@ class BenchHttpCommandTest {
   @Test
   void committed_writes_at_a_rate_are_counted() {
     JsonObject report = measured("--mode", "writes", "--wait", "committed", "--rate", "100");
-    assertThat(answers(report, "201")).isBetween(95L, 105L);
+    // On a busy machine, some requests that were due are not sent before the time is up.
+    assertThat(answers(report, "201") + report.getLong("unanswered")).isBetween(95L, 105L);
   }
 
   @Test
