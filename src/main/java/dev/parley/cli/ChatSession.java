@@ -1,6 +1,7 @@
 package dev.parley.cli;
 
 import dev.parley.cli.screen.LocalFile;
+import dev.parley.cli.screen.MemberLimit;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
@@ -208,11 +209,7 @@ final class ChatSession implements Callable<Integer> {
   }
 
   private void add(Address member, Role role) {
-    if (link.await(link.encrypted().isAtMemberLimit(group()))) {
-      throw new Failure(
-          "larger groups are not encrypted; `parley chat group add` adds the member anyway");
-    }
-    link.await(link.client().groups().add(group(), member, role));
+    link.await(MemberLimit.add(link.encrypted(), group(), member, role));
   }
 
   private void create(ChatKind kind, String title) {

@@ -63,7 +63,7 @@ final class GroupCommand {
       @Option(names = "--admin", description = "As an admin.") boolean admin,
       @Option(names = "--yes", description = YES) boolean yes) {
     try (BlockingClient link = chat.open()) {
-      if (!yes && link.await(link.encrypted().isAtMemberLimit(group))) {
+      if (!yes && link.await(link.encrypted().wouldEndEncryption(group, member))) {
         chat.confirm(TOO_LARGE);
       }
       Role role = admin ? Role.ADMIN : Role.MEMBER;

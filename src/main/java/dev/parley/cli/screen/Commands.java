@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -157,26 +158,13 @@ final class Commands {
     switch (words[0]) {
       case "create" -> create(ChatKind.GROUP, rest);
       case "channel" -> create(ChatKind.CHANNEL, rest);
-      case "add" -> change(add(openGroup(), person(rest), Role.MEMBER));
-      case "admin" -> change(add(openGroup(), person(rest), Role.ADMIN));
+      case "add" -> change(MemberLimit.add(client, openGroup(), person(rest), Role.MEMBER));
+      case "admin" -> change(MemberLimit.add(client, openGroup(), person(rest), Role.ADMIN));
       case "remove" -> change(groups.remove(openGroup(), person(rest)));
       case "title" -> change(groups.setTitle(openGroup(), rest));
       case "leave" -> change(groups.leave(openGroup()));
       default -> throw new Malformed("/group create, channel, add, admin, remove, title or leave");
     }
-  }
-
-  private Future<Receipt> add(Hash group, Address member, Role role) {
-    return client
-        .isAtMemberLimit(group)
-        .compose(
-            atLimit -> {
-              if (atLimit) {
-                throw new Malformed(
-                    "larger groups are not encrypted; `parley chat group add` adds the member anyway");
-              }
-              return client.plain().groups().add(group, member, role);
-            });
   }
 
   private void change(Future<Receipt> change) {
@@ -187,22 +175,16 @@ final class Commands {
   /** Creates a group. Addresses after the title are its first members. */
   private void create(ChatKind kind, String text) {
     Deque<String> words = new ArrayDeque<>(List.of(text.split(" ")));
-    List<Address> members = new ArrayList<>();
+    Map<Address, Role> members = new HashMap<>();
     while (!words.isEmpty() && words.getLast().startsWith("0x")) {
-      members.add(0, Address.parse(words.removeLast()));
+      members.put(Address.parse(words.removeLast()), Role.MEMBER);
     }
     String title = String.join(" ", words);
     if (title.isBlank()) {
       throw new Malformed("give it a title");
     }
-    GroupClient groups = client.plain().groups();
-    Future<Receipt> created = groups.create(kind, title);
-    for (Address member : members) {
-      created =
-          created.compose(made -> groups.add(made.chat(), member, Role.MEMBER).map(added -> made));
-    }
     answers.use(
-        created,
+        MemberLimit.create(client, kind, title, members),
         made -> {
           Chat chat = model.chats.with(new Recipient.Group(made.chat()));
           chat.kind = kind;

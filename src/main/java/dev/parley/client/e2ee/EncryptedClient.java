@@ -90,12 +90,16 @@ public final class EncryptedClient {
     return keys;
   }
 
-  /** Whether a group has {@link #MAX_MEMBERS} members, so that one more turns encryption off. */
-  public Future<Boolean> isAtMemberLimit(Hash group) {
+  /** Whether adding a user takes a group above {@link #MAX_MEMBERS}, which ends its encryption. */
+  public Future<Boolean> wouldEndEncryption(Hash group, Address user) {
     return client
         .groups()
         .members(group, MAX_MEMBERS + 1, null)
-        .map(page -> page.kind() == ChatKind.GROUP && page.members().size() == MAX_MEMBERS);
+        .map(
+            page ->
+                page.kind() == ChatKind.GROUP
+                    && page.members().size() == MAX_MEMBERS
+                    && page.members().stream().noneMatch(member -> member.address().equals(user)));
   }
 
   /**

@@ -19,6 +19,7 @@ import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.e2ee.ReadPage;
 import dev.parley.client.history.LocalHistory;
 import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
@@ -30,6 +31,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jline.terminal.Size;
@@ -152,19 +155,60 @@ class ChatWindowTest {
 
   @Test
   void a_member_who_would_turn_encryption_off_is_not_added() throws Exception {
-    GroupClient groups = bobClient.plain().groups();
-    Hash group = done(groups.create(ChatKind.GROUP, "Crowd")).chat();
-    done(groups.add(group, alice.address(), Role.ADMIN));
-    for (int members = 2; members < EncryptedClient.MAX_MEMBERS; members++) {
-      done(groups.add(group, SigningKey.random().address(), Role.MEMBER));
-    }
-    type("/to " + group.toHex() + "\r");
-    sees("Crowd");
+    Hash group = openFullGroup();
     type("/group add " + SigningKey.random().address() + "\r");
 
     sees("larger groups are not encrypted");
-    assertThat(done(groups.members(group, 500, null)).members())
+    assertThat(done(bobClient.plain().groups().members(group, 500, null)).members())
         .hasSize(EncryptedClient.MAX_MEMBERS);
+  }
+
+  @Test
+  void a_member_of_a_full_group_can_become_an_admin() throws Exception {
+    Hash group = openFullGroup();
+    GroupClient groups = bobClient.plain().groups();
+    Address member =
+        done(groups.members(group, 500, null)).members().stream()
+            .filter(one -> one.role() == Role.MEMBER)
+            .findFirst()
+            .orElseThrow()
+            .address();
+
+    type("/group admin " + member + "\r");
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(done(groups.members(group, 500, null)).members())
+                    .anyMatch(one -> one.address().equals(member) && one.role() == Role.ADMIN));
+  }
+
+  @Test
+  void a_group_is_created_with_its_first_members_unless_they_are_too_many() throws Exception {
+    StringBuilder crowd = new StringBuilder("/group create Crowd");
+    for (int others = 0; others < EncryptedClient.MAX_MEMBERS; others++) {
+      crowd.append(' ').append(SigningKey.random().address());
+    }
+    type(crowd + "\r");
+    sees("larger groups are not encrypted");
+
+    type("/group create Pair " + bobClient.plain().address() + "\r");
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(done(bobClient.plain().conversations(10, null)).conversations())
+                    .anyMatch(one -> "Pair".equals(one.title())));
+  }
+
+  private Hash openFullGroup() throws Exception {
+    Map<Address, Role> others = new HashMap<>(Map.of(alice.address(), Role.ADMIN));
+    while (others.size() < EncryptedClient.MAX_MEMBERS - 1) {
+      others.put(SigningKey.random().address(), Role.MEMBER);
+    }
+    Hash group = done(bobClient.plain().groups().create(ChatKind.GROUP, "Crowd", others)).chat();
+    type("/to " + group.toHex() + "\r");
+    sees("Crowd");
+    return group;
   }
 
   @Test
