@@ -1,12 +1,13 @@
 package dev.parley.store;
 
+import dev.parley.base.DiskSpace;
 import io.vertx.core.Vertx;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
@@ -103,12 +104,12 @@ public final class DiskGuard {
     if (!health.hasFiles()) {
       return;
     }
-    File disk = options.directory().toFile();
-    if (disk.getTotalSpace() == 0) {
-      LOG.warn("cannot read the free disk space of {}", disk);
+    OptionalLong free = DiskSpace.free(options.directory());
+    if (free.isEmpty()) {
+      LOG.warn("cannot read the free disk space of {}", options.directory());
       return;
     }
-    health.setDiskSpace(disk.getUsableSpace(), options.minFreeDiskBytes());
+    health.setDiskSpace(free.getAsLong(), options.minFreeDiskBytes());
     try {
       if (!health.isWritable() && mayWrite()) {
         // Clients send no writes while the node isn't ready, so it must try itself.

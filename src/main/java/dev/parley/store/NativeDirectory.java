@@ -1,5 +1,6 @@
 package dev.parley.store;
 
+import dev.parley.base.DiskSpace;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -52,8 +53,7 @@ public final class NativeDirectory implements AutoCloseable {
       throw new IOException(parent + " cannot be written to");
     }
     deleteAbandoned(parent);
-    // Not by Files.getFileStore, which fails where the mount point is not listed, as in a chroot.
-    if (parent.toFile().getUsableSpace() < NEEDED_BYTES) {
+    if (DiskSpace.isBelow(parent, NEEDED_BYTES)) {
       throw new IOException(parent + " is full");
     }
     Path path = create(parent);

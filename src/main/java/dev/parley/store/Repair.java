@@ -1,5 +1,6 @@
 package dev.parley.store;
 
+import dev.parley.base.DiskSpace;
 import dev.parley.store.DatabaseLayout.Family;
 import dev.parley.store.HighWaterMark.Mark;
 import java.io.IOException;
@@ -160,7 +161,7 @@ public final class Repair {
         DatabaseFiles.size(DatabaseFiles.of(directory, DatabaseFiles.TABLE))
             + DatabaseFiles.size(DatabaseFiles.of(directory, DatabaseFiles.LOG));
     long needed = (long) (size * SPACE) + options.minFreeDiskBytes();
-    long free = directory.toFile().getUsableSpace();
+    long free = DiskSpace.free(directory).orElse(needed);
     if (free < needed) {
       throw new StoreException(
           "the repair writes a new database beside the old one: it needs %d MiB, %d MiB are free"

@@ -1,6 +1,8 @@
 package dev.parley.store;
 
 import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -8,6 +10,7 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -33,16 +36,23 @@ record RepairPaths(Path database, Path unfinished, Path repaired) {
 
   /** A mounted directory cannot be renamed. */
   void requireSwap() {
+    Path parent = database.getParent();
+    if (parent == null || !mountOf(parent).equals(mountOf(database))) {
+      throw new StoreException(
+          database
+              + " is a mount point, and cannot be replaced: copy it into another data directory,"
+              + " and repair it there");
+    }
+  }
+
+  /** Empty if the mount point is not listed, as in a chroot. */
+  private static Optional<FileStore> mountOf(Path directory) {
     try {
-      Path parent = database.getParent();
-      if (parent == null || !Files.getFileStore(parent).equals(Files.getFileStore(database))) {
-        throw new StoreException(
-            database
-                + " is a mount point, and cannot be replaced: copy it into another data directory,"
-                + " and repair it there");
-      }
-    } catch (IOException e) {
-      // The mount point is not listed, as in a chroot. A mounted database would be listed.
+      return Optional.of(Files.getFileStore(directory));
+    } catch (FileSystemException e) {
+      throw new StoreException("cannot read " + directory + ": " + e, e);
+    } catch (IOException notListed) {
+      return Optional.empty();
     }
   }
 

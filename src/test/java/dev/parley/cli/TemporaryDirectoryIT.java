@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.parley.Programs;
 import dev.parley.cli.Jar.Result;
+import dev.parley.store.Store;
+import dev.parley.store.StoreOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -74,7 +78,7 @@ class TemporaryDirectoryIT {
   }
 
   @Test
-  void a_node_starts_where_its_mount_point_is_not_listed() throws Exception {
+  void a_node_starts_and_is_repaired_where_its_mount_point_is_not_listed() throws Exception {
     List<String> hidden = Mount.hiddenFromProcess();
     assumeFalse(hidden.isEmpty(), "mounting is not permitted here");
     ProcessBuilder starting =
@@ -85,6 +89,24 @@ class TemporaryDirectoryIT {
       assertThat(node.terminate()).isZero();
       assertThat(node.log()).doesNotContain("free disk space");
     }
+    Files.delete(directory.resolve("data/db/CURRENT"));
+    ProcessBuilder repair = Jar.process(directory, Map.of(), "repair");
+    repair.command().addAll(0, hidden);
+    Programs.run(repair);
+    assertThat(directory.resolve("data/db/CURRENT")).exists();
+  }
+
+  @Test
+  void a_database_that_is_a_mount_point_is_not_repaired() throws Exception {
+    mounted = Files.createDirectory(directory.resolve("db"));
+    assumeTrue(Mount.tmpfs(mounted, "size=64m"), "mounting is not permitted here");
+    Store.open(StoreOptions.at(mounted), InstantSource.system()).close();
+    Files.delete(mounted.resolve("CURRENT"));
+
+    Shell.Result result = new Shell().run("repair", "--data", directory.toString());
+
+    assertThat(result.code()).isEqualTo(1);
+    assertThat(result.err()).contains("is a mount point");
   }
 
   @Test

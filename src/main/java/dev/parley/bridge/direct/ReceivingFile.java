@@ -1,5 +1,6 @@
 package dev.parley.bridge.direct;
 
+import dev.parley.base.DiskSpace;
 import dev.parley.bridge.direct.ControlMessage.Accept;
 import dev.parley.bridge.direct.ControlMessage.Cancel;
 import dev.parley.bridge.direct.ControlMessage.Offer;
@@ -77,7 +78,7 @@ final class ReceivingFile {
 
   private Void prepare() throws IOException {
     Files.createDirectories(directory);
-    if (directory.toFile().getUsableSpace() < offer.size()) {
+    if (DiskSpace.isBelow(directory, offer.size())) {
       throw new DirectException("there is not enough room in " + directory);
     }
     return null;
