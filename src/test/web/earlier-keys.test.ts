@@ -17,7 +17,7 @@ async function withoutOldKeys(user: Parley): Promise<Parley> {
   const device = await browser();
   await device.account.startWithWords(address.join(' '), '');
   await until(() => device.problems.value.some(({ code }) => code === 'keys_replaced'), 'that the keys are elsewhere');
-  await device.account.beginAnew();
+  await device.account.resetEncryptionKey();
   return device;
 }
 

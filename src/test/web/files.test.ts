@@ -3,7 +3,7 @@ import { after, describe, test } from 'node:test';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { Api } from 'engine/api';
 import { base64, hex, random, unhex } from 'engine/bytes';
-import { bringing, brought, type FileItem, fileName, PART, PART_BYTES, partsOf } from 'engine/content';
+import { encodeFileItem, decodeFileItem, type FileItem, fileName, PART, PART_BYTES, partsOf } from 'engine/content';
 import { openPart, sealPart } from 'engine/e2ee/parts';
 import { dialogId, messageContent } from 'engine/records';
 import { keySigner, newPrivateKey } from 'engine/signing';
@@ -25,8 +25,8 @@ describe('the published examples of files', () => {
       const bytes = pattern(size);
       assert.equal(hex(sha256(bytes)), hash);
       const file: FileItem = { key: examples.key, hash, size, since, width, height, name };
-      assert.equal(hex(bringing(file)), control);
-      assert.deepEqual(brought(unhex(control)), file);
+      assert.equal(hex(encodeFileItem(file)), control);
+      assert.deepEqual(decodeFileItem(unhex(control)), file);
       assert.equal(partsOf(file), parts.length);
       for (const [number, expected] of parts.entries()) {
         const sealed = sealPart(key, context, bytes, number);
@@ -41,7 +41,7 @@ describe('the published examples of files', () => {
   }
 
   test('what cannot be right brings no file', () => {
-    for (const [reason, control] of examples.not_files) assert.equal(brought(unhex(control)), undefined, reason);
+    for (const [reason, control] of examples.not_files) assert.equal(decodeFileItem(unhex(control)), undefined, reason);
   });
 
   test('parts of others, and altered ones, do not open', () => {
@@ -53,8 +53,8 @@ describe('the published examples of files', () => {
   });
 
   test('a name that is too long keeps its end', () => {
-    const file = { ...brought(unhex(examples.files[0].control))!, name: `${'⚓'.repeat(100)}.tar.gz` };
-    const { name } = brought(bringing(file))!;
+    const file = { ...decodeFileItem(unhex(examples.files[0].control))!, name: `${'⚓'.repeat(100)}.tar.gz` };
+    const { name } = decodeFileItem(encodeFileItem(file))!;
     assert.match(name, /^⚓{50,60}\.tar\.gz$/);
   });
 });
@@ -120,7 +120,7 @@ class Attacker {
     return { key: hex(random(32)), hash, size: bytes.length, since: Date.now(), width: 0, height: 0, name: 'a', ...about };
   }
 
-  bring = (file: FileItem): Promise<void> => this.send(0, '', bringing(file));
+  bring = (file: FileItem): Promise<void> => this.send(0, '', encodeFileItem(file));
   part = (file: FileItem, bytes: Uint8Array, number: number, author = this.address): Promise<void> =>
     this.send(PART, '', sealPart(unhex(file.key), { ...this.context, author }, bytes, number));
 }

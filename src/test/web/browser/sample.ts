@@ -190,7 +190,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     words: async () => ({ address: WORDS, encryption: [...WORDS].reverse() }),
     startWithWords: async () => begin('Mara'),
     useWords: async (words) => called('useWords', words),
-    beginAnew: async () => called('beginAnew'),
+    resetEncryptionKey: async () => called('resetEncryptionKey'),
     lock: async (passphrase) => void (me.value = { ...me.value!, locked: passphrase !== '' }),
     unlock: async (passphrase) => {
       if (passphrase !== 'right') throw new Refusal({ code: 'wrong_passphrase' });

@@ -75,9 +75,9 @@ export type Problem =
   | { readonly code: 'no_key'; readonly withdrawn: boolean; readonly people: readonly Person[] }
   /** The group has too many members to encrypt: ask, and call again with `plain`. */
   | { readonly code: 'too_many' }
-  /** The user's encryption keys were replaced on another device: `account.useWords` or `account.beginAnew`. */
+  /** The user's encryption keys were replaced on another device: `account.useWords` or `account.resetEncryptionKey`. */
   | { readonly code: 'keys_replaced'; readonly time: Time }
-  /** The node has no encryption key of the user, or hides it. `account.beginAnew` announces this device's key. */
+  /** The node has no encryption key of the user, or hides it. `account.resetEncryptionKey` announces this device's key. */
   | { readonly code: 'keys_unknown' }
   /** The node withholds some ops of this group. */
   | { readonly code: 'node_withholds'; readonly chat: ChatId }
@@ -365,7 +365,7 @@ export interface Account {
   /** Imports the encryption key that another device uses now. */
   useWords(encryption: string): Promise<void>;
   /** Replaces the encryption key. Messages encrypted for the lost key stay unreadable. */
-  beginAnew(): Promise<void>;
+  resetEncryptionKey(): Promise<void>;
 
   /** Encrypts keys and history on this device; an empty passphrase removes the encryption. */
   lock(passphrase: string): Promise<void>;

@@ -26,7 +26,7 @@ interface WorkerEvent extends MessageEvent {
 const scope = globalThis as unknown as Scope;
 const CACHE = 'parley';
 const PAGE = '/';
-const PATIENCE_MS = 2_000;
+const TIMEOUT_MS = 2_000;
 
 const isKept = ({ method, mode, url }: Request): boolean => {
   const { origin, pathname } = new URL(url);
@@ -37,7 +37,7 @@ const isKept = ({ method, mode, url }: Request): boolean => {
 async function page(): Promise<Response> {
   const kept = await caches.match(PAGE, { ignoreVary: true });
   try {
-    const response = await fetch(PAGE, kept ? { signal: AbortSignal.timeout(PATIENCE_MS) } : {});
+    const response = await fetch(PAGE, kept ? { signal: AbortSignal.timeout(TIMEOUT_MS) } : {});
     return response.ok ? response : (kept ?? response);
   } catch (e) {
     if (kept) return kept;
@@ -68,14 +68,14 @@ scope.addEventListener('fetch', event => {
 
 scope.addEventListener('message', event => {
   if (event.data === 'update') scope.skipWaiting();
-  if (event.data === 'ready' && wanted) {
-    event.source?.postMessage({ chat: wanted });
-    wanted = undefined;
+  if (event.data === 'ready' && chatToOpen) {
+    event.source?.postMessage({ chat: chatToOpen });
+    chatToOpen = undefined;
   }
 });
 
 /** The conversation to show once the new page has loaded. */
-let wanted: string | undefined;
+let chatToOpen: string | undefined;
 
 /** Opens the conversation of a notification; the notification's tag is the chat id. */
 async function show(chat: string): Promise<void> {
@@ -84,7 +84,7 @@ async function show(chat: string): Promise<void> {
     client.postMessage({ chat });
     await client.focus();
   } else {
-    wanted = chat;
+    chatToOpen = chat;
     await scope.clients.openWindow(PAGE);
   }
 }

@@ -2,7 +2,7 @@
 import type { Address, Arrival, ChatId } from '../model';
 import type { People } from './people';
 import type { Message } from './store/documents';
-import type { Written } from './store/store';
+import type { WriteNotice } from './store/store';
 import type { Tabs } from './tabs';
 import type { Conversations } from './views/conversations';
 import { messageOf } from './views/contents';
@@ -17,15 +17,15 @@ export class Arrivals {
 
   constructor(
     private readonly self: Address,
-    private readonly tabs: Tabs<Written>,
+    private readonly tabs: Tabs<WriteNotice>,
     private readonly people: People,
     private readonly conversations: Conversations,
     private readonly tell: (arrival: Arrival) => void,
   ) {
-    tabs.hear(({ arrived, seen }) => {
+    tabs.subscribe(({ arrived, seen }) => {
       if (seen) this.seen();
       if (arrived && isVisible()) {
-        tabs.tell({ seen: true });
+        tabs.broadcast({ seen: true });
         this.show(arrived.chat, arrived.messages);
       }
     });
@@ -37,7 +37,7 @@ export class Arrivals {
       this.seen = () => resolve(true);
       setTimeout(() => resolve(false), ANSWER_MS);
     });
-    this.tabs.tell({ arrived: { chat, messages } });
+    this.tabs.broadcast({ arrived: { chat, messages } });
     if (isVisible() || !(await seenElsewhere)) this.show(chat, messages);
   }
 

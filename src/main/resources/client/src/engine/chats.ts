@@ -10,7 +10,7 @@ import type { Opener } from './opener';
 import { compareHlc, dialogId, pathOf, readContent, timeOf } from './records';
 import { isSealed } from './e2ee/sealed';
 import type { Session } from './session';
-import { behind } from './store/database';
+import { orderAfter } from './store/database';
 import type { Chat, Message, Preview } from './store/documents';
 import { controlOf, type WireConversation, type WireRead, type WireReading } from './wire';
 
@@ -172,7 +172,7 @@ export class Chats {
 
   private async countAfter(id: ChatId, position: string): Promise<number> {
     const number = this.table.numberOf(id)!;
-    const after = await this.session.store.db.messagesAfter(number, behind(position), MAX_UNREAD);
+    const after = await this.session.store.db.messagesAfter(number, orderAfter(position), MAX_UNREAD);
     return after.filter(({ author, type }) => author !== this.session.self && type === 0 && !this.isBlocked(author)).length;
   }
 

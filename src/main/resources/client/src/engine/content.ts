@@ -10,7 +10,7 @@ const MAX_ITEM = 255;
 export const MAX_TEXT = MAX_CONTENT - 64 - (2 + MAX_ITEM);
 
 /** The item with the id of the message that this one replies to. */
-const ANSWERS = 1;
+const REPLY_TO = 1;
 const FILE = 2;
 
 /** The type of messages that are parts of files. Nodes do not list them with the others. */
@@ -47,11 +47,11 @@ function find(control: Uint8Array, wanted: number): Uint8Array | undefined {
   return undefined;
 }
 
-export const answering = (id: MessageId | undefined): Uint8Array => (id ? encode(ANSWERS, unhex(id)) : new Uint8Array());
+export const encodeReplyTo = (id: MessageId | undefined): Uint8Array => (id ? encode(REPLY_TO, unhex(id)) : new Uint8Array());
 
 /** The id of the message that a text replies to; undefined if it is not a reply. */
-export function answered(control: Uint8Array): MessageId | undefined {
-  const value = find(control, ANSWERS);
+export function decodeReplyTo(control: Uint8Array): MessageId | undefined {
+  const value = find(control, REPLY_TO);
   return value?.length === 32 ? hex(value) : undefined;
 }
 
@@ -67,17 +67,17 @@ function nameBytes(name: string): Uint8Array {
   return utf8(letters.join(''));
 }
 
-export const bringing = ({ key, hash, size, since, width, height, name }: FileItem): Uint8Array =>
+export const encodeFileItem = ({ key, hash, size, since, width, height, name }: FileItem): Uint8Array =>
   encode(FILE, concat(unhex(key), unhex(hash), uint(size, 4), uint(since, 8), uint(Math.min(width, 0xffff), 2), uint(Math.min(height, 0xffff), 2), nameBytes(name)));
 
 /** The description of a message's file, without its key and hash. */
 export function attachmentIn(control: string): Attachment | undefined {
-  const file = brought(unbase64(control));
+  const file = decodeFileItem(unbase64(control));
   return file && { name: file.name, size: file.size, width: file.width, height: file.height };
 }
 
 /** The file attached to a message; undefined if there is none, or its item is invalid. */
-export function brought(control: Uint8Array): FileItem | undefined {
+export function decodeFileItem(control: Uint8Array): FileItem | undefined {
   const value = find(control, FILE);
   if (!value || value.length < FIXED_BYTES) return undefined;
   const reader = new Reader(value);

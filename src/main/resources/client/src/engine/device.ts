@@ -6,7 +6,7 @@ import { Refusal } from '../model';
 import { forgetPage } from './offline';
 import { Database } from './store/database';
 import type { Account } from './store/documents';
-import { Store, type Written } from './store/store';
+import { Store, type WriteNotice } from './store/store';
 import { type Lock, lockedVault, newVaultKey, openVault } from './store/vault';
 import { Tabs } from './tabs';
 import { User } from './user';
@@ -30,12 +30,12 @@ export class Device {
     private readonly name: string,
     readonly page: URL,
     private readonly db: Database,
-    private readonly tabs: Tabs<Written>,
+    private readonly tabs: Tabs<WriteNotice>,
     readonly store: Store,
     private readonly arrived: (arrival: Arrival) => void,
   ) {
-    tabs.hear(({ ask, key, vault, removed }) => {
-      if (ask && this.key) tabs.tell({ key: this.key });
+    tabs.subscribe(({ ask, key, vault, removed }) => {
+      if (ask && this.key) tabs.broadcast({ key: this.key });
       if (key) this.given(key);
       if (vault !== undefined) this.use(vault ?? undefined);
       if (removed) this.gone();
@@ -48,7 +48,7 @@ export class Device {
   }
 
   static async open(name: string, page: URL, arrived: (arrival: Arrival) => void): Promise<Device> {
-    const tabs = new Tabs<Written>(name);
+    const tabs = new Tabs<WriteNotice>(name);
     const db = await Database.open(name, () => device.gone());
     const device: Device = new Device(name, page, db, tabs, new Store(db, tabs), arrived);
     await device.load();
@@ -78,7 +78,7 @@ export class Device {
         clearTimeout(timer);
         resolve(key);
       };
-      this.tabs.tell({ ask: true });
+      this.tabs.broadcast({ ask: true });
     });
   }
 
@@ -106,14 +106,14 @@ export class Device {
     const key = passphrase ? newVaultKey() : undefined;
     await this.db.seal(key ? lockedVault(key) : openVault, key && (await (await passphrases()).lockWith(passphrase, key)));
     this.use(key);
-    this.tabs.tell({ vault: key ?? null });
+    this.tabs.broadcast({ vault: key ?? null });
   }
 
   /** Deletes everything, in all tabs. */
   async remove(): Promise<void> {
     if (this.phase.peek() === 'removed') return;
     const silent = this.endPush();
-    this.tabs.tell({ removed: true });
+    this.tabs.broadcast({ removed: true });
     this.gone();
     await Promise.all([deleteDB(this.name), silent.then(forgetPage)]);
   }

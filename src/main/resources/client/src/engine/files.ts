@@ -85,14 +85,14 @@ async function fetchParts({ api }: Session, { chat, author, ts, file }: Source):
 }
 
 /** A file is shown only if its header says that it is a picture; other files can only be saved. */
-function here(bytes: Uint8Array): FileState {
+function loadedState(bytes: Uint8Array): FileState {
   const picture = pictureIn(bytes);
   const file = new Blob([bytes as Uint8Array<ArrayBuffer>], { type: picture?.type ?? 'application/octet-stream' });
   return { state: 'here', file, ...(picture && { picture }) };
 }
 
 /** Runs downloads one at a time, in LIFO order: the file requested last is the one on the screen. */
-class Turns {
+class DownloadQueue {
   private readonly waiting: (() => void)[] = [];
   private busy = false;
 
@@ -109,21 +109,21 @@ class Turns {
   }
 }
 
-const turns = new Turns();
+const downloadQueue = new DownloadQueue();
 
 /** Loads a file from this device or from the node. `show` gets each state, including the final one. */
 export async function loadFile(session: Session, source: Source, show: (state: FileState) => void, isWanted: () => boolean): Promise<void> {
   const { hash } = source.file;
   const kept = await session.store.db.file(hash);
-  if (kept) return show(here(kept));
+  if (kept) return show(loadedState(kept));
   for (let wait = 1_000; isWanted(); wait = Math.min(2 * wait, MAX_WAIT_MS)) {
     try {
-      const { parts, bytes } = await turns.take(() => fetchParts(session, source));
+      const { parts, bytes } = await downloadQueue.take(() => fetchParts(session, source));
       if (bytes) {
         if (hex(sha256(bytes)) !== hash) return show({ state: 'failed', reason: 'damaged' });
         // The file is shown even if the disk is full.
         await session.store.db.addFile(hash, bytes).catch(() => undefined);
-        return show(here(bytes));
+        return show(loadedState(bytes));
       }
       if (Date.now() - source.ts > LATE_MS) return show({ state: 'failed', reason: 'gone' });
       show({ state: 'arriving', parts, of: partsOf(source.file) });

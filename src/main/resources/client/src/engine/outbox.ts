@@ -4,7 +4,7 @@ import { Refusal } from '../model';
 import { ApiError, Unreachable } from './api';
 import { base64, concat, unbase64 } from './bytes';
 import type { Chats } from './chats';
-import { answering, bringing, type FileItem } from './content';
+import { encodeReplyTo, encodeFileItem, type FileItem } from './content';
 import { messageContent, messageId, pathOf } from './records';
 import type { Sealer } from './sealer';
 import type { Session } from './session';
@@ -50,7 +50,7 @@ export class Outbox {
         if (e instanceof Unreachable) return 'unreachable';
         const problem = problemOf(e);
         if (problem.code === 'clock') return { problem, retryMs: CLOCK_CHECK_MS };
-        if (e instanceof ApiError && isPassing(e)) return { problem, retryMs: e.retryAfterMs };
+        if (e instanceof ApiError && isRetryable(e)) return { problem, retryMs: e.retryAfterMs };
         await this.table.change(id, old => old && { ...old, problem });
       }
     }
@@ -94,7 +94,7 @@ export class Outbox {
     await this.session.api.node(this.session.api.isClockWrong);
     if (this.session.api.isClockWrong) throw new Refusal({ code: 'clock', ms: this.session.api.clockErrorMs });
     const file = outgoing.file && (await this.sendFile(chat, outgoing.id, outgoing.file, plain));
-    const control = concat(unbase64(outgoing.control), answering(replyTo), file ? bringing(file) : new Uint8Array());
+    const control = concat(unbase64(outgoing.control), encodeReplyTo(replyTo), file ? encodeFileItem(file) : new Uint8Array());
     const sealed = await this.sealer.seal(chat, { type, text, control }, plain, to);
     const message = sealed ? { msg_type: type === 0 ? 0 : NOT_FOR_READING, text: '', control: sealed } : { msg_type: type, text, control };
     const bytes = messageContent({ ...message, chat_id: chat.id, kind: chat.kind, peer: chat.peer });
@@ -127,7 +127,7 @@ export class Outbox {
 const isOutdated = ({ code }: ApiError): boolean => code === 'stale_timestamp' || code === 'wrong_node';
 
 /** Whether the same request can succeed later. */
-export const isPassing = (e: ApiError): boolean => isOutdated(e) || ['rate_limited', 'overloaded', 'unavailable', 'internal'].includes(e.code);
+export const isRetryable = (e: ApiError): boolean => isOutdated(e) || ['rate_limited', 'overloaded', 'unavailable', 'internal'].includes(e.code);
 
 /** Converts an error to a problem that the page can show. */
 export function problemOf(e: unknown): Problem {

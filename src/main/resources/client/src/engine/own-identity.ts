@@ -97,7 +97,7 @@ export class OwnIdentity {
   }
 
   /** Replaces the announced key with a new one; if none is announced, announces this device's key. Old messages stay readable here. */
-  async beginAnew(): Promise<void> {
+  async resetEncryptionKey(): Promise<void> {
     const identity = identityOf(await this.people.ask(this.session.self, 0)) ?? NO_IDENTITY;
     const own = this.account.secrets.at(-1);
     if (own && !keyOf(identity)) return this.publish(identity, own);

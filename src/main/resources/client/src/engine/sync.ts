@@ -8,7 +8,7 @@ import { readEvents, type ServerEvent } from './events';
 import { GIVES_KEYS } from './e2ee/earlier';
 import type { Groups } from './groups';
 import type { History } from './history';
-import { isPassing, type Outbox, problemOf } from './outbox';
+import { isRetryable, type Outbox, problemOf } from './outbox';
 import type { OwnIdentity } from './own-identity';
 import type { People } from './people';
 import type { Session } from './session';
@@ -125,7 +125,7 @@ export class Sync {
     } catch (e) {
       // Invalid events of a hostile node must not end the stream. Temporary failures do end it, so that the next stream repeats the
       // event.
-      if (e instanceof Unreachable || (e instanceof ApiError && isPassing(e))) throw e;
+      if (e instanceof Unreachable || (e instanceof ApiError && isRetryable(e))) throw e;
     }
   }
 

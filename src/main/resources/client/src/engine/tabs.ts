@@ -1,23 +1,23 @@
 /** The tabs of one browser: they broadcast their changes, and elect a leader that talks with the node. */
 
 /** A message between tabs. */
-export type Telling = { readonly [type: string]: unknown };
+export type TabMessage = { readonly [type: string]: unknown };
 
 /** A broadcast channel between all tabs. */
-export class Tabs<T extends Telling> {
+export class Tabs<T extends TabMessage> {
   private readonly channel: BroadcastChannel;
-  private readonly listeners = new Set<(telling: Partial<T>) => void>();
+  private readonly listeners = new Set<(message: Partial<T>) => void>();
 
   constructor(private readonly name: string) {
     this.channel = new BroadcastChannel(name);
     this.channel.onmessage = ({ data }: MessageEvent<Partial<T>>) => this.listeners.forEach(listener => listener(data));
   }
 
-  tell(telling: Partial<T>): void {
-    this.channel.postMessage(telling);
+  broadcast(message: Partial<T>): void {
+    this.channel.postMessage(message);
   }
 
-  hear(listener: (telling: Partial<T>) => void): void {
+  subscribe(listener: (message: Partial<T>) => void): void {
     this.listeners.add(listener);
   }
 

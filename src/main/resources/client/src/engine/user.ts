@@ -110,7 +110,7 @@ export class User {
 
   private tell(status: Status): void {
     this.status.value = status;
-    this.session.store.tabs.tell({ status });
+    this.session.store.tabs.broadcast({ status });
   }
 
   /** Waits until this tab is the leader, then syncs with the node. */
@@ -118,12 +118,12 @@ export class User {
     const storage = globalThis.navigator?.storage;
     if (storage) this.persists.value = (await storage.persisted?.()) ?? false;
     const { tabs, tables } = this.session.store;
-    tabs.hear(({ status, ask, check }) => {
+    tabs.subscribe(({ status, ask, check }) => {
       if (check && this.leads) this.checkKeys();
       if (status && !this.leads) this.status.value = status;
-      if (ask && this.leads) tabs.tell({ status: this.status.peek() });
+      if (ask && this.leads) tabs.broadcast({ status: this.status.peek() });
     });
-    tabs.tell({ ask: true });
+    tabs.broadcast({ ask: true });
     await tabs.lead(this.end.signal);
     this.leads = true;
     const stop = effect(() => {
@@ -138,7 +138,7 @@ export class User {
   /** Compares the keys of this device with those announced, after the user has changed them. */
   checkKeys(): void {
     if (this.leads) this.session.background(this.sync.checkKeys());
-    else this.session.store.tabs.tell({ check: true });
+    else this.session.store.tabs.broadcast({ check: true });
   }
 
   async open(id: ChatId): Promise<void> {

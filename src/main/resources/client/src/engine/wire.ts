@@ -119,5 +119,5 @@ export interface WireRead {
   readonly hlc: string;
 }
 
-export type Standing = 'member' | 'admin' | null;
-export type WireMember = WireOp & { readonly chat_id: ChatId; readonly standing: Standing };
+export type MemberRole = 'member' | 'admin' | null;
+export type WireMember = WireOp & { readonly chat_id: ChatId; readonly standing: MemberRole };

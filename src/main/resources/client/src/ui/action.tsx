@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { type Problem, Refusal } from '../model';
-import { say } from './words';
+import { describeProblem } from './words';
 
 export interface Action {
   readonly busy: boolean;
@@ -31,10 +31,10 @@ export function useAction(): Action {
   return { busy, problem, run };
 }
 
-export function Trouble({ of }: { of: Problem | null }): JSX.Element {
+export function ErrorMessage({ of }: { of: Problem | null }): JSX.Element {
   return (
     <p class="trouble alarm" role="alert">
-      {of && say(of)}
+      {of && describeProblem(of)}
     </p>
   );
 }

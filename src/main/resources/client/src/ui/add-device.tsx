@@ -1,9 +1,9 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { DeviceOffer } from '../model';
-import { Trouble, useAction } from './action';
+import { ErrorMessage, useAction } from './action';
 import { useParley } from './context';
-import { Dialog, useCalm } from './dialog';
+import { Dialog, useClickGuard } from './dialog';
 import { QrCode } from './qr-code';
 import { t } from './texts';
 import { clock } from './time';
@@ -24,7 +24,7 @@ export function AddDevice({ onClose }: { onClose: () => void }): JSX.Element {
   return (
     <Dialog title={t('device.add')} onClose={onClose}>
       {offer && <Offer offer={offer} onClose={onClose} />}
-      <Trouble of={problem} />
+      <ErrorMessage of={problem} />
     </Dialog>
   );
 }
@@ -41,7 +41,7 @@ function Offer({ offer, onClose }: { offer: DeviceOffer; onClose: () => void }):
         </>
       );
     case 'asking':
-      return <Asking offer={offer} />;
+      return <ConfirmDevice offer={offer} />;
     case 'done':
       return (
         <>
@@ -58,21 +58,21 @@ function Offer({ offer, onClose }: { offer: DeviceOffer; onClose: () => void }):
   }
 }
 
-function Asking({ offer }: { offer: DeviceOffer }): JSX.Element {
-  const calm = useCalm();
+function ConfirmDevice({ offer }: { offer: DeviceOffer }): JSX.Element {
+  const clickable = useClickGuard();
   const { busy, problem, run } = useAction();
   return (
     <>
       <p role="alert">{t('device.asks')}</p>
       <div class="pair">
-        <button type="button" class="main" disabled={busy || !calm} onClick={() => void run(() => offer.confirm())}>
+        <button type="button" class="main" disabled={busy || !clickable} onClick={() => void run(() => offer.confirm())}>
           {t('device.confirm')}
         </button>
         <button type="button" onClick={() => offer.cancel()}>
           {t('device.refuse')}
         </button>
       </div>
-      <Trouble of={problem} />
+      <ErrorMessage of={problem} />
     </>
   );
 }

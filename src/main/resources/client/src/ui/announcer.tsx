@@ -8,7 +8,7 @@ import { t } from './texts';
 import { line } from './words';
 
 /** On phones the service worker must show notifications, and open the conversation when one is pressed. */
-async function tell(title: string, body: string, chat: ChatId): Promise<void> {
+async function showNotification(title: string, body: string, chat: ChatId): Promise<void> {
   const worker = await navigator.serviceWorker?.getRegistration();
   if (worker) return worker.showNotification(title, { body, tag: chat });
   const notification = new Notification(title, { body, tag: chat });
@@ -26,7 +26,7 @@ function notify(parley: Parley, { chat, message }: Arrival): void {
   if (!('Notification' in window) || Notification.permission !== 'granted') return;
   const author = nameOf(message.author);
   const body = notifyWithText ? line(message.content, author, false) : t('notify.body');
-  void tell(titleOf(chat), body, chat.id);
+  void showNotification(titleOf(chat), body, chat.id);
 }
 
 /** A live region: screen readers announce new messages, but not the history. */

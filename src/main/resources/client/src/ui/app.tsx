@@ -3,10 +3,10 @@ import { type JSX, render } from 'preact';
 import type { Parley } from '../model';
 import { Announcer } from './announcer';
 import { ParleyContext } from './context';
-import { Desk } from './desk';
+import { MainLayout } from './main-layout';
 import { later } from './later';
 import { replace } from './route';
-import { preferred, speak, t } from './texts';
+import { preferred, setLanguage, t } from './texts';
 import { Welcome } from './welcome';
 
 const Unlock = later(async () => (await import('./unlock')).Unlock);
@@ -32,7 +32,7 @@ function App({ parley }: { parley: Parley }): JSX.Element | null {
     case 'ready':
       return (
         <>
-          <Desk />
+          <MainLayout />
           <Announcer />
         </>
       );
@@ -54,7 +54,7 @@ export function show(parley: Parley, root: HTMLElement): void {
   effect(() => {
     const { language, theme } = parley.settings.value;
     document.documentElement.dataset['theme'] = theme;
-    void speak(preferred(language ? [language] : navigator.languages));
+    void setLanguage(preferred(language ? [language] : navigator.languages));
   });
   openLink(parley);
   addEventListener('hashchange', () => openLink(parley));

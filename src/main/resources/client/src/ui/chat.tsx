@@ -13,9 +13,9 @@ import { back, go } from './route';
 import { t } from './texts';
 import { encryption } from './words';
 
-const Asking = later(async () => (await import('./earlier-keys')).Asking);
+const KeyRequestPrompt = later(async () => (await import('./earlier-keys')).KeyRequestPrompt);
 
-const FindHere = later(async () => (await import('./find-here')).FindHere);
+const ChatSearch = later(async () => (await import('./chat-search')).ChatSearch);
 
 /** The conversation that is open. */
 export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
@@ -26,12 +26,12 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
     <section class="chat" aria-label={titleOf(conversation)}>
       <Head chat={chat} conversation={conversation} onFind={() => setFinding(finding ? '' : chat.id)} />
       {finding === chat.id ? (
-        <FindHere key={chat.id} chat={chat} onClose={() => setFinding('')} />
+        <ChatSearch key={chat.id} chat={chat} onClose={() => setFinding('')} />
       ) : (
         <>
           <Log key={chat.id} chat={chat} />
-          <Stranger chat={chat} />
-          {asking && <Asking key={asking.address} chat={chat} person={asking} />}
+          <ContactRequest chat={chat} />
+          {asking && <KeyRequestPrompt key={asking.address} chat={chat} person={asking} />}
           <Composer key={chat.id} chat={chat} />
         </>
       )}
@@ -75,7 +75,7 @@ function size(chat: Chat, { kind, encryption: now }: Conversation): string {
 }
 
 /** Asks whether to accept or block a new contact. The sender gets no read receipt until the user accepts. */
-function Stranger({ chat }: { chat: Chat }): JSX.Element | null {
+function ContactRequest({ chat }: { chat: Chat }): JSX.Element | null {
   const parley = useParley();
   const isHidden = parley.hidden.value.some((other) => other.id === chat.id);
   if (!isHidden && !parley.newPeople.value.some((other) => other.id === chat.id)) return null;

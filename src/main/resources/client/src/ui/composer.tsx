@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Chat, Conversation, NewFile } from '../model';
-import { answering } from './answering';
-import { Trouble, useAction } from './action';
+import { replyTarget } from './reply-target';
+import { ErrorMessage, useAction } from './action';
 import { useParley } from './context';
 import { focusComposer, focusLastMessage, hasMouse } from './focus';
 import { Icon } from './icon';
@@ -34,7 +34,7 @@ function Field({ chat, conversation }: { chat: Chat; conversation: Conversation 
   const [text, setText] = useState(conversation.draft);
   const { problem, run } = useAction();
   const files = useFiles();
-  const answered = answering.value?.chat === chat.id ? answering.value.message : null;
+  const answered = replyTarget.value?.chat === chat.id ? replyTarget.value.message : null;
   const excess = chat.excess(text);
   const isEmpty = !text.trim() && files.files.length === 0 && !files.busy;
   const enterSends = hasMouse && parley.settings.value.enterSends;
@@ -51,7 +51,7 @@ function Field({ chat, conversation }: { chat: Chat; conversation: Conversation 
     if (isEmpty || excess > 0) return;
     const draft = { text, ...(answered && { replyTo: answered.id }) };
     write('');
-    answering.value = null;
+    replyTarget.value = null;
     // After a failure, only what is not in the outbox yet goes back into the composer.
     let unsentText = text;
     let unsent: NewFile[] = [];
@@ -80,7 +80,7 @@ function Field({ chat, conversation }: { chat: Chat; conversation: Conversation 
       focusLastMessage();
     } else if (event.key === 'Escape' && answered) {
       event.stopPropagation();
-      answering.value = null;
+      replyTarget.value = null;
     } else if (event.key === 'Enter' && !event.isComposing) {
       const sends = event.ctrlKey || event.metaKey || (hasMouse && enterSends !== event.shiftKey);
       if (!sends) return;
@@ -105,7 +105,7 @@ function Field({ chat, conversation }: { chat: Chat; conversation: Conversation 
             <b>{answered.own ? t('you') : nameOf(answered.author)}</b>{' '}
             <bdi class="quiet">{line(answered.content, nameOf(answered.author), answered.own)}</bdi>
           </span>
-          <button type="button" class="bare square" aria-label={t('reply.cancel')} onClick={() => (answering.value = null)}>
+          <button type="button" class="bare square" aria-label={t('reply.cancel')} onClick={() => (replyTarget.value = null)}>
             <Icon name="close" />
           </button>
         </p>
@@ -149,7 +149,7 @@ function Field({ chat, conversation }: { chat: Chat; conversation: Conversation 
           {t('problem.too_long', { count: excess })}
         </p>
       )}
-      {(problem ?? files.problem) && <Trouble of={problem ?? files.problem} />}
+      {(problem ?? files.problem) && <ErrorMessage of={problem ?? files.problem} />}
     </form>
   );
 }

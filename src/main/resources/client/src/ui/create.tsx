@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 import { useId, useState } from 'preact/hooks';
 import type { Address } from '../model';
-import { Trouble, useAction } from './action';
-import { Choose } from './choose';
+import { ErrorMessage, useAction } from './action';
+import { PeoplePicker } from './people-picker';
 import { useParley } from './context';
 import { Page } from './page';
 import { replace } from './route';
@@ -28,11 +28,11 @@ export function Create({ kind }: { kind: 'group' | 'channel' }): JSX.Element {
         <p class="quiet">{t(`${kind}.text`)}</p>
         <label for={id}>{t('title')}</label>
         <input id={id} required maxLength={64} autocomplete="off" value={title} onInput={(event) => setTitle(event.currentTarget.value)} />
-        <Choose chosen={people} onChange={setPeople} />
+        <PeoplePicker chosen={people} onChange={setPeople} />
         <button class="main" disabled={busy}>
           {t('create')}
         </button>
-        <Trouble of={problem} />
+        <ErrorMessage of={problem} />
       </form>
     </Page>
   );

@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 import type { Chat, Conversation, Person } from '../model';
-import { Trouble, useAction } from './action';
+import { ErrorMessage, useAction } from './action';
 import { useParley } from './context';
-import { FlagOf, Hoist } from './flag';
+import { FlagOf, FlagRow } from './flag';
 import { Group } from './group';
 import { Page } from './page';
 import { flagOf, nameOf, TitleOf } from './person';
@@ -72,7 +72,7 @@ function Identity({ person }: { person: Person }): JSX.Element {
       </section>
       <section>
         <h2>{t('address')}</h2>
-        <Hoist address={person.address} />
+        <FlagRow address={person.address} />
         <p>
           <code>{person.address}</code>
         </p>
@@ -82,7 +82,7 @@ function Identity({ person }: { person: Person }): JSX.Element {
           {t('block.name', { name: nameOf(person) })}
         </button>
         <p class="small quiet">{t('block.text')}</p>
-        <Trouble of={problem} />
+        <ErrorMessage of={problem} />
       </section>
     </>
   );

@@ -34,20 +34,20 @@ export function Dialog({ title, onClose, children }: Props): JSX.Element {
   );
 }
 
-const CALM_MS = 500;
+const CLICK_GUARD_MS = 500;
 
 /**
  * Clickjacking protection: false for half a second after the component appeared or the window got the focus. A click meant for another
  * page must not reveal or delete a key.
  */
-export function useCalm(): boolean {
-  const [calm, setCalm] = useState(false);
+export function useClickGuard(): boolean {
+  const [clickable, setClickable] = useState(false);
   useEffect(() => {
     let timer = 0;
     const wait = (): void => {
-      setCalm(false);
+      setClickable(false);
       clearTimeout(timer);
-      timer = window.setTimeout(() => setCalm(true), CALM_MS);
+      timer = window.setTimeout(() => setClickable(true), CLICK_GUARD_MS);
     };
     wait();
     addEventListener('focus', wait);
@@ -56,5 +56,5 @@ export function useCalm(): boolean {
       removeEventListener('focus', wait);
     };
   }, []);
-  return calm;
+  return clickable;
 }

@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Chat, KeyOffer, Person } from '../model';
-import { type Action, Trouble, useAction } from './action';
-import { Dialog, useCalm } from './dialog';
+import { type Action, ErrorMessage, useAction } from './action';
+import { Dialog, useClickGuard } from './dialog';
 import { nameOf } from './person';
 import { t } from './texts';
 import { date } from './time';
@@ -16,23 +16,23 @@ function useOffer(chat: Chat, person: Person): Action & { offer: KeyOffer | null
 }
 
 /** Asks the user whether to share the keys of earlier messages. An attacker with a stolen key can request them too. */
-export function Asking({ chat, person }: { chat: Chat; person: Person }): JSX.Element {
+export function KeyRequestPrompt({ chat, person }: { chat: Chat; person: Person }): JSX.Element {
   const { busy, offer, problem, run } = useOffer(chat, person);
-  const calm = useCalm();
+  const clickable = useClickGuard();
   const name = nameOf(person);
   const count = offer?.messages ?? 0;
   return (
     <div class="stranger notice">
       <p role="status">{!offer ? t('they.askedKeys', { author: name }) : t(count > 0 ? 'keys.asks' : 'keys.asksNothing', { name, count })}</p>
       {count > 0 && (
-        <button type="button" class="main" disabled={busy || !calm} onClick={() => void run(() => offer!.give())}>
+        <button type="button" class="main" disabled={busy || !clickable} onClick={() => void run(() => offer!.give())}>
           {t('keys.give')}
         </button>
       )}
       <button type="button" onClick={() => void chat.refuseKeys(person.address)}>
         {t('keys.notNow')}
       </button>
-      {problem && <Trouble of={problem} />}
+      {problem && <ErrorMessage of={problem} />}
     </div>
   );
 }
@@ -40,7 +40,7 @@ export function Asking({ chat, person }: { chat: Chat; person: Person }): JSX.El
 /** Lets a group member read the messages from before they joined. */
 export function GiveKeys({ chat, person, onClose }: { chat: Chat; person: Person; onClose: () => void }): JSX.Element {
   const { busy, offer, problem, run } = useOffer(chat, person);
-  const calm = useCalm();
+  const clickable = useClickGuard();
   const name = nameOf(person);
   const give = async (): Promise<void> => {
     if (offer && (await run(() => offer.give()))) onClose();
@@ -50,10 +50,10 @@ export function GiveKeys({ chat, person, onClose }: { chat: Chat; person: Person
       <p role="status">
         {offer && (offer.messages > 0 ? t('keys.let.text', { name, count: offer.messages, date: date(offer.since) }) : t('keys.let.nothing'))}
       </p>
-      <button type="button" class="main" disabled={busy || !calm || !offer?.messages} onClick={() => void give()}>
+      <button type="button" class="main" disabled={busy || !clickable || !offer?.messages} onClick={() => void give()}>
         {t('keys.give')}
       </button>
-      <Trouble of={problem} />
+      <ErrorMessage of={problem} />
     </Dialog>
   );
 }

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import type { Chat, Message, Problem } from '../model';
 import { t } from './texts';
-import { say } from './words';
+import { describeProblem } from './words';
 
 /** Shows why the user's message was not sent, with buttons to retry or delete it. */
 export function Failed({ chat, message, problem }: { chat: Chat; message: Message; problem: Problem }): JSX.Element {
@@ -9,7 +9,7 @@ export function Failed({ chat, message, problem }: { chat: Chat; message: Messag
   return (
     <span class="failed">
       <span class="alarm">
-        {t('delivery.failed')} {say(problem)}
+        {t('delivery.failed')} {describeProblem(problem)}
       </span>{' '}
       <button type="button" class="link" onClick={() => void chat.retry(message.id, plain)}>
         {t(plain ? 'sendPlain' : 'retry')}

@@ -67,7 +67,7 @@ const SHAPES = {
 
 export type FlagShape = keyof typeof SHAPES;
 
-function Cloth({ flag, shape = 'dialog' }: { flag: Flag; shape?: FlagShape }): JSX.Element {
+function FlagSvg({ flag, shape = 'dialog' }: { flag: Flag; shape?: FlagShape }): JSX.Element {
   return (
     <svg class={`flag ${shape}`} viewBox="0 0 12 12" aria-hidden="true">
       <path fill={flag.ground} d={SHAPES[shape]} />
@@ -79,22 +79,22 @@ function Cloth({ flag, shape = 'dialog' }: { flag: Flag; shape?: FlagShape }): J
 
 /** The flag of a person, a group or a channel. */
 export function FlagOf({ address, shape }: { address: string; shape?: FlagShape }): JSX.Element {
-  return <Cloth flag={flags(address, 1)[0]!} shape={shape} />;
+  return <FlagSvg flag={flags(address, 1)[0]!} shape={shape} />;
 }
 
 /** Six flags in a row: 40 bits of the address. */
-export function Hoist({ address }: { address: string }): JSX.Element {
+export function FlagRow({ address }: { address: string }): JSX.Element {
   return (
     <span class="hoist">
       {flags(address, 6).map((flag) => (
-        <Cloth flag={flag} />
+        <FlagSvg flag={flag} />
       ))}
     </span>
   );
 }
 
 /** Parley's logo: the signal flag P, called the Blue Peter. */
-export function BluePeter(): JSX.Element {
+export function Logo(): JSX.Element {
   return (
     <svg class="flag peter" viewBox="0 0 12 12" aria-hidden="true">
       <path fill={BLUE} d="M0 0h12v12H0z" />

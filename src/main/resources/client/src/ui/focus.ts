@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import type { MessageId } from '../model';
 
 /** The message to focus as soon as it is rendered. */
-export const wanted = signal<MessageId>('');
+export const messageToFocus = signal<MessageId>('');
 
 /** Devices without a mouse mostly have a keyboard on the screen, which hides half of a conversation. */
 export const hasMouse = matchMedia('(pointer: fine)').matches;

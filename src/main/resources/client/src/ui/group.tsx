@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 import { useId, useState } from 'preact/hooks';
 import type { Address, Chat, Conversation } from '../model';
-import { Trouble, useAction } from './action';
-import { Choose } from './choose';
+import { ErrorMessage, useAction } from './action';
+import { PeoplePicker } from './people-picker';
 import { useParley } from './context';
 import { Dialog } from './dialog';
 import { MemberRow } from './member';
@@ -52,7 +52,7 @@ function Title({ chat, title }: { chat: Chat; title: string }): JSX.Element {
         <input id={id} required maxLength={64} autocomplete="off" value={text} onInput={(event) => setText(event.currentTarget.value)} />
         <button disabled={busy || text.trim() === title}>{t('save')}</button>
       </div>
-      <Trouble of={problem} />
+      <ErrorMessage of={problem} />
     </form>
   );
 }
@@ -66,11 +66,11 @@ function Add({ chat, onClose }: { chat: Chat; onClose: () => void }): JSX.Elemen
   };
   return (
     <Dialog title={t('members.add')} onClose={onClose}>
-      <Choose chosen={chosen} onChange={setChosen} without={chat.members.value.map((member) => member.person.address)} />
+      <PeoplePicker chosen={chosen} onChange={setChosen} without={chat.members.value.map((member) => member.person.address)} />
       <button type="button" class="main" disabled={busy || chosen.length === 0} onClick={() => void add()}>
         {t('members.add')}
       </button>
-      <Trouble of={problem} />
+      <ErrorMessage of={problem} />
     </Dialog>
   );
 }
@@ -96,7 +96,7 @@ function Leave({ chat }: { chat: Chat }): JSX.Element {
           <button type="button" class="grave" disabled={busy} onClick={() => void leave()}>
             {t('leave')}
           </button>
-          <Trouble of={problem} />
+          <ErrorMessage of={problem} />
         </Dialog>
       )}
     </section>

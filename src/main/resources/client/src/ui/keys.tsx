@@ -1,10 +1,10 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Me } from '../model';
-import { Trouble, useAction } from './action';
+import { ErrorMessage, useAction } from './action';
 import { AddDevice } from './add-device';
 import { useParley } from './context';
-import { Dialog, useCalm } from './dialog';
+import { Dialog, useClickGuard } from './dialog';
 import { SaveCopy } from './save-copy';
 import { t } from './texts';
 import { Words } from './show-words';
@@ -78,7 +78,7 @@ function Lock({ locked, onClose }: { locked: boolean; onClose: () => void }): JS
             </button>
           )}
         </div>
-        <Trouble of={problem} />
+        <ErrorMessage of={problem} />
       </form>
     </Dialog>
   );
@@ -87,7 +87,7 @@ function Lock({ locked, onClose }: { locked: boolean; onClose: () => void }): JS
 /** Removes everything from this browser, after the offer of a copy. */
 function Forget({ onClose, onCopy }: { onClose: () => void; onCopy: () => void }): JSX.Element {
   const parley = useParley();
-  const calm = useCalm();
+  const clickable = useClickGuard();
   const { busy, problem, run } = useAction();
   return (
     <Dialog title={t('forget')} onClose={onClose}>
@@ -96,11 +96,11 @@ function Forget({ onClose, onCopy }: { onClose: () => void; onCopy: () => void }
         <button type="button" class="main" onClick={onCopy}>
           {t('copy.keep')}
         </button>
-        <button type="button" class="grave" disabled={busy || !calm} onClick={() => void run(() => parley.account.remove())}>
+        <button type="button" class="grave" disabled={busy || !clickable} onClick={() => void run(() => parley.account.remove())}>
           {t('forget.now')}
         </button>
       </div>
-      <Trouble of={problem} />
+      <ErrorMessage of={problem} />
     </Dialog>
   );
 }

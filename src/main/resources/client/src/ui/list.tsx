@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useParley } from './context';
-import { BluePeter, FlagOf } from './flag';
+import { Logo, FlagOf } from './flag';
 import { Icon } from './icon';
 import { later } from './later';
 import { go, route } from './route';
@@ -18,7 +18,7 @@ export function List(): JSX.Element {
   return (
     <section class="list" aria-label={t('conversations')}>
       <header>
-        <BluePeter />
+        <Logo />
         <h1>Parley</h1>
         <button type="button" class="bare square" aria-label={t('begin')} title={t('begin')} onClick={() => go({ at: 'begin' })}>
           <Icon name="add" />
@@ -58,13 +58,13 @@ function Conversations(): JSX.Element {
           <Rows chats={strangers} open={open} />
         </details>
       )}
-      {conversations.length + strangers.length === 0 && <Nobody />}
+      {conversations.length + strangers.length === 0 && <EmptyList />}
       <Rows chats={conversations} open={open} />
     </>
   );
 }
 
-function Nobody(): JSX.Element {
+function EmptyList(): JSX.Element {
   return (
     <div class="nobody">
       <p>{t('nobody')}</p>

@@ -2,14 +2,14 @@ import { signal, useComputed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Chat, Message } from '../model';
-import { focusComposer, wanted } from './focus';
+import { focusComposer, messageToFocus } from './focus';
 import { Icon } from './icon';
 import { Entry } from './message';
 import { titleOf } from './person';
 import { t } from './texts';
 import { day, isSameDay } from './time';
 import { useReading } from './use-reading';
-import { useSteady } from './use-steady';
+import { useScrollAnchor } from './use-scroll-anchor';
 
 /** Messages of one author within this time are grouped. */
 const TOGETHER_MS = 5 * 60_000;
@@ -37,7 +37,7 @@ export function Log({ chat }: { chat: Chat }): JSX.Element {
   const kind = useComputed(() => chat.conversation.value.kind).value;
   const lastOwn = messages.findLast((message) => message.own && isTalk(message))?.id;
   useReading(scroller, chat);
-  useSteady(scroller, messages, !chat.later.value);
+  useScrollAnchor(scroller, messages, !chat.later.value);
   useEffect(() => {
     const first = scroller.current?.querySelector('.since');
     if (first && scroller.current && first.getBoundingClientRect().top < scroller.current.getBoundingClientRect().top) {
@@ -46,12 +46,12 @@ export function Log({ chat }: { chat: Chat }): JSX.Element {
   }, []);
 
   useEffect(() => {
-    const message = document.getElementById(wanted.value);
+    const message = document.getElementById(messageToFocus.value);
     if (!message) return;
-    wanted.value = '';
+    messageToFocus.value = '';
     message.scrollIntoView({ block: 'center' });
     message.focus({ preventScroll: true });
-  }, [messages, wanted.value]);
+  }, [messages, messageToFocus.value]);
 
   const newest = async (): Promise<void> => {
     await chat.showNewest();
@@ -67,12 +67,12 @@ export function Log({ chat }: { chat: Chat }): JSX.Element {
         role="group"
         aria-label={t('messages')}
         onScroll={(event) => setAway(event.currentTarget.scrollTop < -200)}
-        onKeyDown={(event) => walk(event)}
+        onKeyDown={(event) => moveFocus(event)}
       >
         <ol>
           <li class="top quiet small">
             {earlier === 'end' ? (
-              <p>{messages.length === 0 ? <Nothing chat={chat} /> : t('top')}</p>
+              <p>{messages.length === 0 ? <EmptyChat chat={chat} /> : t('top')}</p>
             ) : (
               <button type="button" class="bare" data-earlier disabled={earlier === 'loading'} onClick={() => void chat.showEarlier()}>
                 {t('earlier')}
@@ -115,7 +115,7 @@ export function Log({ chat }: { chat: Chat }): JSX.Element {
 }
 
 /** The text for an empty conversation. It mentions encryption only if the conversation is encrypted. */
-function Nothing({ chat }: { chat: Chat }): JSX.Element {
+function EmptyChat({ chat }: { chat: Chat }): JSX.Element {
   const conversation = chat.conversation.value;
   const { kind, encryption } = conversation;
   const state = kind !== 'channel' && encryption.state !== 'encrypted' ? 'plain' : kind;
@@ -123,7 +123,7 @@ function Nothing({ chat }: { chat: Chat }): JSX.Element {
 }
 
 /** Arrow keys move the focus from message to message, and from the last one to the composer. */
-function walk(event: KeyboardEvent): void {
+function moveFocus(event: KeyboardEvent): void {
   if (event.altKey || (event.key !== 'ArrowUp' && event.key !== 'ArrowDown')) return;
   const from = document.activeElement?.closest('.message');
   if (!from) return;

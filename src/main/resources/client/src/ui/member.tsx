@@ -1,17 +1,17 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Address, Chat, Member } from '../model';
-import { Trouble, useAction } from './action';
+import { ErrorMessage, useAction } from './action';
 import { useParley } from './context';
 import { Dialog } from './dialog';
 import { GiveKeys } from './earlier-keys';
 import { FlagOf } from './flag';
-import { GoOn } from './go-on';
+import { RecreateGroup } from './recreate-group';
 import { Name, nameOf, short } from './person';
 import { go } from './route';
 import { t } from './texts';
 import { date } from './time';
-import { TakeBack } from './take-back';
+import { RevertAdmin } from './revert-admin';
 
 /** A member's row. When expanded, it shows who added the member, and the available actions. */
 export function MemberRow({ chat, member }: { chat: Chat; member: Member }): JSX.Element {
@@ -74,18 +74,18 @@ export function MemberRow({ chat, member }: { chat: Chat; member: Member }): JSX
             </button>
           )}
         </div>
-        <Trouble of={problem} />
+        <ErrorMessage of={problem} />
       </details>
       {open === 'remove' && <Remove chat={chat} member={member} onClose={close} />}
-      {open === 'undo' && <TakeBack chat={chat} member={member} onClose={close} />}
+      {open === 'undo' && <RevertAdmin chat={chat} member={member} onClose={close} />}
       {open === 'keys' && <GiveKeys chat={chat} person={person} onClose={close} />}
-      {open === 'goOn' && <GoOn chat={chat} member={member} onClose={close} />}
+      {open === 'goOn' && <RecreateGroup chat={chat} member={member} onClose={close} />}
     </li>
   );
 }
 
 /** The members that `by` has added, directly or indirectly. */
-function brought(members: readonly Member[], by: Address): readonly Member[] {
+function membersAddedBy(members: readonly Member[], by: Address): readonly Member[] {
   const found = new Set<Member>();
   const search = (address: Address): void => {
     for (const member of members) {
@@ -102,7 +102,7 @@ function brought(members: readonly Member[], by: Address): readonly Member[] {
 function Remove({ chat, member, onClose }: { chat: Chat; member: Member; onClose: () => void }): JSX.Element {
   const parley = useParley();
   const { busy, problem, run } = useAction();
-  const others = brought(chat.members.value, member.person.address).filter((other) => other.can.remove);
+  const others = membersAddedBy(chat.members.value, member.person.address).filter((other) => other.can.remove);
   const [also, setAlso] = useState<readonly Address[]>([]);
   const name = nameOf(member.person);
   const remove = async (): Promise<void> => {
@@ -137,7 +137,7 @@ function Remove({ chat, member, onClose }: { chat: Chat; member: Member; onClose
       <button type="button" class="grave" disabled={busy} onClick={() => void remove()}>
         {also.length > 0 ? t('remove.all', { count: also.length + 1 }) : t('remove')}
       </button>
-      <Trouble of={problem} />
+      <ErrorMessage of={problem} />
     </Dialog>
   );
 }

@@ -3,11 +3,11 @@ import type { Message, Problem } from '../model';
 import { useParley } from './context';
 import { CopyButton } from './copy-button';
 import { Dialog } from './dialog';
-import { Hoist } from './flag';
+import { FlagRow } from './flag';
 import { Name } from './person';
 import { t } from './texts';
 import { exact } from './time';
-import { delivery, names, say } from './words';
+import { delivery, names, describeProblem } from './words';
 
 /** The author, time and delivery state of a message. */
 export function MessageDetails({ message, onClose }: { message: Message; onClose: () => void }): JSX.Element {
@@ -18,7 +18,7 @@ export function MessageDetails({ message, onClose }: { message: Message; onClose
         <dt>{t('message.author')}</dt>
         <dd>
           <Name person={author} />
-          <Hoist address={author.address} />
+          <FlagRow address={author.address} />
           <code>{author.address}</code>
         </dd>
         <dt>{t('message.time')}</dt>
@@ -46,12 +46,12 @@ export function MessageDetails({ message, onClose }: { message: Message; onClose
 
 function Reason({ problem }: { problem: Problem }): JSX.Element {
   const parley = useParley();
-  if (problem.code !== 'refused') return <p>{say(problem)}</p>;
+  if (problem.code !== 'refused') return <p>{describeProblem(problem)}</p>;
   const report = [problem.detail, problem.requestId, parley.report()].join('\n');
   return (
     <>
       <p>
-        {say(problem)} <code>{problem.detail}</code>
+        {describeProblem(problem)} <code>{problem.detail}</code>
       </p>
       <CopyButton text={report} label={t('help.report')} />
     </>

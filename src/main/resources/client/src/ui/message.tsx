@@ -3,14 +3,14 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Chat, Conversation, Message } from '../model';
 import { useAction } from './action';
-import { answering } from './answering';
+import { replyTarget } from './reply-target';
 import { Failed } from './failed';
 import { FlagOf } from './flag';
-import { focusComposer, wanted } from './focus';
+import { focusComposer, messageToFocus } from './focus';
 import { Icon } from './icon';
 import { later } from './later';
 import { nameOf, Name } from './person';
-import { Prose } from './prose';
+import { LinkifiedText } from './linkified-text';
 import { go } from './route';
 import { t } from './texts';
 import { clock } from './time';
@@ -46,7 +46,7 @@ export function Entry(props: Props): JSX.Element {
           <span>{t('new')}</span>
         </li>
       )}
-      {happened === null ? <Pennant {...props} /> : <Event {...props} text={happened} />}
+      {happened === null ? <MessageBubble {...props} /> : <Event {...props} text={happened} />}
     </>
   );
 }
@@ -61,7 +61,7 @@ function Event({ chat, message, text }: Props & { text: string }): JSX.Element {
   );
 }
 
-function Pennant({ chat, kind, message, active, follows, followed, newestOwn }: Props): JSX.Element {
+function MessageBubble({ chat, kind, message, active, follows, followed, newestOwn }: Props): JSX.Element {
   const [open, setOpen] = useState(false);
   const isActive = useComputed(() => active.value === message.id).value;
   const { own, author, content } = message;
@@ -140,7 +140,7 @@ function Body({ chat, message }: { chat: Chat; message: Message }): JSX.Element 
   const show = async (): Promise<void> => {
     if (!quote) return;
     await chat.show(quote.id);
-    wanted.value = quote.id;
+    messageToFocus.value = quote.id;
   };
   return (
     <>
@@ -155,7 +155,7 @@ function Body({ chat, message }: { chat: Chat; message: Message }): JSX.Element 
       {content.file && <File chat={chat} message={message} file={content.file} text={content.text} />}
       {content.text && (
         <p class="text" dir="auto">
-          <Prose text={content.text} />
+          <LinkifiedText text={content.text} />
         </p>
       )}
     </>
@@ -190,7 +190,7 @@ function actions(chat: Chat, message: Message, details: () => void): Actions {
   const { content } = message;
   const text = content.type === 'text' ? content.text : '';
   const reply = (): void => {
-    answering.value = { chat: chat.id, message };
+    replyTarget.value = { chat: chat.id, message };
     focusComposer();
   };
   const copy = (): void => void navigator.clipboard?.writeText(text);

@@ -1,15 +1,15 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { Trouble, useAction } from './action';
+import { ErrorMessage, useAction } from './action';
 import { useParley } from './context';
-import { Dialog, useCalm } from './dialog';
+import { Dialog, useClickGuard } from './dialog';
 import { t } from './texts';
 import { WordField } from './word-field';
 
 /** Shown when this device's encryption key is not the user's current one: import the current key from its words, or reset the key. */
 export function RenewKeys({ onClose }: { onClose: () => void }): JSX.Element {
   const parley = useParley();
-  const calm = useCalm();
+  const clickable = useClickGuard();
   const [words, setWords] = useState('');
   const { busy, problem, run } = useAction();
   const finish = async (work: () => Promise<void>): Promise<void> => {
@@ -30,10 +30,10 @@ export function RenewKeys({ onClose }: { onClose: () => void }): JSX.Element {
         </button>
       </form>
       <p>{t('renew.lost')}</p>
-      <button type="button" class="grave" disabled={busy || !calm} onClick={() => void finish(() => parley.account.beginAnew())}>
+      <button type="button" class="grave" disabled={busy || !clickable} onClick={() => void finish(() => parley.account.resetEncryptionKey())}>
         {t('renew.anew')}
       </button>
-      <Trouble of={problem} />
+      <ErrorMessage of={problem} />
     </Dialog>
   );
 }

@@ -2,7 +2,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import type { Found, Message } from '../model';
 import { useParley } from './context';
 import { FlagOf } from './flag';
-import { wanted } from './focus';
+import { messageToFocus } from './focus';
 import { flagOf, nameOf, TitleOf } from './person';
 import { go } from './route';
 import { Rows } from './rows';
@@ -30,12 +30,12 @@ export function Results({ found }: { found: Found }): JSX.Element {
           <Hit key={hit.message.id} hit={hit} text={found.text} />
         ))}
       </ul>
-      {empty && <Nothing found={found} />}
+      {empty && <NoResults found={found} />}
     </>
   );
 }
 
-export function Nothing({ found: { searching, since, text } }: { found: Found }): JSX.Element | null {
+export function NoResults({ found: { searching, since, text } }: { found: Found }): JSX.Element | null {
   if (searching) return null;
   return <p class="nobody">{since === undefined ? t('found.nothing', { text }) : t('found.nothingSince', { text, date: date(since) })}</p>;
 }
@@ -49,7 +49,7 @@ function Hit({ hit, text }: { hit: FoundMessage; text: string }): JSX.Element {
     go({ at: 'chat', chat: chat.id });
     await parley.open(chat.id);
     await parley.opened.value?.show(message.id);
-    wanted.value = message.id;
+    messageToFocus.value = message.id;
   };
   return (
     <HitRow message={message} text={text} onClick={() => void show()}>

@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { Trouble, useAction } from './action';
+import { ErrorMessage, useAction } from './action';
 import { useParley } from './context';
-import { Dialog, useCalm } from './dialog';
+import { Dialog, useClickGuard } from './dialog';
 import { download } from './download';
 import { t } from './texts';
 
@@ -11,7 +11,7 @@ const FILE = 'parley-key.json';
 /** Saves the keys as a file, encrypted with a passphrase that the page proposes. */
 export function SaveCopy({ onClose }: { onClose: () => void }): JSX.Element {
   const parley = useParley();
-  const calm = useCalm();
+  const clickable = useClickGuard();
   const [passphrase, setPassphrase] = useState('');
   const [saved, setSaved] = useState(false);
   const { busy, problem, run } = useAction();
@@ -50,10 +50,10 @@ export function SaveCopy({ onClose }: { onClose: () => void }): JSX.Element {
               onInput={(event) => setPassphrase(event.currentTarget.value)}
             />
           </label>
-          <button class="main" disabled={busy || !calm}>
+          <button class="main" disabled={busy || !clickable}>
             {t('copy.save')}
           </button>
-          <Trouble of={problem} />
+          <ErrorMessage of={problem} />
         </form>
       )}
     </Dialog>

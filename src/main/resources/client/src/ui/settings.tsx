@@ -1,16 +1,16 @@
 import type { JSX } from 'preact';
 import { useId, useState } from 'preact/hooks';
-import type { Me, Settings as Wishes } from '../model';
-import { Trouble, useAction } from './action';
+import type { Me, Settings as UserSettings } from '../model';
+import { ErrorMessage, useAction } from './action';
 import { useParley } from './context';
 import { CopyButton } from './copy-button';
-import { FlagOf, Hoist } from './flag';
+import { FlagOf, FlagRow } from './flag';
 import { Keys } from './keys';
 import { Page } from './page';
 import { Name } from './person';
 import { Rows } from './rows';
 import { languages, t } from './texts';
-import { WhenClosed } from './when-closed';
+import { PushSettings } from './push-settings';
 
 /** The user's name, keys and preferences. */
 export function Settings(): JSX.Element {
@@ -18,12 +18,12 @@ export function Settings(): JSX.Element {
   const me = parley.me.value;
   return (
     <Page title={t('settings')}>
-      {me && <Myself me={me} />}
+      {me && <Profile me={me} />}
       {me && <Keys me={me} />}
       <section>
         <h2>{t('notifications')}</h2>
         <Switches of={['notify', 'notifyWithText']} />
-        <WhenClosed />
+        <PushSettings />
       </section>
       <Preferences />
       <Blocked />
@@ -71,7 +71,7 @@ function Blocked(): JSX.Element | null {
   );
 }
 
-function Myself({ me }: { me: Me }): JSX.Element {
+function Profile({ me }: { me: Me }): JSX.Element {
   const parley = useParley();
   const id = useId();
   const [name, setName] = useState(me.name);
@@ -88,8 +88,8 @@ function Myself({ me }: { me: Me }): JSX.Element {
         <input id={id} required maxLength={64} autocomplete="nickname" value={name} onInput={(event) => setName(event.currentTarget.value)} />
         <button disabled={busy || name.trim() === me.name}>{t('save')}</button>
       </div>
-      <Trouble of={problem} />
-      <Hoist address={me.address} />
+      <ErrorMessage of={problem} />
+      <FlagRow address={me.address} />
       <p class="small quiet">{t('flags.text')}</p>
       <p>
         <code>{me.address}</code>
@@ -98,11 +98,11 @@ function Myself({ me }: { me: Me }): JSX.Element {
   );
 }
 
-type Switch = { [K in keyof Wishes]: Wishes[K] extends boolean ? K : never }[keyof Wishes];
+type Switch = { [K in keyof UserSettings]: UserSettings[K] extends boolean ? K : never }[keyof UserSettings];
 
 function Switches({ of }: { of: readonly Switch[] }): JSX.Element {
   const parley = useParley();
-  const wishes = parley.settings.value;
+  const settings = parley.settings.value;
   const change = async (which: Switch, on: boolean): Promise<void> => {
     const refused = which === 'notify' && on && (!('Notification' in window) || (await Notification.requestPermission()) !== 'granted');
     parley.change({ [which]: on && !refused });
@@ -111,7 +111,7 @@ function Switches({ of }: { of: readonly Switch[] }): JSX.Element {
     <>
       {of.map((which) => (
         <label key={which} class="choice">
-          <input type="checkbox" checked={wishes[which]} onChange={(event) => void change(which, event.currentTarget.checked)} />
+          <input type="checkbox" checked={settings[which]} onChange={(event) => void change(which, event.currentTarget.checked)} />
           {t(`set.${which}`)}
         </label>
       ))}
@@ -121,14 +121,14 @@ function Switches({ of }: { of: readonly Switch[] }): JSX.Element {
 
 function Preferences(): JSX.Element {
   const parley = useParley();
-  const wishes = parley.settings.value;
+  const settings = parley.settings.value;
   return (
     <section>
       <h2>{t('preferences')}</h2>
       <div class="fields">
         <label>
           {t('language')}
-          <select value={wishes.language} onChange={(event) => parley.change({ language: event.currentTarget.value })}>
+          <select value={settings.language} onChange={(event) => parley.change({ language: event.currentTarget.value })}>
             <option value="">{t('system')}</option>
             {languages.map(({ code, name }) => (
               <option key={code} value={code} lang={code}>
@@ -139,7 +139,7 @@ function Preferences(): JSX.Element {
         </label>
         <label>
           {t('theme')}
-          <select value={wishes.theme} onChange={(event) => parley.change({ theme: event.currentTarget.value as Wishes['theme'] })}>
+          <select value={settings.theme} onChange={(event) => parley.change({ theme: event.currentTarget.value as UserSettings['theme'] })}>
             <option value="system">{t('system')}</option>
             <option value="day">{t('theme.day')}</option>
             <option value="night">{t('theme.night')}</option>

@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { Trouble, useAction } from './action';
+import { ErrorMessage, useAction } from './action';
 import { useParley } from './context';
-import { Dialog, useCalm } from './dialog';
+import { Dialog, useClickGuard } from './dialog';
 import { t } from './texts';
 
 type Lists = Awaited<ReturnType<ReturnType<typeof useParley>['account']['words']>>;
@@ -10,7 +10,7 @@ type Lists = Awaited<ReturnType<ReturnType<typeof useParley>['account']['words']
 /** The keys as words to write down. They hide when the window loses the focus, and there is no button that copies them. */
 export function Words({ onClose }: { onClose: () => void }): JSX.Element {
   const parley = useParley();
-  const calm = useCalm();
+  const clickable = useClickGuard();
   const [words, setWords] = useState<Lists | null>(null);
   const { busy, problem, run } = useAction();
   useEffect(() => {
@@ -34,11 +34,11 @@ export function Words({ onClose }: { onClose: () => void }): JSX.Element {
           <WordList words={words.encryption} />
         </div>
       ) : (
-        <button type="button" class="main" disabled={busy || !calm} onClick={() => void run(async () => setWords(await parley.account.words()))}>
+        <button type="button" class="main" disabled={busy || !clickable} onClick={() => void run(async () => setWords(await parley.account.words()))}>
           {t('words.reveal')}
         </button>
       )}
-      <Trouble of={problem} />
+      <ErrorMessage of={problem} />
     </Dialog>
   );
 }

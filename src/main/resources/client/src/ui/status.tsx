@@ -4,7 +4,7 @@ import type { Connection, Me, Problem } from '../model';
 import { useParley } from './context';
 import { later } from './later';
 import { type Key, t } from './texts';
-import { say } from './words';
+import { describeProblem } from './words';
 
 const RenewKeys = later(async () => (await import('./renew-keys')).RenewKeys);
 const SaveCopy = later(async () => (await import('./save-copy')).SaveCopy);
@@ -60,7 +60,7 @@ function Notice({ problem }: { problem: Problem }): JSX.Element {
   const isAboutKeys = problem.code === 'keys_replaced' || problem.code === 'keys_unknown';
   return (
     <div class="notice alarm">
-      <p role="alert">{say(problem)}</p>
+      <p role="alert">{describeProblem(problem)}</p>
       {isAboutKeys && (
         <button type="button" onClick={() => setRenewing(true)}>
           {t('renew')}

@@ -32,7 +32,7 @@ export function preferred(wanted: readonly string[]): Language {
   return (known as Language | undefined) ?? 'en';
 }
 
-export async function speak(next: Language): Promise<void> {
+export async function setLanguage(next: Language): Promise<void> {
   texts.value = await LANGUAGES[next].load();
   language.value = next;
   document.documentElement.lang = next;
@@ -46,7 +46,7 @@ export const fill = (text: string, values: Record<string, string | number>): str
   text.replace(/\{(\w+)\}/g, (_, name: string) => isolate(values[name] ?? ''));
 
 /** Creates a translation function, which looks up a key in the user's language. `count` selects singular or plural. */
-export const speaker =
+export const createTranslator =
   <T extends { [K in keyof T]: string | Plural }>(texts: ReadonlySignal<T>) =>
   (key: keyof T, values: Record<string, string | number> = {}): string => {
     const found: string | Plural = texts.value[key];
@@ -57,4 +57,4 @@ export const speaker =
     return fill(text, values);
   };
 
-export const t = speaker(texts);
+export const t = createTranslator(texts);

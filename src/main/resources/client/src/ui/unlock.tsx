@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useId, useState } from 'preact/hooks';
-import { Trouble, useAction } from './action';
+import { ErrorMessage, useAction } from './action';
 import { useParley } from './context';
 import { t } from './texts';
 
@@ -35,7 +35,7 @@ export function Unlock(): JSX.Element {
           <button class="main" disabled={busy}>
             {t('unlock.go')}
           </button>
-          <Trouble of={problem} />
+          <ErrorMessage of={problem} />
         </form>
       </div>
     </main>

@@ -1,16 +1,16 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Person } from '../model';
-import { Trouble, useAction } from './action';
+import { ErrorMessage, useAction } from './action';
 import { useParley } from './context';
-import { Hoist } from './flag';
+import { FlagRow } from './flag';
 import { later } from './later';
 import { Name } from './person';
 import { replace, route } from './route';
 import { t } from './texts';
 import { usePerson } from './use-person';
 
-const Arrive = later(async () => (await import('./arrive')).Arrive);
+const SignIn = later(async () => (await import('./sign-in')).SignIn);
 
 /** The first screen: a name is enough. The whole window is the Blue Peter, a white square on blue. */
 export function Welcome(): JSX.Element {
@@ -22,7 +22,7 @@ export function Welcome(): JSX.Element {
     <main class="peter-ground">
       <div class="panel">
         <p class="wordmark">Parley</p>
-        {known ? <Arrive onBack={() => setKnown(false)} /> : <Start inviter={inviter} onKnown={() => setKnown(true)} />}
+        {known ? <SignIn onBack={() => setKnown(false)} /> : <Start inviter={inviter} onKnown={() => setKnown(true)} />}
       </div>
     </main>
   );
@@ -67,7 +67,7 @@ function Start({ inviter, onKnown }: StartProps): JSX.Element {
       <button class="main" disabled={start.busy}>
         {t('welcome.start')}
       </button>
-      <Trouble of={start.problem} />
+      <ErrorMessage of={start.problem} />
       {inviter ? (
         <p class="small quiet">{t('welcome.pasteThere')}</p>
       ) : (
@@ -82,7 +82,7 @@ function Start({ inviter, onKnown }: StartProps): JSX.Element {
 function Inviter({ person }: { person: Person }): JSX.Element {
   return (
     <>
-      <Hoist address={person.address} />
+      <FlagRow address={person.address} />
       <h1>
         <Name person={person} /> {t('welcome.invites')}
       </h1>

@@ -67,7 +67,7 @@ export function encryption({ kind, peer, encryption: now }: Conversation): { tex
 
 const MINUTE = 60_000;
 
-export function say(problem: Problem): string {
+export function describeProblem(problem: Problem): string {
   switch (problem.code) {
     case 'clock': {
       const count = Math.max(1, Math.round(Math.abs(problem.ms) / MINUTE));

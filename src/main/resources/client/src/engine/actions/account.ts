@@ -125,8 +125,8 @@ export class AccountActions implements Account {
     await user.history.openAgain();
   }
 
-  beginAnew(): Promise<void> {
-    return this.device.user.peek()!.identity.beginAnew();
+  resetEncryptionKey(): Promise<void> {
+    return this.device.user.peek()!.identity.resetEncryptionKey();
   }
 
   lock(passphrase: string): Promise<void> {

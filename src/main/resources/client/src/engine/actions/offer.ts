@@ -6,9 +6,9 @@ import { originOf } from '../place';
 /** Offers the user's keys to another device, which has to know the code. */
 export function offerDevice({ offer, showCode }: typeof Links, page: URL, keys: string): DeviceOffer {
   const end = new AbortController();
-  const { code, expires, knock } = offer(page.origin, end.signal);
+  const { code, expires, request } = offer(page.origin, end.signal);
   const state = signal<DeviceOffer['state']['value']>('waiting');
-  knock.then(
+  request.then(
     () => (state.value = 'asking'),
     () => (state.value = 'expired'),
   );
@@ -18,7 +18,7 @@ export function offerDevice({ offer, showCode }: typeof Links, page: URL, keys: 
     expires,
     state,
     async confirm() {
-      await (await knock).answer(keys);
+      await (await request).answer(keys);
       state.value = 'done';
     },
     cancel() {

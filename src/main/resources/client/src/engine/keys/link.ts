@@ -15,7 +15,7 @@ import type { WireConversation, WireMessage } from '../wire';
 
 export const CODE_BYTES = 16;
 const LIFETIME_MS = 5 * 60_000;
-const LOOK_MS = 2_000;
+const POLL_MS = 2_000;
 /** A message type for encryption, which does not count as unread. */
 const TYPE = 9;
 const PROOF_BYTES = 32;
@@ -23,7 +23,7 @@ const PROOF_BYTES = 32;
 const NONE = new Uint8Array();
 
 /** The key of the address that the new device writes to; both devices derive it from the code. */
-const doorKey = (code: Uint8Array): Uint8Array => derive(NONE, code, 'device address', [], 32);
+const rendezvousKey = (code: Uint8Array): Uint8Array => derive(NONE, code, 'device address', [], 32);
 const proof = (code: Uint8Array, key: Uint8Array): Uint8Array => derive(NONE, code, 'device proof', [key], PROOF_BYTES);
 
 function boxCipher(code: Uint8Array, shared: Uint8Array, from: Uint8Array, to: Uint8Array) {
@@ -41,7 +41,7 @@ export function parseCode(text: string): Uint8Array {
 export const showCode = (code: Uint8Array): string => hex(code).replace(/(.{4})(?=.)/g, '$1 ');
 
 /** A throwaway user for one transfer. */
-class Messenger {
+class TemporaryUser {
   readonly address: Address;
   private readonly api: Api;
 
@@ -68,16 +68,16 @@ class Messenger {
 }
 
 /** Polls until there is a result or the code has expired. */
-async function lookFor<T>(look: () => Promise<T | undefined>, end: AbortSignal, until: number): Promise<T> {
+async function poll<T>(look: () => Promise<T | undefined>, end: AbortSignal, until: number): Promise<T> {
   while (!end.aborted && Date.now() < until) {
     const found = await look();
     if (found !== undefined) return found;
-    await new Promise(resolve => setTimeout(resolve, LOOK_MS));
+    await new Promise(resolve => setTimeout(resolve, POLL_MS));
   }
   throw new Refusal({ code: 'code_expired' });
 }
 
-export interface Knock {
+export interface LinkRequest {
   /** Sends the keys to the requesting device. */
   answer(keys: string): Promise<void>;
 }
@@ -86,40 +86,40 @@ export interface Offer {
   readonly code: Uint8Array;
   readonly expires: number;
   /** Resolves when a device has proved that it knows the code. */
-  readonly knock: Promise<Knock>;
+  readonly request: Promise<LinkRequest>;
 }
 
 export function offer(origin: string, end: AbortSignal): Offer {
   const code = random(CODE_BYTES);
   const expires = Date.now() + LIFETIME_MS;
-  const door = new Messenger(origin, doorKey(code));
-  const look = async (): Promise<Knock | undefined> => {
-    for (const { peer, last } of await door.callers()) {
+  const rendezvous = new TemporaryUser(origin, rendezvousKey(code));
+  const look = async (): Promise<LinkRequest | undefined> => {
+    for (const { peer, last } of await rendezvous.callers()) {
       const control = unbase64(last?.control ?? '');
       const key = control.subarray(0, 32);
       if (!peer || control.length !== 32 + PROOF_BYTES || !equal(proof(code, key), control.subarray(32))) continue;
-      return { answer: keys => answer(door, peer, code, key, keys) };
+      return { answer: keys => answer(rendezvous, peer, code, key, keys) };
     }
     return undefined;
   };
-  return { code, expires, knock: lookFor(look, end, expires) };
+  return { code, expires, request: poll(look, end, expires) };
 }
 
-async function answer(door: Messenger, to: Address, code: Uint8Array, key: Uint8Array, keys: string): Promise<void> {
+async function answer(rendezvous: TemporaryUser, to: Address, code: Uint8Array, key: Uint8Array, keys: string): Promise<void> {
   const own = x25519.keygen();
   const shared = agree(own.secretKey, key);
   if (!shared) throw new Malformed('a key on which every secret agrees');
   const box = boxCipher(code, shared, own.publicKey, key).encrypt(new TextEncoder().encode(keys));
-  await door.send(to, concat(own.publicKey, box));
+  await rendezvous.send(to, concat(own.publicKey, box));
 }
 
 /** Requests the keys for the new device, and waits until the user has agreed on the other one. */
 export async function join(origin: string, code: Uint8Array, end: AbortSignal): Promise<string> {
   const own = x25519.keygen();
-  const self = new Messenger(origin, newPrivateKey());
-  const door = addressOf(doorKey(code));
-  await self.send(door, concat(own.publicKey, proof(code, own.publicKey)));
-  const answered = await lookFor(() => self.from(door), end, Date.now() + LIFETIME_MS);
+  const self = new TemporaryUser(origin, newPrivateKey());
+  const rendezvous = addressOf(rendezvousKey(code));
+  await self.send(rendezvous, concat(own.publicKey, proof(code, own.publicKey)));
+  const answered = await poll(() => self.from(rendezvous), end, Date.now() + LIFETIME_MS);
   const from = answered.subarray(0, 32);
   const shared = agree(own.secretKey, from);
   if (!shared) throw new Refusal({ code: 'code_expired' });

@@ -37,7 +37,7 @@ interface Schema extends DBSchema {
 
 const STORES = ['documents', 'messages', 'files', 'lock'] as const;
 
-type Writing = IDBPTransaction<Schema, typeof STORES, 'readwrite'>;
+type WriteTransaction = IDBPTransaction<Schema, typeof STORES, 'readwrite'>;
 
 export interface Found<T extends DocumentType> {
   readonly number: number;
@@ -57,7 +57,7 @@ const MAX_FILES = 300;
 export const orderOf = ({ hlc, id }: Pick<Message, 'hlc' | 'id'>): string => `${hlc.padStart(19, '0')}-${id.slice(0, 8)}`;
 export const LAST = '~';
 /** The sort position after all messages with this hlc. */
-export const behind = (hlc: string): string => hlc.padStart(19, '0') + LAST;
+export const orderAfter = (hlc: string): string => hlc.padStart(19, '0') + LAST;
 
 export class Database {
   private vault: Vault = openVault;
@@ -240,7 +240,7 @@ export class Database {
   }
 
   /** Runs a write transaction. It fails if another tab has replaced the vault, since the old one might write plaintext. */
-  private async write<T>(work: (tx: Writing) => Promise<T>): Promise<T> {
+  private async write<T>(work: (tx: WriteTransaction) => Promise<T>): Promise<T> {
     const tx = this.db.transaction(STORES, 'readwrite');
     try {
       const lock = await tx.objectStore('lock').get(LOCK);

@@ -10,7 +10,7 @@ import type { Documents, DocumentType, Message } from './documents';
 const LOADED: readonly DocumentType[] = ['account', 'settings', 'node', 'chat', 'person', 'outgoing'];
 
 /** The messages that tabs broadcast to each other. */
-export type Written = {
+export type WriteNotice = {
   readonly document: { readonly type: DocumentType; readonly id: string; readonly found: Found<DocumentType> | undefined };
   readonly messages: { readonly chat: ChatId; readonly messages: readonly Message[] };
   readonly arrived: { readonly chat: ChatId; readonly messages: readonly Message[] };
@@ -41,7 +41,7 @@ export class Table<T extends DocumentType> {
   constructor(
     private readonly type: T,
     private readonly db: Database,
-    private readonly tabs: Tabs<Written>,
+    private readonly tabs: Tabs<WriteNotice>,
   ) {}
 
   async load(): Promise<void> {
@@ -79,7 +79,7 @@ export class Table<T extends DocumentType> {
   async change(id: string, edit: (old: Documents[T] | undefined) => Documents[T] | undefined): Promise<Documents[T] | undefined> {
     const found = await this.db.change(this.type, id, edit);
     this.put(id, found);
-    this.tabs.tell({ document: { type: this.type, id, found } });
+    this.tabs.broadcast({ document: { type: this.type, id, found } });
     return found?.value;
   }
 
@@ -102,7 +102,7 @@ export class Store {
 
   constructor(
     readonly db: Database,
-    readonly tabs: Tabs<Written>,
+    readonly tabs: Tabs<WriteNotice>,
   ) {
     const table = <T extends DocumentType>(type: T): Table<T> => new Table(type, db, tabs);
     this.tables = {
@@ -114,7 +114,7 @@ export class Store {
       group: table('group'),
       outgoing: table('outgoing'),
     };
-    tabs.hear(({ document, messages }) => {
+    tabs.subscribe(({ document, messages }) => {
       if (document) this.tables[document.type].put(document.id, document.found as never);
       if (messages) this.listeners.forEach(listener => listener(messages.chat, messages.messages));
     });
@@ -132,7 +132,7 @@ export class Store {
     const added = await this.db.addMessages(number, messages);
     if (added.length > 0) {
       this.listeners.forEach(listener => listener(chat, added));
-      this.tabs.tell({ messages: { chat, messages: added } });
+      this.tabs.broadcast({ messages: { chat, messages: added } });
     }
     return added;
   }

@@ -5,14 +5,14 @@ import type { Search } from '../actions/search';
 import { hex, random, unbase64, utf8 } from '../bytes';
 import { Cache } from '../cache';
 import { type Chats, isShown } from '../chats';
-import { answered, attachmentIn, brought, MAX_TEXT, partsOf } from '../content';
+import { decodeReplyTo, attachmentIn, decodeFileItem, MAX_TEXT, partsOf } from '../content';
 import type { EarlierKeys } from '../earlier-keys';
 import type { History } from '../history';
 import type { People } from '../people';
 import { compareHlc, timeOf } from '../records';
 import type { Session } from '../session';
 import type { Status } from '../status';
-import { behind } from '../store/database';
+import { orderAfter } from '../store/database';
 import type { Chat as StoredChat, Message as Stored, Outgoing } from '../store/documents';
 import { contentOf, idOf, messageOf } from './contents';
 import type { GroupView } from './group';
@@ -91,7 +91,7 @@ export class ChatView implements Chat {
     const { session } = this.parts;
     const chat = this.chats.at(this.id).peek()!;
     if (chat.unread > 0 && chat.position !== '0') {
-      const after = await session.store.db.messagesAfter(this.chats.numberOf(this.id)!, behind(chat.position), 100);
+      const after = await session.store.db.messagesAfter(this.chats.numberOf(this.id)!, orderAfter(chat.position), 100);
       const first = after.find(message => isShown(message) && message.author !== session.self);
       if (first) this.firstUnread = idOf(first);
     }
@@ -125,7 +125,7 @@ export class ChatView implements Chat {
 
   private showStored(message: Stored): Message {
     const { people, session } = this.parts;
-    const replied = message.closed ? undefined : answered(unbase64(message.control));
+    const replied = message.closed ? undefined : decodeReplyTo(unbase64(message.control));
     const shown = messageOf(message, people, session.self, replied ? this.quote(replied) : undefined);
     const ask = message.closed === 'no_key' && this.whomToAsk(message.author);
     return {
@@ -203,7 +203,7 @@ export class ChatView implements Chat {
   private async load(id: MessageId, state: Signal<FileState>): Promise<void> {
     const { session } = this.parts;
     const message = this.window.messages.peek().find(one => idOf(one) === id);
-    const file = message ? brought(unbase64(message.control)) : session.store.tables.outgoing.at(id).peek()?.file;
+    const file = message ? decodeFileItem(unbase64(message.control)) : session.store.tables.outgoing.at(id).peek()?.file;
     if (!file) return;
     const { author = session.self, ts = Date.now() } = message ?? {};
     const source = { chat: this.chats.at(this.id).peek()!, author, ts, file };

@@ -3,7 +3,7 @@ import { type ReadonlySignal, signal } from '@preact/signals';
 import type { ChatId, MessageId } from '../../model';
 import type { History } from '../history';
 import type { Session } from '../session';
-import { behind, LAST, orderOf } from '../store/database';
+import { orderAfter, LAST, orderOf } from '../store/database';
 import type { Message } from '../store/documents';
 
 const STEP = 50;
@@ -78,7 +78,7 @@ export class Window {
     if (this.shown.peek().some(message => message.id === id || message.local === id)) return;
     const message = await this.session.store.db.message(id);
     if (!message) return;
-    const place = behind(message.hlc);
+    const place = orderAfter(message.hlc);
     const before = await this.session.store.db.messagesBefore(this.number, place, STEP);
     const after = await this.session.store.db.messagesAfter(this.number, place, STEP);
     this.after.value = after.length === STEP;

@@ -2,8 +2,8 @@ import type { JSX } from 'preact';
 import { useId, useState } from 'preact/hooks';
 import type { Bootstrap as Way, NodeState, Operator } from '../../operator';
 import { useAction } from '../action';
-import { Fold } from './fold';
-import { Buoy, ShortId } from './node-name';
+import { Collapsible } from './collapsible';
+import { NodeFlag, ShortId } from './node-name';
 import { Refused } from './refused';
 import { t } from './texts';
 
@@ -15,7 +15,7 @@ interface Props {
 /** The bootstrap nodes, through which this node joins the network. */
 export function Bootstrap({ controls, state: { bootstrap } }: Props): JSX.Element {
   return (
-    <Fold title={t('bootstrap')}>
+    <Collapsible title={t('bootstrap')}>
       <p>{t('bootstrap.text')}</p>
       {bootstrap.length > 0 && (
         <ul class="members">
@@ -25,7 +25,7 @@ export function Bootstrap({ controls, state: { bootstrap } }: Props): JSX.Elemen
         </ul>
       )}
       <Add controls={controls} />
-    </Fold>
+    </Collapsible>
   );
 }
 
@@ -35,7 +35,7 @@ function Row({ controls, way }: { controls: Operator; way: Way }): JSX.Element {
   return (
     <li>
       <div class="inline">
-        <Buoy peer={id} />
+        <NodeFlag peer={id} />
         <span>
           <ShortId peer={id} /> <span class={`small ${connected ? 'calm' : 'quiet'}`}>{t(connected ? 'bootstrap.connected' : 'bootstrap.dialling')}</span>
         </span>

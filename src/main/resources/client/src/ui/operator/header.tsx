@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { BluePeter } from '../flag';
+import { Logo } from '../flag';
 import { replace } from '../route';
 import { t } from './texts';
 
@@ -12,7 +12,7 @@ export function SiteHeader(): JSX.Element {
   return (
     <header class="site">
       <a class="wordmark" href="/" onClick={toChat}>
-        <BluePeter />
+        <Logo />
         <span>Parley</span>
       </a>
       <nav aria-label={t('site')}>

@@ -5,7 +5,7 @@ import { useParley } from '../context';
 import { duration, moment } from './figures';
 import { SiteHeader } from './header';
 import { NodePage } from './node-page';
-import { Stranger } from './stranger';
+import { NonOperatorPage } from './non-operator-page';
 import { t } from './texts';
 
 const PAUSE_MS = 5_000;
@@ -66,7 +66,7 @@ function Content({ controls, view }: { controls: Controls; view: View }): JSX.El
         </p>
       )}
       {access === 'unknown' && !silentSince && <p class="quiet">{t('asking')}</p>}
-      {(access === 'stranger' || access === 'claimable') && <Stranger controls={controls} claimable={access === 'claimable'} />}
+      {(access === 'stranger' || access === 'claimable') && <NonOperatorPage controls={controls} claimable={access === 'claimable'} />}
       {state && <NodePage controls={controls} state={state} />}
     </>
   );

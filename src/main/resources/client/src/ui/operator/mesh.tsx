@@ -1,6 +1,6 @@
 import type { CSSProperties, JSX } from 'preact';
 import type { Peer } from '../../operator';
-import { Buoy } from './node-name';
+import { NodeFlag } from './node-name';
 import { WORDS } from './peer-words';
 import { t } from './texts';
 
@@ -38,12 +38,12 @@ export function Mesh({ self, peers }: { self: string; peers: readonly Peer[] }):
         ))}
       </svg>
       <span class="self" style={at(CENTRE)}>
-        <Buoy peer={self} />
+        <NodeFlag peer={self} />
         {t('node.this')}
       </span>
       {shown.map(({ peer, to }) => (
         <span key={peer.peer_id} class={to.y < CENTRE.y ? 'above' : ''} style={at(to)}>
-          <Buoy peer={peer.peer_id} />
+          <NodeFlag peer={peer.peer_id} />
           {t(WORDS[peer.state])}
         </span>
       ))}

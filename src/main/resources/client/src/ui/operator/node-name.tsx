@@ -16,6 +16,6 @@ function digitsOf(peer: string): string {
 }
 
 /** The flag of a node: round, like a buoy. */
-export function Buoy({ peer }: { peer: string }): JSX.Element {
+export function NodeFlag({ peer }: { peer: string }): JSX.Element {
   return <FlagOf address={digitsOf(peer)} shape="node" />;
 }

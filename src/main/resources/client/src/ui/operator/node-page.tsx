@@ -32,7 +32,7 @@ function Health({ state }: { state: NodeState }): JSX.Element {
         <h1 ref={heading} tabIndex={-1} class={state.state}>
           {t(`state.${state.state}`)}
         </h1>
-        <p class="lead">{company(state)}</p>
+        <p class="lead">{peerSummary(state)}</p>
       </div>
       <Problems problems={state.problems} />
       <p class="small quiet">{t('about', { node: shortId(peer_id), version, time: moment(started) })}</p>
@@ -40,7 +40,7 @@ function Health({ state }: { state: NodeState }): JSX.Element {
   );
 }
 
-function company({ peers, peer_count: count }: NodeState): string {
+function peerSummary({ peers, peer_count: count }: NodeState): string {
   if (count === 0) return t('alone');
   const same = peers.filter((peer) => peer.state === 'same').length;
   if (same === 0) return t('none', { count });

@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import type { NodeState, Operator, Peer } from '../../operator';
 import { milliseconds } from './figures';
 import { Mesh } from './mesh';
-import { Buoy, ShortId } from './node-name';
+import { NodeFlag, ShortId } from './node-name';
 import { PeerDetails } from './peer-details';
 import { clockError, connected, nodesOf, summary, WORDS } from './peer-words';
 import { t } from './texts';
@@ -58,7 +58,7 @@ function Row({ peer, state, onChoose }: { peer: Peer; state: NodeState; onChoose
   return (
     <tr>
       <th scope="row">
-        <Buoy peer={peer.peer_id} />
+        <NodeFlag peer={peer.peer_id} />
         <button type="button" class="link" onClick={onChoose}>
           <ShortId peer={peer.peer_id} />
         </button>

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { Problem } from '../../model';
-import { say } from '../words';
+import { describeProblem } from '../words';
 import { t } from './texts';
 
 const REASONS = ['wrong_code', 'exists', 'peer_failed', 'not_found', 'in_settings'] as const;
@@ -15,7 +15,7 @@ export function Refused({ of: problem }: { of: Problem | null }): JSX.Element {
 }
 
 function words(problem: Problem): string {
-  if (problem.code !== 'refused') return say(problem);
+  if (problem.code !== 'refused') return describeProblem(problem);
   const reason = REASONS.find((one) => one === problem.reason);
   return reason ? t(`refused.${reason}`) : problem.detail;
 }

@@ -1,11 +1,11 @@
 import { computed } from '@preact/signals';
 import de from '../../texts/operator.de.json';
 import en from '../../texts/operator.en.json';
-import { language, speaker, type Translation } from '../texts';
+import { language, createTranslator, type Translation } from '../texts';
 
 /** The operator's texts are in separate files, since few users ever see them. */
 const LANGUAGES: Record<typeof language.value, Translation<typeof en>> = { en, de };
 
 export type Key = keyof typeof en;
 
-export const t = speaker(computed(() => LANGUAGES[language.value]));
+export const t = createTranslator(computed(() => LANGUAGES[language.value]));

@@ -7,8 +7,8 @@ import { download } from '../download';
 import { clock } from '../time';
 import { duration, moment } from './figures';
 import { Bootstrap } from './bootstrap';
-import { Fold } from './fold';
-import { Buoy, ShortId } from './node-name';
+import { Collapsible } from './collapsible';
+import { NodeFlag, ShortId } from './node-name';
 import { Refused } from './refused';
 import { t } from './texts';
 
@@ -36,11 +36,11 @@ export function Tools(props: Props): JSX.Element {
 function Blocked({ controls, state }: Props): JSX.Element {
   const { busy, problem, run } = useAction();
   return (
-    <Fold title={t('blocked')}>
+    <Collapsible title={t('blocked')}>
       <ul class="members">
         {state.blocked.map(({ peer_id: id, by }) => (
           <li key={id} class="inline">
-            <Buoy peer={id} />
+            <NodeFlag peer={id} />
             <span><ShortId peer={id} /></span>
             {by === 'settings' ? (
               <span class="small quiet">{t('by.settings')}</span>
@@ -53,14 +53,14 @@ function Blocked({ controls, state }: Props): JSX.Element {
         ))}
       </ul>
       <Refused of={problem} />
-    </Fold>
+    </Collapsible>
   );
 }
 
 function Store({ controls, state: { check } }: Props): JSX.Element {
   const { busy, problem, run } = useAction();
   return (
-    <Fold title={t('store')}>
+    <Collapsible title={t('store')}>
       <p>{t('store.text')}</p>
       {check?.running ? (
         <label>
@@ -74,7 +74,7 @@ function Store({ controls, state: { check } }: Props): JSX.Element {
       )}
       <div role="status">{check && !check.running && <Checked at={check.started} damaged={check.damaged} />}</div>
       <Refused of={problem} />
-    </Fold>
+    </Collapsible>
   );
 }
 
@@ -97,7 +97,7 @@ function Log({ controls, state }: Props): JSX.Element {
   const { busy, problem, run } = useAction();
   const now = state.node.log!;
   return (
-    <Fold title={t('log')}>
+    <Collapsible title={t('log')}>
       <p>
         {t('log.text')}{' '}
         <span role="status">
@@ -126,7 +126,7 @@ function Log({ controls, state }: Props): JSX.Element {
         <button disabled={busy}>{t('log.set')}</button>
       </form>
       <Refused of={problem} />
-    </Fold>
+    </Collapsible>
   );
 }
 
@@ -160,7 +160,7 @@ function Report({ controls }: { controls: Operator }): JSX.Element {
     download(new Blob([report], { type: 'text/plain' }), REPORT);
   };
   return (
-    <Fold title={t('report')}>
+    <Collapsible title={t('report')}>
       <p>{t('report.text')}</p>
       <div class="pair">
         <button type="button" disabled={busy} onClick={() => void run(save)}>
@@ -169,6 +169,6 @@ function Report({ controls }: { controls: Operator }): JSX.Element {
         {text && <CopyButton text={text} />}
       </div>
       <Refused of={problem} />
-    </Fold>
+    </Collapsible>
   );
 }

@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 
 /** A collapsible section. */
-export function Fold({ title, children }: { title: string; children: ComponentChildren }): JSX.Element {
+export function Collapsible({ title, children }: { title: string; children: ComponentChildren }): JSX.Element {
   return (
     <details>
       <summary>{title}</summary>

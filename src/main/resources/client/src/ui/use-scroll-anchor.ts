@@ -10,7 +10,7 @@ function firstVisible(scroller: HTMLElement): Element | undefined {
 /**
  * Scroll anchoring: keeps the visible messages in place while the window of messages changes. A user at the newest message stays there.
  */
-export function useSteady(scroller: RefObject<HTMLElement | null>, messages: readonly Message[], endsAtNewest: boolean): void {
+export function useScrollAnchor(scroller: RefObject<HTMLElement | null>, messages: readonly Message[], endsAtNewest: boolean): void {
   const drawn = useRef({ messages, endsAtNewest });
   const element = scroller.current;
   const follows = drawn.current.endsAtNewest && element !== null && element.scrollTop > -2;

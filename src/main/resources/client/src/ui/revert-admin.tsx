@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useId, useState } from 'preact/hooks';
 import type { Chat, Member, Undo } from '../model';
-import { Trouble, useAction } from './action';
+import { ErrorMessage, useAction } from './action';
 import { useParley } from './context';
 import { Dialog } from './dialog';
 import { nameOf } from './person';
@@ -9,7 +9,7 @@ import { t } from './texts';
 import { names } from './words';
 
 /** Removes an admin and reverts the admin's changes since a day. A preview shows who is restored and who is removed. */
-export function TakeBack({ chat, member, onClose }: { chat: Chat; member: Member; onClose: () => void }): JSX.Element {
+export function RevertAdmin({ chat, member, onClose }: { chat: Chat; member: Member; onClose: () => void }): JSX.Element {
   const parley = useParley();
   const id = useId();
   const [undo, setUndo] = useState<Undo | null>(null);
@@ -41,7 +41,7 @@ export function TakeBack({ chat, member, onClose }: { chat: Chat; member: Member
       <button type="button" class="grave" disabled={busy || !undo} onClick={() => void apply()}>
         {t('undo.apply')}
       </button>
-      <Trouble of={problem} />
+      <ErrorMessage of={problem} />
     </Dialog>
   );
 }

@@ -2,23 +2,23 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { ChatPane } from './chat';
 import { useParley } from './context';
-import { BluePeter } from './flag';
+import { Logo } from './flag';
 import { later } from './later';
 import { List } from './list';
 import { route } from './route';
 import { listenToKeys } from './shortcuts';
 import { t } from './texts';
 
-const Begin = later(async () => (await import('./begin')).Begin);
+const NewChat = later(async () => (await import('./new-chat')).NewChat);
 const Create = later(async () => (await import('./create')).Create);
-const Invited = later(async () => (await import('./begin')).Invited);
+const Invited = later(async () => (await import('./new-chat')).Invited);
 const Details = later(async () => (await import('./details')).Details);
 const Settings = later(async () => (await import('./settings')).Settings);
 const Operator = later(async () => (await import('./operator')).Operator);
 const Keyboard = later(async () => (await import('./keyboard')).Keyboard);
 
 /** List and conversation side by side, or one of them where there is no room for two. */
-export function Desk(): JSX.Element {
+export function MainLayout(): JSX.Element {
   const parley = useParley();
   const [help, setHelp] = useState(false);
   const open = 'chat' in route.value ? route.value.chat : undefined;
@@ -55,10 +55,10 @@ function Pane(): JSX.Element | null {
   switch (at.at) {
     case 'list':
     case 'joining':
-      if (parley.conversations.value.length === 0) return <Begin />;
+      if (parley.conversations.value.length === 0) return <NewChat />;
       return (
         <div class="idle quiet">
-          <BluePeter />
+          <Logo />
           <p>{t('idle')}</p>
         </div>
       );
@@ -67,7 +67,7 @@ function Pane(): JSX.Element | null {
     case 'details':
       return opened?.id === at.chat ? <Details chat={opened} /> : null;
     case 'begin':
-      return <Begin />;
+      return <NewChat />;
     case 'create':
       return <Create kind={at.kind} />;
     case 'invited':

@@ -20,7 +20,7 @@ export function link(written: string): Link | null {
 }
 
 /** Renders a message as plain text; only http(s) URLs become links. */
-export function Prose({ text }: { text: string }): JSX.Element {
+export function LinkifiedText({ text }: { text: string }): JSX.Element {
   const parts: ComponentChildren[] = [];
   let end = 0;
   for (const match of text.matchAll(LINK)) {

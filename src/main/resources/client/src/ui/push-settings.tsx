@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useId } from 'preact/hooks';
 import { Refusal } from '../model';
-import { Trouble, useAction } from './action';
+import { ErrorMessage, useAction } from './action';
 import { useParley } from './context';
 import { t } from './texts';
 
@@ -9,7 +9,7 @@ import { t } from './texts';
 const isPossible = (): boolean => 'PushManager' in window && 'Notification' in window && 'serviceWorker' in navigator;
 
 /** Notifications while no page is open. */
-export function WhenClosed(): JSX.Element | null {
+export function PushSettings(): JSX.Element | null {
   return isPossible() ? <Choice /> : null;
 }
 
@@ -36,7 +36,7 @@ function Choice(): JSX.Element {
       <p id={id} class="small quiet">
         {t('push.text')}
       </p>
-      <Trouble of={problem} />
+      <ErrorMessage of={problem} />
     </>
   );
 }

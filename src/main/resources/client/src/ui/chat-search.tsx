@@ -2,14 +2,14 @@ import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Chat, Message } from '../model';
 import { FlagOf } from './flag';
-import { wanted } from './focus';
+import { messageToFocus } from './focus';
 import { Icon } from './icon';
 import { Name } from './person';
-import { HitRow, Nothing } from './results';
+import { HitRow, NoResults } from './results';
 import { t } from './texts';
 
 /** The search in one conversation, shown instead of its messages. */
-export function FindHere({ chat, onClose }: { chat: Chat; onClose: () => void }): JSX.Element {
+export function ChatSearch({ chat, onClose }: { chat: Chat; onClose: () => void }): JSX.Element {
   const found = chat.found.value;
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => {
@@ -18,7 +18,7 @@ export function FindHere({ chat, onClose }: { chat: Chat; onClose: () => void })
   }, []);
   const show = async (message: Message): Promise<void> => {
     await chat.show(message.id);
-    wanted.value = message.id;
+    messageToFocus.value = message.id;
     onClose();
   };
   const press = (event: KeyboardEvent): void => {
@@ -54,7 +54,7 @@ export function FindHere({ chat, onClose }: { chat: Chat; onClose: () => void })
           </HitRow>
         ))}
       </ul>
-      {found?.messages.length === 0 && <Nothing found={found} />}
+      {found?.messages.length === 0 && <NoResults found={found} />}
     </div>
   );
 }

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { Chat, Member } from '../model';
-import { Trouble, useAction } from './action';
+import { ErrorMessage, useAction } from './action';
 import { useParley } from './context';
 import { Dialog } from './dialog';
 import { nameOf } from './person';
@@ -8,7 +8,7 @@ import { replace } from './route';
 import { t } from './texts';
 
 /** Creates the group again without a more senior admin, whom the user cannot remove. */
-export function GoOn({ chat, member, onClose }: { chat: Chat; member: Member; onClose: () => void }): JSX.Element {
+export function RecreateGroup({ chat, member, onClose }: { chat: Chat; member: Member; onClose: () => void }): JSX.Element {
   const parley = useParley();
   const { busy, problem, run } = useAction();
   const name = nameOf(member.person);
@@ -20,7 +20,7 @@ export function GoOn({ chat, member, onClose }: { chat: Chat; member: Member; on
       <button type="button" class="main" disabled={busy} onClick={() => void run(found)}>
         {t('goOn.now')}
       </button>
-      <Trouble of={problem} />
+      <ErrorMessage of={problem} />
     </Dialog>
   );
 }

@@ -1,10 +1,10 @@
 import type { JSX } from 'preact';
 import { useId, useState } from 'preact/hooks';
 import type { Address, Me } from '../model';
-import { Trouble, useAction } from './action';
+import { ErrorMessage, useAction } from './action';
 import { useParley } from './context';
 import { CopyButton } from './copy-button';
-import { FlagOf, Hoist } from './flag';
+import { FlagOf, FlagRow } from './flag';
 import { later } from './later';
 import { Page } from './page';
 import { Name, short } from './person';
@@ -15,7 +15,7 @@ import { usePerson } from './use-person';
 const QrCode = later(async () => (await import('./qr-code')).QrCode);
 
 /** The page for starting a conversation: others' invitations, the user's own, new groups and channels. */
-export function Begin(): JSX.Element {
+export function NewChat(): JSX.Element {
   const parley = useParley();
   const me = parley.me.value;
   return (
@@ -75,7 +75,7 @@ function Card({ address }: { address: Address }): JSX.Element | null {
       <button type="button" class="main" disabled={busy} onClick={() => void run(write)}>
         {t('write')}
       </button>
-      <Trouble of={problem} />
+      <ErrorMessage of={problem} />
     </div>
   );
 }
@@ -100,7 +100,7 @@ function Invitation({ me }: { me: Me }): JSX.Element {
     <section class="invitation">
       <h2>{t('invitation')}</h2>
       <p>{t('invitation.text')}</p>
-      <Hoist address={me.address} />
+      <FlagRow address={me.address} />
       <p>
         <code>{me.invitation}</code>
       </p>

@@ -1,16 +1,16 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Copy } from '../model';
-import { type Action, Trouble, useAction } from './action';
+import { type Action, ErrorMessage, useAction } from './action';
 import { useParley } from './context';
-import { Hoist } from './flag';
+import { FlagRow } from './flag';
 import { short } from './person';
 import { route } from './route';
 import { t } from './texts';
 import { WordField } from './word-field';
 
 /** Sign-in for users who already have a key: from another device, a copy, words or a wallet. */
-export function Arrive({ onBack }: { onBack: () => void }): JSX.Element {
+export function SignIn({ onBack }: { onBack: () => void }): JSX.Element {
   const parley = useParley();
   return (
     <>
@@ -32,7 +32,7 @@ export function Arrive({ onBack }: { onBack: () => void }): JSX.Element {
   );
 }
 
-interface WayProps {
+interface SignInMethodProps {
   title: string;
   text: string;
   action: Action;
@@ -42,7 +42,7 @@ interface WayProps {
 }
 
 /** One sign-in method; opening one closes the others. */
-function Way({ title, text, action, onSubmit, open, children }: WayProps): JSX.Element {
+function SignInMethod({ title, text, action, onSubmit, open, children }: SignInMethodProps): JSX.Element {
   return (
     <details name="way" open={open}>
       <summary>{title}</summary>
@@ -57,7 +57,7 @@ function Way({ title, text, action, onSubmit, open, children }: WayProps): JSX.E
         <button class="main" disabled={action.busy}>
           {t('arrive.go')}
         </button>
-        <Trouble of={action.problem} />
+        <ErrorMessage of={action.problem} />
       </form>
     </details>
   );
@@ -70,13 +70,13 @@ function FromDevice(): JSX.Element {
   const [code, setCode] = useState(link);
   const join = (): Promise<void> => parley.account.joinDevice(code);
   return (
-    <Way title={t('arrive.device')} text={t('arrive.device.text')} action={action} onSubmit={join} open={link !== ''}>
+    <SignInMethod title={t('arrive.device')} text={t('arrive.device.text')} action={action} onSubmit={join} open={link !== ''}>
       <label>
         {t('arrive.device.code')}
         <input required type="text" spellcheck={false} autocomplete="off" value={code} onInput={(event) => setCode(event.currentTarget.value)} />
       </label>
       {action.busy && <p role="status">{t('arrive.device.asked')}</p>}
-    </Way>
+    </SignInMethod>
   );
 }
 
@@ -91,10 +91,10 @@ function FromCopy(): JSX.Element {
     else if (file) setCopy(await parley.account.readCopy(await file.text(), passphrase));
   };
   return (
-    <Way title={t('arrive.copy')} text={t('arrive.copy.text')} action={action} onSubmit={next}>
+    <SignInMethod title={t('arrive.copy')} text={t('arrive.copy.text')} action={action} onSubmit={next}>
       {copy ? (
         <>
-          <Hoist address={copy.address} />
+          <FlagRow address={copy.address} />
           <p>{t('arrive.copy.whose', { address: short(copy.address) })}</p>
         </>
       ) : (
@@ -109,7 +109,7 @@ function FromCopy(): JSX.Element {
           </label>
         </>
       )}
-    </Way>
+    </SignInMethod>
   );
 }
 
@@ -120,10 +120,10 @@ function FromWords(): JSX.Element {
   const [encryption, setEncryption] = useState('');
   const start = (): Promise<void> => parley.account.startWithWords(address, encryption);
   return (
-    <Way title={t('arrive.words')} text={t('arrive.words.text')} action={action} onSubmit={start}>
+    <SignInMethod title={t('arrive.words')} text={t('arrive.words.text')} action={action} onSubmit={start}>
       <WordField label={t('words.address')} value={address} onChange={setAddress} />
       <WordField label={t('words.encryption')} value={encryption} onChange={setEncryption} />
-    </Way>
+    </SignInMethod>
   );
 }
 
@@ -132,11 +132,11 @@ function FromWallet(): JSX.Element {
   const action = useAction();
   const [name, setName] = useState('');
   return (
-    <Way title={t('arrive.wallet')} text={t('arrive.wallet.text')} action={action} onSubmit={() => parley.account.startWithWallet(name.trim())}>
+    <SignInMethod title={t('arrive.wallet')} text={t('arrive.wallet.text')} action={action} onSubmit={() => parley.account.startWithWallet(name.trim())}>
       <label>
         {t('welcome.name')}
         <input required maxLength={64} autocomplete="nickname" value={name} onInput={(event) => setName(event.currentTarget.value)} />
       </label>
-    </Way>
+    </SignInMethod>
   );
 }

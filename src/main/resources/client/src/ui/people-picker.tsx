@@ -14,7 +14,7 @@ interface Props {
 }
 
 /** Selects people from the user's contacts, or by an invitation. */
-export function Choose({ chosen, onChange, without = [] }: Props): JSX.Element {
+export function PeoplePicker({ chosen, onChange, without = [] }: Props): JSX.Element {
   const parley = useParley();
   const id = useId();
   const [pasted, setPasted] = useState<readonly Person[]>([]);

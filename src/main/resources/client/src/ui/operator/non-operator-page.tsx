@@ -8,7 +8,7 @@ import { Refused } from './refused';
 import { t } from './texts';
 
 /** The page for users who are not operators: how to become one, or whom to ask. */
-export function Stranger({ controls, claimable }: { controls: Operator; claimable: boolean }): JSX.Element {
+export function NonOperatorPage({ controls, claimable }: { controls: Operator; claimable: boolean }): JSX.Element {
   return (
     <div class="stranger-here">
       {claimable ? <EnterCode controls={controls} /> : <AskOperator />}
