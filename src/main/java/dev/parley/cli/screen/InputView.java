@@ -22,8 +22,11 @@ final class InputView {
     String before = Cells.visible(input.beforeCursor());
     int room = width - prompt.length() - 1;
     int from = 0;
-    while (Cells.width(before.substring(from)) > room) {
-      from = Cells.end(before, from, Math.max(2, room / 2));
+    int column = Cells.width(before);
+    while (column > room && from < before.length()) {
+      int next = Cells.end(before, from, Math.max(2, room / 2));
+      column -= Cells.width(before.substring(from, next));
+      from = next;
     }
     AttributedStringBuilder shown = new AttributedStringBuilder();
     shown.append(prompt, AttributedStyle.BOLD);
@@ -33,7 +36,7 @@ final class InputView {
       shown.append(text.substring(from, Cells.end(text, from, room)));
     }
     line = shown.toAttributedString();
-    cursor = prompt.length() + Cells.width(before.substring(from));
+    cursor = prompt.length() + column;
   }
 
   private static String hint(ChatModel model) {

@@ -189,7 +189,7 @@ class ChatWindowTest {
     for (int others = 0; others < EncryptedClient.MAX_MEMBERS; others++) {
       crowd.append(' ').append(SigningKey.random().address());
     }
-    type(crowd + "\r");
+    type("\u001b[200~" + crowd + "\u001b[201~\r");
     sees("larger groups are not encrypted");
 
     type("/group create Pair " + bobClient.plain().address() + "\r");

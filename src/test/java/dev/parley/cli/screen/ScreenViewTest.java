@@ -109,6 +109,18 @@ class ScreenViewTest {
   }
 
   @Test
+  void a_long_input_shows_its_end_with_the_cursor_behind_it() {
+    Chat ada = drawn.person("Ada");
+    drawn.model.chats.open(ada);
+    ada.input.insert("日x".repeat(30_000) + "end");
+
+    InputView input = new InputView(drawn.model, 40);
+
+    assertThat(input.line().toString()).startsWith("> ").endsWith("日xend");
+    assertThat(input.cursor()).isEqualTo(input.line().columnLength()).isLessThan(40);
+  }
+
+  @Test
   void wide_characters_take_two_columns() {
     Chat ada = drawn.person("日本語👋");
     drawn.model.chats.open(ada);
