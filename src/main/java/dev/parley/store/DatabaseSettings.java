@@ -67,6 +67,8 @@ final class DatabaseSettings implements AutoCloseable {
             .setMaxTotalWalSize(64 << 20)
             .setMaxOpenFiles(OpenFiles.ofDatabase(OpenFiles.limit()))
             .setMaxBackgroundJobs(2)
+            // The default starts 15 threads for each column family, also if it has no files.
+            .setMaxFileOpeningThreads(1)
             .setBytesPerSync(1 << 20)
             .setKeepLogFileNum(4)
             .setMaxLogFileSize(4 << 20)
