@@ -21,7 +21,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** {@code parley chat group}: groups and channels. */
-@Command(name = "group", description = "Make and change groups and channels.")
+@Command(
+    name = "group",
+    description = "Make and change groups and channels.",
+    addMethodSubcommands = false)
 final class GroupCommand {
 
   private static final String GROUP = "GROUP";

@@ -148,12 +148,6 @@ public final class Main {
   static CommandLine commandLine(Terminal terminal, List<String> words) {
     CommandLine line = new CommandLine(new Main(terminal));
     add(line, COMMANDS, words);
-    CommandLine chat = line.getSubcommands().get("chat");
-    if (chat != null && chat.getCommand() instanceof ChatCommand) {
-      List<AnnotatedElement> commands = new ArrayList<>(ChatCommand.COMMANDS);
-      commands.addAll(CommandLine.getCommandMethods(ChatCommand.class, null));
-      add(chat, commands, words);
-    }
     line.registerConverter(Address.class, reading(Address::parse));
     line.registerConverter(Hash.class, reading(Hash::parse));
     line.registerConverter(Recipient.class, reading(Recipient::parse));
@@ -173,7 +167,11 @@ public final class Main {
     // The names may be in a file: picocli replaces @FILE by its content.
     boolean isOpen = words.stream().anyMatch(word -> word.startsWith("@"));
     List<String> named = byName.keySet().stream().filter(n -> isOpen || words.contains(n)).toList();
-    named.forEach(name -> parent.addSubcommand(name, new CommandLine(byName.get(name))));
+    for (String name : named) {
+      CommandLine line = new CommandLine(byName.get(name));
+      parent.addSubcommand(name, line);
+      add(line, subcommands(byName.get(name)), words);
+    }
     if (named.isEmpty()) {
       byName.forEach(
           (name, command) -> {
@@ -182,6 +180,19 @@ public final class Main {
             parent.addSubcommand(name, brief);
           });
     }
+  }
+
+  /** The subcommands that a command does not let picocli add. */
+  private static List<AnnotatedElement> subcommands(AnnotatedElement command) {
+    List<AnnotatedElement> found = new ArrayList<>();
+    if (command == ChatCommand.class) {
+      found.addAll(ChatCommand.COMMANDS);
+    }
+    if (command instanceof Class<?> type
+        && !type.getAnnotation(Command.class).addMethodSubcommands()) {
+      found.addAll(CommandLine.getCommandMethods(type, null));
+    }
+    return found;
   }
 
   private static String name(AnnotatedElement command) {
@@ -217,10 +228,8 @@ public final class Main {
     ParseResult command = parsed.subcommand();
     String name = command.commandSpec().name();
     boolean isChat = name.equals("chat") && command.hasSubcommand();
-    if (isChat && !VERIFYING.contains(command.subcommand().commandSpec().name())) {
-      System.setProperty(Secp256k1.PORTABLE, "true");
-    } else if (!name.equals("node") && !name.equals("version")) {
-      NativeLibraries.loadSignatures();
+    if (!name.equals("node") && !name.equals("version")) {
+      loadSignatures(isChat && !VERIFYING.contains(command.subcommand().commandSpec().name()));
     }
     // A single request to a node uses nothing that writes a log.
     if (isChat || name.equals("key")) {
@@ -229,6 +238,18 @@ public final class Main {
       Logging.configure("warn", false);
     }
     return execute(parsed);
+  }
+
+  /** For a few signatures, unpacking the native library costs more than it saves. */
+  private static void loadSignatures(boolean few) {
+    if (NativeLibraries.loadCachedSignatures()) {
+      return;
+    }
+    if (few) {
+      System.setProperty(Secp256k1.PORTABLE, "true");
+    } else {
+      NativeLibraries.loadSignatures();
+    }
   }
 
   /** Picocli's failure handler doesn't cover the output of help. */

@@ -1,5 +1,6 @@
 package dev.parley.cli;
 
+import dev.parley.base.SecretFile;
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.node.NodeFiles;
 import dev.parley.store.NativeDirectory;
@@ -14,8 +15,8 @@ import org.conscrypt.Conscrypt;
 
 /**
  * Loads the native libraries for signatures, encryption and sockets, and deletes their files at
- * once, so that even a killed process leaves none behind. Each library has a slower substitute in
- * Java, so a process runs without them.
+ * once, so that even a killed process leaves none behind. Only the launcher's cache keeps a copy.
+ * Each library has a slower substitute in Java, so a process runs without them.
  */
 final class NativeLibraries {
 
@@ -26,8 +27,42 @@ final class NativeLibraries {
           "fr.acinq.secp256k1.tmpdir", "io.netty.native.workdir", "org.conscrypt.native.workdir");
 
   private static final String SECP256K1_PATH = "fr.acinq.secp256k1.lib.path";
+  private static final String SECP256K1_FILE = "libsecp256k1-jni.so";
+
+  /** A private directory for this jar, which the launcher provides. */
+  private static final String CACHE = "parley.cache";
 
   private NativeLibraries() {}
+
+  /**
+   * Loads the signature library from the launcher's cache, where the first command puts it.
+   *
+   * @return false if there is no cache, or libraries can't be loaded from it
+   */
+  static boolean loadCachedSignatures() {
+    String cache = System.getProperty(CACHE);
+    if (cache == null || System.getProperty(SECP256K1_PATH) != null) {
+      return false;
+    }
+    Path file = Path.of(cache, SECP256K1_FILE);
+    if (!Files.isExecutable(file) && !cacheSecp256k1(file)) {
+      return false;
+    }
+    loadSecp256k1(file.getParent());
+    return true;
+  }
+
+  private static boolean cacheSecp256k1(Path file) {
+    try (InputStream library = openSecp256k1()) {
+      if (library != null && Files.notExists(file)) {
+        SecretFile.create(file, library.readAllBytes());
+      }
+      // On a file system that is mounted noexec, no file is executable.
+      return file.toFile().setExecutable(true) && Files.isExecutable(file);
+    } catch (IOException e) {
+      return false;
+    }
+  }
 
   /** Loads the signature library, for commands that sign or verify. */
   static void loadSignatures() {
@@ -54,7 +89,7 @@ final class NativeLibraries {
     }
     try (NativeDirectory directory = NativeDirectory.in(parent)) {
       PROPERTIES.forEach(name -> System.setProperty(name, directory.path().toString()));
-      loadSecp256k1(directory.path());
+      unpackAndLoadSecp256k1(directory.path());
       others.run();
       return true;
     } catch (IOException e) {
@@ -68,18 +103,26 @@ final class NativeLibraries {
    * Unpacks libsecp256k1 for Linux. Its own loader, which does that for other systems, compares the
    * copy byte by byte and so takes several times as long.
    */
-  private static void loadSecp256k1(Path directory) throws IOException {
-    String system = System.getProperty("os.name").toLowerCase(Locale.ROOT);
-    String processor = System.getProperty("os.arch").replace("amd64", "x86_64");
-    String name = "libsecp256k1-jni.so";
-    String resource = "/fr/acinq/secp256k1/jni/native/" + system + "-" + processor + "/" + name;
-    try (InputStream library = NativeLibraries.class.getResourceAsStream(resource)) {
+  private static void unpackAndLoadSecp256k1(Path directory) throws IOException {
+    try (InputStream library = openSecp256k1()) {
       if (library == null || System.getProperty(SECP256K1_PATH) != null) {
         Secp256k1.load();
         return;
       }
-      Files.copy(library, directory.resolve(name));
+      Files.copy(library, directory.resolve(SECP256K1_FILE));
     }
+    loadSecp256k1(directory);
+  }
+
+  /** The library for this system in the jar; null if there is none. */
+  private static InputStream openSecp256k1() {
+    String system = System.getProperty("os.name").toLowerCase(Locale.ROOT);
+    String processor = System.getProperty("os.arch").replace("amd64", "x86_64");
+    return NativeLibraries.class.getResourceAsStream(
+        "/fr/acinq/secp256k1/jni/native/" + system + "-" + processor + "/" + SECP256K1_FILE);
+  }
+
+  private static void loadSecp256k1(Path directory) {
     System.setProperty(SECP256K1_PATH, directory.toString());
     Secp256k1.load();
     System.clearProperty(SECP256K1_PATH);

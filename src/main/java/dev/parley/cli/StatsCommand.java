@@ -103,7 +103,7 @@ final class StatsCommand implements Callable<Integer> {
   /** Operators see who the peers are, others only how many there are and what they hold. */
   private BlockingClient client() {
     SigningKey key = operator.find().orElseGet(SigningKey::random);
-    return BlockingClient.open(ClientOptions.of(node, key), DeviceStore.inMemory());
+    return BlockingClient.blocking(ClientOptions.of(node, key), DeviceStore.inMemory());
   }
 
   private void show(JsonObject status) {

@@ -1,14 +1,19 @@
 package dev.parley.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.parley.client.TestNode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -49,9 +54,23 @@ class LauncherIT {
   }
 
   private List<String> archives() throws IOException {
-    try (var files = Files.list(cache.resolve("parley"))) {
-      return files.map(file -> file.getFileName().toString()).toList();
+    try (var files = Files.list(ownCache())) {
+      return files
+          .map(file -> file.getFileName().toString())
+          .filter(name -> name.contains(".jsa"))
+          .toList();
     }
+  }
+
+  private List<Path> caches() throws IOException {
+    try (var directories = Files.list(cache.resolve("parley"))) {
+      return directories.toList();
+    }
+  }
+
+  private Path ownCache() throws IOException {
+    assertThat(caches()).hasSize(1);
+    return caches().get(0);
   }
 
   @Test
@@ -59,47 +78,95 @@ class LauncherIT {
     for (int start = 0; start < 3; start++) {
       assertThat(run(Map.of(), "--version")).startsWith("0 parley ").hasLineCount(1);
     }
-    assertThat(archives()).singleElement().asString().matches("version-\\d+\\.jsa");
+    assertThat(archives()).containsExactly("version.jsa");
   }
 
   @Test
-  void a_frequent_command_writes_its_archive_when_it_first_succeeds() throws Exception {
+  void a_short_command_writes_its_archive_when_it_first_succeeds() throws Exception {
     // Java 17 archives no classes of a jar that has a space in its path.
     launcher = Files.move(launcher, directory.resolve("parley"));
     Map<String, String> environment =
         new HashMap<>(Map.of("PARLEY_PASSPHRASE", "x", "PARLEY_KEEP_KEY", "0"));
     String key = directory.resolve("key.json").toString();
-    try (JarNode node = JarNode.start(directory.resolve("data"), Map.of())) {
+    try (TestNode node = TestNode.start(directory.resolve("data"))) {
       String[] inbox = {"chat", "--key", key, "--node", node.url().toString(), "inbox"};
       assertThat(run(environment, inbox)).startsWith("1 parley chat inbox: ");
       assertThat(archives()).isEmpty();
 
-      Jar.run(directory, environment, "key", "new", "--light", "--key", key);
+      Shell.newKey(Path.of(key), environment);
       assertThat(run(environment, inbox)).startsWith("0 ");
-      assertThat(archives())
-          .filteredOn(name -> name.endsWith(".jsa"))
-          .singleElement()
-          .asString()
-          .matches("client-\\d+\\.jsa");
+      assertThat(archives()).containsExactly("client.jsa");
 
       environment.put("JAVA_OPTS", "-Xlog:class+load");
       assertThat(run(environment, inbox))
           .startsWith("0 ")
-          .contains("picocli.CommandLine source: shared objects file");
-      assertThat(run(environment, "key", "show", "--key", key))
-          .as("other short commands use the same archive")
-          .contains("picocli.CommandLine source: shared objects file");
+          .contains("picocli.CommandLine source: shared objects file")
+          .doesNotContain("ECDSASigner");
+      assertThat(ownCache().resolve("libsecp256k1-jni.so")).isExecutable();
     }
   }
 
   @Test
   void an_archive_that_was_not_finished_is_not_used() throws Exception {
     run(Map.of(), "--version");
-    Path archive = cache.resolve("parley").resolve(archives().get(0));
+    Path archive = ownCache().resolve(archives().get(0));
     Files.delete(archive);
     Files.write(archive, new byte[4_096]);
     assertThat(run(Map.of(), "--version")).startsWith("0 parley ").hasLineCount(1);
     assertThat(archives()).hasSize(2);
+  }
+
+  @Test
+  void a_new_version_deletes_all_but_two_earlier_caches_and_nothing_else() throws Exception {
+    Path all = cache.resolve("parley");
+    List<String> oldestFirst = List.of("node-22", "1", "2", "3");
+    for (String name : oldestFirst) {
+      Path earlier = Files.createDirectories(all.resolve(name));
+      Files.createFile(earlier.resolve("client.jsa"));
+      Files.setLastModifiedTime(earlier, FileTime.from(oldestFirst.indexOf(name), TimeUnit.DAYS));
+    }
+    Files.setPosixFilePermissions(all, PosixFilePermissions.fromString("rwx------"));
+
+    run(Map.of(), "--version");
+
+    assertThat(caches())
+        .hasSize(4)
+        .doesNotContain(all.resolve("1"))
+        .contains(all.resolve("node-22"));
+  }
+
+  @Test
+  void a_cache_that_others_can_write_to_is_not_used() throws Exception {
+    Path all = Files.createDirectories(cache.resolve("parley"));
+    Files.setPosixFilePermissions(all, PosixFilePermissions.fromString("rwxrwxrwx"));
+
+    assertThat(run(Map.of(), "--version")).startsWith("0 parley ").hasLineCount(1);
+    assertThat(all).isEmptyDirectory();
+  }
+
+  @Test
+  void a_key_is_unlocked_without_warnings_if_the_cache_is_mounted_noexec() throws Exception {
+    assumeTrue(
+        Mount.tmpfs(Files.createDirectory(cache), "noexec"), "mounting is not permitted here");
+    try {
+      Map<String, String> environment = Map.of("PARLEY_PASSPHRASE", "x", "PARLEY_KEEP_KEY", "0");
+      Path key = directory.resolve("key.json");
+      Shell.newKey(key, environment);
+
+      assertThat(
+              run(
+                  environment,
+                  "chat",
+                  "--key",
+                  key.toString(),
+                  "--node",
+                  "http://127.0.0.1:1",
+                  "inbox"))
+          .contains("http://127.0.0.1:1")
+          .hasLineCount(1);
+    } finally {
+      Mount.remove(cache);
+    }
   }
 
   @Test

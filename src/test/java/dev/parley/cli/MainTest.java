@@ -8,6 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 class MainTest {
@@ -40,6 +41,15 @@ class MainTest {
     assertThat(help.code()).isZero();
     assertThat(help.out()).startsWith("Usage: parley").contains("--help");
     assertThat(help.err()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"node", "key show", "chat inbox", "verify", "stats", "bench http"})
+  void an_unknown_flag_is_wrong_usage(String words) {
+    Result wrong = new Shell().run((words + " --no-such-flag").split(" "));
+    assertThat(wrong.code()).isEqualTo(2);
+    assertThat(wrong.out()).isEmpty();
+    assertThat(wrong.err()).hasLineCount(1).contains("--no-such-flag", "--help");
   }
 
   @Test

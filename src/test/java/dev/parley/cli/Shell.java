@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.PrintWriter;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -40,6 +41,13 @@ final class Shell {
   Shell input(String text) {
     input = text;
     return this;
+  }
+
+  /** Creates a key file that is quick to unlock, and returns its address. */
+  static String newKey(Path file, Map<String, String> passphrase) {
+    Shell shell = new Shell();
+    passphrase.forEach(shell::environment);
+    return shell.run("key", "new", "--light", "--key", file.toString()).lines().get(0);
   }
 
   Result run(String... words) {
