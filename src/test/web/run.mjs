@@ -28,7 +28,7 @@ try {
     nodePaths: [join(client, 'node_modules')],
     // The paths of tsconfig.json are for the compiler: they lead to another copy of some packages.
     tsconfigRaw: '{}',
-    alias: { engine: join(client, 'src/engine'), model: join(client, 'src/model') },
+    alias: { engine: join(client, 'src/engine'), model: join(client, 'src/model'), '@noble/hashes/scrypt.js': join(here, 'scrypt.ts') },
     define: { VECTORS: JSON.stringify(join(here, '../resources/vectors')) },
     logLevel: 'warning',
   });

@@ -30,8 +30,15 @@ export function hashOf (domain, ...parts) {
   return blake3(concat(utf8(domain), [0], ...parts))
 }
 
+const addresses = new Map()
+
+/** Cached, because it costs as much as a signature. */
 export function addressOf (privateKey) {
-  return address(secp256k1.getPublicKey(privateKey, false))
+  const key = hex(privateKey)
+  if (!addresses.has(key)) {
+    addresses.set(key, address(secp256k1.getPublicKey(privateKey, false)))
+  }
+  return addresses.get(key)
 }
 
 function address (publicKey) {

@@ -6,7 +6,7 @@ import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after, before, test } from 'node:test';
+import { after, afterEach, before, test } from 'node:test';
 import { launch, open } from './browser.mjs';
 
 const node = process.env.PARLEY_NODE;
@@ -15,6 +15,7 @@ const command = JSON.parse(process.env.PARLEY_COMMAND);
 
 let browser;
 before(async () => (browser = await launch()));
+afterEach(() => Promise.all(browser.contexts().map(context => context.close())));
 after(() => browser?.close());
 
 const write = async (page, text) => {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { after, before, test } from 'node:test';
-import { DESKTOP, launch, open, PHONE } from './browser.mjs';
+import { ALL_LOOKS, DESKTOP, launch, open, PHONE } from './browser.mjs';
 
 const docs = new URL('docs', process.env.PARLEY_NODE).href;
 let browser;
@@ -22,11 +22,12 @@ async function visit(path, options, steps) {
 test('axe finds nothing', async () => {
   const axe = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
   await visit('', { bypassCSP: true }, async page => {
-    for (const [path, open] of [['', ''], ['/reference/settings', '/'], ['/build/client', '?']]) {
+    const [phone, desktop] = LOOKS;
+    for (const [path, open, looks] of [['', '', LOOKS], ['/reference/settings', '/', [desktop]], ['/build/client', '?', [phone]]]) {
       await page.goto(docs + path);
       await page.evaluate(axe);
       if (open) await page.keyboard.press(open);
-      for (const { size, colorScheme } of LOOKS) {
+      for (const { size, colorScheme } of ALL_LOOKS ? LOOKS : looks) {
         await page.setViewportSize(size);
         await page.emulateMedia({ colorScheme });
         const { violations, passes } = await page.evaluate(() => window.axe.run(document, { resultTypes: ['violations'] }));

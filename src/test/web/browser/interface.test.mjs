@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { after, before, test } from 'node:test';
-import { DESKTOP, launch, open, PHONE } from './browser.mjs';
+import { ALL_LOOKS, DESKTOP, launch, open, PHONE } from './browser.mjs';
 import { serveSample } from './sample-server.mjs';
 import { chat, details, SCREENS } from './screens.mjs';
 
@@ -34,11 +34,9 @@ const LOOKS = [
   { name: 'desktop, day', size: DESKTOP, colorScheme: 'light' },
 ];
 
-/** All screens in all looks take a minute of processor time, so each build tries some. */
-const EVERYTHING = Boolean(process.env.PARLEY_ALL_LOOKS);
-const looksOf = index => (EVERYTHING ? LOOKS : [LOOKS[index % LOOKS.length]]);
+const looksOf = index => (ALL_LOOKS ? LOOKS : [LOOKS[index % LOOKS.length]]);
 
-test(`axe finds nothing on ${EVERYTHING ? 'any screen' : 'some screens'}`, async () => {
+test(`axe finds nothing on ${ALL_LOOKS ? 'any screen' : 'some screens'}`, async () => {
   const axe = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
   const page = await open(browser, 'about:blank', { phone: true, bypassCSP: true, reducedMotion: 'reduce' });
   const check = async name => {
@@ -47,7 +45,7 @@ test(`axe finds nothing on ${EVERYTHING ? 'any screen' : 'some screens'}`, async
     assert.deepEqual(violations.map(({ id, nodes }) => `${name}: ${id}: ${nodes.map(node => node.html)}`), []);
   };
   for (const [index, [name, query, steps]] of SCREENS.entries()) {
-    if (!EVERYTHING && index % 7 !== 0) continue;
+    if (!ALL_LOOKS && index % 7 !== 0) continue;
     const [first, ...others] = looksOf(index);
     await page.setViewportSize(first.size);
     await page.emulateMedia(first);

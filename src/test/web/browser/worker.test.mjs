@@ -1,13 +1,14 @@
 // What the service worker does for people: notifications, and new versions of the page. The node is at PARLEY_NODE.
 import assert from 'node:assert/strict';
 import { createServer, request } from 'node:http';
-import { after, before, test } from 'node:test';
+import { after, afterEach, before, test } from 'node:test';
 import { launch, open } from './browser.mjs';
 
 const node = process.env.PARLEY_NODE;
 
 let browser;
 before(async () => (browser = await launch()));
+afterEach(() => Promise.all(browser.contexts().map(context => context.close())));
 after(() => browser?.close());
 
 async function start(page, name) {
