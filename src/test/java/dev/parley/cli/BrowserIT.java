@@ -3,6 +3,7 @@ package dev.parley.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Programs;
+import dev.parley.client.TestNode;
 import io.vertx.core.json.JsonArray;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -85,14 +86,14 @@ class BrowserIT {
   @Test
   void notifications_lead_to_conversations_and_newer_pages_are_offered() throws Exception {
     chromium = Programs.chromium();
-    try (JarNode node = JarNode.start(directory.resolve("data"), JarNode.UNLIMITED)) {
+    try (TestNode node = TestNode.start(directory.resolve("data"))) {
       run("worker", Map.of("PARLEY_NODE", node.url().resolve("/").toString()));
     }
   }
 
   @Test
   void people_read_the_documentation_of_a_node() throws Exception {
-    try (JarNode node = JarNode.start(directory.resolve("data"), JarNode.UNLIMITED)) {
+    try (TestNode node = TestNode.start(directory.resolve("data"))) {
       run("docs", Map.of("PARLEY_NODE", node.url().resolve("/").toString()));
     }
   }

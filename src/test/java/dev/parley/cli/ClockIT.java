@@ -59,8 +59,7 @@ class ClockIT {
       assertThat(warnings(node)).isEmpty();
       assertThat(node.terminate()).isZero();
     }
-    Jar.Result verified = Jar.run(directory, Map.of(), "verify", "--data", data.toString());
-    assertThat(verified.code()).as(verified.out() + verified.err()).isZero();
+    DataDirectory.assertSound(data);
   }
 
   private void send(JarNode node, String text, Duration ahead) throws Exception {

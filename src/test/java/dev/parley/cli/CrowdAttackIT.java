@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.parley.TestSize;
 import dev.parley.client.Author;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.NodeId;
@@ -37,6 +38,12 @@ class CrowdAttackIT {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final String LONG = "x".repeat(60_000);
   private static final String ORDINARY = "x".repeat(1_000);
+
+  /** The answers to so many clients do not fit into the heap together. */
+  private static final int READERS = TestSize.of(200, 450);
+
+  private static final int WRITERS = TestSize.of(450, 900);
+  private static final int RETURNING = TestSize.of(350, 1_000);
 
   @TempDir private Path directory;
 
@@ -102,26 +109,26 @@ class CrowdAttackIT {
   }
 
   @Test
-  void nine_hundred_readers_of_ordinary_pages_of_whom_half_do_not_listen() throws Exception {
+  void hundreds_of_readers_of_ordinary_pages_of_whom_half_do_not_listen() throws Exception {
     try (JarNode node = start("127.0.0.1:0")) {
       fill(node.url(), 500, ORDINARY);
       try (Crowd deaf = new Crowd(node.url())) {
-        for (int i = 0; i < 450; i++) {
+        for (int i = 0; i < READERS; i++) {
           deaf.add(Stream.of(page()).iterator()).deaf();
         }
         deaf.run(Duration.ofSeconds(1));
 
-        assertThat(all(node.url(), 450, List.of(page()))).containsEntry(200, 450);
+        assertThat(all(node.url(), READERS, List.of(page()))).containsEntry(200, READERS);
       }
       assertWell(node);
     }
   }
 
   @Test
-  void nine_hundred_large_writes_of_which_none_is_lost() throws Exception {
+  void hundreds_of_large_writes_of_which_none_is_lost() throws Exception {
     try (JarNode node = start("127.0.0.1:0")) {
-      assertThat(all(node.url(), 900, List.of(send(LONG)))).containsEntry(202, 900);
-      assertThat(node.messages()).isGreaterThanOrEqualTo(900);
+      assertThat(all(node.url(), WRITERS, List.of(send(LONG)))).containsEntry(202, WRITERS);
+      assertThat(node.messages()).isGreaterThanOrEqualTo(WRITERS);
       assertWell(node);
     }
   }
@@ -153,7 +160,7 @@ class CrowdAttackIT {
     first.kill();
     first.close();
     try (Crowd crowd = new Crowd(url)) {
-      for (int i = 0; i < 1_000; i++) {
+      for (int i = 0; i < RETURNING; i++) {
         Supplier<byte[]> inbox = () -> Crowd.get(alice, "/conversations");
         crowd.add(List.of(inbox, page(), send(LONG)).iterator()).retries();
       }
@@ -161,7 +168,7 @@ class CrowdAttackIT {
       try (JarNode again = restart(url)) {
         crowd.run(PATIENCE);
         assertThat(crowd.busy()).isZero();
-        assertThat(crowd.answers()).containsEntry(200, 2_000).containsEntry(202, 1_000);
+        assertThat(crowd.answers()).containsEntry(200, 2 * RETURNING).containsEntry(202, RETURNING);
         assertWell(again);
       }
     }

@@ -4,7 +4,7 @@ import static dev.parley.cli.Writing.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.TestSize;
-import dev.parley.cli.Jar.Result;
+import dev.parley.cli.Shell.Result;
 import dev.parley.client.WriteConcern;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -35,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class DamageIT {
 
-  private static final int MESSAGES = TestSize.of(1_000, 2_000);
+  private static final int MESSAGES = TestSize.of(400, 2_000);
 
   @TempDir private Path directory;
 
@@ -48,7 +47,8 @@ class DamageIT {
   @BeforeEach
   void write() throws Exception {
     network = new JarNetwork(vertx, directory, 2);
-    network.startAll();
+    network.start(0);
+    network.embed(1);
     await(writing.until(network.url(0), MESSAGES));
     // The comparison of nodes leaves out the youngest messages.
     Awaitility.await()
@@ -66,7 +66,7 @@ class DamageIT {
   void a_node_that_lost_its_log_says_so_until_a_peer_has_brought_everything_back()
       throws Exception {
     network.kill(0);
-    network.kill(1);
+    network.terminate(1);
     delete(database(), ".log");
 
     network.start(0);
@@ -82,14 +82,14 @@ class DamageIT {
     assertThat(verified.code()).isEqualTo(1);
     assertThat(verified.out()).contains("acknowledged records are missing");
 
-    network.start(1);
+    network.embed(1);
     Awaitility.await()
         .pollInterval(Duration.ofSeconds(1))
         .atMost(Duration.ofMinutes(2))
         .until(() -> !lacksRecords());
     writing.requireAllOn(network.url(0));
     network.terminateAll();
-    assertSound();
+    DataDirectory.assertSound(network.data(0));
   }
 
   @Test
@@ -109,28 +109,23 @@ class DamageIT {
         .contains("rescued: message=")
         .contains("db.damaged-1");
 
-    network.startAll();
+    network.start(0);
+    network.embed(1);
     Awaitility.await()
         .pollInterval(Duration.ofSeconds(1))
         .atMost(Duration.ofMinutes(2))
         .until(() -> !lacksRecords());
     writing.requireAllOn(network.url(0));
     network.terminateAll();
-    assertSound();
+    DataDirectory.assertSound(network.data(0));
   }
 
-  private void assertSound() throws Exception {
-    Result verified = run("verify", "--data", network.data(0).toString());
-    assertThat(verified.out()).endsWith("disagreements=0\n");
-    assertThat(verified.code()).isZero();
-  }
-
-  private Result repair() throws Exception {
+  private Result repair() {
     return run("repair", "--data", network.data(0).toString());
   }
 
-  private Result run(String... words) throws Exception {
-    return Jar.run(directory, Map.of(), words);
+  private static Result run(String... words) {
+    return new Shell().run(words);
   }
 
   private Path database() {

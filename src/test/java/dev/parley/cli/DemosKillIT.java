@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.TestSize;
 import dev.parley.bridge.demos.TestSocket;
-import dev.parley.cli.Jar.Result;
+import dev.parley.cli.Shell.Result;
 import dev.parley.crypto.proof.ProofAlgorithm;
 import dev.parley.crypto.proof.ProofKeys;
 import io.vertx.core.json.JsonObject;
@@ -47,7 +47,7 @@ class DemosKillIT {
       try (JarNode node = start(data)) {
         sendAndKill(node, round, answered);
       }
-      Result verified = Jar.run(directory, Map.of(), "demos", "log", "--verify", "--data", "data");
+      Result verified = new Shell().run("demos", "log", "--verify", "--data", data.toString());
       assertThat(verified.out()).endsWith("problems=0\n");
       assertThat(verified.code()).isZero();
     }

@@ -123,8 +123,8 @@ class DirectIT {
 
   @Test
   void two_parleys_prove_their_addresses_and_send_a_file() throws Exception {
-    String alice = address("a.json");
-    String bob = address("b.json");
+    String alice = Shell.newKey(directory.resolve("a.json"), PASSPHRASE);
+    String bob = Shell.newKey(directory.resolve("b.json"), PASSPHRASE);
     byte[] content = new byte[1_000_000];
     new java.util.Random(1).nextBytes(content);
     Files.write(directory.resolve("photo.jpg"), content);
@@ -145,14 +145,6 @@ class DirectIT {
       assertThat(listener.exitCode()).isZero();
     }
     assertThat(Files.readAllBytes(directory.resolve("got/photo.jpg"))).isEqualTo(content);
-  }
-
-  private String address(String file) throws Exception {
-    return Jar.run(directory, PASSPHRASE, "key", "new", "--light", "--key", file)
-        .out()
-        .lines()
-        .findFirst()
-        .orElseThrow();
   }
 
   @Test

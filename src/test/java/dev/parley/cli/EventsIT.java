@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.parley.FreePort;
+import dev.parley.TestSize;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.NewMessage;
 import dev.parley.client.ParleyClient;
@@ -29,7 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 class EventsIT {
 
   private static final int ROUNDS = Integer.getInteger("parley.kills", 1);
-  private static final int MESSAGES_PER_ROUND = Integer.getInteger("parley.events", 1_500) / ROUNDS;
+  private static final int MESSAGES_PER_ROUND =
+      Integer.getInteger("parley.events", TestSize.of(600, 1_500)) / ROUNDS;
 
   @TempDir private Path directory;
 

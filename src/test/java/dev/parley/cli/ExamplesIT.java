@@ -10,6 +10,7 @@ import dev.parley.client.LiveEvent.NewMessage;
 import dev.parley.client.LiveEvent.Ready;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
@@ -43,17 +44,16 @@ class ExamplesIT {
   @TempDir private static Path directory;
 
   private static Vertx vertx;
-  private static JarNode node;
+  private static TestNode node;
   private static Recipient bot;
   private static ParleyClient alice;
 
   @BeforeAll
   static void start() throws Exception {
     vertx = Vertx.vertx();
-    node = JarNode.start(directory.resolve("data"), Map.of());
-    String made =
-        Jar.run(directory, PASSPHRASE, "key", "new", "--light", "--key", "bot.json").out();
-    bot = new Recipient.Peer(Address.parse(made.lines().findFirst().orElseThrow()));
+    node = TestNode.start(directory.resolve("data"));
+    bot =
+        new Recipient.Peer(Address.parse(Shell.newKey(directory.resolve("bot.json"), PASSPHRASE)));
     alice = ParleyClient.create(vertx, ClientOptions.of(node.url(), SigningKey.random()));
   }
 

@@ -44,7 +44,8 @@ class FailoverIT {
   void each_message_is_heard_once(@TempDir Path directory) throws Exception {
     Vertx vertx = Vertx.vertx();
     try (JarNetwork network = new JarNetwork(vertx, directory, 2)) {
-      network.startAll();
+      network.start(0);
+      network.embed(1);
       List<URI> nodes = List.of(network.url(0), network.url(1));
       ParleyClient writer = ParleyClient.create(vertx, ClientOptions.of(nodes, bob));
       Awaitility.await()

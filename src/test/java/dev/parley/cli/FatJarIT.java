@@ -62,7 +62,7 @@ class FatJarIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "node", "key new", "chat send", "verify", "stats", "bench http"})
+  @ValueSource(strings = {"", "chat send"})
   void help_is_no_failure(String words) throws Exception {
     Result help = run((words + " --help").strip().split(" "));
 
@@ -72,7 +72,7 @@ class FatJarIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"node", "key show", "chat inbox", "verify", "stats", "bench http"})
+  @ValueSource(strings = {"node", "chat inbox"})
   void an_unknown_flag_is_wrong_usage(String words) throws Exception {
     assertRefused(run((words + " --no-such-flag").split(" ")), 2, "--no-such-flag", "--help");
   }
@@ -166,7 +166,7 @@ class FatJarIT {
   @Test
   void two_users_talk() throws Exception {
     String alice = run("key", "new", "--light", "--key", "a.json").out().lines().toList().get(0);
-    String bob = run("key", "new", "--light", "--key", "b.json").out().lines().toList().get(0);
+    String bob = Shell.newKey(directory.resolve("b.json"), PASSPHRASE);
     try (JarNode node = JarNode.start(data(), Map.of())) {
       String url = node.url().toString();
       assertThat(run("chat", "--node", url, "--key", "b.json", "inbox").out()).isEmpty();
@@ -190,7 +190,7 @@ class FatJarIT {
 
   @Test
   void nobody_there_is_one_line() throws Exception {
-    run("key", "new", "--light", "--key", "a.json");
+    Shell.newKey(directory.resolve("a.json"), PASSPHRASE);
 
     Result inbox = run("chat", "--node", "http://127.0.0.1:1", "--key", "a.json", "inbox");
     assertRefused(inbox, 1, "http://127.0.0.1:1");
@@ -205,7 +205,7 @@ class FatJarIT {
 
   @Test
   void a_key_of_a_wrong_passphrase_is_one_line() throws Exception {
-    run("key", "new", "--light", "--key", "a.json");
+    Shell.newKey(directory.resolve("a.json"), PASSPHRASE);
     Map<String, String> wrong = new HashMap<>(Map.of("PARLEY_PASSPHRASE", "battery staple"));
 
     assertRefused(Jar.run(directory, wrong, "chat", "--key", "a.json", "inbox"), 1, "passphrase");

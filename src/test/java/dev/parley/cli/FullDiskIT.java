@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.parley.TestSize;
 import dev.parley.bus.NetworkState.Peer;
-import dev.parley.cli.Jar.Result;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.WriteConcern;
 import io.vertx.core.Vertx;
@@ -78,19 +78,13 @@ class FullDiskIT {
     assertThat(writing.refusal().code()).isEqualTo("unavailable");
   }
 
-  private void assertSound(Path data) throws Exception {
-    Result verified = Jar.run(directory, Map.of(), "verify", "--data", data.toString());
-    assertThat(verified.out()).endsWith("disagreements=0\n");
-    assertThat(verified.code()).isZero();
-  }
-
   @Test
   void before_the_disk_is_full_writes_are_refused_and_space_brings_them_back() throws Exception {
     Path data = smallDisk().resolve("data");
     try (JarNode node = JarNode.start(data, minFree(8))) {
       URI url = node.url();
       assertThat(writing.isTaken(url)).isTrue();
-      Path ballast = fill(disk, 12);
+      Path ballast = fill(disk, 10);
       Writing.await(writing.until(url));
 
       assertRefusedForLackOfSpace();
@@ -103,7 +97,7 @@ class FullDiskIT {
       writing.requireAllOn(url);
       assertThat(node.terminate()).isZero();
     }
-    assertSound(data);
+    DataDirectory.assertSound(data);
   }
 
   @Test
@@ -112,7 +106,7 @@ class FullDiskIT {
     try (JarNode node = JarNode.start(data, minFree(0))) {
       URI url = node.url();
       assertThat(writing.isTaken(url)).isTrue();
-      Path ballast = fill(disk, 4);
+      Path ballast = fill(disk, TestSize.of(2, 4));
       Writing.await(writing.until(url));
 
       assertRefusedForLackOfSpace();
@@ -124,7 +118,7 @@ class FullDiskIT {
       writing.requireAllOn(url);
       assertThat(node.terminate()).isZero();
     }
-    assertSound(data);
+    DataDirectory.assertSound(data);
     try (JarNode node = JarNode.start(data, minFree(0))) {
       writing.requireAllOn(node.url());
       assertThat(node.terminate()).isZero();

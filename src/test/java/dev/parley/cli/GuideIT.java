@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.Programs;
+import dev.parley.client.TestNode;
 import dev.parley.npm.NodePrograms;
 import java.io.File;
 import java.io.IOException;
@@ -13,9 +14,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -39,15 +40,15 @@ class GuideIT {
       "-J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -R-XX:TieredStopAtLevel=1";
 
   @TempDir private static Path directory;
-  private static JarNode node;
+  private static TestNode node;
 
   @BeforeAll
-  static void start() throws IOException {
-    node = JarNode.start(directory.resolve("data"), Map.of());
+  static void start() {
+    node = TestNode.start(directory.resolve("data"));
   }
 
   @AfterAll
-  static void stop() throws IOException {
+  static void stop() {
     node.close();
   }
 
@@ -73,20 +74,24 @@ class GuideIT {
 
   @Test
   void in_java() throws Exception {
-    assertThat(jshell("java")).contains(SEALED);
+    assertThat(jshell("java", Jar.FILE.toAbsolutePath().toString())).contains(SEALED);
   }
 
   @Test
   void in_java_without_the_client_of_parley() throws Exception {
-    assertThat(jshell("java bare")).contains("known", SEALED);
+    String libraries =
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+            .filter(jar -> jar.matches(".*(bcprov|jackson-(core|databind|annotations))-[^/]*"))
+            .collect(Collectors.joining(File.pathSeparator));
+    assertThat(jshell("java bare", libraries)).contains("known", SEALED);
   }
 
-  private static String jshell(String language) throws Exception {
+  private static String jshell(String language, String classPath) throws Exception {
     Path program = write(language, directory.resolve(language + ".jsh"));
     Files.writeString(program, Files.readString(program) + "/exit\n");
     List<String> command = new ArrayList<>(List.of(JSHELL.toString(), "-s"));
     command.addAll(List.of(LIGHT.split(" ")));
-    command.addAll(List.of("--class-path", System.getProperty("java.class.path")));
+    command.addAll(List.of("--class-path", classPath));
     command.add(program.toString());
     return run(command.toArray(String[]::new));
   }
@@ -127,7 +132,13 @@ class GuideIT {
       assumeTrue(made, "there is no Python with venv on the path");
       assertThat(
               quietly(
-                  interpreter.toString(), "-m", "pip", "install", "-r", REQUIREMENTS.toString()))
+                  interpreter.toString(),
+                  "-m",
+                  "pip",
+                  "install",
+                  "--no-compile",
+                  "-r",
+                  REQUIREMENTS.toString()))
           .as("pip could not install the packages of " + REQUIREMENTS)
           .isTrue();
       Files.copy(REQUIREMENTS, installed, StandardCopyOption.REPLACE_EXISTING);

@@ -3,6 +3,9 @@ package dev.parley.cli;
 import dev.parley.FreePort;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.keys.HostKeyFile;
+import dev.parley.node.NodeConfig;
+import dev.parley.node.Parley;
+import dev.parley.node.ParleyOptions;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.URI;
@@ -10,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +21,10 @@ import java.util.Map;
 import java.util.Set;
 import org.awaitility.Awaitility;
 
-/** Some nodes, each a process of its own, and the cables between each two of them. */
+/**
+ * Some nodes, and the cables between each two of them. A node is a process of its own, or embedded
+ * in this JVM, which costs a tenth of the CPU but cannot be killed.
+ */
 final class JarNetwork implements AutoCloseable {
 
   private static final class Place {
@@ -26,6 +33,7 @@ final class JarNetwork implements AutoCloseable {
     private final int port;
     private final Map<Integer, Cable> cables = new HashMap<>();
     private JarNode node;
+    private Parley embedded;
 
     Place(Path data, String peerId, int port) {
       this.data = data;
@@ -34,11 +42,13 @@ final class JarNetwork implements AutoCloseable {
     }
   }
 
+  private final Vertx vertx;
   private final Path directory;
   private final List<Place> places = new ArrayList<>();
   private boolean hidden;
 
   JarNetwork(Vertx vertx, Path directory, int count) throws Exception {
+    this.vertx = vertx;
     this.directory = directory;
     for (int i = 0; i < count; i++) {
       Path data = Files.createDirectories(directory.resolve("node" + i));
@@ -60,14 +70,29 @@ final class JarNetwork implements AutoCloseable {
     }
   }
 
-  /** Starts a node that meets the others through its cables. */
+  /** Starts a process that meets the other nodes through its cables. */
   void start(int index) throws IOException {
-    start(index, 0);
+    Place place = places.get(index);
+    place.node = JarNode.start(place.data, environment(place));
   }
 
-  /** Starts a node whose clock is so many seconds ahead of the others'. */
-  void start(int index, long secondsAhead) throws IOException {
+  /** Starts an embedded node. */
+  void embed(int index) throws Exception {
+    embed(index, Duration.ZERO);
+  }
+
+  /** Starts an embedded node whose clock is ahead of the others'. */
+  void embed(int index, Duration ahead) throws Exception {
     Place place = places.get(index);
+    Map<String, String> flags =
+        Map.of("http.port", "0", "p2p.mdns", "false", "data", place.data.toString());
+    Path noSettings = Files.writeString(directory.resolve("empty.toml"), "");
+    ParleyOptions options = NodeConfig.load(noSettings, environment(place), flags).options();
+    InstantSource clock = InstantSource.offset(InstantSource.system(), ahead);
+    place.embedded = Writing.await(Parley.create(vertx, options.withClock(clock)));
+  }
+
+  private Map<String, String> environment(Place place) {
     List<String> bootstrap = new ArrayList<>();
     place.cables.forEach(
         (to, cable) ->
@@ -80,10 +105,7 @@ final class JarNetwork implements AutoCloseable {
     }
     environment.put("PARLEY_P2P_KADEMLIA", "false");
     environment.put("PARLEY_P2P_REMEMBER_PEERS", "false");
-    place.node =
-        secondsAhead == 0
-            ? JarNode.in(directory, environment, "--data", place.data.toString())
-            : JarNode.ahead(directory, environment, secondsAhead, place.data);
+    return environment;
   }
 
   /** From the next start on nobody finds a way around the cables. */
@@ -102,8 +124,17 @@ final class JarNetwork implements AutoCloseable {
     }
   }
 
+  void embedAll() throws Exception {
+    for (int i = 0; i < places.size(); i++) {
+      embed(i);
+    }
+  }
+
   URI url(int index) throws IOException {
-    return places.get(index).node.url();
+    Place place = places.get(index);
+    return place.embedded == null
+        ? place.node.url()
+        : URI.create("http://127.0.0.1:" + place.embedded.httpPort());
   }
 
   String peerId(int index) {
@@ -158,15 +189,24 @@ final class JarNetwork implements AutoCloseable {
         .until(() -> new Shell().run(command), result -> result.code() == 0);
   }
 
-  /** Ends all nodes in order. */
-  void terminateAll() throws InterruptedException {
-    for (Place place : places) {
-      if (place.node.terminate() != 0) {
-        throw new AssertionError("a node did not end in order");
-      }
+  /** Stops a node cleanly. */
+  void terminate(int index) throws Exception {
+    Place place = places.get(index);
+    if (place.embedded != null) {
+      Writing.await(place.embedded.close());
+      place.embedded = null;
+    } else if (place.node.terminate() != 0) {
+      throw new AssertionError("a node did not end in order");
     }
   }
 
+  void terminateAll() throws Exception {
+    for (int i = 0; i < places.size(); i++) {
+      terminate(i);
+    }
+  }
+
+  /** Kills the processes. Embedded nodes stop with their Vert.x. */
   @Override
   public void close() throws IOException {
     for (Place place : places) {

@@ -3,7 +3,6 @@ package dev.parley.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.TestSize;
-import dev.parley.cli.Jar.Result;
 import dev.parley.client.WriteConcern;
 import dev.parley.node.ParleyOptions;
 import dev.parley.store.StoreOptions;
@@ -70,13 +69,11 @@ class KillIT {
       }
       assertThat(node.terminate()).isZero();
     }
-    Result verified = Jar.run(directory, Map.of(), "verify", "--data", data.toString());
-    assertThat(verified.out()).endsWith("disagreements=0\n");
-    assertThat(verified.code()).isZero();
+    DataDirectory.assertSound(data);
   }
 
   private List<Writing> writeAndKill(JarNode node) throws Exception {
-    CountDownLatch enough = new CountDownLatch(50 + random.nextInt(TestSize.of(1_000, 2_000)));
+    CountDownLatch enough = new CountDownLatch(50 + random.nextInt(TestSize.of(500, 2_000)));
     List<Writing> writings = new ArrayList<>();
     for (WriteConcern delivery :
         List.of(

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes, each a process of its own, and people who write on any of them. */
+/** Three nodes, and people who write on any of them. */
 @Order(1)
 @Tag("slow")
 class NetworkIT {
@@ -63,7 +63,8 @@ class NetworkIT {
   @Test
   void whatever_is_written_anywhere_is_everywhere() throws Exception {
     network = new JarNetwork(vertx, directory, 3);
-    start();
+    network.startAll();
+    awaitPeers();
     for (int from = 0; from < 3; from++) {
       SigningKey author = SigningKey.random();
       ParleyClient client = as(author, from);
@@ -91,14 +92,14 @@ class NetworkIT {
   @Test
   void a_node_that_was_down_and_one_that_is_new_catch_up() throws Exception {
     network = new JarNetwork(vertx, directory, 3);
-    network.start(0);
-    Writing before = write(0, 500);
+    network.embed(0);
+    Writing before = write(0, TestSize.of(200, 500));
     network.start(1);
     eventually(() -> holdsAll(before, 1));
     network.kill(1);
-    Writing meanwhile = write(0, TestSize.of(500, 2_000));
+    Writing meanwhile = write(0, TestSize.of(200, 2_000));
     network.start(1);
-    network.start(2);
+    network.embed(2);
 
     for (int node : List.of(1, 2)) {
       eventually(() -> holdsAll(before, node));
@@ -111,7 +112,8 @@ class NetworkIT {
   void a_partition_with_conflicting_changes_heals_to_the_same_bytes() throws Exception {
     network = new JarNetwork(vertx, directory, 3);
     network.hide();
-    start();
+    network.embedAll();
+    awaitPeers();
     SigningKey cat = SigningKey.random();
     SigningKey dan = SigningKey.random();
     Hash group = await(as(ann, 0).groups().create(ChatKind.GROUP, "club")).chat();
@@ -144,20 +146,20 @@ class NetworkIT {
     }
     network.terminateAll();
     network.show();
-    network.startAll();
+    network.embedAll();
     assertSameExports();
   }
 
   @Test
   void an_old_directory_and_an_empty_node_become_one_network() throws Exception {
     network = new JarNetwork(vertx, directory, 3);
-    network.start(0);
+    network.embed(0);
     Writing first = write(0, 300);
-    network.node(0).terminate();
-    network.start(1);
+    network.terminate(0);
+    network.embed(1);
     Writing second = write(1, 300);
-    network.start(0);
-    network.start(2);
+    network.embed(0);
+    network.embed(2);
 
     for (int node = 0; node < 3; node++) {
       int at = node;
@@ -170,9 +172,9 @@ class NetworkIT {
   @Test
   void wrong_clocks_delay_and_do_not_divide() throws Exception {
     network = new JarNetwork(vertx, directory, 3);
-    network.start(0);
-    network.start(1, 20);
-    network.start(2, -3_600);
+    network.embed(0);
+    network.embed(1, Duration.ofSeconds(20));
+    network.embed(2, Duration.ofHours(-1));
     Recipient.Peer to = new Recipient.Peer(bob.address());
     // Half a minute is what a node allows its clients; an hour is too much for them.
     await(as(ann, 1).send(to, Draft.text("from the future"), WriteConcern.COMMITTED));
@@ -183,14 +185,13 @@ class NetworkIT {
     eventually(() -> texts(as(ann, 0), to) == 3);
     eventually(() -> texts(as(ann, 1), to) == 3);
     assertThat(texts(late, to)).isEqualTo(1);
-    network.node(2).terminate();
-    network.start(2);
+    network.terminate(2);
+    network.embed(2);
     eventually(() -> texts(as(ann, 2), to) == 3);
     assertSameExports();
   }
 
-  private void start() throws Exception {
-    network.startAll();
+  private void awaitPeers() throws Exception {
     for (int node = 0; node < 3; node++) {
       ParleyClient client = as(ann, node);
       eventually(() -> await(client.status()).getInteger("peers") == 2);

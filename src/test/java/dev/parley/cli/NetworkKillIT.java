@@ -86,7 +86,7 @@ class NetworkKillIT {
 
   private void write(JarNetwork network, int node) throws Exception {
     Writing writing = new Writing(vertx, WriteConcern.COMMITTED, 200, new CountDownLatch(1));
-    writing.pauses(Duration.ofMillis(TestSize.of(500, 200)));
+    writing.pauses(Duration.ofMillis(TestSize.of(1_500, 200)));
     writings.add(writing);
     ends.add(writing.until(network.url(node)));
   }

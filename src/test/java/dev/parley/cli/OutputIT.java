@@ -2,7 +2,6 @@ package dev.parley.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.cli.Jar.Result;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -40,13 +39,13 @@ class OutputIT {
     node = JarNode.start(directory.resolve("data"), Map.of());
     other = JarNode.start(directory.resolve("other"), Map.of());
     url = node.url().toString();
-    run("key new --light --key alice.json");
-    bob = run("key new --light --key bob.json").out().lines().findFirst().orElseThrow();
-    run("demos keys new --keys seed");
+    Shell.newKey(directory.resolve("alice.json"), PASSPHRASE);
+    bob = Shell.newKey(directory.resolve("bob.json"), PASSPHRASE);
+    prepare("demos keys new --keys " + directory.resolve("seed"));
     // It publishes a key too, without which nothing is sent to Bob.
-    assertThat(run("chat name Bob --node URL --key bob.json").code()).isZero();
-    assertThat(run("chat name Alice --node URL --key alice.json").code()).isZero();
-    assertThat(run("chat send BOB hello --node URL --key alice.json").code()).isZero();
+    prepare("chat name Bob --node URL --key " + directory.resolve("bob.json"));
+    prepare("chat name Alice --node URL --key " + directory.resolve("alice.json"));
+    prepare("chat send BOB hello --node URL --key " + directory.resolve("alice.json"));
   }
 
   @AfterAll
@@ -63,8 +62,10 @@ class OutputIT {
         .split(" ");
   }
 
-  private static Result run(String command) throws Exception {
-    return Jar.run(directory, PASSPHRASE, words(command));
+  private static void prepare(String command) throws IOException {
+    Shell shell = new Shell();
+    PASSPHRASE.forEach(shell::environment);
+    assertThat(shell.run(words(command)).code()).isZero();
   }
 
   private static Process start(String command, ProcessBuilder.Redirect out) throws IOException {

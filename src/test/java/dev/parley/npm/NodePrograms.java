@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -18,6 +20,7 @@ public final class NodePrograms {
   private static final Path PROGRAMS = Path.of("target", "js");
   private static final int OLDEST_NODE = 20;
   private static final long INSTALL_SECONDS = 300;
+  private static final Set<String> INSTALLED = ConcurrentHashMap.newKeySet();
 
   private NodePrograms() {}
 
@@ -28,9 +31,13 @@ public final class NodePrograms {
    * @return where the programs are
    */
   public static Path install(String directory, String what) {
+    if (INSTALLED.contains(directory)) {
+      return PROGRAMS;
+    }
     requireNode(what);
     try {
       installLocked(directory, what);
+      INSTALLED.add(directory);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

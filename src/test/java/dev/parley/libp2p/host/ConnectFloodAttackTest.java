@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.parley.Heap;
+import dev.parley.TestSize;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.HostOptions;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * The attack: one machine connects ten thousand times, over real sockets, and keeps what it gets.
+ * The attack: one machine connects thousands of times, over real sockets, and keeps what it gets.
  * The answer: it gets as many places as any machine, the rest is refused before anything is
  * computed, and others are served meanwhile.
  */
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("it measures the heap")
 class ConnectFloodAttackTest {
 
-  private static final int CONNECTS = 10_000;
+  private static final int CONNECTS = TestSize.of(4_000, 10_000);
   private static final int KEPT = 500;
   private static final int ADMITTED_PER_SECOND = 8;
   private static final long MAX_HEAP_GROWTH = 16 << 20;

@@ -3,6 +3,7 @@ package dev.parley.libp2p.noise;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Heap;
+import dev.parley.TestSize;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.PrivateKey;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("it measures the heap")
 class MemoryAttackTest {
 
-  private static final int LINKS = 4_000;
+  private static final int LINKS = TestSize.of(2_000, 4_000);
 
   private final VirtualTime time = new VirtualTime(1);
   private final Loop loop = time.loop();

@@ -49,7 +49,7 @@ class ForeignSyncIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"JS2, 1.0.0", "JS3, 1.0.0", "JS2, 2.0.0", "JS3, 2.0.0"})
+  @MethodSource("stacksAndVersions")
   void a_foreigner_that_asks_ends_with_the_same(JsStack stack, String version) {
     try (Foreigner foreigner = Foreigner.join(stack)) {
       fill(foreigner, 150, 60);
