@@ -210,7 +210,6 @@
         <configuration>
           <java>
             <googleJavaFormat><version>${google-java-format.version}</version></googleJavaFormat>
-            <removeUnusedImports/>
           </java>
         </configuration>
         <executions><execution><phase>process-sources</phase><goals><goal>check</goal></goals></execution></executions>

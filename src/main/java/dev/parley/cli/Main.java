@@ -97,7 +97,7 @@ public final class Main {
     try {
       code = run(args.length == 0 ? new String[] {"node"} : args);
     } catch (StandardOutput.Broken e) {
-      code = outputFailed("parley", e);
+      code = outputFailed(e);
     } catch (Throwable error) {
       end(error);
       return;
@@ -133,9 +133,9 @@ public final class Main {
   }
 
   /** Reports that the output can't be written, unless the reader has closed the pipe. */
-  static int outputFailed(String command, StandardOutput.Broken failure) {
+  static int outputFailed(StandardOutput.Broken failure) {
     if (!failure.isClosedPipe()) {
-      System.err.println(command + ": " + oneLine(failure));
+      System.err.println("parley: " + oneLine(failure));
     }
     return FAILURE;
   }
@@ -257,7 +257,7 @@ public final class Main {
     try {
       return new CommandLine.RunLast().execute(parsed);
     } catch (StandardOutput.Broken e) {
-      return outputFailed("parley", e);
+      return outputFailed(e);
     }
   }
 
@@ -281,8 +281,8 @@ public final class Main {
 
   private static int failed(Exception failure, CommandLine line, ParseResult parsed) {
     String command = line.getCommandSpec().qualifiedName();
-    if (failure instanceof StandardOutput.Broken broken) {
-      return outputFailed(command, broken);
+    if (failure instanceof StandardOutput.Broken broken && broken.isClosedPipe()) {
+      return FAILURE;
     }
     line.getErr().println(command + ": " + oneLine(failure));
     Main main = (Main) line.getCommandSpec().root().userObject();

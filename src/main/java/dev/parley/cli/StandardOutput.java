@@ -45,7 +45,10 @@ final class StandardOutput extends OutputStream {
 
   /** To be called by the main thread. */
   static PrintWriter writer(Charset charset) {
-    OutputStream out = new FileOutputStream(FileDescriptor.out);
+    return writer(new FileOutputStream(FileDescriptor.out), charset);
+  }
+
+  static PrintWriter writer(OutputStream out, Charset charset) {
     return new PrintWriter(new OutputStreamWriter(new StandardOutput(out), charset), true);
   }
 
@@ -61,7 +64,7 @@ final class StandardOutput extends OutputStream {
     } catch (IOException e) {
       Broken broken = new Broken(e);
       if (Thread.currentThread() != main) {
-        System.exit(Main.outputFailed("parley", broken));
+        System.exit(Main.outputFailed(broken));
       }
       throw broken;
     }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -41,11 +42,11 @@ class OutputIT {
     url = node.url().toString();
     Shell.newKey(directory.resolve("alice.json"), PASSPHRASE);
     bob = Shell.newKey(directory.resolve("bob.json"), PASSPHRASE);
-    prepare("demos keys new --keys " + directory.resolve("seed"));
+    prepare("demos keys new --keys HERE/seed");
     // It publishes a key too, without which nothing is sent to Bob.
-    prepare("chat name Bob --node URL --key " + directory.resolve("bob.json"));
-    prepare("chat name Alice --node URL --key " + directory.resolve("alice.json"));
-    prepare("chat send BOB hello --node URL --key " + directory.resolve("alice.json"));
+    prepare("chat name Bob --node URL --key HERE/bob.json");
+    prepare("chat name Alice --node URL --key HERE/alice.json");
+    prepare("chat send BOB hello --node URL --key HERE/alice.json");
   }
 
   @AfterAll
@@ -55,17 +56,21 @@ class OutputIT {
   }
 
   private static String[] words(String command) throws IOException {
-    return command
-        .replace("OTHER", other.url().toString())
-        .replace("URL", url)
-        .replace("BOB", String.valueOf(bob))
-        .split(" ");
+    String filled =
+        command.replace("OTHER", other.url().toString()).replace("URL", url).replace("BOB", bob);
+    return Stream.of(filled.split(" "))
+        .map(word -> word.replace("HERE", directory.toString()))
+        .toArray(String[]::new);
+  }
+
+  private static Shell shell() {
+    Shell shell = new Shell();
+    PASSPHRASE.forEach(shell::environment);
+    return shell;
   }
 
   private static void prepare(String command) throws IOException {
-    Shell shell = new Shell();
-    PASSPHRASE.forEach(shell::environment);
-    assertThat(shell.run(words(command)).code()).isZero();
+    assertThat(shell().run(words(command)).code()).isZero();
   }
 
   private static Process start(String command, ProcessBuilder.Redirect out) throws IOException {
@@ -84,32 +89,46 @@ class OutputIT {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "version",
+        "key new --light --key HERE/new.json",
+        "key show --key HERE/alice.json",
+        "key export --key HERE/alice.json",
+        "key export --private-key --key HERE/alice.json",
+        "key import --light --key HERE/imported.json",
+        "demos keys new --keys HERE/another",
+        "demos keys show --keys HERE/seed",
+        "chat send BOB hello --node URL --key HERE/alice.json",
+        "chat read BOB --node URL --key HERE/alice.json",
+        "chat inbox --node URL --key HERE/alice.json",
+        "chat mark BOB --node URL --key HERE/alice.json",
+        "chat group create Title --node URL --key HERE/alice.json",
+        "chat name --node URL --key HERE/alice.json",
+        "stats --data HERE/data",
+        "stats --node URL",
+        "verify --data HERE/data",
+        "verify --node URL --against OTHER"
+      })
+  void a_full_disk_fails_every_short_command(String command) throws Exception {
+    Shell.Result result = shell().input("ab".repeat(32) + "\n").runInto(FULL, words(command));
+
+    assertThat(result.code()).isEqualTo(1);
+    assertThat(result.err().lines().filter(line -> line.startsWith("parley")))
+        .hasSize(1)
+        .allMatch(line -> line.endsWith("No space left on device"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
         "--help",
         "chat send --help",
-        "version",
-        "key new --light --key new.json",
-        "key show --key alice.json",
-        "key export --key alice.json",
-        "key export --private-key --key alice.json",
-        "key import --light --key imported.json",
-        "demos keys new --keys another",
-        "demos keys show --keys seed",
-        "chat send BOB hello --node URL --key alice.json",
-        "chat read BOB --node URL --key alice.json",
         "chat inbox --node URL --key alice.json",
-        "chat mark BOB --node URL --key alice.json",
-        "chat group create Title --node URL --key alice.json",
-        "chat name --node URL --key alice.json",
         "chat events --node URL --key alice.json",
         "chat --node URL --key alice.json",
-        "stats --data data",
-        "stats --node URL",
         "stats --node URL --watch",
-        "verify --data data",
-        "verify --node URL --against OTHER",
         "listen 0"
       })
-  void a_full_disk_fails_every_command(String command) throws Exception {
+  void a_full_disk_ends_the_process(String command) throws Exception {
     Process process = start(command, ProcessBuilder.Redirect.to(FULL));
     try (BufferedReader errors = process.errorReader()) {
       process.outputWriter().write("ab".repeat(32) + "\n");
@@ -123,7 +142,7 @@ class OutputIT {
 
   @Test
   void a_key_whose_words_nobody_saw_is_not_kept() throws Exception {
-    end(start("key new --light --key unseen.json", ProcessBuilder.Redirect.to(FULL)));
+    shell().runInto(FULL, words("key new --light --key HERE/unseen.json"));
 
     assertThat(directory.resolve("unseen.json")).doesNotExist();
   }

@@ -1,9 +1,14 @@
 package dev.parley.cli;
 
 import java.io.BufferedReader;
+import java.io.File;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -56,12 +61,26 @@ final class Shell {
 
   Result run(BufferedReader in, StringWriter out, String... words) {
     StringWriter err = new StringWriter();
+    int code = execute(in, new PrintWriter(out, true), err, words);
+    return new Result(code, out.toString(), err.toString());
+  }
+
+  /** Runs a command that prints to a file, from this thread only. */
+  Result runInto(File file, String... words) throws IOException {
+    try (OutputStream out = new FileOutputStream(file)) {
+      StringWriter err = new StringWriter();
+      BufferedReader in = new BufferedReader(new StringReader(input));
+      int code = execute(in, StandardOutput.writer(out, StandardCharsets.UTF_8), err, words);
+      return new Result(code, "", err.toString());
+    }
+  }
+
+  private int execute(BufferedReader in, PrintWriter out, StringWriter err, String... words) {
     Terminal terminal =
         new Terminal(in, attended ? prompt -> secrets.pop().toCharArray() : null, environment);
     CommandLine line = Main.commandLine(terminal, List.of(words));
-    line.setOut(new PrintWriter(out, true));
+    line.setOut(out);
     line.setErr(new PrintWriter(err, true));
-    int code = line.execute(words);
-    return new Result(code, out.toString(), err.toString());
+    return line.execute(words);
   }
 }
