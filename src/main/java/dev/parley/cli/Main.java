@@ -9,7 +9,6 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -183,16 +182,14 @@ public final class Main {
   }
 
   /** The subcommands that a command does not let picocli add. */
-  private static List<AnnotatedElement> subcommands(AnnotatedElement command) {
-    List<AnnotatedElement> found = new ArrayList<>();
+  private static List<? extends AnnotatedElement> subcommands(AnnotatedElement command) {
     if (command == ChatCommand.class) {
-      found.addAll(ChatCommand.COMMANDS);
+      return ChatCommand.COMMANDS;
     }
-    if (command instanceof Class<?> type
-        && !type.getAnnotation(Command.class).addMethodSubcommands()) {
-      found.addAll(CommandLine.getCommandMethods(type, null));
-    }
-    return found;
+    return command instanceof Class<?> type
+            && !type.getAnnotation(Command.class).addMethodSubcommands()
+        ? CommandLine.getCommandMethods(type, null)
+        : List.of();
   }
 
   private static String name(AnnotatedElement command) {
