@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,6 +80,16 @@ class LauncherIT {
     for (int start = 0; start < 3; start++) {
       assertThat(run(Map.of(), "--version")).startsWith("0 parley ").hasLineCount(1);
     }
+    assertThat(archives()).containsExactly("version.jsa");
+  }
+
+  @Test
+  void a_file_with_a_date_in_the_future_keeps_its_archive() throws Exception {
+    Files.setLastModifiedTime(launcher, FileTime.from(Instant.now().plus(Duration.ofDays(1))));
+
+    run(Map.of(), "--version");
+    run(Map.of(), "--version");
+
     assertThat(archives()).containsExactly("version.jsa");
   }
 
