@@ -37,8 +37,9 @@ class HalfArrivedAttackTest {
         honest.send(TestSocket.TEXT, new byte[900_000]);
         assertThat(honest.read()).hasSize(900_000);
       }
-      // One fits into a quarter of four megabytes.
-      Awaitility.await().until(() -> server.counters.cutFor(Reason.TOO_MUCH_ARRIVING) == 19);
+      // At most one fits into a quarter of four megabytes. The last two may be cut together,
+      // because the memory of a socket is free only when it has closed.
+      Awaitility.await().until(() -> server.counters.cutFor(Reason.TOO_MUCH_ARRIVING) >= 19);
       attackers.forEach(TestSocket::close);
     }
   }
