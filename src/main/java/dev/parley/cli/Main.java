@@ -115,7 +115,7 @@ public final class Main {
   private static int run(String[] words) {
     if (words.length == 1 && words[0].equals("--version")) {
       // Fast path without picocli: scripts call this often, and it takes only a tenth of a second.
-      StandardOutput.writer(Terminal.charset()).println("parley " + Parley.version());
+      StandardOutput.ofProcess(Terminal.charset()).println("parley " + Parley.version());
       return 0;
     }
     // No option has these types, and picocli would load all their classes.
@@ -125,7 +125,7 @@ public final class Main {
     System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
     CommandLine line = commandLine(Terminal.system(), List.of(words));
     line.setExecutionStrategy(Main::prepareAndExecute);
-    line.setOut(StandardOutput.writer(Terminal.charset()));
+    line.setOut(StandardOutput.ofProcess(Terminal.charset()));
     int code = line.execute(words);
     line.getOut().flush();
     return code;

@@ -7,13 +7,11 @@ import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
+import java.util.function.Consumer;
 
 /**
  * Standard output that throws when writing fails. {@code System.out} ignores failures, so a command
  * could print half a key on a full disk and succeed.
- *
- * <p>A failed write throws {@link Broken} in the main thread, and ends the process in any other
- * one, since nobody reads the output any more.
  */
 final class StandardOutput extends OutputStream {
 
@@ -37,19 +35,33 @@ final class StandardOutput extends OutputStream {
   }
 
   private final OutputStream out;
-  private final Thread main = Thread.currentThread();
+  private final Consumer<Broken> onFailure;
 
-  private StandardOutput(OutputStream out) {
+  private StandardOutput(OutputStream out, Consumer<Broken> onFailure) {
     this.out = out;
+    this.onFailure = onFailure;
   }
 
-  /** To be called by the main thread. */
-  static PrintWriter writer(Charset charset) {
-    return writer(new FileOutputStream(FileDescriptor.out), charset);
+  /**
+   * The output of this process, to be opened by the main thread. A failed write throws {@link
+   * Broken} in that thread. In any other one it ends the process, since nobody reads the output.
+   */
+  static PrintWriter ofProcess(Charset charset) {
+    Thread main = Thread.currentThread();
+    return writer(
+        new FileOutputStream(FileDescriptor.out),
+        charset,
+        broken -> {
+          if (Thread.currentThread() != main) {
+            System.exit(Main.outputFailed(broken));
+          }
+        });
   }
 
-  static PrintWriter writer(OutputStream out, Charset charset) {
-    return new PrintWriter(new OutputStreamWriter(new StandardOutput(out), charset), true);
+  /** A writer that calls {@code onFailure} when a write fails, and then throws. */
+  static PrintWriter writer(OutputStream out, Charset charset, Consumer<Broken> onFailure) {
+    return new PrintWriter(
+        new OutputStreamWriter(new StandardOutput(out, onFailure), charset), true);
   }
 
   @Override
@@ -63,9 +75,7 @@ final class StandardOutput extends OutputStream {
       out.write(bytes, offset, length);
     } catch (IOException e) {
       Broken broken = new Broken(e);
-      if (Thread.currentThread() != main) {
-        System.exit(Main.outputFailed(broken));
-      }
+      onFailure.accept(broken);
       throw broken;
     }
   }

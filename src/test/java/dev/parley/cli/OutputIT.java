@@ -64,9 +64,7 @@ class OutputIT {
   }
 
   private static Shell shell() {
-    Shell shell = new Shell();
-    PASSPHRASE.forEach(shell::environment);
-    return shell;
+    return new Shell().environment(PASSPHRASE);
   }
 
   private static void prepare(String command) throws IOException {
@@ -84,6 +82,14 @@ class OutputIT {
     } finally {
       process.destroyForcibly();
     }
+  }
+
+  private static void assertFullDisk(int code, List<String> errors) {
+    assertThat(code).isEqualTo(1);
+    assertThat(errors)
+        .filteredOn(line -> line.startsWith("parley"))
+        .hasSize(1)
+        .allMatch(line -> line.endsWith("No space left on device"));
   }
 
   @ParameterizedTest
@@ -111,10 +117,7 @@ class OutputIT {
   void a_full_disk_fails_every_short_command(String command) throws Exception {
     Shell.Result result = shell().input("ab".repeat(32) + "\n").runInto(FULL, words(command));
 
-    assertThat(result.code()).isEqualTo(1);
-    assertThat(result.err().lines().filter(line -> line.startsWith("parley")))
-        .hasSize(1)
-        .allMatch(line -> line.endsWith("No space left on device"));
+    assertFullDisk(result.code(), result.err().lines().toList());
   }
 
   @ParameterizedTest
@@ -133,10 +136,9 @@ class OutputIT {
     try (BufferedReader errors = process.errorReader()) {
       process.outputWriter().write("ab".repeat(32) + "\n");
       process.outputWriter().close();
-      List<String> lines = errors.lines().filter(line -> line.startsWith("parley")).toList();
+      List<String> lines = errors.lines().toList();
 
-      assertThat(end(process)).isEqualTo(1);
-      assertThat(lines).hasSize(1).allMatch(line -> line.endsWith("No space left on device"));
+      assertFullDisk(end(process), lines);
     }
   }
 

@@ -21,6 +21,8 @@ import dev.parley.protocol.NodeId;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import java.io.File;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -101,6 +103,16 @@ class RunningNodesTest {
     assertThat(result.code()).as(result.err()).isZero();
     assertThat(result.lines()).hasSize(5);
     assertThat(result.lines().get(4)).startsWith("the same: all records up to ");
+  }
+
+  @Test
+  void a_full_disk_fails_the_list_of_differences() throws IOException {
+    send(ann);
+    now = now.plus(Duration.ofMinutes(1));
+    String[] words = {"verify", "--node", url(ann), "--against", url(bob)};
+    Result result = new Shell().runInto(new File("/dev/full"), words);
+    assertThat(result.code()).isEqualTo(1);
+    assertThat(result.err()).hasLineCount(1).contains("No space left on device");
   }
 
   @Test

@@ -37,6 +37,11 @@ final class Shell {
     return this;
   }
 
+  Shell environment(Map<String, String> variables) {
+    environment.putAll(variables);
+    return this;
+  }
+
   Shell typing(String... answers) {
     attended = true;
     secrets.addAll(List.of(answers));
@@ -50,8 +55,7 @@ final class Shell {
 
   /** Creates a key file that is quick to unlock, and returns its address. */
   static String newKey(Path file, Map<String, String> passphrase) {
-    Shell shell = new Shell();
-    passphrase.forEach(shell::environment);
+    Shell shell = new Shell().environment(passphrase);
     return shell.run("key", "new", "--light", "--key", file.toString()).lines().get(0);
   }
 
@@ -65,12 +69,13 @@ final class Shell {
     return new Result(code, out.toString(), err.toString());
   }
 
-  /** Runs a command that prints to a file, from this thread only. */
+  /** Runs a command that prints to a file. */
   Result runInto(File file, String... words) throws IOException {
     try (OutputStream out = new FileOutputStream(file)) {
       StringWriter err = new StringWriter();
       BufferedReader in = new BufferedReader(new StringReader(input));
-      int code = execute(in, StandardOutput.writer(out, StandardCharsets.UTF_8), err, words);
+      PrintWriter writer = StandardOutput.writer(out, StandardCharsets.UTF_8, broken -> {});
+      int code = execute(in, writer, err, words);
       return new Result(code, "", err.toString());
     }
   }
