@@ -1,10 +1,11 @@
 package dev.parley.cli;
 
-import picocli.CommandLine.Command;
-
 /** {@code parley bench}: measurements. */
-@Command(
-    name = "bench",
-    description = "Measure a node.",
-    subcommands = {BenchHttpCommand.class, BenchDemosCommand.class})
-final class BenchCommand {}
+final class BenchCommand extends Command {
+
+  BenchCommand() {
+    super("Measure a node.");
+    subcommand("http", BenchHttpCommand::new);
+    subcommand("demos", BenchDemosCommand::new);
+  }
+}

@@ -7,70 +7,50 @@ import dev.parley.client.history.LocalHistory;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.FailureText;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 
 /** {@code parley chat}: sends and reads messages through a node. */
-@Command(
-    name = "chat",
-    description = "Send and read messages, interactively or with the commands below.")
-final class ChatCommand implements Callable<Integer> {
-
-  /** The subcommands; {@link Main} adds the ones it needs. */
-  static final List<Class<?>> COMMANDS =
-      List.of(
-          SendCommand.class,
-          ReadCommand.class,
-          InboxCommand.class,
-          MarkCommand.class,
-          EventsCommand.class,
-          SaveCommand.class,
-          SearchCommand.class,
-          ForgetCommand.class,
-          GroupCommand.class,
-          NameCommand.class,
-          ChatKeysCommand.class,
-          SafetyCommand.class);
+final class ChatCommand extends Command implements Callable<Integer> {
 
   static final String RECIPIENT = "PEER_OR_GROUP";
 
-  @Spec private CommandSpec command;
-
-  @Mixin private UserKeyFile keyFile;
-
-  @Option(
-      names = "--node",
-      paramLabel = "URL",
-      defaultValue = "http://127.0.0.1:3000",
-      scope = ScopeType.INHERIT,
-      description = {
-        "The node, by default ${DEFAULT-VALUE}.",
-        "Repeatable: if a node fails, the next one is used."
-      })
-  private List<URI> nodes;
-
-  @Option(
-      names = "--json",
-      scope = ScopeType.INHERIT,
-      description = "Print JSON, one object per line.")
-  private boolean json;
-
-  @Mixin private InteractiveChat interactive;
+  private final UserKeyFile keyFile = new UserKeyFile(this);
+  private final Argument<List<URI>> nodes =
+      repeatableOption(
+              "--node",
+              "URL",
+              URI.class,
+              "The node, by default ${DEFAULT-VALUE}.",
+              "Repeatable: if a node fails, the next one is used.")
+          .byDefault("http://127.0.0.1:3000")
+          .inherited();
+  private final Argument<Boolean> json =
+      flag("--json", "Print JSON, one object per line.").inherited();
+  private final InteractiveChat interactive = new InteractiveChat(this);
 
   private SigningKey key;
 
+  ChatCommand() {
+    super("Send and read messages, interactively or with the commands below.");
+    subcommand("send", () -> new SendCommand(this));
+    subcommand("read", () -> new ReadCommand(this));
+    subcommand("inbox", () -> new InboxCommand(this));
+    subcommand("mark", () -> new MarkCommand(this));
+    subcommand("events", () -> new EventsCommand(this));
+    subcommand("save", () -> new SaveCommand(this));
+    subcommand("search", () -> new SearchCommand(this));
+    subcommand("forget", () -> new ForgetCommand(this));
+    subcommand("group", () -> new GroupCommand(this));
+    subcommand("name", () -> new NameCommand(this));
+    subcommand("keys", () -> new ChatKeysCommand(this));
+    subcommand("safety", () -> new SafetyCommand(this));
+  }
+
   @Override
   public Integer call() throws InterruptedException, IOException {
-    return interactive.run(command, options(), keyFile);
+    return interactive.run(this, options(), keyFile);
   }
 
   /** Prints a warning if the answer comes from the local history only, or could not be saved. */
@@ -105,7 +85,7 @@ final class ChatCommand implements Callable<Integer> {
   void confirm(String question) {
     err().print(question + " [y/N] ");
     err().flush();
-    String answer = Main.terminal(command).readLine();
+    String answer = terminal().readLine();
     if (answer == null || !answer.strip().equalsIgnoreCase("y")) {
       throw new Failure("nothing was changed");
     }
@@ -121,26 +101,18 @@ final class ChatCommand implements Callable<Integer> {
 
   private ClientOptions options() {
     try {
-      return ClientOptions.of(nodes, key());
+      return ClientOptions.of(nodes.get(), key());
     } catch (IllegalArgumentException e) {
-      throw new ParameterException(command.commandLine(), e.getMessage(), e);
+      throw wrongUsage(e.getMessage(), e);
     }
   }
 
   boolean json() {
-    return json;
-  }
-
-  PrintWriter out() {
-    return command.commandLine().getOut();
+    return json.get();
   }
 
   void print(Receipt receipt) {
-    out().println(json ? ChatJson.receipt(receipt).encode() : ChatFormat.receipt(receipt));
+    out().println(json.get() ? ChatJson.receipt(receipt).encode() : ChatFormat.receipt(receipt));
     out().flush();
-  }
-
-  PrintWriter err() {
-    return command.commandLine().getErr();
   }
 }

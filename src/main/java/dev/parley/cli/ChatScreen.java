@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.function.Consumer;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** The user interface of interactive chats: lines of input, lines of output. */
 interface ChatScreen extends AutoCloseable {
@@ -59,9 +58,8 @@ interface ChatScreen extends AutoCloseable {
    *
    * @param commands commands that Tab completes
    */
-  static ChatScreen of(CommandSpec command, List<String> commands) {
-    return LineEditor.open(commands)
-        .orElseGet(() -> new Plain(Main.terminal(command), command.commandLine().getOut()));
+  static ChatScreen of(Command command, List<String> commands) {
+    return LineEditor.open(commands).orElseGet(() -> new Plain(command.terminal(), command.out()));
   }
 
   /** Shows a progress bar in place of the last one; an empty one removes it. */

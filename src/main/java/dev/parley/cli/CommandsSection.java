@@ -21,7 +21,7 @@ public final class CommandsSection implements GeneratedSection {
   @Override
   public String markdown() {
     StringBuilder markdown = new StringBuilder();
-    Main.commandLine(Terminal.system(), CompletionCommand.ALL)
+    RootCommand.commandLine(Terminal.system(), RootCommand.ALL)
         .getSubcommands()
         .values()
         .forEach(command -> add(command, "##", markdown));

@@ -5,24 +5,21 @@ import dev.parley.bridge.direct.DirectOptions;
 import dev.parley.node.HostPort;
 import io.vertx.core.Vertx;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
 
 /** {@code parley connect}: opens a direct session with a listening peer. */
-@Command(
-    name = "connect",
-    description = "Connect to somebody who listens with Parley or p2p-chat, and chat directly.")
-final class ConnectCommand implements Callable<Integer> {
+final class ConnectCommand extends Command implements Callable<Integer> {
 
-  @Mixin private DirectFlags flags;
+  private final DirectFlags flags = new DirectFlags(this);
+  private final Argument<String> address =
+      parameter("ADDRESS", String.class, "HOST:PORT, HOST, or PORT on this machine.");
 
-  @Parameters(paramLabel = "ADDRESS", description = "HOST:PORT, HOST, or PORT on this machine.")
-  private String address;
+  ConnectCommand() {
+    super("Connect to somebody who listens with Parley or p2p-chat, and chat directly.");
+  }
 
   @Override
   public Integer call() {
-    HostPort where = flags.address(address);
+    HostPort where = flags.address(address.get());
     Nickname nickname = flags.nickname();
     DirectOptions options = flags.options();
     Vertx vertx = Await.vertx();

@@ -6,28 +6,104 @@ import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code parley demos}: a client of Demos messaging servers. */
-@Command(
-    name = "demos",
-    description = "Send and receive messages on a Demos messaging server.",
-    subcommands = {DemosKeysCommand.class, DemosL2psCommand.class, DemosLogCommand.class})
-final class DemosCommand {
+final class DemosCommand extends Command {
 
-  @Spec private CommandSpec command;
+  DemosCommand() {
+    super("Send and receive messages on a Demos messaging server.");
+    subcommand("keys", DemosKeysCommand::new);
+    subcommand("l2ps", DemosL2psCommand::new);
+    subcommand("log", DemosLogCommand::new);
+    subcommand("chat", Chat::new);
+    subcommand("listen", Listen::new);
+    subcommand("peers", Peers::new);
+    subcommand("send", Send::new);
+  }
 
-  @Command(description = "List who is connected.")
-  void peers(@Mixin DemosTarget target) {
-    print(target.peers(), target::isUser, output(target.json()));
+  private final class Peers extends Command implements Runnable {
+
+    private final DemosTarget target = new DemosTarget(this);
+
+    Peers() {
+      super("List who is connected.");
+    }
+
+    @Override
+    public void run() {
+      print(target.peers(), target::isUser, output(out(), target.json()));
+    }
+  }
+
+  private final class Send extends Command implements Runnable {
+
+    private final DemosTarget target = new DemosTarget(this);
+    private final Argument<String> peer = parameter("PEER", String.class);
+    private final Argument<String> text =
+        parameter("TEXT", String.class, "`-` reads it from standard input.");
+
+    Send() {
+      super("Send an encrypted message.");
+    }
+
+    @Override
+    public void run() {
+      String words = text.get().equals("-") ? terminal().readAll() : text.get();
+      DemosOutput output = output(out(), target.json());
+      try (DemosLink<SignalingClient> link = target.open(output, nobody -> false)) {
+        output.say(
+            sent(peer.get(), Await.await(link.client().send(peer.get(), words)), target.json()));
+      }
+    }
+  }
+
+  private final class Listen extends Command implements Callable<Void> {
+
+    private final DemosTarget target = new DemosTarget(this);
+    private final Until until = new Until(this);
+
+    Listen() {
+      super("Print incoming messages, until Ctrl-C.");
+    }
+
+    @Override
+    public Void call() throws InterruptedException {
+      DemosOutput output = output(out(), target.json()).reading();
+      try (DemosLink<SignalingClient> link = target.open(output, nobody -> false)) {
+        until.print(link.mail());
+      }
+      return null;
+    }
+  }
+
+  private final class Chat extends Command implements Callable<Integer> {
+
+    private final DemosTarget target = new DemosTarget(this);
+    private final Argument<String> peer =
+        parameter("PEER", String.class, "The first recipient.").optional();
+
+    Chat() {
+      super("Chat interactively: send typed lines, show incoming messages.");
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+      AtomicReference<String> partner = new AtomicReference<>(peer.get());
+      try (ChatScreen screen =
+          target.json()
+              ? new ChatScreen.Plain(terminal(), out())
+              : ChatScreen.of(this, DemosChatSession.NAMES)) {
+        DemosOutput output = new DemosOutput(screen::show, target.json()).reading();
+        try (DemosLink<SignalingClient> link =
+            target.open(output, left -> left.equals(partner.get()))) {
+          return new DemosChatSession(link, partner, screen, output).call();
+        }
+      }
+    }
   }
 
   static void print(List<String> peers, Predicate<String> user, DemosOutput output) {
@@ -36,19 +112,6 @@ final class DemosCommand {
           new DemosOutput.Line(
               Printable.of(peer) + (user.test(peer) ? " (you)" : ""),
               new JsonObject().put("peer", peer)));
-    }
-  }
-
-  @Command(description = "Send an encrypted message.")
-  void send(
-      @Mixin DemosTarget target,
-      @Parameters(paramLabel = "PEER") String peer,
-      @Parameters(paramLabel = "TEXT", description = "`-` reads it from standard input.")
-          String text) {
-    String words = text.equals("-") ? Main.terminal(command).readAll() : text;
-    DemosOutput output = output(target.json());
-    try (DemosLink<SignalingClient> link = target.open(output, nobody -> false)) {
-      output.say(sent(peer, Await.await(link.client().send(peer, words)), target.json()));
     }
   }
 
@@ -62,70 +125,38 @@ final class DemosCommand {
         : "sent";
   }
 
-  @Command(description = "Print incoming messages, until Ctrl-C.")
-  void listen(@Mixin DemosTarget target, @Mixin Until until) throws InterruptedException {
-    DemosOutput output = output(target.json()).reading();
-    try (DemosLink<SignalingClient> link = target.open(output, nobody -> false)) {
-      until.print(link.mail());
-    }
-  }
-
   /** Options that end listening. */
   static final class Until {
 
-    @Option(
-        names = "--count",
-        paramLabel = "N",
-        defaultValue = "0",
-        description = "Stop after this number of messages.")
-    private long count;
+    private final Argument<Long> count;
+    private final Argument<Long> seconds;
 
-    @Option(
-        names = "--seconds",
-        paramLabel = "N",
-        defaultValue = "0",
-        description = "Stop after this number of seconds.")
-    private long seconds;
+    Until(Command command) {
+      count =
+          command
+              .option("--count", "N", long.class, "Stop after this number of messages.")
+              .byDefault("0");
+      seconds =
+          command
+              .option("--seconds", "N", long.class, "Stop after this number of seconds.")
+              .byDefault("0");
+    }
 
     void print(DemosMail mail) throws InterruptedException {
-      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds.get());
       long messages = 0;
-      while (count == 0 || messages < count) {
+      while (count.get() == 0 || messages < count.get()) {
         long left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
-        if (seconds > 0 && left <= 0) {
+        if (seconds.get() > 0 && left <= 0) {
           return;
         }
-        messages += mail.print(seconds > 0 ? left : Long.MAX_VALUE) ? 1 : 0;
+        messages += mail.print(seconds.get() > 0 ? left : Long.MAX_VALUE) ? 1 : 0;
       }
     }
-  }
-
-  @Command(description = "Chat interactively: send typed lines, show incoming messages.")
-  int chat(
-      @Mixin DemosTarget target,
-      @Parameters(paramLabel = "PEER", arity = "0..1", description = "The first recipient.")
-          String peer)
-      throws InterruptedException {
-    AtomicReference<String> partner = new AtomicReference<>(peer);
-    try (ChatScreen screen =
-        target.json()
-            ? new ChatScreen.Plain(Main.terminal(command), command.commandLine().getOut())
-            : ChatScreen.of(command, DemosChatSession.NAMES)) {
-      DemosOutput output = new DemosOutput(screen::show, target.json()).reading();
-      try (DemosLink<SignalingClient> link =
-          target.open(output, left -> left.equals(partner.get()))) {
-        return new DemosChatSession(link, partner, screen, output).call();
-      }
-    }
-  }
-
-  private DemosOutput output(boolean json) {
-    return output(command, json);
   }
 
   /** Throws if a line can't be written, so that the message doesn't count as read. */
-  static DemosOutput output(CommandSpec command, boolean json) {
-    PrintWriter out = command.commandLine().getOut();
+  static DemosOutput output(PrintWriter out, boolean json) {
     return new DemosOutput(
         line -> {
           out.println(line);

@@ -5,52 +5,86 @@ import dev.parley.crypto.proof.ProofKeys;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
-import java.io.PrintWriter;
 import java.net.URI;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.function.Function;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code parley demos keys}: the seed file from which all keys are derived. */
-@Command(name = "keys", description = "Create and show your keys for Demos servers.")
-final class DemosKeysCommand {
+final class DemosKeysCommand extends Command {
 
-  @Spec private CommandSpec command;
-
-  @Command(name = "new", description = "Create a seed file, and show your address on L2PS servers.")
-  void create(@Mixin DemosSeed seed) {
-    print(address(seed.create()));
-    PrintWriter err = command.commandLine().getErr();
-    err.println("Keep a copy of " + seed.path() + ": without it, your keys are lost.");
-    err.flush();
+  DemosKeysCommand() {
+    super("Create and show your keys for Demos servers.");
+    subcommand("new", Create::new);
+    subcommand("forget", Forget::new);
+    subcommand("known", Known::new);
+    subcommand("show", Show::new);
   }
 
-  @Command(description = "Show your address on L2PS servers; with --json all public keys.")
-  void show(
-      @Mixin DemosSeed seed,
-      @Option(names = "--json", description = "Print one JSON object.") boolean json) {
-    ProofKeys keys = seed.read();
-    print(json ? publicKeys(keys).encode() : address(keys));
-  }
+  private final class Create extends Command implements Runnable {
 
-  @Command(description = "List the peers of a server whose keys are stored.")
-  void known(@Mixin DemosSeed seed, @Mixin Server server) {
-    for (String peer : ask(seed, server, KnownKeysFile::peers)) {
-      print(Printable.of(peer));
+    private final DemosSeed seed = new DemosSeed(this);
+
+    Create() {
+      super("Create a seed file, and show your address on L2PS servers.");
+    }
+
+    @Override
+    public void run() {
+      print(address(seed.create()));
+      err().println("Keep a copy of " + seed.path() + ": without it, your keys are lost.");
+      err().flush();
     }
   }
 
-  @Command(description = "Forget a peer's stored key, after the peer has replaced it.")
-  void forget(
-      @Mixin DemosSeed seed, @Mixin Server server, @Parameters(paramLabel = "PEER") String peer) {
-    if (!ask(seed, server, keys -> keys.forget(peer))) {
-      throw new Failure("no key of " + peer + " is known");
+  private final class Show extends Command implements Runnable {
+
+    private final DemosSeed seed = new DemosSeed(this);
+    private final Argument<Boolean> json = flag("--json", "Print one JSON object.");
+
+    Show() {
+      super("Show your address on L2PS servers; with --json all public keys.");
+    }
+
+    @Override
+    public void run() {
+      ProofKeys keys = seed.read();
+      print(json.get() ? publicKeys(keys).encode() : address(keys));
+    }
+  }
+
+  private final class Known extends Command implements Runnable {
+
+    private final DemosSeed seed = new DemosSeed(this);
+    private final Server server = new Server(this);
+
+    Known() {
+      super("List the peers of a server whose keys are stored.");
+    }
+
+    @Override
+    public void run() {
+      for (String peer : ask(seed, server, KnownKeysFile::peers)) {
+        print(Printable.of(peer));
+      }
+    }
+  }
+
+  private final class Forget extends Command implements Runnable {
+
+    private final DemosSeed seed = new DemosSeed(this);
+    private final Server server = new Server(this);
+    private final Argument<String> peer = parameter("PEER", String.class);
+
+    Forget() {
+      super("Forget a peer's stored key, after the peer has replaced it.");
+    }
+
+    @Override
+    public void run() {
+      if (!ask(seed, server, keys -> keys.forget(peer.get()))) {
+        throw new Failure("no key of " + peer.get() + " is known");
+      }
     }
   }
 
@@ -58,7 +92,7 @@ final class DemosKeysCommand {
       DemosSeed seed, Server server, Function<KnownKeysFile, Future<T>> question) {
     Vertx vertx = Await.vertx();
     try {
-      KnownKeysFile keys = new KnownKeysFile(vertx, seed.peersPath(), server.url.toString());
+      KnownKeysFile keys = new KnownKeysFile(vertx, seed.peersPath(), server.url.get().toString());
       return Await.await(question.apply(keys));
     } finally {
       // Not composed with the answer, whose event loop is closed by then.
@@ -68,12 +102,14 @@ final class DemosKeysCommand {
 
   /** The server option. */
   private static final class Server {
-    @Option(
-        names = "--server",
-        paramLabel = "URL",
-        defaultValue = DemosTarget.SERVER,
-        description = "The server, by default ${DEFAULT-VALUE}.")
-    private URI url;
+    private final Argument<URI> url;
+
+    Server(Command command) {
+      url =
+          command
+              .option("--server", "URL", URI.class, "The server, by default ${DEFAULT-VALUE}.")
+              .byDefault(DemosTarget.SERVER);
+    }
   }
 
   private static JsonObject publicKeys(ProofKeys keys) {
@@ -93,7 +129,7 @@ final class DemosKeysCommand {
   }
 
   private void print(String line) {
-    command.commandLine().getOut().println(line);
-    command.commandLine().getOut().flush();
+    out().println(line);
+    out().flush();
   }
 }

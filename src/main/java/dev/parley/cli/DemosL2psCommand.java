@@ -1,5 +1,6 @@
 package dev.parley.cli;
 
+import dev.parley.base.Malformed;
 import dev.parley.cli.DemosOutput.Line;
 import dev.parley.client.demos.ConnectionState;
 import dev.parley.client.demos.DemosException;
@@ -24,63 +25,160 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.TypeConversionException;
+import java.util.concurrent.Callable;
 
 /** {@code parley demos l2ps}: a client of L2PS servers. */
-@Command(name = "l2ps", description = "Send and receive messages in a network on an L2PS server.")
-final class DemosL2psCommand {
+final class DemosL2psCommand extends Command {
 
-  @Spec private CommandSpec command;
+  DemosL2psCommand() {
+    super("Send and receive messages in a network on an L2PS server.");
+    subcommand("history", History::new);
+    subcommand("listen", Listen::new);
+    subcommand("peers", Peers::new);
+    subcommand("send", Send::new);
+  }
+
+  private final class Peers extends Command implements Runnable {
+
+    private final Target target = new Target(this);
+
+    Peers() {
+      super("List the connected addresses.");
+    }
+
+    @Override
+    public void run() {
+      DemosOutput output = output(target);
+      try (DemosLink<L2psClient> link = target.open(output, null)) {
+        List<String> peers = Await.await(link.client().discover());
+        DemosCommand.print(peers, link.client().address()::equals, output);
+      }
+    }
+  }
+
+  private final class Send extends Command implements Runnable {
+
+    private final Target target = new Target(this);
+    private final Argument<String> peer = parameter("ADDRESS", String.class);
+    private final Argument<String> text =
+        parameter("TEXT", String.class, "`-` reads it from standard input.");
+
+    Send() {
+      super("Send a message, signed and encrypted with the network's key.");
+    }
+
+    @Override
+    public void run() {
+      String to = target.address(peer.get());
+      NetworkKey key = target.key();
+      String words = text.get().equals("-") ? terminal().readAll() : text.get();
+      DemosOutput output = output(target);
+      try (DemosLink<L2psClient> link = target.open(output, key)) {
+        SendResult sending = Await.await(link.client().send(to, words, key));
+        output.say(DemosCommand.sent(to, sending, target.json.get()));
+      }
+    }
+  }
+
+  private final class History extends Command implements Runnable {
+
+    private final Target target = new Target(this);
+    private final Argument<String> peer = parameter("ADDRESS", String.class);
+    private final Argument<Integer> limit =
+        option("--limit", "N", int.class, "Number of messages, 1 to 50.").byDefault("50");
+    private final Argument<Instant> before =
+        option(
+                "--before",
+                "TIME",
+                Instant.class,
+                "Only messages before this time, such as 2026-11-21T12:00:00Z.")
+            .byDefault("1970-01-01T00:00:00Z")
+            .parsedBy(DemosL2psCommand::time);
+
+    History() {
+      super("Show the messages exchanged with an address, oldest first.");
+    }
+
+    @Override
+    public void run() {
+      NetworkKey key = target.key();
+      DemosOutput output = output(target);
+      try (DemosLink<L2psClient> link = target.open(output, key)) {
+        HistoryPage page =
+            Await.await(
+                link.client().history(target.address(peer.get()), before.get(), limit.get()));
+        List<HistoryPage.Entry> entries = new ArrayList<>(page.messages());
+        Collections.reverse(entries);
+        for (HistoryPage.Entry entry : entries) {
+          L2psLine line = L2psLine.of(entry.encrypted(), entry.from(), entry.to(), key);
+          JsonObject json = line.json(entry.time()).put("to", entry.to());
+          output.say(new Line(line.text(entry.time()), json.put("status", entry.status())));
+        }
+        if (page.more() && !entries.isEmpty()) {
+          err().println("There is more: --before " + entries.get(0).time());
+        }
+      }
+    }
+  }
+
+  private final class Listen extends Command implements Callable<Void> {
+
+    private final Target target = new Target(this);
+    private final DemosCommand.Until until = new DemosCommand.Until(this);
+
+    Listen() {
+      super("Print incoming messages, until Ctrl-C.");
+    }
+
+    @Override
+    public Void call() throws InterruptedException {
+      NetworkKey key = target.key();
+      DemosOutput output = output(target).reading();
+      try (DemosLink<L2psClient> link = target.open(output, key)) {
+        err().println("You are " + link.client().address());
+        until.print(link.mail());
+      }
+      return null;
+    }
+  }
 
   /** The options for server and network. */
   static final class Target {
 
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec command;
+    private final Command command;
+    private final DemosSeed seed;
+    private final Argument<URI> server;
+    private final Argument<String> network;
+    private final Argument<Path> keyFile;
+    private final Argument<Boolean> json;
 
-    @Mixin private DemosSeed seed;
-
-    @Option(
-        names = "--server",
-        paramLabel = "URL",
-        defaultValue = "ws://127.0.0.1:3006",
-        description = "The server, by default ${DEFAULT-VALUE}.")
-    private URI server;
-
-    @Option(
-        names = "--network",
-        paramLabel = "UID",
-        required = true,
-        description = "The network's name.")
-    private String network;
-
-    @Option(
-        names = "--network-key",
-        paramLabel = "FILE",
-        description = "A file with the network's key, 64 hex digits that all members share.")
-    private Path keyFile;
-
-    @Option(names = "--json", description = "Print JSON, one object per line.")
-    private boolean json;
+    Target(Command command) {
+      this.command = command;
+      seed = new DemosSeed(command);
+      server =
+          command
+              .option("--server", "URL", URI.class, "The server, by default ${DEFAULT-VALUE}.")
+              .byDefault("ws://127.0.0.1:3006");
+      network = command.option("--network", "UID", String.class, "The network's name.").required();
+      keyFile =
+          command.option(
+              "--network-key",
+              "FILE",
+              Path.class,
+              "A file with the network's key, 64 hex digits that all members share.");
+      json = command.flag("--json", "Print JSON, one object per line.");
+    }
 
     private NetworkKey key() {
-      if (keyFile == null) {
-        throw misused("--network-key is needed to write and to read messages", null);
+      if (keyFile.get() == null) {
+        throw command.wrongUsage("--network-key is needed to write and to read messages");
       }
       try {
-        return NetworkKey.of(DemosSeed.secret(keyFile));
+        return NetworkKey.of(DemosSeed.secret(keyFile.get()));
       } catch (NoSuchFileException e) {
-        throw new Failure("there is no file " + keyFile, e);
+        throw new Failure("there is no file " + keyFile.get(), e);
       } catch (IllegalArgumentException e) {
-        throw new Failure(keyFile + " must hold 64 hex digits", e);
+        throw new Failure(keyFile.get() + " must hold 64 hex digits", e);
       }
     }
 
@@ -88,12 +186,8 @@ final class DemosL2psCommand {
       try {
         return L2psLetter.parseAddress(typed);
       } catch (IllegalArgumentException e) {
-        throw misused(e.getMessage(), e);
+        throw command.wrongUsage(e.getMessage(), e);
       }
-    }
-
-    private ParameterException misused(String what, Throwable cause) {
-      return new ParameterException(command.commandLine(), what, cause);
     }
 
     /**
@@ -106,20 +200,21 @@ final class DemosL2psCommand {
       try {
         L2psOptions options =
             new L2psOptions(
-                DemosOptions.of(server),
+                DemosOptions.of(server.get()),
                 seed.read().signing(ProofAlgorithm.ED25519),
-                network,
+                network.get(),
                 InstantSource.system());
         String own = DemosKeysCommand.address(seed.read());
-        DemosInbox inbox = new DemosInbox(seed.inboxPath(), server, network + " " + own);
+        DemosInbox inbox =
+            new DemosInbox(seed.inboxPath(), server.get(), network.get() + " " + own);
         DemosMail mail =
             new DemosMail(vertx, output, inbox, json -> L2psLine.arrived(json, own, networkKey));
         L2psClient client = L2psClient.create(vertx, options, new L2psEvents(output, mail));
-        DemosLink.connect(client::connect, command.commandLine().getErr()::println);
+        DemosLink.connect(client::connect, command.err()::println);
         return new DemosLink<>(vertx, client, mail, client::close);
       } catch (IllegalArgumentException e) {
         Await.await(vertx.close());
-        throw misused(e.getMessage(), e);
+        throw command.wrongUsage(e.getMessage(), e);
       } catch (RuntimeException e) {
         Await.await(vertx.close());
         throw e;
@@ -127,89 +222,15 @@ final class DemosL2psCommand {
     }
   }
 
-  @Command(description = "List the connected addresses.")
-  void peers(@Mixin Target target) {
-    DemosOutput output = output(target);
-    try (DemosLink<L2psClient> link = target.open(output, null)) {
-      List<String> peers = Await.await(link.client().discover());
-      DemosCommand.print(peers, link.client().address()::equals, output);
-    }
-  }
-
-  @Command(description = "Send a message, signed and encrypted with the network's key.")
-  void send(
-      @Mixin Target target,
-      @Parameters(paramLabel = "ADDRESS") String peer,
-      @Parameters(paramLabel = "TEXT", description = "`-` reads it from standard input.")
-          String text) {
-    String to = target.address(peer);
-    NetworkKey key = target.key();
-    String words = text.equals("-") ? Main.terminal(command).readAll() : text;
-    DemosOutput output = output(target);
-    try (DemosLink<L2psClient> link = target.open(output, key)) {
-      SendResult sending = Await.await(link.client().send(to, words, key));
-      output.say(DemosCommand.sent(to, sending, target.json));
-    }
-  }
-
-  @Command(description = "Show the messages exchanged with an address, oldest first.")
-  void history(
-      @Mixin Target target,
-      @Parameters(paramLabel = "ADDRESS") String peer,
-      @Option(
-              names = "--limit",
-              paramLabel = "N",
-              defaultValue = "50",
-              description = "Number of messages, 1 to 50.")
-          int limit,
-      @Option(
-              names = "--before",
-              paramLabel = "TIME",
-              converter = TypedTime.class,
-              defaultValue = "1970-01-01T00:00:00Z",
-              description = "Only messages before this time, such as 2026-11-21T12:00:00Z.")
-          Instant before) {
-    NetworkKey key = target.key();
-    DemosOutput output = output(target);
-    try (DemosLink<L2psClient> link = target.open(output, key)) {
-      HistoryPage page = Await.await(link.client().history(target.address(peer), before, limit));
-      List<HistoryPage.Entry> entries = new ArrayList<>(page.messages());
-      Collections.reverse(entries);
-      for (HistoryPage.Entry entry : entries) {
-        L2psLine line = L2psLine.of(entry.encrypted(), entry.from(), entry.to(), key);
-        JsonObject json = line.json(entry.time()).put("to", entry.to());
-        output.say(new Line(line.text(entry.time()), json.put("status", entry.status())));
-      }
-      if (page.more() && !entries.isEmpty()) {
-        command.commandLine().getErr().println("There is more: --before " + entries.get(0).time());
-      }
-    }
-  }
-
-  @Command(description = "Print incoming messages, until Ctrl-C.")
-  void listen(@Mixin Target target, @Mixin DemosCommand.Until until) throws InterruptedException {
-    NetworkKey key = target.key();
-    DemosOutput output = output(target).reading();
-    try (DemosLink<L2psClient> link = target.open(output, key)) {
-      command.commandLine().getErr().println("You are " + link.client().address());
-      until.print(link.mail());
-    }
-  }
-
   private DemosOutput output(Target target) {
-    return DemosCommand.output(command, target.json);
+    return DemosCommand.output(out(), target.json.get());
   }
 
-  /** Parses a time from the command line. */
-  private static final class TypedTime implements ITypeConverter<Instant> {
-
-    @Override
-    public Instant convert(String text) {
-      try {
-        return Instant.parse(text);
-      } catch (DateTimeParseException e) {
-        throw new TypeConversionException(text + " is not a time such as 2026-11-21T12:00:00Z");
-      }
+  private static Instant time(String text) {
+    try {
+      return Instant.parse(text);
+    } catch (DateTimeParseException e) {
+      throw new Malformed(text + " is not a time such as 2026-11-21T12:00:00Z");
     }
   }
 

@@ -17,87 +17,73 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code parley demos log}: prints and verifies the audit log of a node's Demos servers. */
-@Command(
-    name = "log",
-    description = {
-      "Show the audit log of Demos servers: sender, recipient, time and hash of each message.",
-      "With --verify, check every hash and signature, and list what was changed.",
-      "The node may be running; later entries are ignored."
-    })
-final class DemosLogCommand implements Callable<Integer> {
+final class DemosLogCommand extends Command implements Callable<Integer> {
 
   private static final int CHANGED = 1;
 
-  @Spec private CommandSpec spec;
-
-  @Option(
-      names = "--data",
-      paramLabel = "DIR",
-      description = "The node's data directory (default: ./data).")
-  private Path data = Path.of("data");
-
-  @Option(names = "--verify", description = "Verify the whole log instead of printing entries.")
-  private boolean verify;
-
-  @Option(
-      names = "--signer",
-      paramLabel = "PEERID",
-      description = "With --verify: the peer id of another node whose signatures are accepted.")
-  private Set<String> signers = Set.of();
-
-  @Option(
-      names = "--noted",
-      paramLabel = "N:HASH",
-      description =
-          "With --verify: an end= that was printed earlier, which the log must still contain.")
-  private String noted;
-
-  @Option(names = "--from", paramLabel = "N", description = "Start with entry N.")
-  private Long from;
-
-  @Option(
-      names = "--realm",
-      paramLabel = "REALM",
-      description = "Only entries of this realm: signaling, or l2ps: and the name of a network.")
-  private String realm;
-
-  @Option(names = "--json", description = "Print JSON, one object per line.")
-  private boolean json;
+  private final Argument<Path> data =
+      option("--data", "DIR", Path.class, "The node's data directory (default: ./data).")
+          .byDefault("data");
+  private final Argument<Boolean> verify =
+      flag("--verify", "Verify the whole log instead of printing entries.");
+  private final Argument<List<String>> signers =
+      repeatableOption(
+          "--signer",
+          "PEERID",
+          String.class,
+          "With --verify: the peer id of another node whose signatures are accepted.");
+  private final Argument<String> noted =
+      option(
+          "--noted",
+          "N:HASH",
+          String.class,
+          "With --verify: an end= that was printed earlier, which the log must still contain.");
+  private final Argument<Long> from = option("--from", "N", long.class, "Start with entry N.");
+  private final Argument<String> realm =
+      option(
+          "--realm",
+          "REALM",
+          String.class,
+          "Only entries of this realm: signaling, or l2ps: and the name of a network.");
+  private final Argument<Boolean> json = flag("--json", "Print JSON, one object per line.");
 
   private final Set<String> seen = new TreeSet<>();
   private Set<String> trusted;
 
+  DemosLogCommand() {
+    super(
+        "Show the audit log of Demos servers: sender, recipient, time and hash of each message.",
+        "With --verify, check every hash and signature, and list what was changed.",
+        "The node may be running; later entries are ignored.");
+  }
+
   @Override
   public Integer call() {
-    if (verify ? from != null || realm != null : noted != null || !signers.isEmpty()) {
-      throw new ParameterException(
-          spec.commandLine(),
+    if (verify.get()
+        ? from.get() != null || realm.get() != null
+        : noted.get() != null || !signers.get().isEmpty()) {
+      throw wrongUsage(
           "--signer and --noted need --verify; --from and --realm can't be used with it");
     }
-    PrintWriter out = spec.commandLine().getOut();
-    try (AuditLog log = AuditLog.open(MailOptions.directory(data))) {
-      boolean whole = !verify || verify(log, out);
-      if (!verify) {
-        log.read(from == null ? 0 : from, entry -> print(entry, out));
+    try (AuditLog log = AuditLog.open(MailOptions.directory(data.get()))) {
+      boolean whole = !verify.get() || verify(log, out());
+      if (!verify.get()) {
+        log.read(from.get() == null ? 0 : from.get(), entry -> print(entry, out()));
       }
-      out.flush();
+      out().flush();
       return whole ? 0 : CHANGED;
     }
   }
 
   private boolean print(AuditEntry entry, PrintWriter out) {
-    if (realm == null || realm.equals(entry.realm())) {
-      out.println(json ? json(entry).encode() : text(entry));
+    if (realm.get() == null || realm.get().equals(entry.realm())) {
+      out.println(json.get() ? json(entry).encode() : text(entry));
     }
     return true;
   }
@@ -131,9 +117,10 @@ final class DemosLogCommand implements Callable<Integer> {
             this::findError,
             head(),
             problem ->
-                out.println(json ? new JsonObject().put("problem", problem).encode() : problem));
+                out.println(
+                    json.get() ? new JsonObject().put("problem", problem).encode() : problem));
     String end = summary.end().sequence() + ":" + summary.end().hash();
-    if (json) {
+    if (json.get()) {
       out.println(
           new JsonObject()
               .put("entries", summary.entries())
@@ -159,15 +146,14 @@ final class DemosLogCommand implements Callable<Integer> {
   /** The accepted signers: the node to which the directory belongs, and those of --signer. */
   private Set<String> trusted() {
     Set<String> names = new TreeSet<>();
-    for (String signer : signers) {
+    for (String signer : signers.get()) {
       try {
         names.add(PeerId.parse(signer).toString());
       } catch (Malformed e) {
-        throw new ParameterException(
-            spec.commandLine(), "--signer must be a peer id: " + e.getMessage(), e);
+        throw wrongUsage("--signer must be a peer id: " + e.getMessage(), e);
       }
     }
-    Path key = data.resolve("node.key");
+    Path key = data.get().resolve("node.key");
     if (Files.exists(key)) {
       try {
         names.add(HostKeyFile.load(key).peerId().toString());
@@ -197,16 +183,16 @@ final class DemosLogCommand implements Callable<Integer> {
   }
 
   private Head head() {
-    if (noted == null) {
+    if (noted.get() == null) {
       return null;
     }
     try {
-      int colon = noted.indexOf(':');
-      long sequence = Long.parseLong(noted.substring(0, Math.max(0, colon)));
-      return new Head(sequence, Bytes.of(HexFormat.of().parseHex(noted.substring(colon + 1))));
+      int colon = noted.get().indexOf(':');
+      long sequence = Long.parseLong(noted.get().substring(0, Math.max(0, colon)));
+      return new Head(
+          sequence, Bytes.of(HexFormat.of().parseHex(noted.get().substring(colon + 1))));
     } catch (IllegalArgumentException e) {
-      throw new ParameterException(
-          spec.commandLine(), "--noted must be N:HASH as --verify prints it as end=", e);
+      throw wrongUsage("--noted must be N:HASH as --verify prints it as end=", e);
     }
   }
 }

@@ -9,40 +9,45 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import picocli.CommandLine.Option;
 
 /** The option for the seed file, from which all keys for Demos servers are derived. */
 final class DemosSeed {
 
-  @Option(
-      names = "--keys",
-      paramLabel = "FILE",
-      defaultValue = "${sys:user.home}/.config/parley/demos.seed",
-      description = "The file with your master seed, by default ~/.config/parley/demos.seed.")
-  private Path file;
+  private final Argument<Path> file;
+
+  DemosSeed(Command command) {
+    file =
+        command
+            .option(
+                "--keys",
+                "FILE",
+                Path.class,
+                "The file with your master seed, by default ~/.config/parley/demos.seed.")
+            .byDefault("${sys:user.home}/.config/parley/demos.seed");
+  }
 
   Path path() {
-    return file;
+    return file.get();
   }
 
   /** The file with the keys of peers. */
   Path peersPath() {
-    return file.resolveSibling(file.getFileName() + ".peers");
+    return file.get().resolveSibling(file.get().getFileName() + ".peers");
   }
 
   /** The folder of received messages that were not shown yet. */
   Path inboxPath() {
-    return file.resolveSibling(file.getFileName() + ".inbox");
+    return file.get().resolveSibling(file.get().getFileName() + ".inbox");
   }
 
   ProofKeys read() {
     try {
-      return ProofKeys.fromMaster(secret(file));
+      return ProofKeys.fromMaster(secret(file.get()));
     } catch (NoSuchFileException e) {
       throw new Failure(
-          "there is no seed file " + file + "; create one with `parley demos keys new`", e);
+          "there is no seed file " + file.get() + "; create one with `parley demos keys new`", e);
     } catch (IllegalArgumentException e) {
-      throw new Failure(file + " is not a seed file: " + e.getMessage(), e);
+      throw new Failure(file.get() + " is not a seed file: " + e.getMessage(), e);
     }
   }
 
@@ -50,12 +55,13 @@ final class DemosSeed {
     byte[] master = new byte[ProofKeys.MASTER_BYTES];
     new SecureRandom().nextBytes(master);
     try {
-      HexSecretFile.create(file, master);
+      HexSecretFile.create(file.get(), master);
       return ProofKeys.fromMaster(master);
     } catch (FileAlreadyExistsException e) {
-      throw new Failure("the seed file " + file + " exists already and is not overwritten", e);
+      throw new Failure(
+          "the seed file " + file.get() + " exists already and is not overwritten", e);
     } catch (IOException e) {
-      throw new Failure("cannot write the seed file " + file + ": " + FailureText.of(e), e);
+      throw new Failure("cannot write the seed file " + file.get() + ": " + FailureText.of(e), e);
     }
   }
 

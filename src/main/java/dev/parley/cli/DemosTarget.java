@@ -12,55 +12,50 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.function.Predicate;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The options for the signaling server and the user's name. */
 final class DemosTarget {
 
   static final String SERVER = "ws://127.0.0.1:3005";
 
-  @Spec(Spec.Target.MIXEE)
-  private CommandSpec command;
+  private final Command command;
+  private final DemosSeed seed;
+  private final Argument<URI> server;
+  private final Argument<String> name;
+  private final Argument<String> proof;
+  private final Argument<Boolean> json;
 
-  @Mixin private DemosSeed seed;
-
-  @Option(
-      names = "--server",
-      paramLabel = "URL",
-      defaultValue = SERVER,
-      description = "The server, by default ${DEFAULT-VALUE}.")
-  private URI server;
-
-  @Option(
-      names = "--as",
-      paramLabel = "ID",
-      description =
-          "Your name on the server: any unused name. By default 0x and your address, which"
-              + " nobody else can use, and which strict servers require.")
-  private String name;
-
-  @Option(
-      names = "--proof",
-      paramLabel = "ALGORITHM",
-      description =
-          "What signs the registration: ml-dsa, falcon or ed25519. By default ml-dsa, and ed25519"
-              + " without --as.")
-  private String proof;
-
-  @Option(names = "--json", description = "Print JSON, one object per line.")
-  private boolean json;
+  DemosTarget(Command command) {
+    this.command = command;
+    seed = new DemosSeed(command);
+    server =
+        command
+            .option("--server", "URL", URI.class, "The server, by default ${DEFAULT-VALUE}.")
+            .byDefault(SERVER);
+    name =
+        command.option(
+            "--as",
+            "ID",
+            String.class,
+            "Your name on the server: any unused name. By default 0x and your address, which"
+                + " nobody else can use, and which strict servers require.");
+    proof =
+        command.option(
+            "--proof",
+            "ALGORITHM",
+            String.class,
+            "What signs the registration: ml-dsa, falcon or ed25519. By default ml-dsa, and ed25519"
+                + " without --as.");
+    json = command.flag("--json", "Print JSON, one object per line.");
+  }
 
   boolean json() {
-    return json;
+    return json.get();
   }
 
   /** The user's name on the server. */
   String id() {
-    return name == null ? SignalingOptions.idOf(addressKey(seed.read())) : name;
+    return name.get() == null ? SignalingOptions.idOf(addressKey(seed.read())) : name.get();
   }
 
   private static ProofKey addressKey(ProofKeys keys) {
@@ -69,19 +64,21 @@ final class DemosTarget {
 
   /** Whether a peer is the user. False without a name and keys. */
   boolean isUser(String peer) {
-    return (name != null || Files.exists(seed.path())) && peer.equals(id());
+    return (name.get() != null || Files.exists(seed.path())) && peer.equals(id());
   }
 
   private ProofKey signing(ProofKeys keys) {
-    if (proof == null) {
+    if (proof.get() == null) {
       ProofKey address = addressKey(keys);
-      boolean own = name == null || name.equals(SignalingOptions.idOf(address));
+      boolean own = name.get() == null || name.get().equals(SignalingOptions.idOf(address));
       return own ? address : keys.signing(ProofAlgorithm.ML_DSA);
     }
     return keys.signing(
-        ProofAlgorithm.named(proof)
+        ProofAlgorithm.named(proof.get())
             .orElseThrow(
-                () -> misused("--proof must be ml-dsa, falcon or ed25519, not " + proof, null)));
+                () ->
+                    command.wrongUsage(
+                        "--proof must be ml-dsa, falcon or ed25519, not " + proof.get())));
   }
 
   /** Lists the connected peers, without registering: the server would deliver waiting messages. */
@@ -112,16 +109,16 @@ final class DemosTarget {
               id(),
               signing,
               keys.kem(),
-              new KnownKeysFile(vertx, seed.peersPath(), server.toString()));
-      DemosInbox inbox = new DemosInbox(seed.inboxPath(), server, "signaling " + id());
+              new KnownKeysFile(vertx, seed.peersPath(), server.get().toString()));
+      DemosInbox inbox = new DemosInbox(seed.inboxPath(), server.get(), "signaling " + id());
       DemosMail mail = new DemosMail(vertx, output, inbox, DemosEvents::line);
       SignalingClient client =
           SignalingClient.create(vertx, options, new DemosEvents(output, mail, missed));
-      DemosLink.connect(client::connect, command.commandLine().getErr()::println);
+      DemosLink.connect(client::connect, command.err()::println);
       return new DemosLink<>(vertx, client, mail, client::close);
     } catch (IllegalArgumentException e) {
       Await.await(vertx.close());
-      throw misused(e.getMessage(), e);
+      throw command.wrongUsage(e.getMessage(), e);
     } catch (RuntimeException e) {
       Await.await(vertx.close());
       boolean strict =
@@ -132,13 +129,9 @@ final class DemosTarget {
 
   private DemosOptions options() {
     try {
-      return DemosOptions.of(server);
+      return DemosOptions.of(server.get());
     } catch (IllegalArgumentException e) {
-      throw misused(e.getMessage(), e);
+      throw command.wrongUsage(e.getMessage(), e);
     }
-  }
-
-  private ParameterException misused(String what, Throwable cause) {
-    return new ParameterException(command.commandLine(), what, cause);
   }
 }

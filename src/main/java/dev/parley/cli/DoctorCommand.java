@@ -5,40 +5,25 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.crypto.SigningKey;
 import io.vertx.core.json.JsonObject;
-import java.io.PrintWriter;
 import java.net.URI;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code parley doctor}: reports whether a node is healthy, and what to do if not. */
-@Command(
-    name = "doctor",
-    description = {
-      "Report whether a running node is healthy, what is wrong, and what to do.",
-      "Exits with 0 if it is healthy, and with 1 if there are problems or no answer."
-    })
-final class DoctorCommand implements Callable<Integer> {
+final class DoctorCommand extends Command implements Callable<Integer> {
 
   private static final int PROBLEMS = 1;
 
-  @Spec private CommandSpec spec;
+  private final OperatorKeyFile operator = new OperatorKeyFile(this);
+  private final Argument<URI> node =
+      option("--node", "URL", URI.class, "The node, by default ${DEFAULT-VALUE}.")
+          .byDefault("http://127.0.0.1:3000");
+  private final Argument<Boolean> json = flag("--json", "Print all that the node says, as JSON.");
 
-  @Mixin private OperatorKeyFile operator;
-
-  @Option(
-      names = "--node",
-      paramLabel = "URL",
-      defaultValue = "http://127.0.0.1:3000",
-      description = "The node, by default ${DEFAULT-VALUE}.")
-  private URI node;
-
-  @Option(names = "--json", description = "Print all that the node says, as JSON.")
-  private boolean json;
+  DoctorCommand() {
+    super(
+        "Report whether a running node is healthy, what is wrong, and what to do.",
+        "Exits with 0 if it is healthy, and with 1 if there are problems or no answer.");
+  }
 
   @Override
   public Integer call() {
@@ -51,27 +36,26 @@ final class DoctorCommand implements Callable<Integer> {
                         "only operators may ask: name the node's data directory with --data on its"
                             + " own machine, or your key file with --key"));
     JsonObject seen = ask(key);
-    PrintWriter out = spec.commandLine().getOut();
-    if (json) {
-      out.println(seen.encode());
+    if (json.get()) {
+      out().println(seen.encode());
     } else {
-      HealthFormat.of(seen, node).forEach(out::println);
+      HealthFormat.of(seen, node.get()).forEach(out()::println);
     }
-    out.flush();
+    out().flush();
     return "well".equals(seen.getString("state")) ? 0 : PROBLEMS;
   }
 
   private JsonObject ask(SigningKey key) {
     try (BlockingClient link =
-        BlockingClient.blocking(ClientOptions.of(node, key), DeviceStore.inMemory())) {
+        BlockingClient.blocking(ClientOptions.of(node.get(), key), DeviceStore.inMemory())) {
       return link.await(link.client().overview());
     } catch (IllegalArgumentException e) {
-      throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+      throw wrongUsage(e.getMessage(), e);
     } catch (ApiException e) {
       if (e.code().equals("not_operator")) {
         throw new Failure(
             "%s is not an operator of %s: put it into the node's setting `operators`"
-                .formatted(key.address(), node),
+                .formatted(key.address(), node.get()),
             e);
       }
       throw e;

@@ -2,43 +2,29 @@ package dev.parley.cli;
 
 import dev.parley.client.Recipient;
 import dev.parley.client.history.LocalHistory;
-import picocli.CommandLine.ArgGroup;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code parley chat forget}: deletes the local history. */
-@Command(
-    name = "forget",
-    description = {
-      "Delete what this device has kept of a chat, or of all chats.",
-      "Nodes and other users keep their copies. Reading a chat again stores it again."
-    })
-final class ForgetCommand implements Runnable {
+final class ForgetCommand extends Command implements Runnable {
 
-  /** Either one chat or all chats. */
-  static final class What {
+  private final ChatCommand chat;
+  private final Argument<Recipient> with = parameter(ChatCommand.RECIPIENT, Recipient.class);
+  private final Argument<Boolean> all = flag("--all", "All chats.");
 
-    @Parameters(paramLabel = ChatCommand.RECIPIENT)
-    private Recipient with;
-
-    @Option(names = "--all", description = "All chats.")
-    private boolean all;
+  ForgetCommand(ChatCommand chat) {
+    super(
+        "Delete what this device has kept of a chat, or of all chats.",
+        "Nodes and other users keep their copies. Reading a chat again stores it again.");
+    this.chat = chat;
+    exactlyOneOf(with, all);
   }
-
-  @ParentCommand private ChatCommand chat;
-
-  @ArgGroup(multiplicity = "1")
-  private What what;
 
   @Override
   public void run() {
     LocalHistory history = chat.history();
-    if (what.all) {
+    if (all.get()) {
       history.forgetAll();
     } else {
-      history.forget(what.with);
+      history.forget(with.get());
     }
   }
 }

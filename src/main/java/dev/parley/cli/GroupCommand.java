@@ -15,17 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code parley chat group}: groups and channels. */
-@Command(
-    name = "group",
-    description = "Make and change groups and channels.",
-    addMethodSubcommands = false)
-final class GroupCommand {
+final class GroupCommand extends Command {
 
   private static final String GROUP = "GROUP";
   private static final String MEMBER = "MEMBER";
@@ -37,79 +29,192 @@ final class GroupCommand {
           + " Do that?";
   private static final int PAGE = 500;
 
-  @ParentCommand private ChatCommand chat;
+  private final ChatCommand chat;
 
-  @Command(description = "Make a group; prints its chat id.")
-  void create(
-      @Parameters(paramLabel = "TITLE") String title,
-      @Parameters(paramLabel = MEMBER, arity = "0..*", description = "The initial members.")
-          List<Address> members,
-      @Option(names = "--channel", description = "A channel, in which only admins write.")
-          boolean channel,
-      @Option(names = "--yes", description = YES) boolean yes) {
-    try (BlockingClient link = chat.open()) {
-      if (!yes && !channel && members != null && members.size() >= EncryptedClient.MAX_MEMBERS) {
-        chat.confirm(TOO_LARGE);
+  GroupCommand(ChatCommand chat) {
+    super("Make and change groups and channels.");
+    this.chat = chat;
+    subcommand("add", Add::new);
+    subcommand("create", Create::new);
+    subcommand("leave", Leave::new);
+    subcommand("members", Members::new);
+    subcommand("remove", Remove::new);
+    subcommand("renew", Renew::new);
+    subcommand("title", Title::new);
+  }
+
+  private final class Create extends Command implements Runnable {
+
+    private final Argument<String> title = parameter("TITLE", String.class);
+    private final Argument<List<Address>> members =
+        parameters(MEMBER, Address.class, "The initial members.").optional();
+    private final Argument<Boolean> channel =
+        flag("--channel", "A channel, in which only admins write.");
+    private final Argument<Boolean> yes = flag("--yes", YES);
+
+    Create() {
+      super("Make a group; prints its chat id.");
+    }
+
+    @Override
+    public void run() {
+      try (BlockingClient link = chat.open()) {
+        if (!yes.get() && !channel.get() && members.get().size() >= EncryptedClient.MAX_MEMBERS) {
+          chat.confirm(TOO_LARGE);
+        }
+        ChatKind kind = channel.get() ? ChatKind.CHANNEL : ChatKind.GROUP;
+        Map<Address, Role> roles = new LinkedHashMap<>();
+        members.get().forEach(member -> roles.put(member, Role.MEMBER));
+        printChat(link.await(link.client().groups().create(kind, title.get(), roles)));
       }
-      ChatKind kind = channel ? ChatKind.CHANNEL : ChatKind.GROUP;
-      Map<Address, Role> roles = new LinkedHashMap<>();
-      (members == null ? List.<Address>of() : members)
-          .forEach(member -> roles.put(member, Role.MEMBER));
-      printChat(link.await(link.client().groups().create(kind, title, roles)));
     }
   }
 
-  @Command(description = "Add a member, or change a member's role.")
-  void add(
-      @Parameters(paramLabel = GROUP) Hash group,
-      @Parameters(paramLabel = MEMBER) Address member,
-      @Option(names = "--admin", description = "As an admin.") boolean admin,
-      @Option(names = "--yes", description = YES) boolean yes) {
-    try (BlockingClient link = chat.open()) {
-      if (!yes && link.await(link.encrypted().wouldEndEncryption(group, member))) {
-        chat.confirm(TOO_LARGE);
+  private final class Add extends Command implements Runnable {
+
+    private final Argument<Hash> group = parameter(GROUP, Hash.class);
+    private final Argument<Address> member = parameter(MEMBER, Address.class);
+    private final Argument<Boolean> admin = flag("--admin", "As an admin.");
+    private final Argument<Boolean> yes = flag("--yes", YES);
+
+    Add() {
+      super("Add a member, or change a member's role.");
+    }
+
+    @Override
+    public void run() {
+      try (BlockingClient link = chat.open()) {
+        if (!yes.get()
+            && link.await(link.encrypted().wouldEndEncryption(group.get(), member.get()))) {
+          chat.confirm(TOO_LARGE);
+        }
+        Role role = admin.get() ? Role.ADMIN : Role.MEMBER;
+        chat.print(link.await(link.client().groups().add(group.get(), member.get(), role)));
       }
-      Role role = admin ? Role.ADMIN : Role.MEMBER;
-      chat.print(link.await(link.client().groups().add(group, member, role)));
     }
   }
 
-  @Command(description = "Remove a member. Lists the users that this member added.")
-  void remove(
-      @Parameters(paramLabel = GROUP) Hash group,
-      @Parameters(paramLabel = MEMBER) Address member,
-      @Option(names = "--added", description = "Also remove all users that the member added.")
-          boolean added,
-      @Option(
-              names = "--undo",
-              description = {
-                "Revert everything that the member did as an admin.",
-                "First shows whose role would change, and asks for confirmation."
-              })
-          boolean undo,
-      @Option(names = "--yes", description = YES) boolean yes) {
-    try (BlockingClient link = chat.open()) {
-      if (undo) {
-        undo(link, group, member, yes);
-        return;
+  private final class Remove extends Command implements Runnable {
+
+    private final Argument<Hash> group = parameter(GROUP, Hash.class);
+    private final Argument<Address> member = parameter(MEMBER, Address.class);
+    private final Argument<Boolean> added =
+        flag("--added", "Also remove all users that the member added.");
+    private final Argument<Boolean> undo =
+        flag(
+            "--undo",
+            "Revert everything that the member did as an admin.",
+            "First shows whose role would change, and asks for confirmation.");
+    private final Argument<Boolean> yes = flag("--yes", YES);
+
+    Remove() {
+      super("Remove a member. Lists the users that this member added.");
+    }
+
+    @Override
+    public void run() {
+      try (BlockingClient link = chat.open()) {
+        if (undo.get()) {
+          undo(link, group.get(), member.get(), yes.get());
+        } else {
+          remove(link, group.get(), member.get(), added.get());
+        }
       }
-      List<Member> members = members(link, group);
-      List<Address> others =
-          members.stream()
-              .filter(one -> one.addedBy().equals(member) && !one.address().equals(member))
-              .map(Member::address)
-              .toList();
-      if (!added || members.stream().anyMatch(one -> one.address().equals(member))) {
-        chat.print(link.await(link.client().groups().remove(group, member)));
+    }
+  }
+
+  private final class Renew extends Command implements Runnable {
+
+    private final Argument<Hash> group = parameter(GROUP, Hash.class);
+    private final Argument<List<Address>> without =
+        repeatableOption("--without", MEMBER, Address.class, "A member to leave out; repeatable.");
+
+    Renew() {
+      super(
+          "Recreate a group with the same title, members and roles, and notify the old group.",
+          "Use this if the creator's key was stolen, since nobody can remove the creator.",
+          "Prints the new chat id.");
+    }
+
+    @Override
+    public void run() {
+      try (BlockingClient link = chat.open()) {
+        printChat(link.await(link.client().renewGroup(group.get(), Set.copyOf(without.get()))));
       }
-      if (added) {
-        others.forEach(
-            other -> chat.print(link.await(link.client().groups().remove(group, other))));
-      } else if (!others.isEmpty()) {
-        chat.err().println("Still in the group, added by " + member + ":");
-        others.forEach(chat.err()::println);
-        chat.err().println("To remove them too: group remove --added " + group + " " + member);
+    }
+  }
+
+  private final class Title extends Command implements Runnable {
+
+    private final Argument<Hash> group = parameter(GROUP, Hash.class);
+    private final Argument<String> title = parameter("TITLE", String.class);
+
+    Title() {
+      super("Give the group another title.");
+    }
+
+    @Override
+    public void run() {
+      try (BlockingClient link = chat.open()) {
+        chat.print(link.await(link.client().groups().setTitle(group.get(), title.get())));
       }
+    }
+  }
+
+  private final class Leave extends Command implements Runnable {
+
+    private final Argument<Hash> group = parameter(GROUP, Hash.class);
+
+    Leave() {
+      super("Leave the group.");
+    }
+
+    @Override
+    public void run() {
+      try (BlockingClient link = chat.open()) {
+        chat.print(link.await(link.client().groups().leave(group.get())));
+      }
+    }
+  }
+
+  private final class Members extends Command implements Runnable {
+
+    private final Argument<Hash> group = parameter(GROUP, Hash.class);
+
+    Members() {
+      super("List the members: roles, since when, and who added them.");
+    }
+
+    @Override
+    public void run() {
+      try (BlockingClient link = chat.open()) {
+        List<Member> members = members(link, group.get());
+        if (chat.json()) {
+          members.forEach(member -> out().println(ChatJson.member(member).encode()));
+        } else {
+          new ChatFormat(link).members(members).forEach(out()::println);
+        }
+        out().flush();
+      }
+    }
+  }
+
+  private void remove(BlockingClient link, Hash group, Address member, boolean added) {
+    List<Member> members = members(link, group);
+    List<Address> others =
+        members.stream()
+            .filter(one -> one.addedBy().equals(member) && !one.address().equals(member))
+            .map(Member::address)
+            .toList();
+    if (!added || members.stream().anyMatch(one -> one.address().equals(member))) {
+      chat.print(link.await(link.client().groups().remove(group, member)));
+    }
+    if (added) {
+      others.forEach(other -> chat.print(link.await(link.client().groups().remove(group, other))));
+    } else if (!others.isEmpty()) {
+      err().println("Still in the group, added by " + member + ":");
+      others.forEach(err()::println);
+      err().println("To remove them too: group remove --added " + group + " " + member);
     }
   }
 
@@ -121,7 +226,7 @@ final class GroupCommand {
       Role before = undo.before().membership(user).role();
       Role after = undo.after().membership(user).role();
       if (before != after) {
-        chat.err().println((after == null ? "goes: " : "will be " + after + ": ") + user);
+        err().println((after == null ? "goes: " : "will be " + after + ": ") + user);
       }
     }
     if (!yes) {
@@ -130,56 +235,9 @@ final class GroupCommand {
     chat.print(link.await(link.client().groups().send(undo)));
   }
 
-  @Command(
-      description = {
-        "Recreate a group with the same title, members and roles, and notify the old group.",
-        "Use this if the creator's key was stolen, since nobody can remove the creator.",
-        "Prints the new chat id."
-      })
-  void renew(
-      @Parameters(paramLabel = GROUP) Hash group,
-      @Option(
-              names = "--without",
-              paramLabel = MEMBER,
-              description = "A member to leave out; repeatable.")
-          List<Address> without) {
-    try (BlockingClient link = chat.open()) {
-      Set<Address> left = without == null ? Set.of() : Set.copyOf(without);
-      printChat(link.await(link.client().renewGroup(group, left)));
-    }
-  }
-
   private void printChat(Receipt created) {
-    chat.out().println(chat.json() ? ChatJson.receipt(created).encode() : created.chat());
-    chat.out().flush();
-  }
-
-  @Command(description = "Give the group another title.")
-  void title(
-      @Parameters(paramLabel = GROUP) Hash group, @Parameters(paramLabel = "TITLE") String title) {
-    try (BlockingClient link = chat.open()) {
-      chat.print(link.await(link.client().groups().setTitle(group, title)));
-    }
-  }
-
-  @Command(description = "Leave the group.")
-  void leave(@Parameters(paramLabel = GROUP) Hash group) {
-    try (BlockingClient link = chat.open()) {
-      chat.print(link.await(link.client().groups().leave(group)));
-    }
-  }
-
-  @Command(description = "List the members: roles, since when, and who added them.")
-  void members(@Parameters(paramLabel = GROUP) Hash group) {
-    try (BlockingClient link = chat.open()) {
-      List<Member> members = members(link, group);
-      if (chat.json()) {
-        members.forEach(member -> chat.out().println(ChatJson.member(member).encode()));
-      } else {
-        new ChatFormat(link).members(members).forEach(chat.out()::println);
-      }
-      chat.out().flush();
-    }
+    out().println(chat.json() ? ChatJson.receipt(created).encode() : created.chat());
+    out().flush();
   }
 
   private static List<Member> members(BlockingClient link, Hash group) {

@@ -7,60 +7,44 @@ import dev.parley.client.history.HistoryClient;
 import dev.parley.protocol.InboxFilter;
 import java.util.ArrayList;
 import java.util.List;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code parley chat inbox}: lists conversations. */
-@Command(
-    name = "inbox",
-    description = {
-      "List your conversations, latest activity first.",
-      "The newest ten requests come last: chats that you have not answered yet."
-    })
-final class InboxCommand implements Runnable {
+final class InboxCommand extends Command implements Runnable {
 
   private static final int NEWEST_REQUESTS = 10;
 
-  @ParentCommand private ChatCommand chat;
+  private final ChatCommand chat;
+  private final PageOptions paging = new PageOptions(this, "conversations");
+  private final Argument<Boolean> requests =
+      flag("--requests", "Only requests: chats that you have not answered yet.");
 
-  @Option(
-      names = "--limit",
-      paramLabel = "N",
-      defaultValue = "50",
-      description = "Number of conversations, 1 to 500.")
-  private int limit;
-
-  @Option(
-      names = "--after",
-      paramLabel = "CURSOR",
-      description = "Continue after this cursor, which is printed when there is more.")
-  private String after;
-
-  @Option(
-      names = "--requests",
-      description = "Only requests: chats that you have not answered yet.")
-  private boolean requests;
+  InboxCommand(ChatCommand chat) {
+    super(
+        "List your conversations, latest activity first.",
+        "The newest ten requests come last: chats that you have not answered yet.");
+    this.chat = chat;
+  }
 
   @Override
   public void run() {
     try (BlockingClient link = chat.open()) {
       HistoryClient client = HistoryClient.of(link.encrypted(), chat.history());
-      InboxFilter first = requests ? InboxFilter.REQUESTS : InboxFilter.ACCEPTED;
-      Answer<ConversationPage> answer = link.await(client.conversations(first, limit, after));
+      InboxFilter first = requests.get() ? InboxFilter.REQUESTS : InboxFilter.ACCEPTED;
+      Answer<ConversationPage> answer =
+          link.await(client.conversations(first, paging.limit(), paging.after()));
       chat.explain(answer);
       List<Conversation> lines = new ArrayList<>(list(answer, first));
-      if (!requests && after == null) {
-        int newest = Math.min(limit, NEWEST_REQUESTS);
+      if (!requests.get() && paging.after() == null) {
+        int newest = Math.min(paging.limit(), NEWEST_REQUESTS);
         InboxFilter others = InboxFilter.REQUESTS;
         lines.addAll(list(link.await(client.conversations(others, newest, null)), others));
       }
       if (chat.json()) {
-        lines.forEach(line -> chat.out().println(ChatJson.conversation(line).encode()));
+        lines.forEach(line -> out().println(ChatJson.conversation(line).encode()));
       } else {
-        new ChatFormat(link).inbox(lines).forEach(chat.out()::println);
+        new ChatFormat(link).inbox(lines).forEach(out()::println);
       }
-      chat.out().flush();
+      out().flush();
     }
   }
 
@@ -68,7 +52,7 @@ final class InboxCommand implements Runnable {
     ConversationPage page = answer.page();
     if (page.next() != null) {
       String more = only == InboxFilter.REQUESTS ? "more requests: --requests" : "more:";
-      chat.err().println("There are " + more + " --after " + Printable.of(page.next()));
+      err().println("There are " + more + " --after " + Printable.of(page.next()));
     }
     return page.conversations();
   }

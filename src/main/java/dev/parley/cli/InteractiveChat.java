@@ -7,46 +7,45 @@ import dev.parley.client.e2ee.DeviceStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 
 /** Starts the interactive chat, in full-screen mode or in line mode. */
 final class InteractiveChat {
 
-  @Option(
-      names = "--keep-unread",
-      description = {
-        "Don't mark messages as read. Then others don't learn what you have read,",
-        "and your other devices don't either."
-      })
-  private boolean keepUnread;
+  private final Argument<Boolean> keepUnread;
+  private final Argument<Boolean> plain;
+  private final Argument<Boolean> quiet;
 
-  @Option(
-      names = "--plain",
-      description = "Print line after line, for screen readers, instead of filling the screen.")
-  private boolean plain;
-
-  @Option(names = "--quiet", description = "Don't ring the bell for new messages.")
-  private boolean quiet;
+  InteractiveChat(Command command) {
+    keepUnread =
+        command.flag(
+            "--keep-unread",
+            "Don't mark messages as read. Then others don't learn what you have read,",
+            "and your other devices don't either.");
+    plain =
+        command.flag(
+            "--plain", "Print line after line, for screen readers, instead of filling the screen.");
+    quiet = command.flag("--quiet", "Don't ring the bell for new messages.");
+  }
 
   /** Runs until the user leaves; returns the exit code. */
-  int run(CommandSpec command, ClientOptions options, UserKeyFile keyFile)
+  int run(Command command, ClientOptions options, UserKeyFile keyFile)
       throws InterruptedException, IOException {
     DeviceStore store = keyFile.deviceStore(options.key());
     Optional<org.jline.terminal.Terminal> terminal =
-        plain ? Optional.empty() : LineEditor.terminal();
+        plain.get() ? Optional.empty() : LineEditor.terminal();
     if (terminal.isPresent()) {
       ChatFiles files =
           new ChatFiles(
               keyFile.history(options.key()), keyFile.blocked(options.key()), Path.of(""));
       try (org.jline.terminal.Terminal screen = terminal.get();
           BlockingClient link = BlockingClient.open(options, store)) {
-        return new ChatWindow(screen, link.encrypted(), files, !keepUnread, !quiet).run();
+        return new ChatWindow(screen, link.encrypted(), files, !keepUnread.get(), !quiet.get())
+            .run();
       }
     }
     try (BlockingClient link = BlockingClient.open(options, store);
         ChatScreen screen = ChatScreen.of(command, ChatSession.NAMES)) {
-      return new ChatSession(link, screen, !keepUnread).call();
+      return new ChatSession(link, screen, !keepUnread.get()).call();
     }
   }
 }

@@ -10,99 +10,147 @@ import dev.parley.protocol.Address;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.jackson.JacksonCodec;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
+import java.util.concurrent.Callable;
 
 /** {@code parley key}: manages the key file, an encrypted Ethereum keystore. */
-@Command(name = "key", description = "Create, show, import and export your key file.")
-final class KeyCommand {
+final class KeyCommand extends Command {
 
   private static final int HEX_LENGTH = 64;
+  private static final String LIGHT =
+      "Use less memory and CPU to check the passphrase, which also makes guessing it easier.";
 
-  @Spec private CommandSpec command;
+  private final UserKeyFile keyFile = new UserKeyFile(this);
 
-  @Mixin private UserKeyFile keyFile;
+  KeyCommand() {
+    super("Create, show, import and export your key file.");
+    subcommand("new", Create::new);
+    subcommand("export", Export::new);
+    subcommand("import", Import::new);
+    subcommand("lock", Lock::new);
+    subcommand("show", Show::new);
+  }
 
-  @Command(name = "new", description = "Create a key file, and show its mnemonic once.")
-  void create(
-      @Option(
-              names = "--words",
-              paramLabel = "N",
-              defaultValue = "12",
-              description = "A mnemonic of 12 or 24 words, by default ${DEFAULT-VALUE}.")
-          int words,
-      @Option(names = "--light", description = LIGHT) boolean light) {
-    keyFile.requireAbsent();
-    Mnemonic mnemonic = Mnemonic.random(words, new SecureRandom());
-    SigningKey key = mnemonic.key(0);
-    keyFile.create(key, cost(light));
-    OwnKeys.create(keyFile.deviceStore(key), new SecureRandom());
-    try {
-      out().println(key.address());
-      out().println(mnemonic.words());
+  private final class Create extends Command implements Runnable {
+
+    private final Argument<Integer> words =
+        option(
+                "--words",
+                "N",
+                int.class,
+                "A mnemonic of 12 or 24 words, by default ${DEFAULT-VALUE}.")
+            .byDefault("12");
+    private final Argument<Boolean> light = flag("--light", LIGHT);
+
+    Create() {
+      super("Create a key file, and show its mnemonic once.");
+    }
+
+    @Override
+    public void run() {
+      keyFile.requireAbsent();
+      Mnemonic mnemonic = Mnemonic.random(words.get(), new SecureRandom());
+      SigningKey key = mnemonic.key(0);
+      keyFile.create(key, cost(light.get()));
+      OwnKeys.create(keyFile.deviceStore(key), new SecureRandom());
+      try {
+        out().println(key.address());
+        out().println(mnemonic.words());
+        out().flush();
+      } catch (StandardOutput.Broken e) {
+        keyFile.delete();
+        throw new Failure(
+            "no key was created, because its mnemonic could not be shown: " + e.reason(), e);
+      }
+      err()
+          .println(
+              "Write these words down and keep them secret: they are your key, and never shown again.");
+      err().flush();
+    }
+  }
+
+  private final class Show extends Command implements Runnable {
+
+    Show() {
+      super("Show the key file's address.");
+    }
+
+    @Override
+    public void run() {
+      out().println(address().orElseGet(() -> keyFile.unlock().address()));
       out().flush();
-    } catch (StandardOutput.Broken e) {
-      keyFile.delete();
-      throw new Failure(
-          "no key was created, because its mnemonic could not be shown: " + e.reason(), e);
     }
-    PrintWriter err = command.commandLine().getErr();
-    err.println(
-        "Write these words down and keep them secret: they are your key, and never shown again.");
-    err.flush();
   }
 
-  @Command(description = "Show the key file's address.")
-  void show() {
-    out().println(address().orElseGet(() -> keyFile.unlock().address()));
-    out().flush();
-  }
+  private final class Import extends Command implements Runnable {
 
-  @Command(
-      name = "import",
-      description = "Create a key file from a mnemonic or a hex key on standard input.")
-  void importKey(
-      @Option(
-              names = "--index",
-              paramLabel = "N",
-              defaultValue = "0",
-              description = "The number of the mnemonic's account, by default ${DEFAULT-VALUE}.")
-          int index,
-      @Option(names = "--light", description = LIGHT) boolean light) {
-    keyFile.requireAbsent();
-    String line = Main.terminal(command).readLine();
-    if (line == null || line.isBlank()) {
-      throw new Failure("standard input must hold a mnemonic or the 64 hex digits of a key");
+    private final Argument<Integer> index =
+        option(
+                "--index",
+                "N",
+                int.class,
+                "The number of the mnemonic's account, by default ${DEFAULT-VALUE}.")
+            .byDefault("0");
+    private final Argument<Boolean> light = flag("--light", LIGHT);
+
+    Import() {
+      super("Create a key file from a mnemonic or a hex key on standard input.");
     }
-    SigningKey key = read(line.strip(), index);
-    keyFile.create(key, cost(light));
-    out().println(key.address());
-    out().flush();
+
+    @Override
+    public void run() {
+      keyFile.requireAbsent();
+      String line = terminal().readLine();
+      if (line == null || line.isBlank()) {
+        throw new Failure("standard input must hold a mnemonic or the 64 hex digits of a key");
+      }
+      SigningKey key = read(line.strip(), index.get());
+      keyFile.create(key, cost(light.get()));
+      out().println(key.address());
+      out().flush();
+    }
   }
 
-  @Command(
-      description = {
-        "Print the encrypted key file, or the private key.",
-        "The file also has the secret for encrypted messages. So with a copy of it, another device",
-        "reads what this one can."
-      })
-  void export(
-      @Option(names = "--private-key", description = "Print the private key in hex, unencrypted.")
-          boolean privateKey) {
-    out()
-        .println(
-            privateKey
-                ? HexFormat.of().formatHex(keyFile.unlockWithPassphrase().privateKey())
-                : copy());
-    out().flush();
+  private final class Export extends Command implements Runnable {
+
+    private final Argument<Boolean> privateKey =
+        flag("--private-key", "Print the private key in hex, unencrypted.");
+
+    Export() {
+      super(
+          "Print the encrypted key file, or the private key.",
+          "The file also has the secret for encrypted messages. So with a copy of it, another device",
+          "reads what this one can.");
+    }
+
+    @Override
+    public void run() {
+      out()
+          .println(
+              privateKey.get()
+                  ? HexFormat.of().formatHex(keyFile.unlockWithPassphrase().privateKey())
+                  : copy());
+      out().flush();
+    }
+  }
+
+  private final class Lock extends Command implements Callable<Void> {
+
+    Lock() {
+      super("Forget all unlocked keys: the next command asks for the passphrase.");
+    }
+
+    @Override
+    public Void call() throws IOException {
+      Optional<UnlockedKeys> kept = UnlockedKeys.of(terminal());
+      if (kept.isPresent()) {
+        kept.get().forget();
+      }
+      return null;
+    }
   }
 
   private String copy() {
@@ -115,17 +163,6 @@ final class KeyCommand {
         .ifPresent(copy -> json.put(SecretCopy.MEMBER, copy));
     return new JacksonCodec().toString(json);
   }
-
-  @Command(description = "Forget all unlocked keys: the next command asks for the passphrase.")
-  void lock() throws IOException {
-    Optional<UnlockedKeys> kept = UnlockedKeys.of(Main.terminal(command));
-    if (kept.isPresent()) {
-      kept.get().forget();
-    }
-  }
-
-  private static final String LIGHT =
-      "Use less memory and CPU to check the passphrase, which also makes guessing it easier.";
 
   private static Wallet.Cost cost(boolean light) {
     return light ? Wallet.Cost.LIGHT : Wallet.Cost.STANDARD;
@@ -155,9 +192,5 @@ final class KeyCommand {
     } catch (ClassCastException | Malformed e) {
       return Optional.empty();
     }
-  }
-
-  private PrintWriter out() {
-    return command.commandLine().getOut();
   }
 }

@@ -4,36 +4,34 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage;
 import dev.parley.client.Recipient;
 import dev.parley.protocol.Hlc;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code parley chat mark}: moves the user's read position. */
-@Command(name = "mark", description = "Mark a chat as read.")
-final class MarkCommand implements Runnable {
+final class MarkCommand extends Command implements Runnable {
 
-  @ParentCommand private ChatCommand chat;
+  private final ChatCommand chat;
+  private final Argument<Recipient> with = parameter(ChatCommand.RECIPIENT, Recipient.class);
+  private final Argument<String> position =
+      parameter(
+              "POSITION",
+              String.class,
+              "The hlc of the last message that you have read, by default the latest.")
+          .optional();
 
-  @Parameters(index = "0", paramLabel = ChatCommand.RECIPIENT)
-  private Recipient with;
-
-  @Parameters(
-      index = "1",
-      paramLabel = "POSITION",
-      arity = "0..1",
-      description = "The hlc of the last message that you have read, by default the latest.")
-  private String position;
+  MarkCommand(ChatCommand chat) {
+    super("Mark a chat as read.");
+    this.chat = chat;
+  }
 
   @Override
   public void run() {
     try (BlockingClient link = chat.open()) {
-      long read = position == null ? latest(link) : Hlc.parse(position, "POSITION");
-      chat.print(link.await(link.client().markRead(with, read)));
+      long read = position.get() == null ? latest(link) : Hlc.parse(position.get(), "POSITION");
+      chat.print(link.await(link.client().markRead(with.get(), read)));
     }
   }
 
   private long latest(BlockingClient link) {
-    MessagePage page = link.await(link.client().messages(with, MessageFilter.latest(1)));
+    MessagePage page = link.await(link.client().messages(with.get(), MessageFilter.latest(1)));
     if (page.messages().isEmpty()) {
       throw new Failure("there is no message to mark as read");
     }

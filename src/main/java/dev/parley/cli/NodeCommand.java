@@ -19,67 +19,61 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code parley node}: runs a node until it is stopped. */
-@Command(name = "node", description = "Run a node.", mixinStandardHelpOptions = false)
-final class NodeCommand implements Callable<Integer> {
-
-  private static final Logger LOG = LoggerFactory.getLogger(NodeCommand.class);
+final class NodeCommand extends Command implements Callable<Integer> {
 
   /** The command's result when the node has started and keeps running. */
   static final int RUNS_ON = -1;
 
   private static final int SHUTDOWN_SECONDS = 30;
 
-  @Spec private CommandSpec spec;
+  private final Argument<Path> config =
+      option(
+          "--config",
+          "FILE",
+          Path.class,
+          "The configuration file (default: conf/node.toml, if it exists).");
+  private final Argument<String> data =
+      option("--data", "DIR", String.class, "The node's data directory.");
+  private final Argument<String> http =
+      option(
+          "--http",
+          "HOST:PORT",
+          String.class,
+          "The address for clients; port 0 chooses a free port.");
+  private final Argument<List<String>> p2p =
+      repeatableOption(
+          "--p2p",
+          "MULTIADDR",
+          String.class,
+          "An address for peers; repeatable. Port 0 chooses a free port.");
+  private final Argument<List<String>> bootstrap =
+      repeatableOption(
+          "--bootstrap",
+          "MULTIADDR",
+          String.class,
+          "The address of a first peer, with its /p2p/…; repeatable.");
+  private final Argument<String> roles =
+      option(
+          "--roles",
+          "ROLE,…",
+          String.class,
+          "The services of this process: store, http, p2p, demos-signaling, demos-l2ps.");
 
   private volatile boolean started;
 
-  @Option(
-      names = "--config",
-      paramLabel = "FILE",
-      description = "The configuration file (default: conf/node.toml, if it exists).")
-  private Path config;
-
-  @Option(names = "--data", paramLabel = "DIR", description = "The node's data directory.")
-  private String data;
-
-  @Option(
-      names = "--http",
-      paramLabel = "HOST:PORT",
-      description = "The address for clients; port 0 chooses a free port.")
-  private String http;
-
-  @Option(
-      names = "--p2p",
-      paramLabel = "MULTIADDR",
-      description = "An address for peers; repeatable. Port 0 chooses a free port.")
-  private List<String> p2p;
-
-  @Option(
-      names = "--bootstrap",
-      paramLabel = "MULTIADDR",
-      description = "The address of a first peer, with its /p2p/…; repeatable.")
-  private List<String> bootstrap;
-
-  @Option(
-      names = "--roles",
-      paramLabel = "ROLE,…",
-      description = "The services of this process: store, http, p2p, demos-signaling, demos-l2ps.")
-  private String roles;
+  NodeCommand() {
+    super("Run a node.");
+  }
 
   @Override
   public Integer call() throws Exception {
-    NodeConfig settings = NodeConfig.load(config, System.getenv(), flags());
+    NodeConfig settings = NodeConfig.load(config.get(), System.getenv(), flags());
     Logging.configure(settings.logLevel(), settings.jsonLog());
     Logging.watchErrors(this::endUnlessStarted);
     NativeLibraries.loadAll(settings.options().data());
-    LOG.info("signatures by {}", Secp256k1.load().name());
+    log().info("signatures by {}", Secp256k1.load().name());
     Vertx vertx = vertx(settings).await(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
     BlockedThreads.report(vertx);
     vertx.exceptionHandler(this::unhandled);
@@ -97,32 +91,38 @@ final class NodeCommand implements Callable<Integer> {
     return RUNS_ON;
   }
 
+  /** Not a field: the help creates this command too, and should not start the logging library. */
+  private static Logger log() {
+    return LoggerFactory.getLogger(NodeCommand.class);
+  }
+
   private void unhandled(Throwable failure) {
-    LOG.error("this is a bug, please report it", failure);
+    log().error("this is a bug, please report it", failure);
   }
 
   private void endUnlessStarted(Error error) {
     if (!started) {
-      Main.end(error);
+      FailureHandler.halt(error);
     }
   }
 
   /** Prints the ready line. If that fails, the node keeps running. */
   private void announce(String ready) {
     try {
-      spec.commandLine().getOut().println(ready);
-      spec.commandLine().getOut().flush();
+      out().println(ready);
+      out().flush();
     } catch (StandardOutput.Broken e) {
-      LOG.warn("the node runs, but {}: {}", e.getMessage(), ready);
+      log().warn("the node runs, but {}: {}", e.getMessage(), ready);
     }
   }
 
   private static void inviteOperator(NodeConfig settings, Parley node) {
     if (node.operatorCode() != null) {
-      LOG.info(
-          "become this node's operator: open {}/#operator and enter {}",
-          url(settings, node),
-          node.operatorCode());
+      log()
+          .info(
+              "become this node's operator: open {}/#operator and enter {}",
+              url(settings, node),
+              node.operatorCode());
     }
   }
 
@@ -132,25 +132,25 @@ final class NodeCommand implements Callable<Integer> {
 
   private Map<String, String> flags() {
     Map<String, String> flags = new HashMap<>();
-    if (http != null) {
-      HostPort address = HostPort.parse(http);
+    if (http.get() != null) {
+      HostPort address = HostPort.parse(http.get());
       if (address == null) {
-        throw new ParameterException(spec.commandLine(), "--http must be HOST:PORT, not " + http);
+        throw wrongUsage("--http must be HOST:PORT, not " + http.get());
       }
       flags.put("http.host", address.host());
       flags.put("http.port", String.valueOf(address.port()));
     }
-    if (data != null) {
-      flags.put("data", data);
+    if (data.get() != null) {
+      flags.put("data", data.get());
     }
-    if (p2p != null) {
-      flags.put("p2p.listen", String.join(",", p2p));
+    if (!p2p.get().isEmpty()) {
+      flags.put("p2p.listen", String.join(",", p2p.get()));
     }
-    if (bootstrap != null) {
-      flags.put("p2p.bootstrap", String.join(",", bootstrap));
+    if (!bootstrap.get().isEmpty()) {
+      flags.put("p2p.bootstrap", String.join(",", bootstrap.get()));
     }
-    if (roles != null) {
-      flags.put("roles", roles);
+    if (roles.get() != null) {
+      flags.put("roles", roles.get());
     }
     return flags;
   }

@@ -8,51 +8,54 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** The options that select the operator key with which a command signs. */
 final class OperatorKeyFile {
 
-  @Spec(Spec.Target.MIXEE)
-  private CommandSpec command;
+  private final Command command;
+  private final Argument<Path> data;
+  private final Argument<Path> key;
+  private final Argument<Path> passphraseFile;
 
-  @Option(
-      names = "--data",
-      paramLabel = "DIR",
-      description = "The node's data directory (default: ./data). Its key gives operator access.")
-  private Path data;
-
-  @Option(
-      names = "--key",
-      paramLabel = "FILE",
-      description = "The key file of an operator, for a node on another machine.")
-  private Path key;
-
-  @Option(
-      names = "--passphrase-file",
-      paramLabel = "FILE",
-      description = "A file whose first line is the passphrase of --key.")
-  private Path passphraseFile;
+  OperatorKeyFile(Command command) {
+    this.command = command;
+    data =
+        command.option(
+            "--data",
+            "DIR",
+            Path.class,
+            "The node's data directory (default: ./data). Its key gives operator access.");
+    key =
+        command.option(
+            "--key",
+            "FILE",
+            Path.class,
+            "The key file of an operator, for a node on another machine.");
+    passphraseFile =
+        command.option(
+            "--passphrase-file",
+            "FILE",
+            Path.class,
+            "A file whose first line is the passphrase of --key.");
+  }
 
   /** The data directory, null if none is named. */
   Path data() {
-    return data;
+    return data.get();
   }
 
   boolean hasUserKey() {
-    return key != null || passphraseFile != null;
+    return key.get() != null || passphraseFile.get() != null;
   }
 
   /** The operator's key; empty if neither key file is available. */
   Optional<SigningKey> find() {
-    if (key != null) {
+    if (key.get() != null) {
       return Optional.of(new UserKeyFile(command, key, passphraseFile).unlock());
     }
-    Path file = (data == null ? Path.of("data") : data).resolve("node.key");
+    Path file = (data.get() == null ? Path.of("data") : data.get()).resolve("node.key");
     if (!Files.isReadable(file)) {
-      if (data != null) {
+      if (data.get() != null) {
         throw new Failure("cannot read " + file + ": run this as the user of the node");
       }
       return Optional.empty();

@@ -5,49 +5,33 @@ import dev.parley.mail.MailOptions;
 import dev.parley.node.ParleyOptions;
 import dev.parley.store.Repair;
 import dev.parley.store.StoreOptions;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code parley repair}: builds new databases from the readable data of damaged ones. */
-@Command(
-    name = "repair",
-    description = {
-      "Build a new database from all readable data of a damaged one, which is kept.",
-      "The node must be stopped. When it runs again, it gets missing records from its peers."
-    })
-final class RepairCommand implements Callable<Integer> {
+final class RepairCommand extends Command implements Callable<Integer> {
 
-  @Spec private CommandSpec spec;
+  private final Argument<Path> data =
+      option("--data", "DIR", Path.class, "The node's data directory (default: ./data).")
+          .byDefault("data");
+  private final Argument<Boolean> rebuild =
+      flag("--rebuild", "Rebuild even if no file is damaged, to create all indexes again.");
+  private final Argument<Boolean> acceptLoss =
+      flag("--accept-loss", "Don't repair; only remove the warning that records are missing.");
 
-  @Option(
-      names = "--data",
-      paramLabel = "DIR",
-      description = "The node's data directory (default: ./data).")
-  private Path data = Path.of("data");
-
-  @Option(
-      names = "--rebuild",
-      description = "Rebuild even if no file is damaged, to create all indexes again.")
-  private boolean rebuild;
-
-  @Option(
-      names = "--accept-loss",
-      description = "Don't repair; only remove the warning that records are missing.")
-  private boolean acceptLoss;
+  RepairCommand() {
+    super(
+        "Build a new database from all readable data of a damaged one, which is kept.",
+        "The node must be stopped. When it runs again, it gets missing records from its peers.");
+  }
 
   @Override
   public Integer call() {
-    PrintWriter out = spec.commandLine().getOut();
-    Path records = ParleyOptions.database(data);
-    Path mail = MailOptions.directory(data);
+    Path records = ParleyOptions.database(data.get());
+    Path mail = MailOptions.directory(data.get());
     boolean hasMail = Repair.isPossible(mail);
-    if (acceptLoss) {
+    if (acceptLoss.get()) {
       Repair.acceptLoss(records);
       if (hasMail) {
         Repair.acceptLoss(mail);
@@ -56,12 +40,12 @@ final class RepairCommand implements Callable<Integer> {
     }
     Consumer<String> lines =
         line -> {
-          out.println(line);
-          out.flush();
+          out().println(line);
+          out().flush();
         };
-    Repair.records(StoreOptions.at(records), rebuild, lines);
+    Repair.records(StoreOptions.at(records), rebuild.get(), lines);
     if (hasMail) {
-      Mail.repair(StoreOptions.at(mail), rebuild, lines);
+      Mail.repair(StoreOptions.at(mail), rebuild.get(), lines);
     }
     return 0;
   }

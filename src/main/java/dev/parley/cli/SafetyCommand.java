@@ -3,30 +3,26 @@ package dev.parley.cli;
 import dev.parley.client.e2ee.SafetyNumber;
 import dev.parley.protocol.Address;
 import io.vertx.core.json.JsonObject;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code parley chat safety}: shows the safety number that two people compare. */
-@Command(
-    name = "safety",
-    description = {
-      "Show the number that you and somebody else compare, by telephone for instance.",
-      "If both see the same, nobody is intercepting. It never changes."
-    })
-final class SafetyCommand implements Runnable {
+final class SafetyCommand extends Command implements Runnable {
 
-  @ParentCommand private ChatCommand chat;
+  private final ChatCommand chat;
+  private final Argument<Address> other = parameter("ADDRESS", Address.class);
 
-  @Parameters(paramLabel = "ADDRESS")
-  private Address other;
+  SafetyCommand(ChatCommand chat) {
+    super(
+        "Show the number that you and somebody else compare, by telephone for instance.",
+        "If both see the same, nobody is intercepting. It never changes.");
+    this.chat = chat;
+  }
 
   @Override
   public void run() {
     try (BlockingClient link = chat.open()) {
-      String number = SafetyNumber.of(link.client().address(), other);
-      chat.out().println(chat.json() ? new JsonObject().put("number", number).encode() : number);
-      chat.out().flush();
+      String number = SafetyNumber.of(link.client().address(), other.get());
+      out().println(chat.json() ? new JsonObject().put("number", number).encode() : number);
+      out().flush();
     }
   }
 }

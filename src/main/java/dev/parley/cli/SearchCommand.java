@@ -7,54 +7,37 @@ import dev.parley.client.history.SearchPage.Found;
 import dev.parley.protocol.Message;
 import java.time.Instant;
 import java.util.List;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code parley chat search}: searches what the user has read on this device. */
-@Command(
-    name = "search",
-    description = {
-      "Search what you have read on this device in all chats, newest first. It needs no node.",
-      "A message must contain all words; case and accents don't count."
-    })
-final class SearchCommand implements Runnable {
+final class SearchCommand extends Command implements Runnable {
 
-  @ParentCommand private ChatCommand chat;
+  private final ChatCommand chat;
+  private final Argument<List<String>> words = parameters("WORD", String.class);
+  private final PageOptions paging = new PageOptions(this, "messages");
 
-  @Parameters(paramLabel = "WORD", arity = "1..*")
-  private List<String> words;
-
-  @Option(
-      names = "--limit",
-      paramLabel = "N",
-      defaultValue = "50",
-      description = "Number of messages, 1 to 500.")
-  private int limit;
-
-  @Option(
-      names = "--after",
-      paramLabel = "CURSOR",
-      description = "Continue after this cursor, which is printed when there is more.")
-  private String after;
+  SearchCommand(ChatCommand chat) {
+    super(
+        "Search what you have read on this device in all chats, newest first. It needs no node.",
+        "A message must contain all words; case and accents don't count.");
+    this.chat = chat;
+  }
 
   @Override
   public void run() {
-    if (limit < 1 || limit > 500) {
+    if (paging.limit() < 1 || paging.limit() > 500) {
       throw new Failure("--limit must be 1 to 500");
     }
     LocalHistory history = chat.history();
-    MessageFilter latest = MessageFilter.latest(limit);
-    SearchPage page = history.search(String.join(" ", words), latest.next(after));
+    MessageFilter latest = MessageFilter.latest(paging.limit());
+    SearchPage page = history.search(String.join(" ", words.get()), latest.next(paging.after()));
     for (Found found : page.found()) {
       boolean json = chat.json();
-      chat.out().println(json ? ChatJson.message(found.read()).encode() : line(history, found));
+      out().println(json ? ChatJson.message(found.read()).encode() : line(history, found));
     }
     if (page.next() != null) {
-      chat.err().println("There are earlier ones: --after " + page.next());
+      err().println("There are earlier ones: --after " + page.next());
     }
-    chat.out().flush();
+    out().flush();
   }
 
   /** Formats a result: first the chat, as the recipient for a reply, then the message. */

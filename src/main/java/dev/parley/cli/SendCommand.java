@@ -14,65 +14,50 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** {@code parley chat send}: sends one message. */
-@Command(name = "send", description = "Send a message.")
-final class SendCommand implements Callable<Void> {
+final class SendCommand extends Command implements Callable<Void> {
 
-  @Spec private CommandSpec command;
+  private final ChatCommand chat;
+  private final Argument<Recipient> to = parameter(ChatCommand.RECIPIENT, Recipient.class);
+  private final Argument<String> text =
+      parameter("TEXT", String.class, "`-` reads it from standard input.").optional();
+  private final Argument<Path> file =
+      option(
+          "--file",
+          "PATH",
+          Path.class,
+          "Attach this file, of at most 2 MB. TEXT is then optional.");
+  private final Argument<Boolean> committed =
+      flag("--committed", "Wait until the node has written it to disk.");
+  private final Argument<Boolean> plain =
+      flag(
+          "--unencrypted",
+          "If it can't be encrypted for all its readers, send it so that every node can read it.",
+          "For a recipient who never had a key, this choice is remembered.");
 
-  @ParentCommand private ChatCommand chat;
-
-  @Parameters(index = "0", paramLabel = ChatCommand.RECIPIENT)
-  private Recipient to;
-
-  @Parameters(
-      index = "1",
-      paramLabel = "TEXT",
-      arity = "0..1",
-      description = "`-` reads it from standard input.")
-  private String text;
-
-  @Option(
-      names = "--file",
-      paramLabel = "PATH",
-      description = "Attach this file, of at most 2 MB. TEXT is then optional.")
-  private Path file;
-
-  @Option(names = "--committed", description = "Wait until the node has written it to disk.")
-  private boolean committed;
-
-  @Option(
-      names = "--unencrypted",
-      description = {
-        "If it can't be encrypted for all its readers, send it so that every node can read it.",
-        "For a recipient who never had a key, this choice is remembered."
-      })
-  private boolean plain;
+  SendCommand(ChatCommand chat) {
+    super("Send a message.");
+    this.chat = chat;
+  }
 
   @Override
   public Void call() throws IOException {
-    if (text == null && file == null) {
-      throw new ParameterException(command.commandLine(), "Missing required parameter: 'TEXT'");
+    if (text.get() == null && file.get() == null) {
+      throw wrongUsage("Missing required parameter: 'TEXT'");
     }
-    String words = "-".equals(text) ? Main.terminal(command).readAll() : text == null ? "" : text;
-    FileUpload upload = file == null ? null : new LocalFile(file, words).read();
+    String words =
+        "-".equals(text.get()) ? terminal().readAll() : text.get() == null ? "" : text.get();
+    FileUpload upload = file.get() == null ? null : new LocalFile(file.get(), words).read();
     try (BlockingClient link = chat.open()) {
-      WriteConcern delivery = committed ? WriteConcern.COMMITTED : WriteConcern.ACCEPTED;
-      Fallback fallback = plain ? Fallback.PLAIN_TEXT : Fallback.NONE;
+      WriteConcern delivery = committed.get() ? WriteConcern.COMMITTED : WriteConcern.ACCEPTED;
+      Fallback fallback = plain.get() ? Fallback.PLAIN_TEXT : Fallback.NONE;
       EncryptedClient client = link.encrypted();
       print(
           link.await(
               upload == null
-                  ? client.send(to, Draft.text(words), delivery, fallback)
-                  : client.send(to, upload, words, delivery, fallback)));
+                  ? client.send(to.get(), Draft.text(words), delivery, fallback)
+                  : client.send(to.get(), upload, words, delivery, fallback)));
     } catch (MissingKeysException | NoEncryptionException e) {
       throw EncryptionFormat.advise(e, "--unencrypted");
     }
@@ -82,11 +67,11 @@ final class SendCommand implements Callable<Void> {
   private void print(Sent sent) {
     if (chat.json()) {
       JsonObject line = ChatJson.receipt(sent.receipt()).put("encrypted", sent.isEncrypted());
-      chat.out().println(line.put("excluded", EncryptionFormat.list(sent.excluded())).encode());
-      chat.out().flush();
+      out().println(line.put("excluded", EncryptionFormat.list(sent.excluded())).encode());
+      out().flush();
       return;
     }
     chat.print(sent.receipt());
-    EncryptionFormat.remarks(sent).forEach(chat.err()::println);
+    EncryptionFormat.remarks(sent).forEach(err()::println);
   }
 }

@@ -53,7 +53,7 @@ final class StandardOutput extends OutputStream {
         charset,
         broken -> {
           if (Thread.currentThread() != main) {
-            System.exit(Main.outputFailed(broken));
+            System.exit(FailureHandler.outputFailed(broken));
           }
         });
   }

@@ -12,140 +12,123 @@ import dev.parley.store.StoreInspection;
 import dev.parley.store.StoreOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code parley stats}: shows statistics of a data directory, or a node's network state. */
-@Command(
-    name = "stats",
-    description = {
-      "Show statistics of a data directory: records, digests, bytes.",
-      "The node may be running.",
-      "With --node, show the network state of a running node: peers, mesh, sync."
-    })
-final class StatsCommand implements Callable<Integer> {
+final class StatsCommand extends Command implements Callable<Integer> {
 
   /** Moves the cursor to the top left and clears the screen. */
   private static final String CLEAR = "\u001b[H\u001b[2J";
 
-  @Spec private CommandSpec spec;
+  private final OperatorKeyFile operator = new OperatorKeyFile(this);
+  private final Argument<Boolean> compact =
+      flag("--compact", "Compact the database first, to see the size without deleted data.");
+  private final Argument<URI> node =
+      option("--node", "URL", URI.class, "The URL of a running node.");
+  private final Argument<Integer> watch =
+      option(
+              "--watch",
+              "SECONDS",
+              int.class,
+              "With --node: refresh after this number of seconds (${FALLBACK-VALUE}), until Ctrl-C.")
+          .withoutValue("2");
+  private final Argument<Boolean> json = flag("--json", "Print JSON, one object per line.");
 
-  @Mixin private OperatorKeyFile operator;
-
-  @Option(
-      names = "--compact",
-      description = "Compact the database first, to see the size without deleted data.")
-  private boolean compact;
-
-  @Option(names = "--node", paramLabel = "URL", description = "The URL of a running node.")
-  private URI node;
-
-  @Option(
-      names = "--watch",
-      paramLabel = "SECONDS",
-      arity = "0..1",
-      fallbackValue = "2",
-      description =
-          "With --node: refresh after this number of seconds (${FALLBACK-VALUE}), until Ctrl-C.")
-  private Integer watch;
-
-  @Option(names = "--json", description = "Print JSON, one object per line.")
-  private boolean json;
+  StatsCommand() {
+    super(
+        "Show statistics of a data directory: records, digests, bytes.",
+        "The node may be running.",
+        "With --node, show the network state of a running node: peers, mesh, sync.");
+  }
 
   @Override
   public Integer call() throws InterruptedException {
-    if (node == null ? watch != null || operator.hasUserKey() : compact) {
-      throw new ParameterException(
-          spec.commandLine(), "use --watch and --key with --node, and --compact without");
+    if (node.get() == null ? watch.get() != null || operator.hasUserKey() : compact.get()) {
+      throw wrongUsage("use --watch and --key with --node, and --compact without");
     }
-    if (watch != null && watch < 1) {
-      throw new ParameterException(spec.commandLine(), "--watch needs at least one second");
+    if (watch.get() != null && watch.get() < 1) {
+      throw wrongUsage("--watch needs at least one second");
     }
-    if (node == null) {
+    if (node.get() == null) {
       ofData();
     } else {
       ofNode();
     }
-    spec.commandLine().getOut().flush();
+    out().flush();
     return 0;
   }
 
   private void ofNode() throws InterruptedException {
     try (BlockingClient link = client()) {
-      if (watch == null) {
+      if (watch.get() == null) {
         show(link.await(link.client().signedStatus()));
         return;
       }
       while (true) {
-        spec.commandLine().getOut().print(json ? "" : CLEAR);
+        out().print(json.get() ? "" : CLEAR);
         try {
           show(link.await(link.client().signedStatus()));
         } catch (UnreachableException e) {
           // The node may be restarting.
-          spec.commandLine().getErr().println(Printable.of(e.getMessage()));
+          err().println(Printable.of(e.getMessage()));
         }
-        TimeUnit.SECONDS.sleep(watch);
+        TimeUnit.SECONDS.sleep(watch.get());
       }
     } catch (IllegalArgumentException e) {
-      throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+      throw wrongUsage(e.getMessage(), e);
     }
   }
 
   /** Operators see who the peers are, others only how many there are and what they hold. */
   private BlockingClient client() {
     SigningKey key = operator.find().orElseGet(SigningKey::random);
-    return BlockingClient.blocking(ClientOptions.of(node, key), DeviceStore.inMemory());
+    return BlockingClient.blocking(ClientOptions.of(node.get(), key), DeviceStore.inMemory());
   }
 
   private void show(JsonObject status) {
-    PrintWriter out = spec.commandLine().getOut();
-    if (json) {
-      out.println(status.encode());
+    if (json.get()) {
+      out().println(status.encode());
     } else {
-      NetworkView.of(status).forEach(out::println);
+      NetworkView.of(status).forEach(out()::println);
     }
-    out.flush();
+    out().flush();
   }
 
   private void ofData() {
     StoreOptions options =
         StoreOptions.at(
             ParleyOptions.database(operator.data() == null ? Path.of("data") : operator.data()));
-    if (compact) {
+    if (compact.get()) {
       StoreInspection.compact(options);
     }
     StoreInspection inspection = StoreInspection.of(options);
-    if (json) {
-      spec.commandLine().getOut().println(object(inspection).encode());
+    if (json.get()) {
+      out().println(object(inspection).encode());
     } else {
       print(inspection);
     }
   }
 
   private void print(StoreInspection inspection) {
-    PrintWriter out = spec.commandLine().getOut();
     StoreStats stats = inspection.stats();
     for (Domain domain : Domain.values()) {
-      out.printf(
-          "%-9s records=%d root=%s%n",
-          domain.kind(), stats.records().get(domain.ordinal()), inspection.roots().get(domain));
+      out()
+          .printf(
+              "%-9s records=%d root=%s%n",
+              domain.kind(), stats.records().get(domain.ordinal()), inspection.roots().get(domain));
     }
-    inspection.tableBytes().forEach((table, bytes) -> out.printf("%-14s bytes=%d%n", table, bytes));
-    out.printf("total          bytes=%d%n", stats.diskBytes());
+    inspection
+        .tableBytes()
+        .forEach((table, bytes) -> out().printf("%-14s bytes=%d%n", table, bytes));
+    out().printf("total          bytes=%d%n", stats.diskBytes());
     long messages = stats.records().get(Domain.MESSAGES.ordinal());
     if (messages > 0) {
-      out.printf("per message    bytes=%d%n", stats.diskBytes() / messages);
+      out().printf("per message    bytes=%d%n", stats.diskBytes() / messages);
     }
-    stats.warnings().forEach(warning -> out.println("warning: " + warning.detail()));
+    stats.warnings().forEach(warning -> out().println("warning: " + warning.detail()));
   }
 
   private static JsonObject object(StoreInspection inspection) {

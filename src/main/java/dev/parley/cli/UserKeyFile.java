@@ -20,63 +20,63 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
+import java.util.function.Supplier;
 
 /** The options for the key file and its passphrase. */
 final class UserKeyFile {
 
   private static final int MAX_BYTES = 16 * 1024;
 
-  @Spec(Spec.Target.MIXEE)
-  private CommandSpec command;
+  private final Command command;
+  private final Argument<Path> file;
+  private final Argument<Path> passphraseFile;
+  private final Supplier<String> keep;
 
-  @Option(
-      names = "--key",
-      paramLabel = "FILE",
-      defaultValue = "${sys:user.home}/.config/parley/key.json",
-      scope = ScopeType.INHERIT,
-      description = "The key file, by default ~/.config/parley/key.json.")
-  private Path file;
+  UserKeyFile(Command command) {
+    this.command = command;
+    file =
+        command
+            .option(
+                "--key", "FILE", Path.class, "The key file, by default ~/.config/parley/key.json.")
+            .byDefault("${sys:user.home}/.config/parley/key.json")
+            .inherited();
+    passphraseFile =
+        command
+            .option(
+                "--passphrase-file",
+                "FILE",
+                Path.class,
+                "A file whose first line is the passphrase. Without it, PARLEY_PASSPHRASE is used,"
+                    + " or else you are prompted.")
+            .inherited();
+    keep =
+        command
+            .option(
+                "--keep-key",
+                "MINUTES",
+                String.class,
+                "Minutes until the passphrase is asked for again: 0 to 60, by default"
+                    + " PARLEY_KEEP_KEY or 15.")
+            .inherited();
+  }
 
-  @Option(
-      names = "--passphrase-file",
-      paramLabel = "FILE",
-      scope = ScopeType.INHERIT,
-      description =
-          "A file whose first line is the passphrase. Without it, PARLEY_PASSPHRASE is used,"
-              + " or else you are prompted.")
-  private Path passphraseFile;
-
-  @Option(
-      names = "--keep-key",
-      paramLabel = "MINUTES",
-      scope = ScopeType.INHERIT,
-      description =
-          "Minutes until the passphrase is asked for again: 0 to 60, by default"
-              + " PARLEY_KEEP_KEY or 15.")
-  private String keep;
-
-  /** For picocli. */
-  UserKeyFile() {}
-
-  UserKeyFile(CommandSpec command, Path file, Path passphraseFile) {
+  /** A key file that other options of the command name. */
+  UserKeyFile(Command command, Argument<Path> file, Argument<Path> passphraseFile) {
     this.command = command;
     this.file = file;
     this.passphraseFile = passphraseFile;
+    this.keep = () -> null;
   }
 
   Path path() {
-    return file;
+    return file.get();
   }
 
   /** The key, from the cache of unlocked keys or else with its passphrase. */
   SigningKey unlock() {
     Duration keeping = keeping();
     Optional<UnlockedKeys> kept =
-        keeping.isZero() ? Optional.empty() : UnlockedKeys.of(Main.terminal(command));
+        keeping.isZero() ? Optional.empty() : UnlockedKeys.of(command.terminal());
     byte[] content = content();
     return kept.flatMap(keys -> keys.find(content))
         .orElseGet(
@@ -114,22 +114,22 @@ final class UserKeyFile {
 
   /** The local history, in encrypted files next to the key file. */
   LocalHistory history(SigningKey key) {
-    return LocalHistory.in(file.resolveSibling(file.getFileName() + ".history"), key);
+    return LocalHistory.in(path().resolveSibling(path().getFileName() + ".history"), key);
   }
 
   /** The list of blocked users, in an encrypted file next to the key file. */
   DeviceStore blocked(SigningKey key) {
-    return new EncryptedFile(file.resolveSibling(file.getFileName() + ".blocked"), key);
+    return new EncryptedFile(path().resolveSibling(path().getFileName() + ".blocked"), key);
   }
 
   private Path devicePath() {
-    return file.resolveSibling(file.getFileName() + ".e2ee");
+    return path().resolveSibling(path().getFileName() + ".e2ee");
   }
 
   private Duration keeping() {
     String minutes =
-        Optional.ofNullable(keep)
-            .or(() -> Main.terminal(command).environment("PARLEY_KEEP_KEY"))
+        Optional.ofNullable(keep.get())
+            .or(() -> command.terminal().environment("PARLEY_KEEP_KEY"))
             .orElse("15");
     if (!minutes.matches("\\d|[1-5]\\d|60")) {
       throw new Failure("--keep-key and PARLEY_KEEP_KEY are minutes, from 0 to 60");
@@ -142,35 +142,35 @@ final class UserKeyFile {
     // Fails early if the device file of another key is still there: it could not be decrypted.
     new EncryptedFile(devicePath(), key).read();
     try {
-      Wallet.create(file, key, passphrase().chosen(), cost, new SecureRandom());
+      Wallet.create(path(), key, passphrase().chosen(), cost, new SecureRandom());
     } catch (FileAlreadyExistsException e) {
       throw taken();
     } catch (IOException e) {
-      throw new Failure("cannot write the key file " + file + ": " + FailureText.of(e), e);
+      throw new Failure("cannot write the key file " + path() + ": " + FailureText.of(e), e);
     }
   }
 
   /** Deletes the file that {@link #create} has just created. */
   void delete() {
     try {
-      Files.deleteIfExists(file);
+      Files.deleteIfExists(path());
       Files.deleteIfExists(devicePath());
-      Files.deleteIfExists(file.resolveSibling(devicePath().getFileName() + ".lock"));
+      Files.deleteIfExists(path().resolveSibling(devicePath().getFileName() + ".lock"));
     } catch (IOException e) {
-      throw new Failure("cannot delete the key file " + file + ": " + FailureText.of(e), e);
+      throw new Failure("cannot delete the key file " + path() + ": " + FailureText.of(e), e);
     }
   }
 
   /** Throws if the file exists, before the user has to choose a passphrase. */
   void requireAbsent() {
-    if (Files.exists(file)) {
+    if (Files.exists(path())) {
       throw taken();
     }
   }
 
   /** The content of the file, with the encrypted key. */
   byte[] content() {
-    try (InputStream in = Files.newInputStream(file)) {
+    try (InputStream in = Files.newInputStream(path())) {
       return in.readNBytes(MAX_BYTES);
     } catch (NoSuchFileException e) {
       throw missing();
@@ -192,19 +192,19 @@ final class UserKeyFile {
   }
 
   private Passphrase passphrase() {
-    Terminal terminal = Main.terminal(command);
-    return new Passphrase(terminal, Optional.ofNullable(passphraseFile));
+    Terminal terminal = command.terminal();
+    return new Passphrase(terminal, Optional.ofNullable(passphraseFile.get()));
   }
 
   private Failure missing() {
-    return new Failure("there is no key file " + file + "; create one with `parley key new`");
+    return new Failure("there is no key file " + path() + "; create one with `parley key new`");
   }
 
   private Failure taken() {
-    return new Failure("the key file " + file + " exists already and is not overwritten");
+    return new Failure("the key file " + path() + " exists already and is not overwritten");
   }
 
   private Failure unreadable(IOException cause) {
-    return new Failure("cannot read the key file " + file + ": " + FailureText.of(cause), cause);
+    return new Failure("cannot read the key file " + path() + ": " + FailureText.of(cause), cause);
   }
 }

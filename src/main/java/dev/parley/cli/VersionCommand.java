@@ -1,21 +1,17 @@
 package dev.parley.cli;
 
 import dev.parley.node.Parley;
-import java.io.PrintWriter;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code parley version}: prints the version, as in p2p-chat. */
-@Command(name = "version", description = "Show the version; the same as --version.")
-final class VersionCommand implements Runnable {
+final class VersionCommand extends Command implements Runnable {
 
-  @Spec private CommandSpec command;
+  VersionCommand() {
+    super("Show the version; the same as --version.");
+  }
 
   @Override
   public void run() {
-    PrintWriter out = command.commandLine().getOut();
-    out.println("parley " + Parley.version());
-    out.flush();
+    out().println("parley " + Parley.version());
+    out().flush();
   }
 }

@@ -6,7 +6,6 @@ import dev.parley.http.WebClientVerticle;
 import dev.parley.http.pages.ClientFiles;
 import dev.parley.node.FailureText;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.BindException;
 import java.net.URI;
@@ -15,47 +14,33 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code parley web}: the web client of this program, for a node that somebody else runs. */
-@Command(
-    name = "web",
-    description = {
-      "Talk in your browser through a node that somebody else runs.",
-      "The page comes from this program and not from the node, which therefore can't take your"
-          + " key."
-    })
-final class WebCommand implements Callable<Integer> {
+final class WebCommand extends Command implements Callable<Integer> {
 
   /** Below the range of ephemeral ports. */
   private static final int FIRST_PORT = 20_000;
 
   private static final int PORTS = 10_000;
 
-  @Spec private CommandSpec spec;
+  private final Argument<URI> node =
+      option("--node", "URL", URI.class, "The node, such as https://chat.example.org.").required();
+  private final Argument<Integer> port =
+      option(
+          "--port",
+          "PORT",
+          int.class,
+          "The page's port on this machine, by default always the same for the same node.",
+          "On another port, your browser has neither your key nor your messages.");
+  private final Argument<Boolean> staysClosed =
+      flag("--no-open", "Print the page's address, and open no browser.");
 
-  @Option(
-      names = "--node",
-      paramLabel = "URL",
-      required = true,
-      description = "The node, such as https://chat.example.org.")
-  private URI node;
-
-  @Option(
-      names = "--port",
-      paramLabel = "PORT",
-      description = {
-        "The page's port on this machine, by default always the same for the same node.",
-        "On another port, your browser has neither your key nor your messages."
-      })
-  private Integer port;
-
-  @Option(names = "--no-open", description = "Print the page's address, and open no browser.")
-  private boolean staysClosed;
+  WebCommand() {
+    super(
+        "Talk in your browser through a node that somebody else runs.",
+        "The page comes from this program and not from the node, which therefore can't take your"
+            + " key.");
+  }
 
   @Override
   public Integer call() {
@@ -64,11 +49,11 @@ final class WebCommand implements Callable<Integer> {
     }
     try {
       // Never closed: it runs until the process is stopped.
-      BlockingClient link = BlockingClient.anonymous(node);
-      int chosen = port == null ? usualPort(node) : port;
-      announce(serve(link, new WebClientVerticle(node, chosen), chosen), link);
+      BlockingClient link = BlockingClient.anonymous(node.get());
+      int chosen = port.get() == null ? usualPort(node.get()) : port.get();
+      announce(serve(link, new WebClientVerticle(node.get(), chosen), chosen), link);
     } catch (IllegalArgumentException e) {
-      throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+      throw wrongUsage(e.getMessage(), e);
     }
     return NodeCommand.RUNS_ON;
   }
@@ -93,24 +78,23 @@ final class WebCommand implements Callable<Integer> {
   }
 
   private void announce(URI page, BlockingClient link) {
-    PrintWriter out = spec.commandLine().getOut();
-    out.println(page);
-    out.flush();
-    PrintWriter err = spec.commandLine().getErr();
-    if (!"https".equals(node.getScheme()) && !LocalMachine.isHost(node.getHost())) {
-      err.println(
-          "Without https, others on the way to the node see who writes to whom and read what is"
-              + " not end-to-end encrypted.");
+    out().println(page);
+    out().flush();
+    if (!"https".equals(node.get().getScheme()) && !LocalMachine.isHost(node.get().getHost())) {
+      err()
+          .println(
+              "Without https, others on the way to the node see who writes to whom and read what is"
+                  + " not end-to-end encrypted.");
     }
     try {
       link.await(link.client().node());
     } catch (UnreachableException e) {
       // The page works offline, and sends when the node is reachable again.
-      err.println(Printable.of(e.getMessage()));
+      err().println(Printable.of(e.getMessage()));
     }
-    err.println("You receive messages while this runs. Ctrl-C ends it.");
-    err.flush();
-    if (!staysClosed) {
+    err().println("You receive messages while this runs. Ctrl-C ends it.");
+    err().flush();
+    if (!staysClosed.get()) {
       open(page);
     }
   }
@@ -140,7 +124,7 @@ final class WebCommand implements Callable<Integer> {
     if (system.startsWith("Mac")) {
       return List.of("open");
     }
-    Terminal terminal = Main.terminal(spec);
+    Terminal terminal = terminal();
     boolean hasDesktop =
         Stream.of("DISPLAY", "WAYLAND_DISPLAY")
             .anyMatch(name -> terminal.environment(name).isPresent());

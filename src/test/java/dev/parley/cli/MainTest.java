@@ -21,7 +21,7 @@ class MainTest {
 
   private static void collect(List<String> words, List<List<String>> found) {
     found.add(words);
-    CommandLine line = Main.commandLine(Terminal.system(), words);
+    CommandLine line = RootCommand.commandLine(Terminal.system(), words);
     for (String word : words) {
       line = line.getSubcommands().get(word);
     }

@@ -83,7 +83,7 @@ final class Shell {
   private int execute(BufferedReader in, PrintWriter out, StringWriter err, String... words) {
     Terminal terminal =
         new Terminal(in, attended ? prompt -> secrets.pop().toCharArray() : null, environment);
-    CommandLine line = Main.commandLine(terminal, List.of(words));
+    CommandLine line = RootCommand.commandLine(terminal, List.of(words));
     line.setOut(out);
     line.setErr(new PrintWriter(err, true));
     return line.execute(words);

@@ -1,0 +1,163 @@
+package dev.parley.cli;
+
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import picocli.CommandLine.Model.ArgGroupSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParameterException;
+
+/**
+ * A command of the command line. A subclass declares its options and parameters in fields, and its
+ * subcommands in its constructor. If it does something itself, it implements {@link Runnable} or
+ * {@link java.util.concurrent.Callable}; a result of type {@link Integer} is the exit code.
+ *
+ * <p>Commands use picocli's programmatic API, because reading its annotations is slow: Java
+ * generates a proxy class for each annotation type at every start.
+ */
+abstract class Command {
+
+  private final CommandSpec spec = CommandSpec.wrapWithoutInspection(this);
+  private final List<Argument<?>> arguments = new ArrayList<>();
+  private final Map<String, Supplier<Command>> subcommands = new LinkedHashMap<>();
+  private int parameterCount;
+  private Terminal terminal;
+
+  /**
+   * @param description lines of the help; the list of commands shows the first one
+   */
+  Command(String... description) {
+    spec.usageMessage().description(description);
+  }
+
+  /** Declares an option without a value. */
+  final Argument<Boolean> flag(String name, String... help) {
+    return flag(OptionSpec.builder(name).description(help));
+  }
+
+  final Argument<Boolean> flag(OptionSpec.Builder option) {
+    return add(new Argument<>(option.type(boolean.class), false));
+  }
+
+  /** Declares an option with a value, which the help calls {@code label}. */
+  final <T> Argument<T> option(String name, String label, Class<T> type, String... help) {
+    OptionSpec.Builder option = OptionSpec.builder(name).paramLabel(label).description(help);
+    return add(new Argument<>(option.type(type), null));
+  }
+
+  final <T> Argument<List<T>> repeatableOption(
+      String name, String label, Class<T> type, String... help) {
+    OptionSpec.Builder option = OptionSpec.builder(name).paramLabel(label).description(help);
+    return add(new Argument<>(option.type(List.class).auxiliaryTypes(type), List.of()));
+  }
+
+  /** Declares the next positional parameter. */
+  final <T> Argument<T> parameter(String label, Class<T> type, String... help) {
+    PositionalParamSpec.Builder parameter = positional(parameterCount++ + "", label, help);
+    return add(new Argument<>(parameter.arity("1").type(type), null));
+  }
+
+  /** Declares all remaining positional parameters. */
+  final <T> Argument<List<T>> parameters(String label, Class<T> type, String... help) {
+    PositionalParamSpec.Builder rest = positional(parameterCount + "..*", label, help);
+    return add(new Argument<>(rest.arity("1..*").type(List.class).auxiliaryTypes(type), List.of()));
+  }
+
+  private static PositionalParamSpec.Builder positional(String index, String label, String[] help) {
+    return PositionalParamSpec.builder()
+        .index(index)
+        .paramLabel(label)
+        .description(help)
+        .required(true);
+  }
+
+  private <T> Argument<T> add(Argument<T> argument) {
+    arguments.add(argument);
+    return argument;
+  }
+
+  final void exactlyOneOf(Argument<?>... choices) {
+    exclusive("1", choices);
+  }
+
+  final void atMostOneOf(Argument<?>... choices) {
+    exclusive("0..1", choices);
+  }
+
+  private void exclusive(String multiplicity, Argument<?>... choices) {
+    ArgGroupSpec.Builder group = ArgGroupSpec.builder().multiplicity(multiplicity);
+    for (Argument<?> choice : choices) {
+      arguments.remove(choice);
+      group.addArg(choice.build());
+    }
+    spec.addArgGroup(group.build());
+  }
+
+  /** Declares a subcommand, which is created only if it is needed. */
+  final void subcommand(String name, Supplier<Command> command) {
+    subcommands.put(name, command);
+  }
+
+  /**
+   * Completes picocli's model with the arguments, and with the subcommands that {@code words} name.
+   * If they name none, all are added with a description only, for the help.
+   */
+  final void build(Terminal terminal, List<String> words) {
+    this.terminal = terminal;
+    for (Argument<?> argument : arguments) {
+      spec.add(argument.build());
+    }
+    List<String> named = new ArrayList<>(subcommands.keySet());
+    if (!namesFile(words)) {
+      named.retainAll(words);
+    }
+    for (String name : named.isEmpty() ? subcommands.keySet() : named) {
+      Command command = subcommands.get(name).get();
+      if (!named.isEmpty()) {
+        command.build(terminal, words);
+      }
+      spec.addSubcommand(name, command.spec);
+    }
+  }
+
+  /** Picocli replaces {@code @FILE} by the words in that file, which may name any command. */
+  private static boolean namesFile(List<String> words) {
+    for (String word : words) {
+      if (word.startsWith("@")) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Picocli's model of this command. */
+  final CommandSpec spec() {
+    return spec;
+  }
+
+  final Terminal terminal() {
+    return terminal;
+  }
+
+  final PrintWriter out() {
+    return spec.commandLine().getOut();
+  }
+
+  final PrintWriter err() {
+    return spec.commandLine().getErr();
+  }
+
+  /** An exception that is reported with a hint at the help, and with exit code 2. */
+  final RuntimeException wrongUsage(String message) {
+    return wrongUsage(message, null);
+  }
+
+  final RuntimeException wrongUsage(String message, Throwable cause) {
+    return new ParameterException(spec.commandLine(), message, cause);
+  }
+}

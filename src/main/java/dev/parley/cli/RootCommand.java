@@ -1,0 +1,73 @@
+package dev.parley.cli;
+
+import dev.parley.client.Recipient;
+import dev.parley.node.Parley;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** {@code parley}: the list of commands, and the options that all of them have. */
+final class RootCommand extends Command {
+
+  /** Arguments that make {@link #commandLine} load all commands. */
+  static final List<String> ALL = List.of("@");
+
+  private final Argument<Boolean> verbose;
+
+  private RootCommand() {
+    super("A peer-to-peer messenger node, and the tools around it.");
+    spec().name("parley").versionProvider(new Version());
+    spec().usageMessage().footer("", "Without a command: the same as `parley node`.");
+    flag(OptionSpec.builder("-h", "--help").usageHelp(true).description("Show this help and exit."))
+        .inherited();
+    flag(OptionSpec.builder("--version")
+            .versionHelp(true)
+            .description("Show the version and exit."))
+        .inherited();
+    verbose =
+        flag(OptionSpec.builder("-v", "--verbose")
+                .description("On failure, show where it happened."))
+            .inherited();
+    subcommand("node", NodeCommand::new);
+    subcommand("key", KeyCommand::new);
+    subcommand("chat", ChatCommand::new);
+    subcommand("listen", ListenCommand::new);
+    subcommand("connect", ConnectCommand::new);
+    subcommand("web", WebCommand::new);
+    subcommand("demos", DemosCommand::new);
+    subcommand("verify", VerifyCommand::new);
+    subcommand("repair", RepairCommand::new);
+    subcommand("stats", StatsCommand::new);
+    subcommand("doctor", DoctorCommand::new);
+    subcommand("bench", BenchCommand::new);
+    subcommand("docs", DocsCommand::new);
+    subcommand("completion", CompletionCommand::new);
+    subcommand("version", VersionCommand::new);
+  }
+
+  /** Builds the command line with the commands that {@code words} name. */
+  static CommandLine commandLine(Terminal terminal, List<String> words) {
+    RootCommand root = new RootCommand();
+    CommandLine line = new CommandLine(root.spec());
+    root.build(terminal, words);
+    line.registerConverter(Address.class, new Converter<>(Address::parse));
+    line.registerConverter(Hash.class, new Converter<>(Hash::parse));
+    line.registerConverter(Recipient.class, new Converter<>(Recipient::parse));
+    line.setCaseInsensitiveEnumValuesAllowed(true);
+    FailureHandler failures = new FailureHandler(root.verbose);
+    line.setParameterExceptionHandler(failures);
+    line.setExecutionExceptionHandler(failures);
+    return line;
+  }
+
+  /** The version that the build wrote into the jar. */
+  private static final class Version implements IVersionProvider {
+    @Override
+    public String[] getVersion() {
+      return new String[] {"parley " + Parley.version()};
+    }
+  }
+}

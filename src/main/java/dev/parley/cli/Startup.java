@@ -1,0 +1,68 @@
+package dev.parley.cli;
+
+import dev.parley.base.secp256k1.Secp256k1;
+import java.util.Set;
+import picocli.CommandLine;
+import picocli.CommandLine.IExecutionStrategy;
+import picocli.CommandLine.ParseResult;
+
+/**
+ * Initializes the process for a command and runs it. It loads only what the command needs, since
+ * startup is most of the cost of a short command.
+ */
+final class Startup implements IExecutionStrategy {
+
+  /** The commands that use no signatures, and {@code node}, which loads its libraries itself. */
+  private static final Set<String> WITHOUT_SIGNATURES =
+      Set.of("completion", "docs", "node", "version");
+
+  /** The commands of {@code chat} that verify many signatures. */
+  private static final Set<String> VERIFYING = Set.of("read", "events");
+
+  private static final String VERTX_LOGGER = "vertx.logger-delegate-factory-class-name";
+
+  @Override
+  public int execute(ParseResult parsed) {
+    if (parsed.hasSubcommand() && !asksForHelp(parsed)) {
+      prepare(parsed.subcommand());
+    }
+    try {
+      return new CommandLine.RunLast().execute(parsed);
+    } catch (StandardOutput.Broken e) {
+      // Picocli's failure handler doesn't cover the output of help.
+      return FailureHandler.outputFailed(e);
+    }
+  }
+
+  private static boolean asksForHelp(ParseResult parsed) {
+    return parsed.isUsageHelpRequested()
+        || parsed.isVersionHelpRequested()
+        || parsed.hasSubcommand() && asksForHelp(parsed.subcommand());
+  }
+
+  private static void prepare(ParseResult command) {
+    String name = command.commandSpec().name();
+    boolean isChat = name.equals("chat") && command.hasSubcommand();
+    if (!WITHOUT_SIGNATURES.contains(name)) {
+      loadSignatures(isChat && !VERIFYING.contains(command.subcommand().commandSpec().name()));
+    }
+    // A single request to a node uses nothing that writes a log.
+    if (isChat || name.equals("key")) {
+      System.setProperty(VERTX_LOGGER, "io.vertx.core.logging.JULLogDelegateFactory");
+    } else if (!name.equals("version")) {
+      Logging.configure("warn", false);
+    }
+  }
+
+  /** For a few signatures, unpacking the native library costs more than it saves. */
+  private static void loadSignatures(boolean few) {
+    if (NativeLibraries.loadCachedSignatures()) {
+      return;
+    }
+    if (few) {
+      System.setProperty(Secp256k1.PORTABLE, "true");
+    } else {
+      NativeLibraries.loadSignatures();
+    }
+  }
+}
