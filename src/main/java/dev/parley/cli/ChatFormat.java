@@ -15,13 +15,15 @@ import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadPosition;
 import java.time.Instant;
-import java.time.ZoneId;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TimeZone;
 import java.util.stream.Stream;
 
 /** Formats chats for people. Text from others is made {@link Printable}. */
@@ -201,9 +203,15 @@ final class ChatFormat {
     return Printable.of(receipt.status()) + ' ' + receipt.key();
   }
 
-  /** Formats a signed time, which may be out of range. */
   private static String time(DateTimeFormatter form, long ms) {
-    return form.format(
-        Instant.ofEpochMilli(Math.min(ms, 253_402_300_799_999L)).atZone(ZoneId.systemDefault()));
+    // ZoneId.systemDefault() would read Java's time zone database a second time.
+    return form.format(localTime(ms, TimeZone.getDefault()));
+  }
+
+  /** Converts a signed time, which may be out of range. */
+  static OffsetDateTime localTime(long ms, TimeZone zone) {
+    long time = Math.min(ms, 253_402_300_799_999L);
+    ZoneOffset offset = ZoneOffset.ofTotalSeconds(zone.getOffset(time) / 1000);
+    return Instant.ofEpochMilli(time).atOffset(offset);
   }
 }

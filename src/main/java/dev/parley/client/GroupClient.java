@@ -1,6 +1,7 @@
 package dev.parley.client;
 
 import dev.parley.base.BoundedMap;
+import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -16,7 +17,6 @@ import dev.parley.protocol.Signed;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -46,7 +46,6 @@ public final class GroupClient {
   private static final int MAX_OPS = 500_000;
 
   private final SignedRequests requests;
-  private final SecureRandom random = new SecureRandom();
 
   /** A cache of chat kinds: a kind never changes, and is signed in every message to the group. */
   private final Map<Hash, ChatKind> kinds = Collections.synchronizedMap(new BoundedMap<>(CACHED));
@@ -86,7 +85,7 @@ public final class GroupClient {
   /** Creates a group or channel with initial members. */
   public Future<Receipt> create(ChatKind kind, String title, Map<Address, Role> members) {
     byte[] nonce = new byte[Limits.NONCE_BYTES];
-    random.nextBytes(nonce);
+    SharedRandom.INSTANCE.nextBytes(nonce);
     return create(kind, Bytes.of(nonce), title, members, ATTEMPTS);
   }
 

@@ -113,9 +113,16 @@ class LauncherIT {
       assertThat(run(environment, inbox))
           .startsWith("0 ")
           .contains("picocli.CommandLine source: shared objects file")
-          .doesNotContain("ECDSASigner");
+          .doesNotContain("ECDSASigner", "__dynamic_proxy__");
       assertThat(ownCache().resolve("libsecp256k1-jni.so")).isExecutable();
     }
+  }
+
+  @Test
+  void the_help_does_not_start_the_logging_library() throws Exception {
+    assertThat(run(Map.of("JAVA_OPTS", "-Xlog:class+load"), "--help"))
+        .contains("dev.parley.cli.NodeCommand", "Run a node.")
+        .doesNotContain("ch.qos.logback.classic.LoggerContext");
   }
 
   @Test

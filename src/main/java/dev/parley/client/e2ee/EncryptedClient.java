@@ -16,7 +16,6 @@ import dev.parley.protocol.Identity;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.Message;
 import io.vertx.core.Future;
-import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -43,15 +42,15 @@ public final class EncryptedClient {
   private final OldKeys oldKeys;
   private final FileClient files;
 
-  private EncryptedClient(ParleyClient client, DeviceStore store, SecureRandom random) {
+  private EncryptedClient(ParleyClient client, DeviceStore store) {
     this.client = client;
     device = new Device(store);
-    keys = new OwnKeys(client, device, random);
+    keys = new OwnKeys(client, device);
     contacts = new Contacts(client, device);
     groups = new VerifiedGroups(client);
     Opener opener = new Opener(client.address(), device);
     reader = new MessageReader(client, device, keys, groups, opener);
-    sender = new MessageSender(client, device, contacts, groups, random);
+    sender = new MessageSender(client, device, contacts, groups);
     previews = new Previews(client, opener, reader);
     oldKeys = new OldKeys(client, opener, reader, sender);
     files = new FileClient(client, sender);
@@ -59,7 +58,7 @@ public final class EncryptedClient {
 
   /** Creates a client for one device. */
   public static EncryptedClient of(ParleyClient client, DeviceStore store) {
-    return new EncryptedClient(client, store, new SecureRandom());
+    return new EncryptedClient(client, store);
   }
 
   /** What is sent when a message cannot be encrypted for all its readers. */

@@ -2,6 +2,7 @@ package dev.parley.client.e2ee;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
+import dev.parley.crypto.SharedRandom;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Bytes;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.function.UnaryOperator;
 
@@ -30,7 +30,6 @@ public final class EncryptedFile implements DeviceStore {
 
   private final Path file;
   private final SigningKey key;
-  private final SecureRandom random = new SecureRandom();
 
   public EncryptedFile(Path file, SigningKey key) {
     this.file = file.toAbsolutePath();
@@ -82,7 +81,7 @@ public final class EncryptedFile implements DeviceStore {
     int padded = Math.max(SMALLEST, Integer.highestOneBit(length - 1) << 1);
     byte[] text = ByteBuffer.allocate(padded).putInt(content.length()).put(content.view()).array();
     byte[] nonce = new byte[NONCE_BYTES];
-    random.nextBytes(nonce);
+    SharedRandom.INSTANCE.nextBytes(nonce);
     byte[] sealed = OneTimeCipher.seal(fileKey(nonce), nonce, text);
     if (NONCE_BYTES + sealed.length > MAX_BYTES) {
       throw new Malformed(file + " would be too large to read, and was not changed");

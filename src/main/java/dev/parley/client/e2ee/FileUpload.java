@@ -3,11 +3,11 @@ package dev.parley.client.e2ee;
 import dev.parley.base.Malformed;
 import dev.parley.client.Picture;
 import dev.parley.client.PictureMetadata;
+import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.security.SecureRandom;
 import java.util.Optional;
 
 /**
@@ -18,7 +18,7 @@ public final class FileUpload {
   private static final int MAX_SIDE = 0xffff;
 
   private final byte[] content;
-  private final MessageKey key = MessageKey.random(new SecureRandom());
+  private final MessageKey key = MessageKey.random(SharedRandom.INSTANCE);
   private volatile Attachment file;
   private volatile int sent;
 

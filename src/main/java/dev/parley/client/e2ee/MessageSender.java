@@ -12,7 +12,6 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,17 +28,12 @@ final class MessageSender {
   private final VerifiedGroups groups;
   private final Sealer sealer;
 
-  MessageSender(
-      ParleyClient client,
-      Device device,
-      Contacts contacts,
-      VerifiedGroups groups,
-      SecureRandom random) {
+  MessageSender(ParleyClient client, Device device, Contacts contacts, VerifiedGroups groups) {
     this.client = client;
     this.device = device;
     this.contacts = contacts;
     this.groups = groups;
-    this.sealer = new Sealer(client.address(), random);
+    this.sealer = new Sealer(client.address());
   }
 
   Future<Sent> send(Recipient to, Draft draft, WriteConcern concern, Fallback fallback) {

@@ -4,6 +4,7 @@ import dev.parley.base.Malformed;
 import dev.parley.client.IdentityBlob;
 import dev.parley.client.ParleyClient;
 import dev.parley.crypto.Mnemonic;
+import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Identity;
 import io.vertx.core.Future;
@@ -24,12 +25,10 @@ public final class OwnKeys {
 
   private final ParleyClient client;
   private final Device device;
-  private final SecureRandom random;
 
-  OwnKeys(ParleyClient client, Device device, SecureRandom random) {
+  OwnKeys(ParleyClient client, Device device) {
     this.client = client;
     this.device = device;
-    this.random = random;
   }
 
   /**
@@ -195,7 +194,7 @@ public final class OwnKeys {
   /** Creates a new secret, and stores it before anybody can encrypt to it. */
   private UserSecret begin(DeviceState before) {
     long epoch = before.own().key().map(IdentityBlob::epoch).orElse(0L);
-    UserSecret secret = UserSecret.random(epoch + 1, random);
+    UserSecret secret = UserSecret.random(epoch + 1, SharedRandom.INSTANCE);
     device.update(state -> state.withKeyring(state.keyring().with(secret)));
     return secret;
   }

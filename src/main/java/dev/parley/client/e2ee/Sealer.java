@@ -1,11 +1,11 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.client.Draft;
+import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
-import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
@@ -18,11 +18,9 @@ final class Sealer {
   private static final int OTHER_TYPE = 3;
 
   private final Address self;
-  private final SecureRandom random;
 
-  Sealer(Address self, SecureRandom random) {
+  Sealer(Address self) {
     this.self = self;
-    this.random = random;
   }
 
   /**
@@ -39,7 +37,8 @@ final class Sealer {
     MessageContext context = new MessageContext(Ids.dmChat(self, peer), self, true);
     MessageKey key = MessageKey.between(own, own.publicKey(), to, context);
     KeySource source = new KeySource.Pair(own.publicKey(), to);
-    return record(content, SealedControl.seal(source, key, context, content, random));
+    return record(
+        content, SealedControl.seal(source, key, context, content, SharedRandom.INSTANCE));
   }
 
   /** The keys of those members who have one, and of the user. */
@@ -65,10 +64,11 @@ final class Sealer {
     SentKey last = state.sentKeys().get(group);
     if (last != null && last.fits(audience, nowMs)) {
       KeySource source = new KeySource.Earlier(last.ts());
-      Bytes control = SealedControl.seal(source, last.key(), context, content, random);
+      Bytes control =
+          SealedControl.seal(source, last.key(), context, content, SharedRandom.INSTANCE);
       return new ToGroup(record(content, control), last.used());
     }
-    MessageKey key = MessageKey.random(random);
+    MessageKey key = MessageKey.random(SharedRandom.INSTANCE);
     Draft draft = withSlots(state, key, readers, context, content);
     return new ToGroup(draft, new SentKey(key, 0, 1, audience));
   }
@@ -77,7 +77,11 @@ final class Sealer {
   Draft toMember(DeviceState state, Hash group, Address member, Draft content) {
     MessageContext context = new MessageContext(group, self, false);
     return withSlots(
-        state, MessageKey.random(random), readers(state, List.of(member)), context, content);
+        state,
+        MessageKey.random(SharedRandom.INSTANCE),
+        readers(state, List.of(member)),
+        context,
+        content);
   }
 
   private Draft withSlots(
@@ -87,7 +91,8 @@ final class Sealer {
       MessageContext context,
       Draft content) {
     KeySource source = KeySource.Slots.of(key, ownKey(state), readers, context);
-    return record(content, SealedControl.seal(source, key, context, content, random));
+    return record(
+        content, SealedControl.seal(source, key, context, content, SharedRandom.INSTANCE));
   }
 
   private static Draft record(Draft content, Bytes control) {

@@ -1,10 +1,10 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.base.Malformed;
+import dev.parley.crypto.SharedRandom;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Bytes;
 import java.nio.ByteBuffer;
-import java.security.SecureRandom;
 import java.util.Arrays;
 
 /**
@@ -17,7 +17,6 @@ public final class StorageKey {
   public static final int OVERHEAD = 12 + OneTimeCipher.TAG_BYTES;
 
   private static final int KEY_BYTES = 32;
-  private static final SecureRandom RANDOM = new SecureRandom();
 
   private final byte[] key;
 
@@ -46,7 +45,7 @@ public final class StorageKey {
    */
   public byte[] seal(byte[] context, byte[] content) {
     byte[] nonce = new byte[OVERHEAD - OneTimeCipher.TAG_BYTES];
-    RANDOM.nextBytes(nonce);
+    SharedRandom.INSTANCE.nextBytes(nonce);
     byte[] box = OneTimeCipher.seal(withNonce(nonce), context, content);
     return ByteBuffer.allocate(nonce.length + box.length).put(nonce).put(box).array();
   }

@@ -112,7 +112,7 @@ public final class LocalHistory {
     if (MessageBatch.needsCompaction(batches)) {
       all.addAll(added);
       log.replace(MessageBatch.encode(all));
-    } else {
+    } else if (!added.isEmpty()) {
       log.append(MessageBatch.encode(added));
     }
   }

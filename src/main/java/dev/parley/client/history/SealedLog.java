@@ -3,6 +3,7 @@ package dev.parley.client.history;
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
 import dev.parley.client.e2ee.StorageKey;
+import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -182,7 +182,7 @@ final class SealedLog {
       return;
     }
     byte[] salt = new byte[SALT_BYTES];
-    new SecureRandom().nextBytes(salt);
+    SharedRandom.INSTANCE.nextBytes(salt);
     SecretFile.replace(
         file,
         channel -> {
