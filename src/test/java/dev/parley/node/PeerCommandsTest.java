@@ -2,15 +2,21 @@ package dev.parley.node;
 
 import static dev.parley.node.ParleyTest.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import dev.parley.base.Records;
 import dev.parley.bus.NetworkQuery;
 import dev.parley.bus.NetworkState;
 import dev.parley.bus.PeerCommand;
 import dev.parley.bus.PeerCommand.Refused;
 import dev.parley.bus.PeerDifferences;
+import dev.parley.bus.PeerDifferences.DayCounts;
+import dev.parley.bus.PeerDifferences.DomainDifference;
+import dev.parley.bus.PeerDifferences.RecordDifference;
 import dev.parley.bus.Submission;
 import dev.parley.http.HttpOptions;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.protocol.Domain;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
@@ -92,22 +98,22 @@ class PeerCommandsTest {
 
   @Test
   void a_comparison_names_the_days_and_records_that_differ() {
-    Parley one = node("one");
-    Parley other = node("other");
-    // Nobody exchanges anything: both sides only answer.
     long hourAgo = System.currentTimeMillis() - 3_600_000;
-    write(one, 1, hourAgo);
-    write(other, 2, hourAgo);
-    write(other, 3, hourAgo);
+    Parley one = nodeThatStoresNoMore("one", hourAgo, 1);
+    Parley other = nodeThatStoresNoMore("other", hourAgo, 2, 3);
     ask(one, new PeerCommand.AddBootstrap(other.peerAddresses().get(0)));
     untilConnected(one, 1);
+
     PeerDifferences found = ask(one, new PeerCommand.Compare(other.peerId().toString()));
+
     assertThat(found.complete()).isTrue();
     assertThat(found.domains()).hasSize(4);
-    // By now the nodes may have found it out themselves.
-    long missing = found.domains().get(0).there() - found.domains().get(0).here();
-    assertThat(missing).isBetween(0L, 1L);
-    assertThat(found.domains().get(0).days().isEmpty()).isEqualTo(found.records().isEmpty());
+    DayCounts day = new DayCounts((int) Duration.ofMillis(hourAgo).toDays(), 1, 2);
+    assertThat(found.domains().get(0))
+        .isEqualTo(new DomainDifference(Domain.MESSAGES, 1, 2, List.of(day)));
+    assertThat(found.records())
+        .extracting(RecordDifference::here, RecordDifference::there)
+        .containsExactlyInAnyOrder(tuple(true, false), tuple(false, true), tuple(false, true));
   }
 
   @Test
@@ -157,6 +163,17 @@ class PeerCommandsTest {
     Awaitility.await().until(() -> state(node).peers().size() == peers);
   }
 
+  /** A node with one message of each author. It refuses all further writes, also those of sync. */
+  private Parley nodeThatStoresNoMore(String name, long time, int... authors) {
+    Parley node = node(name);
+    for (int author : authors) {
+      write(node, author, time);
+    }
+    await(node.close());
+    ParleyOptions options = options(name, network());
+    return node(options.withStore(Records.with(options.store(), "minFreeDiskBytes", 1L << 60)));
+  }
+
   private void write(Parley node, int author, long time) {
     Author alice = new Author(author, node.peerId());
     dev.parley.protocol.Message message =
@@ -176,7 +193,7 @@ class PeerCommandsTest {
     return ParleyOptions.at(directory.resolve(name))
         .withRoles(Set.of(NodeRole.STORE, NodeRole.P2P))
         .withHttp(HttpOptions.defaults())
-        .withNetwork(dev.parley.base.Records.with(network, "syncInterval", Duration.ofHours(1)));
+        .withNetwork(Records.with(network, "syncInterval", Duration.ofHours(1)));
   }
 
   private Parley node(String name) {
