@@ -40,6 +40,7 @@ abstract class Command {
     return flag(OptionSpec.builder(name).description(help));
   }
 
+  /** Declares a flag that has a short name too, or a special meaning for picocli. */
   final Argument<Boolean> flag(OptionSpec.Builder option) {
     return add(new Argument<>(option.type(boolean.class), false));
   }
@@ -58,7 +59,8 @@ abstract class Command {
 
   /** Declares the next positional parameter. */
   final <T> Argument<T> parameter(String label, Class<T> type, String... help) {
-    PositionalParamSpec.Builder parameter = positional(parameterCount++ + "", label, help);
+    PositionalParamSpec.Builder parameter = positional(String.valueOf(parameterCount), label, help);
+    parameterCount++;
     return add(new Argument<>(parameter.arity("1").type(type), null));
   }
 

@@ -32,22 +32,22 @@ final class DemosSeed {
 
   /** The file with the keys of peers. */
   Path peersPath() {
-    return file.get().resolveSibling(file.get().getFileName() + ".peers");
+    return path().resolveSibling(path().getFileName() + ".peers");
   }
 
   /** The folder of received messages that were not shown yet. */
   Path inboxPath() {
-    return file.get().resolveSibling(file.get().getFileName() + ".inbox");
+    return path().resolveSibling(path().getFileName() + ".inbox");
   }
 
   ProofKeys read() {
     try {
-      return ProofKeys.fromMaster(secret(file.get()));
+      return ProofKeys.fromMaster(secret(path()));
     } catch (NoSuchFileException e) {
       throw new Failure(
-          "there is no seed file " + file.get() + "; create one with `parley demos keys new`", e);
+          "there is no seed file " + path() + "; create one with `parley demos keys new`", e);
     } catch (IllegalArgumentException e) {
-      throw new Failure(file.get() + " is not a seed file: " + e.getMessage(), e);
+      throw new Failure(path() + " is not a seed file: " + e.getMessage(), e);
     }
   }
 
@@ -55,13 +55,12 @@ final class DemosSeed {
     byte[] master = new byte[ProofKeys.MASTER_BYTES];
     new SecureRandom().nextBytes(master);
     try {
-      HexSecretFile.create(file.get(), master);
+      HexSecretFile.create(path(), master);
       return ProofKeys.fromMaster(master);
     } catch (FileAlreadyExistsException e) {
-      throw new Failure(
-          "the seed file " + file.get() + " exists already and is not overwritten", e);
+      throw new Failure("the seed file " + path() + " exists already and is not overwritten", e);
     } catch (IOException e) {
-      throw new Failure("cannot write the seed file " + file.get() + ": " + FailureText.of(e), e);
+      throw new Failure("cannot write the seed file " + path() + ": " + FailureText.of(e), e);
     }
   }
 

@@ -13,6 +13,7 @@ import dev.parley.client.e2ee.NoEncryptionException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 
 /** {@code parley chat send}: sends one message. */
@@ -46,8 +47,8 @@ final class SendCommand extends Command implements Callable<Void> {
     if (text.get() == null && file.get() == null) {
       throw wrongUsage("Missing required parameter: 'TEXT'");
     }
-    String words =
-        "-".equals(text.get()) ? terminal().readAll() : text.get() == null ? "" : text.get();
+    String given = Objects.requireNonNullElse(text.get(), "");
+    String words = given.equals("-") ? terminal().readAll() : given;
     FileUpload upload = file.get() == null ? null : new LocalFile(file.get(), words).read();
     try (BlockingClient link = chat.open()) {
       WriteConcern delivery = committed.get() ? WriteConcern.COMMITTED : WriteConcern.ACCEPTED;

@@ -124,10 +124,9 @@ final class WebCommand extends Command implements Callable<Integer> {
     if (system.startsWith("Mac")) {
       return List.of("open");
     }
-    Terminal terminal = terminal();
     boolean hasDesktop =
         Stream.of("DISPLAY", "WAYLAND_DISPLAY")
-            .anyMatch(name -> terminal.environment(name).isPresent());
+            .anyMatch(name -> terminal().environment(name).isPresent());
     // setsid starts a new session; otherwise Ctrl-C would also stop the browser.
     return hasDesktop ? List.of("setsid", "xdg-open") : List.of();
   }
