@@ -26,8 +26,7 @@ final class ChatCommand extends Command implements Callable<Integer> {
               "Repeatable: if a node fails, the next one is used.")
           .byDefault("http://127.0.0.1:3000")
           .inherited();
-  private final Argument<Boolean> json =
-      flag("--json", "Print JSON, one object per line.").inherited();
+  private final Argument<Boolean> json = jsonLinesFlag().inherited();
   private final InteractiveChat interactive = new InteractiveChat(this);
 
   private SigningKey key;
@@ -50,7 +49,7 @@ final class ChatCommand extends Command implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException, IOException {
-    return interactive.run(this, options(), keyFile);
+    return interactive.run(options(), keyFile);
   }
 
   /** Prints a warning if the answer comes from the local history only, or could not be saved. */

@@ -45,6 +45,11 @@ abstract class Command {
     return add(new Argument<>(option.type(boolean.class), false));
   }
 
+  /** Declares {@code --json} for a command that prints a list. */
+  final Argument<Boolean> jsonLinesFlag() {
+    return flag("--json", "Print JSON, one object per line.");
+  }
+
   /** Declares an option with a value, which the help calls {@code label}. */
   final <T> Argument<T> option(String name, String label, Class<T> type, String... help) {
     OptionSpec.Builder option = OptionSpec.builder(name).paramLabel(label).description(help);
@@ -118,11 +123,14 @@ abstract class Command {
     if (!namesFile(words)) {
       named.retainAll(words);
     }
-    for (String name : named.isEmpty() ? subcommands.keySet() : named) {
-      Command command = subcommands.get(name).get();
-      if (!named.isEmpty()) {
-        command.build(terminal, words);
+    if (named.isEmpty()) {
+      for (String name : subcommands.keySet()) {
+        spec.addSubcommand(name, subcommands.get(name).get().spec);
       }
+    }
+    for (String name : named) {
+      Command command = subcommands.get(name).get();
+      command.build(terminal, words);
       spec.addSubcommand(name, command.spec);
     }
   }

@@ -56,7 +56,7 @@ final class DemosKeysCommand extends Command {
   private final class Known extends Command implements Runnable {
 
     private final DemosSeed seed = new DemosSeed(this);
-    private final Server server = new Server(this);
+    private final Argument<URI> server = DemosTarget.serverOption(this);
 
     Known() {
       super("List the peers of a server whose keys are stored.");
@@ -64,7 +64,7 @@ final class DemosKeysCommand extends Command {
 
     @Override
     public void run() {
-      for (String peer : ask(seed, server, KnownKeysFile::peers)) {
+      for (String peer : ask(seed, server.get(), KnownKeysFile::peers)) {
         print(Printable.of(peer));
       }
     }
@@ -73,7 +73,7 @@ final class DemosKeysCommand extends Command {
   private final class Forget extends Command implements Runnable {
 
     private final DemosSeed seed = new DemosSeed(this);
-    private final Server server = new Server(this);
+    private final Argument<URI> server = DemosTarget.serverOption(this);
     private final Argument<String> peer = parameter("PEER", String.class);
 
     Forget() {
@@ -82,33 +82,21 @@ final class DemosKeysCommand extends Command {
 
     @Override
     public void run() {
-      if (!ask(seed, server, keys -> keys.forget(peer.get()))) {
+      if (!ask(seed, server.get(), keys -> keys.forget(peer.get()))) {
         throw new Failure("no key of " + peer.get() + " is known");
       }
     }
   }
 
   private static <T> T ask(
-      DemosSeed seed, Server server, Function<KnownKeysFile, Future<T>> question) {
+      DemosSeed seed, URI server, Function<KnownKeysFile, Future<T>> question) {
     Vertx vertx = Await.vertx();
     try {
-      KnownKeysFile keys = new KnownKeysFile(vertx, seed.peersPath(), server.url.get().toString());
+      KnownKeysFile keys = new KnownKeysFile(vertx, seed.peersPath(), server.toString());
       return Await.await(question.apply(keys));
     } finally {
       // Not composed with the answer, whose event loop is closed by then.
       Await.await(vertx.close());
-    }
-  }
-
-  /** The server option. */
-  private static final class Server {
-    private final Argument<URI> url;
-
-    Server(Command command) {
-      url =
-          command
-              .option("--server", "URL", URI.class, "The server, by default ${DEFAULT-VALUE}.")
-              .byDefault(DemosTarget.SERVER);
     }
   }
 

@@ -166,7 +166,7 @@ final class DemosL2psCommand extends Command {
               "FILE",
               Path.class,
               "A file with the network's key, 64 hex digits that all members share.");
-      json = command.flag("--json", "Print JSON, one object per line.");
+      json = command.jsonLinesFlag();
     }
 
     private NetworkKey key() {

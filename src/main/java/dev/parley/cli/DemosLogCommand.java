@@ -51,7 +51,7 @@ final class DemosLogCommand extends Command implements Callable<Integer> {
           "REALM",
           String.class,
           "Only entries of this realm: signaling, or l2ps: and the name of a network.");
-  private final Argument<Boolean> json = flag("--json", "Print JSON, one object per line.");
+  private final Argument<Boolean> json = jsonLinesFlag();
 
   private final Set<String> seen = new TreeSet<>();
   private Set<String> trusted;

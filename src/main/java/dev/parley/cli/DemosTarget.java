@@ -16,8 +16,6 @@ import java.util.function.Predicate;
 /** The options for the signaling server and the user's name. */
 final class DemosTarget {
 
-  static final String SERVER = "ws://127.0.0.1:3005";
-
   private final Command command;
   private final DemosSeed seed;
   private final Argument<URI> server;
@@ -28,10 +26,7 @@ final class DemosTarget {
   DemosTarget(Command command) {
     this.command = command;
     seed = new DemosSeed(command);
-    server =
-        command
-            .option("--server", "URL", URI.class, "The server, by default ${DEFAULT-VALUE}.")
-            .byDefault(SERVER);
+    server = serverOption(command);
     name =
         command.option(
             "--as",
@@ -46,7 +41,13 @@ final class DemosTarget {
             String.class,
             "What signs the registration: ml-dsa, falcon or ed25519. By default ml-dsa, and ed25519"
                 + " without --as.");
-    json = command.flag("--json", "Print JSON, one object per line.");
+    json = command.jsonLinesFlag();
+  }
+
+  static Argument<URI> serverOption(Command command) {
+    return command
+        .option("--server", "URL", URI.class, "The server, by default ${DEFAULT-VALUE}.")
+        .byDefault("ws://127.0.0.1:3005");
   }
 
   boolean json() {

@@ -11,11 +11,13 @@ import java.util.Optional;
 /** Starts the interactive chat, in full-screen mode or in line mode. */
 final class InteractiveChat {
 
+  private final Command command;
   private final Argument<Boolean> keepUnread;
   private final Argument<Boolean> plain;
   private final Argument<Boolean> quiet;
 
   InteractiveChat(Command command) {
+    this.command = command;
     keepUnread =
         command.flag(
             "--keep-unread",
@@ -28,8 +30,7 @@ final class InteractiveChat {
   }
 
   /** Runs until the user leaves; returns the exit code. */
-  int run(Command command, ClientOptions options, UserKeyFile keyFile)
-      throws InterruptedException, IOException {
+  int run(ClientOptions options, UserKeyFile keyFile) throws InterruptedException, IOException {
     DeviceStore store = keyFile.deviceStore(options.key());
     Optional<org.jline.terminal.Terminal> terminal =
         plain.get() ? Optional.empty() : LineEditor.terminal();

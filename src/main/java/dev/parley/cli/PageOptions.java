@@ -1,5 +1,7 @@
 package dev.parley.cli;
 
+import dev.parley.client.MessageFilter;
+
 /** The options that select a page of a list. */
 final class PageOptions {
 
@@ -29,5 +31,10 @@ final class PageOptions {
   /** The cursor; null for the first page. */
   String after() {
     return after.get();
+  }
+
+  /** Selects this page of messages, newest first. */
+  MessageFilter messages() {
+    return MessageFilter.latest(limit()).next(after());
   }
 }

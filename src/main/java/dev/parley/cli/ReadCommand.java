@@ -1,6 +1,5 @@
 package dev.parley.cli;
 
-import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.ReadPage;
 import dev.parley.client.history.Answer;
@@ -25,10 +24,8 @@ final class ReadCommand extends Command implements Runnable {
   @Override
   public void run() {
     try (BlockingClient link = chat.open()) {
-      MessageFilter latest = MessageFilter.latest(paging.limit());
-      MessageFilter filter = paging.after() == null ? latest : latest.next(paging.after());
       HistoryClient client = HistoryClient.of(link.encrypted(), chat.history());
-      Answer<ReadPage> answer = link.await(client.messages(with.get(), filter));
+      Answer<ReadPage> answer = link.await(client.messages(with.get(), paging.messages()));
       chat.explain(answer);
       ReadPage page = answer.page();
       if (chat.json()) {

@@ -1,6 +1,5 @@
 package dev.parley.cli;
 
-import dev.parley.client.MessageFilter;
 import dev.parley.client.history.LocalHistory;
 import dev.parley.client.history.SearchPage;
 import dev.parley.client.history.SearchPage.Found;
@@ -28,8 +27,7 @@ final class SearchCommand extends Command implements Runnable {
       throw new Failure("--limit must be 1 to 500");
     }
     LocalHistory history = chat.history();
-    MessageFilter latest = MessageFilter.latest(paging.limit());
-    SearchPage page = history.search(String.join(" ", words.get()), latest.next(paging.after()));
+    SearchPage page = history.search(String.join(" ", words.get()), paging.messages());
     for (Found found : page.found()) {
       boolean json = chat.json();
       out().println(json ? ChatJson.message(found.read()).encode() : line(history, found));

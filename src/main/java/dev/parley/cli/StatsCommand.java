@@ -35,7 +35,7 @@ final class StatsCommand extends Command implements Callable<Integer> {
               int.class,
               "With --node: refresh after this number of seconds (${FALLBACK-VALUE}), until Ctrl-C.")
           .withoutValue("2");
-  private final Argument<Boolean> json = flag("--json", "Print JSON, one object per line.");
+  private final Argument<Boolean> json = jsonLinesFlag();
 
   StatsCommand() {
     super(

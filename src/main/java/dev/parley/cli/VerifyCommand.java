@@ -27,7 +27,7 @@ final class VerifyCommand extends Command implements Callable<Integer> {
       option("--against", "URL", URI.class, "The URL of the other node.");
   private final Argument<URI> client =
       option("--client", "URL", URI.class, "The URL of a node whose web client to compare.");
-  private final Argument<Boolean> json = flag("--json", "Print JSON, one object per line.");
+  private final Argument<Boolean> json = jsonLinesFlag();
 
   VerifyCommand() {
     super(
