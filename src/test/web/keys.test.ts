@@ -128,6 +128,7 @@ describe('a wallet', { skip: nodes.length === 0 }, () => {
     };
     Object.assign(globalThis, { ethereum: { request } });
   }
+  after(() => Reflect.deleteProperty(globalThis, 'ethereum'));
 
   test('opens the same user, and the encrypted messages, on another device', async () => {
     install(newPrivateKey());

@@ -77,6 +77,7 @@ beforeEach(() => {
   Object.defineProperty(globalThis, 'navigator', { value: { serviceWorker }, configurable: true });
 });
 after(closeAll);
+after(() => Reflect.deleteProperty(globalThis, 'navigator'));
 
 /** Waits for what the node learns a moment later. */
 async function eventually(condition: () => boolean): Promise<void> {

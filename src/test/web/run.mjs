@@ -15,11 +15,13 @@ const { build } = await import(pathToFileURL(join(client, 'node_modules/esbuild/
 const directory = mkdtempSync(join(tmpdir(), 'parley-client-'));
 const named = process.argv.slice(2).map(name => basename(name).replace(/(\.test)?(\.ts)?$/, '.test.ts'));
 const files = named.length > 0 ? named : readdirSync(here).filter(name => name.endsWith('.test.ts'));
+// All files run in one process, a suite each, so that the engine is loaded and compiled only once.
+const suites = files.map(name => `describe('${name}', () => void require('./${name}'));`);
+const bundle = join(directory, 'all.test.mjs');
 try {
   await build({
-    entryPoints: files.map(name => join(here, name)),
-    outdir: directory,
-    outExtension: { '.js': '.mjs' },
+    stdin: { contents: ["import { describe } from 'node:test';", ...suites].join('\n'), resolveDir: here },
+    outfile: bundle,
     bundle: true,
     platform: 'node',
     format: 'esm',
@@ -32,11 +34,7 @@ try {
     define: { VECTORS: JSON.stringify(join(here, '../resources/vectors')) },
     logLevel: 'warning',
   });
-  const { status } = spawnSync(
-    process.execPath,
-    ['--enable-source-maps', '--test', '--test-concurrency=3', ...files.map(name => join(directory, name.replace(/ts$/, 'mjs')))],
-    { stdio: 'inherit' },
-  );
+  const { status } = spawnSync(process.execPath, ['--enable-source-maps', '--test-reporter=spec', bundle], { stdio: 'inherit' });
   process.exitCode = status ?? 1;
 } finally {
   rmSync(directory, { recursive: true, force: true });
