@@ -27,6 +27,7 @@ import dev.parley.protocol.SignedRecord;
 import dev.parley.replica.RecordStore;
 import dev.parley.replica.RecordVerifier;
 import dev.parley.replica.WorkerPool;
+import dev.parley.store.Buckets;
 import dev.parley.store.InlineStore;
 import dev.parley.store.Store;
 import dev.parley.store.StoreOptions;
@@ -40,7 +41,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Nodes with real stores, gossip and sync, and strangers among them, in virtual time. */
@@ -206,7 +206,7 @@ public final class PeerNetwork implements AutoCloseable {
 
     /** All records of a domain as they are encoded; equal replicas are equal here. */
     public List<Bytes> export(Domain domain) {
-      List<Integer> buckets = IntStream.range(0, 1 << 16).boxed().toList();
+      List<Integer> buckets = Buckets.inUse(store, domain);
       SyncAnswer.Items items = answer(new SyncQuery.Items(domain, buckets, 0));
       List<Hash> keys =
           items.items().stream().map(item -> Hash.of(Arrays.copyOf(item, Hash.LENGTH))).toList();
