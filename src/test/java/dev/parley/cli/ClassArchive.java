@@ -1,16 +1,20 @@
 package dev.parley.cli;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.parley.Programs;
 import dev.parley.client.WriteConcern;
 import io.vertx.core.Vertx;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 
 /** A class data sharing archive of the jar, since the tests start hundreds of processes. */
 final class ClassArchive {
@@ -55,12 +59,19 @@ final class ClassArchive {
       training.talk();
       List<String> classes = new ArrayList<>();
       for (Path list : training.lists) {
-        // Newer Javas number the classes of each list.
-        Files.readAllLines(list).forEach(line -> classes.add(line.replaceFirst(" id: .*", "")));
+        // A line that is twice in one list stays twice: it stands for two lambdas of the same type.
+        Map<String, Long> known = classes.stream().collect(groupingBy(line -> line, counting()));
+        read(list).filter(line -> known.merge(line, -1L, Long::sum) < 0).forEach(classes::add);
       }
-      // As in the launcher: these lines would keep the command line parser out of the archive.
-      classes.removeIf(line -> line.matches("@(cp |.*picocli).*"));
-      return Files.write(directory.resolve("classes"), classes.stream().distinct().toList());
+      return Files.write(directory.resolve("classes"), classes);
+    }
+
+    private static Stream<String> read(Path list) throws IOException {
+      return Files.readAllLines(list).stream()
+          // As in the launcher: these lines would keep the command line parser out of the archive.
+          .filter(line -> !line.matches("@(cp |.*picocli).*"))
+          // Newer Javas number the classes of each list.
+          .map(line -> line.replaceFirst(" id: .*", ""));
     }
 
     private void talk() throws Exception {

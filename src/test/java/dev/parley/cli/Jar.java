@@ -78,6 +78,8 @@ final class Jar {
       return List.of(given.split(" "));
     }
     List<String> flags = new ArrayList<>(BRIEF);
+    // At a fixed address, the archive is used without copying and adjusting it.
+    flags.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
     flags.add("-XX:SharedArchiveFile=" + ClassArchive.FILE);
     return flags;
   }
