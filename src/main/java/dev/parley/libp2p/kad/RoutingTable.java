@@ -147,7 +147,10 @@ final class RoutingTable {
       List<Contact> found) {
     List<Contact> here = new ArrayList<>();
     for (int i = from; i <= to && found.size() < count; i++) {
-      for (Contact contact : buckets[i] == null ? List.<Contact>of() : buckets[i].contacts()) {
+      if (buckets[i] == null) {
+        continue;
+      }
+      for (Contact contact : buckets[i].contacts()) {
         if (passes.test(contact)) {
           here.add(contact);
         }
