@@ -89,9 +89,11 @@ test('without scripts every page can be reached and read on a phone', async () =
   await visit('', { phone: true }, async page => {
     const pages = await page.locator('#tree a[href^="/docs/"]').evaluateAll(links => links.map(link => link.href));
     assert.ok(pages.length > 20);
+    const widths = [980, 500, PHONE.width];
     for (const address of pages) {
       await page.goto(address, { waitUntil: 'domcontentloaded' });
-      for (const width of [PHONE.width, 500, 980]) {
+      // Each page begins with the width of the one before it, which saves a layout.
+      for (const width of widths.reverse()) {
         await page.setViewportSize({ width, height: PHONE.height });
         const needed = await page.evaluate(() => document.documentElement.scrollWidth);
         assert.ok(needed <= width, `${address} needs ${needed} px instead of ${width}`);

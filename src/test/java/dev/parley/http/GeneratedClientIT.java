@@ -15,7 +15,7 @@ class GeneratedClientIT {
   @Test
   void a_generated_java_client_sends_lists_and_pages() throws Exception {
     ProcessBuilder builder = new ProcessBuilder("bash", "src/test/clients/run", "java");
-    builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
+    builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseParallelGC");
 
     assertThat(Programs.run(builder)).contains("java: passed");
   }
