@@ -118,7 +118,8 @@ function commandsOf (node) {
     routes: ({ count }) => until(() => node.services.kad.routingTable.size >= count),
 
     async findPeer ({ peer }) {
-      const found = await node.peerRouting.findPeer(peerIdFromString(peer), { signal: AbortSignal.timeout(20_000) })
+      // The cache would answer without addresses if the peer has just connected and is not identified yet.
+      const found = await node.peerRouting.findPeer(peerIdFromString(peer), { useCache: false, signal: AbortSignal.timeout(20_000) })
       return found.multiaddrs.map(String)
     },
 
