@@ -22,8 +22,9 @@
     <!--
       Most tests are over before the C2 compiler pays off. Without it, the code cache is too small by default.
       Some tests measure the heap, so a full collection must leave no dead objects in it.
+      Huge pages save CPU time; only Java on Linux knows that option.
     -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Xms1500m -Xmx1500m -Xmn600m -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 ${test.jvm}</argLine>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Xms1500m -Xmx1500m -Xmn600m -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${test.jvm}</argLine>
     <!-- More options for the JVM of the tests, such as -Xint. -->
     <test.jvm></test.jvm>
     <!-- Tags of tests: `mvn test` leaves out the slow ones, which `mvn verify` adds. -->
@@ -204,6 +205,7 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- `mvn spotless:apply` formats the code, and FormatTest checks it. -->
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
         <version>3.11.0</version>
@@ -212,7 +214,6 @@
             <googleJavaFormat><version>${google-java-format.version}</version></googleJavaFormat>
           </java>
         </configuration>
-        <executions><execution><phase>process-sources</phase><goals><goal>check</goal></goals></execution></executions>
       </plugin>
       <plugin>
         <!-- Writes META-INF/THIRD-PARTY.txt: everything that the jar contains of others, with its licence. -->
@@ -315,6 +316,11 @@
                   <includes>
                     <include>META-INF/resources/webjars/scalar/**</include>
                   </includes>
+                </filter>
+                <filter>
+                  <!-- Only Ethereum's blob transactions need this file. -->
+                  <artifact>org.web3j:crypto</artifact>
+                  <excludes><exclude>trusted_setup.txt</exclude></excludes>
                 </filter>
                 <filter>
                   <artifact>org.rocksdb:rocksdbjni</artifact>
@@ -426,7 +432,6 @@
       <activation><property><name>test</name></property></activation>
       <properties>
         <groups>any() | none()</groups>
-        <spotless.check.skip>true</spotless.check.skip>
         <enforcer.skip>true</enforcer.skip>
       </properties>
       <build>
