@@ -4,17 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
-import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.internal.threadchecker.BlockedThreadEvent;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
@@ -31,14 +28,12 @@ public final class BlockedLoops {
   private static final long LIMIT_MILLIS = 100;
   private static final long SAMPLING_MILLIS = 20;
 
-  /** Samples of a thread that are kept: more than the longest block that matters. */
-  private static final int SAMPLES = 100;
-
-  private record Sample(long at, long processorTime) {}
+  /** The processor time of a thread at the first and the latest check of one turn. */
+  private record Turn(long firstSeenAt, long firstCpu, long latestCpu) {}
 
   private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
   private final List<String> caught = new CopyOnWriteArrayList<>();
-  private final Map<Thread, Deque<Sample>> samples = new ConcurrentHashMap<>();
+  private final Map<Thread, Turn> turns = new ConcurrentHashMap<>();
   private final boolean work;
 
   private BlockedLoops(boolean work) {
@@ -50,7 +45,7 @@ public final class BlockedLoops {
     return new VertxOptions()
         .setBlockedThreadCheckInterval(SAMPLING_MILLIS)
         .setBlockedThreadCheckIntervalUnit(TimeUnit.MILLISECONDS)
-        .setMaxEventLoopExecuteTime(LIMIT_MILLIS)
+        .setMaxEventLoopExecuteTime(SAMPLING_MILLIS)
         .setMaxEventLoopExecuteTimeUnit(TimeUnit.MILLISECONDS);
   }
 
@@ -61,12 +56,7 @@ public final class BlockedLoops {
 
   /** Watches for loops that wait, or work long. */
   public static BlockedLoops watchWork(Vertx vertx) {
-    BlockedLoops loops = new BlockedLoops(true).install(vertx);
-    for (int i = 0; i < VertxOptions.DEFAULT_EVENT_LOOP_POOL_SIZE; i++) {
-      ContextInternal context = ((VertxInternal) vertx).createEventLoopContext();
-      context.runOnContext(turn -> loops.sample(vertx));
-    }
-    return loops;
+    return new BlockedLoops(true).install(vertx);
   }
 
   private BlockedLoops install(Vertx vertx) {
@@ -74,47 +64,38 @@ public final class BlockedLoops {
     return this;
   }
 
-  /** Notes each loop's processor time on its own thread, between two of its turns. */
-  private void sample(Vertx vertx) {
-    Deque<Sample> own =
-        samples.computeIfAbsent(Thread.currentThread(), thread -> new ConcurrentLinkedDeque<>());
-    own.add(new Sample(System.nanoTime(), threads.getCurrentThreadCpuTime()));
-    if (own.size() > SAMPLES) {
-      own.poll();
-    }
-    vertx.setTimer(SAMPLING_MILLIS, timer -> sample(vertx));
-  }
-
   /** What must not be found is a loop that has waited for 100 ms and still does. */
   private void look(BlockedThreadEvent event) {
     Thread thread = event.thread();
-    String stack = Arrays.toString(thread.getStackTrace());
     if (!thread.getName().contains("eventloop")) {
       return;
     }
+    long workMillis = millisOfWork(event);
+    if (TimeUnit.NANOSECONDS.toMillis(event.duration()) <= LIMIT_MILLIS) {
+      return;
+    }
+    String stack = Arrays.toString(thread.getStackTrace());
     if (WAITING.stream().anyMatch(stack::contains)) {
       caught.add(thread.getName() + " waits: " + stack);
-    } else if (work && millisOfWork(event) > LIMIT_MILLIS) {
+    } else if (work && workMillis > LIMIT_MILLIS) {
       caught.add(thread.getName() + " works for long: " + stack);
     }
   }
 
-  /** The processor time since the turn began, or since the loop's last sample if that was later. */
+  /**
+   * The processor time of this turn, from its first check to its previous one. The current value
+   * counts only at the next check, because the turn may have ended just now.
+   */
   private long millisOfWork(BlockedThreadEvent event) {
-    long began = System.nanoTime() - event.duration();
-    Deque<Sample> known = samples.get(event.thread());
-    if (known == null) {
+    long now = System.nanoTime();
+    long cpu = threads.getThreadCpuTime(event.thread().getId());
+    Turn turn = turns.get(event.thread());
+    if (turn == null || now - turn.firstSeenAt() > event.duration()) {
+      turns.put(event.thread(), new Turn(now, cpu, cpu));
       return 0;
     }
-    // A sample is at most one interval older than the turn, unless the loop was busy before it too.
-    Sample last = null;
-    for (Sample sample : known) {
-      if (last == null || sample.at() <= began) {
-        last = sample;
-      }
-    }
-    long spent = threads.getThreadCpuTime(event.thread().getId()) - last.processorTime();
-    return TimeUnit.NANOSECONDS.toMillis(spent) - SAMPLING_MILLIS;
+    turns.put(event.thread(), new Turn(turn.firstSeenAt(), turn.firstCpu(), cpu));
+    return TimeUnit.NANOSECONDS.toMillis(turn.latestCpu() - turn.firstCpu());
   }
 
   public void requireNone() {

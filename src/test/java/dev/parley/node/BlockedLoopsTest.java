@@ -3,12 +3,19 @@ package dev.parley.node;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.nio.channels.Selector;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** The watch itself: one that never barks proves nothing. */
+/** Tests the detection of blocked event loops, on which other tests rely. */
 class BlockedLoopsTest {
 
   @Test
@@ -52,5 +59,42 @@ class BlockedLoopsTest {
     caught.set(true);
     lenient.requireNone();
     ParleyTest.await(vertx.close());
+  }
+
+  @Test
+  void many_short_turns_are_not_taken_for_a_long_one() {
+    Vertx vertx = Vertx.vertx(BlockedLoops.options());
+    BlockedLoops loops = BlockedLoops.watchWork(vertx);
+    Promise<Void> done = Promise.promise();
+    vertx.setTimer(
+        100,
+        timer -> {
+          for (int i = 0; i < 30; i++) {
+            vertx.runOnContext(turn -> work(10));
+          }
+          vertx.runOnContext(turn -> stallWithoutWork(300));
+          vertx.runOnContext(turn -> done.complete());
+        });
+
+    ParleyTest.await(done.future());
+    loops.requireNone();
+    ParleyTest.await(vertx.close());
+  }
+
+  private static void work(long millis) {
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    long end = threads.getCurrentThreadCpuTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    while (threads.getCurrentThreadCpuTime() < end) {
+      Thread.onSpinWait();
+    }
+  }
+
+  /** Looks like a thread that the operating system does not schedule. */
+  private static void stallWithoutWork(long millis) {
+    try (Selector selector = Selector.open()) {
+      selector.select(millis);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }
