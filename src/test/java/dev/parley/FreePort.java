@@ -1,7 +1,13 @@
 package dev.parley;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -27,5 +33,18 @@ public final class FreePort {
       }
     }
     throw new IllegalStateException("no port is free");
+  }
+
+  /**
+   * Waits until a local port refuses connections. Java closes a listener only at the next select of
+   * its event loop, and accepts until then.
+   */
+  public static void awaitRefusal(int port) {
+    await()
+        .pollDelay(Duration.ZERO)
+        .untilAsserted(
+            () ->
+                assertThatThrownBy(() -> new Socket("127.0.0.1", port).close())
+                    .isInstanceOf(ConnectException.class));
   }
 }

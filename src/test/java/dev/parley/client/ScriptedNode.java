@@ -3,6 +3,7 @@ package dev.parley.client;
 import static dev.parley.client.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.FreePort;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
@@ -23,18 +24,13 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.net.ConnectException;
-import java.net.Socket;
 import java.net.URI;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.awaitility.Awaitility;
 
 /** A node whose event streams are written by the test. */
 final class ScriptedNode {
@@ -86,17 +82,7 @@ final class ScriptedNode {
   /** Ends like a killed process: all connections are lost, and new ones refused. */
   void kill() {
     await(server.close());
-    // Java closes the socket only at the event loop's next select, and accepts until then.
-    Awaitility.with().pollDelay(Duration.ZERO).until(this::refusesConnections);
-  }
-
-  private boolean refusesConnections() {
-    try {
-      new Socket("127.0.0.1", server.actualPort()).close();
-      return false;
-    } catch (IOException e) {
-      return e instanceof ConnectException;
-    }
+    FreePort.awaitRefusal(server.actualPort());
   }
 
   /** Comes back at the same address. */

@@ -2,7 +2,6 @@ package dev.parley.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.FreePort;
 import dev.parley.base.secp256k1.Secp256k1;
@@ -15,7 +14,6 @@ import dev.parley.protocol.NodeId;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Vertx;
-import java.net.ConnectException;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.security.SecureRandom;
@@ -54,20 +52,11 @@ class HttpServiceTest {
     HttpService first = open(TestNode.options());
     HttpOptions same = TestNode.options().listenOn("127.0.0.1", first.port());
     TestNode.await(first.close());
-    awaitRefusal(same.port());
+    FreePort.awaitRefusal(same.port());
 
     HttpService second = open(same);
     assertThat(second.port()).isEqualTo(same.port());
     new Socket("127.0.0.1", same.port()).close();
-  }
-
-  /** Java's own transport lets go of a closed listener with the next turn of its selector. */
-  private static void awaitRefusal(int port) {
-    await()
-        .untilAsserted(
-            () ->
-                assertThatThrownBy(() -> new Socket("127.0.0.1", port).close())
-                    .isInstanceOf(ConnectException.class));
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.parley.FreePort;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
@@ -26,10 +27,8 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -44,7 +43,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.InstanceOfAssertFactories;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -163,7 +161,7 @@ class ParleyTest {
     send(node, "hello");
     await(node.close());
 
-    assertClosed(port);
+    FreePort.awaitRefusal(port);
     assertThat(node.httpPort()).isEqualTo(-1);
     assertNothingOf(node);
     assertThat(vertx.deploymentIDs()).isEmpty();
@@ -225,14 +223,6 @@ class ParleyTest {
     return HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
   }
 
-  private static void assertClosed(int port) {
-    Awaitility.await()
-        .untilAsserted(
-            () ->
-                assertThatThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), port).close())
-                    .isInstanceOf(ConnectException.class));
-  }
-
   @Test
   void closing_twice_at_once_waits_for_the_one_end() {
     Parley node = create(options("a"));
@@ -277,7 +267,7 @@ class ParleyTest {
     int port = node.httpPort();
     await(own.close());
 
-    assertClosed(port);
+    FreePort.awaitRefusal(port);
     create(options("a"));
   }
 

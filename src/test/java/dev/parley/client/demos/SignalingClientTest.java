@@ -6,6 +6,7 @@ import static dev.parley.client.demos.ScriptedServer.frame;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.FreePort;
 import dev.parley.client.UnreachableException;
 import dev.parley.client.demos.SignalingListener.Incoming;
 import dev.parley.client.demos.SignalingListener.Question;
@@ -187,6 +188,7 @@ class SignalingClientTest {
   void nobody_at_the_address_is_said_so() {
     DemosOptions options = server.options();
     server.close();
+    FreePort.awaitRefusal(options.url().getPort());
     assertThatThrownBy(() -> await(client(options, ProofAlgorithm.ED25519).connect()))
         .hasRootCauseInstanceOf(ConnectException.class)
         .cause()
