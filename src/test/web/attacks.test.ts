@@ -2,11 +2,14 @@ import assert from 'node:assert/strict';
 import type { ServerResponse } from 'node:http';
 import { after, test, type TestContext } from 'node:test';
 import { Api } from 'engine/api';
+import { unbase64 } from 'engine/bytes';
+import { parse } from 'engine/e2ee/sealed';
 import { readEvents } from 'engine/events';
+import { secretOf, signingKey } from 'engine/keys/words';
 import { dialogId, messageContent, messageId } from 'engine/records';
 import { keySigner, newPrivateKey } from 'engine/signing';
 import type { WireIdentity, WireMessage } from 'engine/wire';
-import type { Address } from 'model';
+import type { Address, Chat, Parley } from 'model';
 import { cable } from './cable';
 import { closeAll, dialog, nodes, person, texts, until } from './people';
 
@@ -17,15 +20,18 @@ const contentOf = (message: Pick<WireMessage, 'chat_id' | 'kind' | 'peer' | 'msg
   messageContent({ ...message, control: new Uint8Array() });
 
 /** A correctly signed message that no honest node has. */
-async function signed(by: Api, peer: Address, text: string): Promise<WireMessage> {
+const signed = (by: Api, peer: Address, text: string): Promise<WireMessage> =>
+  signedIn({ chat_id: dialogId(by.signer.address, peer), kind: 'dm', peer }, by, text);
+
+async function signedIn(chat: Pick<WireMessage, 'chat_id' | 'kind' | 'peer'>, by: Api, text: string): Promise<WireMessage> {
   const author = by.signer.address;
-  const fields = { chat_id: dialogId(author, peer), kind: 'dm', peer, msg_type: 0, text } as const;
+  const fields = { ...chat, msg_type: 0, text };
   const { ts, node, sig, sig_version } = await by.prepare('POST', '', undefined, 'message', contentOf(fields));
   const msg_id = messageId(author, ts, contentOf(fields));
   return { ...fields, author, msg_id, ts, hlc: String(BigInt(ts) << 16n), origin: node, sig, sig_version };
 }
 
-/** A person whose node sends the events, and gives the answers, that a test makes up. */
+/** A person whose node sends the events, and gives the answers, that a test makes up. `api` asks the honest node in her name. */
 async function victim(context: TestContext) {
   const answers = new Map<string, unknown>();
   let events: ServerResponse | undefined;
@@ -36,12 +42,14 @@ async function victim(context: TestContext) {
       tell('ready', '{}');
       return true;
     }
-    if (answers.has(url)) response.end(JSON.stringify(answers.get(url)));
-    return answers.has(url);
+    const [path = ''] = url.split('?');
+    if (answers.has(path)) response.end(JSON.stringify(answers.get(path)));
+    return answers.has(path);
   });
   context.after(() => link.close());
   const ada = await person('Ada', link.url);
-  return { ada, address: ada.me.value!.address, tell, answers };
+  const key = await signingKey(secretOf((await ada.account.words()).address.join(' ')));
+  return { ada, address: ada.me.value!.address, tell, answers, api: new Api(nodes[0]!, keySigner(key)) };
 }
 
 test('a lying node cannot alter, repeat, redirect or forge a message', async context => {
@@ -83,6 +91,69 @@ test('a lying node cannot give its own key as that of somebody else', async cont
   await until(() => ['failed', 'sent'].includes(chat.messages.value[0]?.delivery?.state ?? ''), 'the end of sending');
   assert.equal(chat.messages.value[0]!.delivery!.state, 'failed');
   assert.equal(chat.conversation.value.peer!.name, '');
+});
+
+const addressOf = (one: Parley): Address => one.me.value!.address;
+
+async function openGroup(one: Parley, id: string): Promise<Chat> {
+  await one.open(id);
+  return one.opened.value!;
+}
+
+/** Sends a text; returns `sent`, or the code of the problem. */
+async function send(chat: Chat, text: string): Promise<string> {
+  const id = await chat.send({ text });
+  const delivery = () => chat.messages.value.find(message => message.id === id)?.delivery;
+  await until(() => delivery() && delivery()!.state !== 'waiting', 'the end of sending');
+  const last = delivery()!;
+  return last.state === 'failed' ? last.problem.code : last.state;
+}
+
+/** A group in which Ben has removed Cem. Ada has missed the event. */
+async function missedRemoval(context: TestContext) {
+  const [{ ada, address, ...node }, ben] = await Promise.all([victim(context), person('Ben')]);
+  const cem = addressOf(await person('Cem'));
+  const id = await ada.groups.create('group', 'Harbour crew', [cem]);
+  await ada.groups.add(id, [addressOf(ben)], 'admin');
+  const chat = await openGroup(ada, id);
+  assert.equal(await send(chat, 'for all three'), 'sent');
+  await ben.groups.remove(id, cem);
+  return { ...node, ada, id, chat, remaining: [address, addressOf(ben)].sort() };
+}
+
+test('a removed member gets no key from somebody who missed the removal', async context => {
+  const { chat, id, remaining, api } = await missedRemoval(context);
+
+  assert.equal(await send(chat, 'not for Cem'), 'sent');
+
+  const [newest] = (await api.get<{ messages: WireMessage[] }>(`/groups/${id}/messages?limit=1`)).messages;
+  const { source } = parse(unbase64(newest!.control!), { chat: id, author: newest!.author, dialog: false });
+  assert.deepEqual(source.way === 2 && source.slots.map(({ reader }) => reader), remaining);
+});
+
+test('a removed member is not taken along when somebody who missed the removal renews the group', async context => {
+  const { ada, id, remaining } = await missedRemoval(context);
+
+  const next = await openGroup(ada, await ada.groups.moveOn(id, []));
+
+  assert.deepEqual(next.members.value.map(({ person }) => person.address).sort(), remaining);
+});
+
+test('a removed member leaves the list after a resync', async context => {
+  const { chat, tell } = await missedRemoval(context);
+
+  tell('resync', '{"reason":"unknown_cursor"}');
+  tell('ready', '{}');
+
+  await until(() => chat.members.value.length === 2, 'that Cem is out');
+});
+
+test('nothing is encrypted for a group while the node withholds one of its ops', async context => {
+  const { chat, id, answers, api } = await missedRemoval(context);
+  const page = await api.get<{ ops: unknown[] }>(`/groups/${id}/ops`);
+  answers.set(`/groups/${id}/ops`, { ...page, ops: page.ops.slice(0, -1) });
+
+  assert.equal(await send(chat, 'not for Cem'), 'node_withholds');
 });
 
 test('malformed events are skipped, and the next message arrives', async context => {

@@ -28,6 +28,8 @@ export interface GroupState {
   readonly admins: readonly Address[];
   /** The ids of the ops that count. */
   readonly counting: ReadonlySet<string>;
+  /** The ids of the ops whose ancestors are all present. */
+  readonly complete: ReadonlySet<string>;
 }
 
 /** The maximum number of ids in an op's `prev`. */
@@ -96,6 +98,7 @@ export function resolve(ops: readonly Op[]): GroupState | undefined {
     }),
     admins: [...new Set(powerful.map(add => placed[add]!.op.target))],
     counting: new Set(counting.map(i => placed[i]!.op.op_id)),
+    complete: new Set(placed.map(({ op }) => op.op_id)),
   };
 }
 

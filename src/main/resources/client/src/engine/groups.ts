@@ -1,5 +1,5 @@
 /** The state of groups, computed from their signed ops. The node's member lists are not trusted. */
-import type { ChatId } from '../model';
+import { type ChatId, Refusal } from '../model';
 import { type GroupState, type Op, resolve } from './group';
 import { keepValid } from './pace';
 import type { Session } from './session';
@@ -21,10 +21,27 @@ export class Groups {
 
   constructor(private readonly session: Session) {}
 
-  /** The state computed from the ops on this device; undefined if there are none or too many. */
+  /**
+   * The state computed from the ops on this device; undefined if there are none or too many. It may be outdated, so it must not decide
+   * who gets a key: use `current` for that.
+   */
   async state(chat: ChatId): Promise<GroupState | undefined> {
     const known = await this.session.store.tables.group.read(chat);
-    return this.resolve((known ?? (await this.fetch(chat))).ops);
+    if (!known) return this.resolve((await this.fetch(chat)).ops);
+    // Events may have been missed since an earlier era. Without an answer, the known ops are the best that this device has.
+    return this.resolve((known.era === this.era ? known : await this.fetch(chat).catch(() => known)).ops);
+  }
+
+  /** Asks the node for the present state. Fails if the node does not answer, or withholds ops that it names. */
+  async current(chat: ChatId): Promise<GroupState> {
+    const { ops, withheld } = await this.refresh(chat);
+    const state = this.resolve(ops);
+    if (!state || withheld) throw new Refusal({ code: 'node_withholds', chat });
+    return state;
+  }
+
+  private get era(): string | undefined {
+    return this.session.store.tables.node.at('current').peek()?.era;
   }
 
   resolve(ops: readonly Op[]): GroupState | undefined {
@@ -55,8 +72,9 @@ export class Groups {
   private async fetchNew(chat: ChatId): Promise<Group> {
     const { peer_id: node } = await this.session.api.node();
     const known = (await this.session.store.tables.group.read(chat)) ?? NOTHING;
-    // A cursor is valid only at the node that issued it.
-    let next = known.next.startsWith(`${node} `) ? known.next.slice(node.length + 1) : '';
+    const { era } = this;
+    // A cursor is valid only at the node that issued it, and not after that node was restored from a backup.
+    let next = known.era === era && known.next.startsWith(`${node} `) ? known.next.slice(node.length + 1) : '';
     let heads: readonly string[] = [];
     const ops: WireOp[] = [];
     for (let pages = 0; pages < MAX_PAGES; pages++) {
@@ -68,8 +86,8 @@ export class Groups {
     }
     return this.add(chat, ops, old => {
       const state = this.resolve(old.ops);
-      const withheld = state !== undefined && !heads.every(head => state.counting.has(head));
-      return { ...old, next: `${node} ${next}`, withheld };
+      const withheld = state !== undefined && !heads.every(head => state.complete.has(head));
+      return { ...old, next: `${node} ${next}`, era, withheld };
     });
   }
 

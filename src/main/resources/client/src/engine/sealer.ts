@@ -65,7 +65,7 @@ export class Sealer {
 
   /** Encrypts for one reader, who must be in this chat now. Never falls back to plaintext. */
   private async sealForOne(chat: Chat, context: Context, content: Content, reader: Address): Promise<Uint8Array> {
-    const isHere = context.dialog ? chat.peer === reader : await this.isMember(chat.id, reader);
+    const isHere = context.dialog ? chat.peer === reader : membersOf(await this.groups.current(chat.id)).has(reader);
     // Bypasses the cache: a reader who lost their keys has just published new ones.
     await this.people.ask(reader, 0);
     const keys = await this.keysOf([reader]);
@@ -77,16 +77,11 @@ export class Sealer {
     return seal(key, slotSource(key, own, keys, context), context, content);
   }
 
-  private async isMember(chat: ChatId, user: Address): Promise<boolean> {
-    const state = this.groups.resolve((await this.groups.refresh(chat)).ops);
-    return state !== undefined && membersOf(state).has(user);
-  }
-
   private async sealForMembers(chat: Chat, context: Context, content: Content, plain: boolean): Promise<Uint8Array | undefined> {
-    const state = await this.groups.state(chat.id);
-    if (!state) throw new Refusal({ code: 'node_withholds', chat: chat.id });
     // The create is signed: a node cannot pass off a group as a channel.
-    if (state.create.kind === 'channel') return undefined;
+    if ((await this.groups.state(chat.id))?.create.kind === 'channel') return undefined;
+    // Asks before each message, since the event of a removal may be late or lost.
+    const state = await this.groups.current(chat.id);
     const members = membersOf(state);
     if (members.size > MAX_READERS) {
       if (plain || chat.plain) return undefined;

@@ -48,8 +48,9 @@ final class MessageSender {
                       .map(receipt -> new Sent(receipt, encrypted.isPresent(), List.of(), true)));
     }
     Hash chat = ((Recipient.Group) to).chat();
+    // Asks before each message, since the event of a removal may be late or lost.
     return groups
-        .find(chat)
+        .read(chat)
         .compose(
             group ->
                 group.isEncrypted()

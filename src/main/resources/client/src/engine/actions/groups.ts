@@ -94,8 +94,7 @@ export class GroupActions implements Groups {
   }
 
   async moveOn(chat: ChatId, without: readonly Address[]): Promise<ChatId> {
-    const state = await this.present.groups.state(chat);
-    if (!state) throw new Refusal({ code: 'node_withholds', chat });
+    const state = await this.present.groups.current(chat).catch(e => Promise.reject(new Refusal(problemOf(e))));
     const members = new Map([...membersOf(state)].filter(([member]) => !without.includes(member)));
     const next = await this.found(state.create.kind, state.title, members);
     const id = hex(random(32));

@@ -138,6 +138,26 @@ class LyingNodeAttackTest {
   }
 
   @Test
+  void a_removed_member_gets_no_keys_although_no_event_told_of_the_removal() {
+    Hash group = group();
+    await(alice.client().plain().groups().add(group, mallory.address(), Role.MEMBER));
+    alice.send(group, "for all three");
+    await(mallory.client().plain().groups().remove(group, mallory.address()));
+    alice.send(group, "not for Mallory");
+
+    Message newest =
+        await(bob.client().plain().messages(new Recipient.Group(group), MessageFilter.latest(1)))
+            .messages()
+            .get(0);
+    assertThat(SealedControl.parse(newest.control(), MessageContext.of(newest)).source())
+        .isInstanceOfSatisfying(
+            KeySource.Slots.class,
+            slots ->
+                assertThat(slots.readers())
+                    .containsExactlyInAnyOrder(alice.address(), bob.address()));
+  }
+
+  @Test
   void a_strangers_message_is_not_shown_in_a_group() {
     Hash group = group();
     alice.send(group, "true");
