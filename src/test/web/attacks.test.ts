@@ -156,6 +156,35 @@ test('nothing is encrypted for a group while the node withholds one of its ops',
   assert.equal(await send(chat, 'not for Cem'), 'node_withholds');
 });
 
+test('a lying node cannot show a message of a plain member in a channel', async context => {
+  const { ada, tell } = await victim(context);
+  const [member, admin] = [stranger(), stranger()];
+  const id = await ada.groups.create('channel', 'Node news', [member.signer.address]);
+  await ada.groups.add(id, [admin.signer.address], 'admin');
+  const chat = await openGroup(ada, id);
+
+  tell('message', JSON.stringify(await signedIn({ chat_id: id, kind: 'channel' }, member, 'by a member')));
+  tell('message', JSON.stringify(await signedIn({ chat_id: id, kind: 'group' }, member, 'by a member, as in a group')));
+  tell('message', JSON.stringify(await signedIn({ chat_id: id, kind: 'group' }, admin, 'by an admin, as in a group')));
+  tell('message', JSON.stringify(await signedIn({ chat_id: id, kind: 'channel' }, admin, 'by an admin')));
+
+  await until(() => texts(chat).includes('by an admin'), 'the last message');
+  assert.deepEqual(texts(chat).filter(text => text !== 'member'), ['by an admin']);
+});
+
+test('a lying node cannot show a group message of a stranger in a dialog', async context => {
+  const { ada, address, tell, answers } = await victim(context);
+  const ben = stranger();
+  const chat = await openGroup(ada, await ada.people.dialog(ben.signer.address));
+  answers.set(`/groups/${chat.id}/ops`, { heads: [], ops: [], next: null });
+
+  tell('message', JSON.stringify(await signedIn({ chat_id: chat.id, kind: 'group' }, stranger(), 'by a stranger')));
+  tell('message', JSON.stringify(await signed(ben, address, 'by Ben')));
+
+  await until(() => texts(chat).includes('by Ben'), 'the last message');
+  assert.deepEqual(texts(chat), ['by Ben']);
+});
+
 test('malformed events are skipped, and the next message arrives', async context => {
   const { ada, address, tell } = await victim(context);
   const malformed = ['{', 'null', '[]', '{}', '['.repeat(100_000), '{"kind":"dm","author":7,"chat_id":{},"position":"x"}'];

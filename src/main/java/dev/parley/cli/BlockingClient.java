@@ -59,7 +59,7 @@ final class BlockingClient implements AutoCloseable {
     return encrypted;
   }
 
-  /** Decrypts the message of an event; empty if its author was never in the group. */
+  /** Decrypts the message of an event; empty if its author may not write in the group. */
   Optional<ReadMessage> open(NewMessage arrived) {
     return await(encrypted.open(arrived.chat(), List.of(arrived.message()))).stream().findFirst();
   }

@@ -24,7 +24,7 @@ final class EventJson {
     if (event instanceof NewMessage it) {
       return link.open(it)
           .map(read -> json.put("event", "message").mergeIn(ChatJson.message(read)))
-          .orElseGet(() -> rejected(json, "message", "its author was never in the group"));
+          .orElseGet(() -> rejected(json, "message", "its author may not write here"));
     } else if (event instanceof GroupChange it) {
       return member(json.put("event", "member"), it);
     } else if (event instanceof NewIdentity it) {

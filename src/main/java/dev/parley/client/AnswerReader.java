@@ -56,13 +56,14 @@ final class AnswerReader {
         limits);
   }
 
-  static MessagePage messages(JsonObject json, Hash chat) {
+  static MessagePage messages(JsonObject json, Hash chat, boolean isDialog) {
     List<Message> messages = new ArrayList<>();
     List<Rejected> rejected = new ArrayList<>();
     for (JsonObject item : objects(json, "messages")) {
       try {
         Message message = RecordJsonReader.readMessage(item);
-        if (!message.chat().equals(chat)) {
+        // Anybody can sign a message to a "group" with the id of a dialog.
+        if (!message.chat().equals(chat) || (message.kind() == ChatKind.DM) != isDialog) {
           throw new Malformed("chat_id", "is another chat's");
         }
         messages.add(message);

@@ -140,8 +140,9 @@ public final class ParleyClient {
 
   private Future<MessagePage> messages(Recipient with, String query) {
     Hash chat = with.chat(address());
+    boolean isDialog = with instanceof Recipient.Peer;
     return requests.get(
-        with.path() + "/messages" + query, json -> AnswerReader.messages(json, chat));
+        with.path() + "/messages" + query, json -> AnswerReader.messages(json, chat, isDialog));
   }
 
   /**

@@ -219,6 +219,12 @@ export function roleOf(state: GroupState, user: Address, at?: bigint): Role | un
   return held.some(one => one.role === 'admin') ? 'admin' : 'member';
 }
 
+/** Whether readers may see a message of this author: a member (in a channel: an admin) now, or at the time of its stamp. */
+export function mayWrite(state: GroupState, author: Address, hlc: string): boolean {
+  const roles = [roleOf(state, author), roleOf(state, author, BigInt(hlc))];
+  return roles.includes('admin') || (state.create.kind === 'group' && roles.includes('member'));
+}
+
 /** The current members with their roles. */
 export function membersOf(state: GroupState): Map<Address, Role> {
   const members = new Map<Address, Role>();

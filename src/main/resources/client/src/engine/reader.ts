@@ -1,8 +1,8 @@
 /** Verifies and decrypts message records. Only authentic messages from allowed authors pass. */
-import type { ChatId } from '../model';
+import { type ChatId, Refusal } from '../model';
 import { PART } from './content';
 import { isSealed } from './e2ee/sealed';
-import { roleOf } from './group';
+import { mayWrite } from './group';
 import type { Groups } from './groups';
 import type { Opener } from './opener';
 import { keepValid } from './pace';
@@ -22,7 +22,7 @@ export class Reader {
     const genuine = await keepValid(wires.filter(wire => wire.chat_id === chat && wire.msg_type !== PART), wire => checkMessage(wire, this.session.self));
     const messages: Message[] = [];
     // The oldest first: it may have the keys of the others.
-    for (const wire of (await this.byMembers(chat, genuine)).sort((a, b) => a.ts - b.ts)) {
+    for (const wire of (await this.allowed(chat, genuine)).sort((a, b) => a.ts - b.ts)) {
       messages.push(...(await this.readOne(chat, wire)));
     }
     return messages;
@@ -35,13 +35,16 @@ export class Reader {
       : [{ ...message, encrypted: false }];
   }
 
-  /** Drops messages of non-members, which a dishonest node could deliver. */
-  private async byMembers(chat: ChatId, wires: WireMessage[]): Promise<WireMessage[]> {
-    if (wires.length === 0 || wires[0]!.kind === 'dm') return wires;
+  /** Drops messages whose authors may not write in this chat, which a dishonest node could deliver. */
+  private async allowed(chat: ChatId, all: readonly WireMessage[]): Promise<WireMessage[]> {
+    const kind = this.session.store.tables.chat.at(chat).peek()?.kind;
+    // Anybody can sign a message to a "group" with the id of a dialog or a channel.
+    const wires = all.filter(wire => wire.kind === kind);
+    if (wires.length === 0 || kind === 'dm') return wires;
     let state = await this.groups.state(chat);
-    const isByMember = ({ author, hlc }: WireMessage): boolean =>
-      state === undefined || roleOf(state, author) !== undefined || roleOf(state, author, BigInt(hlc)) !== undefined;
-    if (!wires.every(isByMember)) state = this.groups.resolve((await this.groups.fetch(chat)).ops);
-    return wires.filter(isByMember);
+    const isAllowed = ({ author, hlc }: WireMessage): boolean => state !== undefined && mayWrite(state, author, hlc);
+    if (!wires.every(isAllowed)) state = this.groups.resolve((await this.groups.fetch(chat)).ops);
+    if (!state) throw new Refusal({ code: 'node_withholds', chat });
+    return wires.filter(isAllowed);
   }
 }

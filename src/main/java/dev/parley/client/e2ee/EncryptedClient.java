@@ -153,7 +153,7 @@ public final class EncryptedClient {
   /**
    * Decrypts messages of a chat that arrived in another way, for example as live events. Messages
    * that wait for a key can be retried after more messages have arrived. Group messages whose
-   * author was never a member are left out.
+   * author may not write there are left out.
    */
   public Future<List<ReadMessage>> open(Recipient with, List<Message> messages) {
     return keys.status()

@@ -61,26 +61,25 @@ final class MessageReader {
   private Future<Opened> read(Recipient with, List<Message> messages, VerifiedGroup group) {
     List<Rejected> strangers =
         messages.stream()
-            .filter(message -> !group.mayHaveWritten(message.author()))
+            .filter(message -> !group.allows(message))
             .map(MessageReader::reject)
             .toList();
-    List<Message> others =
-        messages.stream().filter(message -> group.mayHaveWritten(message.author())).toList();
+    List<Message> others = messages.stream().filter(group::allows).toList();
     return open(with, others, group).map(all -> new Opened(all, strangers, group.isComplete()));
   }
 
   private static Rejected reject(Message message) {
     return new Rejected(
-        message.key().toHex(), "its author " + message.author() + " was never in the group");
+        message.key().toHex(), "its author " + message.author() + " may not write here");
   }
 
-  /** Returns the group from the cache, or reloads it if a message has an unknown author. */
+  /** Returns the group from the cache, or reloads it if it does not allow a message. */
   private Future<VerifiedGroup> groupOf(Hash chat, List<Message> messages) {
     return groups
         .find(chat)
         .compose(
             known ->
-                messages.stream().allMatch(message -> known.mayHaveWritten(message.author()))
+                messages.stream().allMatch(known::allows)
                     ? Future.succeededFuture(known)
                     : groups.read(chat));
   }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * A page of decrypted messages.
  *
  * @param page as the node answered; its messages may be encrypted
- * @param strangers messages of a group whose authors were never in it; do not show them to users
+ * @param strangers messages of a group whose authors may not write in it; do not show them to users
  * @param isComplete false if the node withholds changes to the group
  */
 public record ReadPage(

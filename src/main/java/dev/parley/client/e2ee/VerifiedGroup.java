@@ -9,6 +9,8 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.Membership;
 import dev.parley.protocol.Membership.Standing;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.Role;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -73,9 +75,17 @@ record VerifiedGroup(GroupState state, boolean isComplete) {
     return member;
   }
 
-  /** Whether a user has ever had the right to write in this group. */
-  boolean mayHaveWritten(Address user) {
-    return state.membership(user).grants().stream()
-        .anyMatch(grant -> grant.isAdmin() || kind() == ChatKind.GROUP);
+  /**
+   * Whether readers may see a message: its author is a member (in a channel: an admin) now, or was
+   * one at the time of its stamp.
+   */
+  boolean allows(Message message) {
+    Membership author = state.membership(message.author());
+    return message.kind() == kind()
+        && (mayWrite(author.role()) || mayWrite(author.roleAt(message.hlc())));
+  }
+
+  private boolean mayWrite(Role role) {
+    return role == Role.ADMIN || (role == Role.MEMBER && kind() == ChatKind.GROUP);
   }
 }

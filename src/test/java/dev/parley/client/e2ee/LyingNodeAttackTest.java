@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.client.Author;
+import dev.parley.client.GroupClient;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.RecordJsonReader;
@@ -161,22 +162,49 @@ class LyingNodeAttackTest {
   void a_strangers_message_is_not_shown_in_a_group() {
     Hash group = group();
     alice.send(group, "true");
+
+    ReadPage page = readWithMessageOfMallory(new Recipient.Group(group), ChatKind.GROUP);
+    assertThat(page.messages()).extracting(it -> it.message().text()).containsExactly("true");
+    assertThat(page.strangers()).hasSize(1);
+  }
+
+  @Test
+  void a_strangers_group_message_is_not_shown_in_a_dialog() {
+    ReadPage page = readWithMessageOfMallory(bob.recipient(), ChatKind.GROUP);
+
+    assertThat(page.messages()).isEmpty();
+    assertThat(page.rejected()).hasSize(1);
+  }
+
+  @Test
+  void a_channel_does_not_show_what_a_former_admin_writes() {
+    GroupClient groups = alice.client().plain().groups();
+    Hash channel =
+        await(groups.create(ChatKind.CHANNEL, "News", Map.of(mallory.address(), Role.ADMIN)))
+            .chat();
+    await(groups.add(channel, mallory.address(), Role.MEMBER));
+    clock.advance(Duration.ofSeconds(5));
+
+    ReadPage page = readWithMessageOfMallory(new Recipient.Group(channel), ChatKind.CHANNEL);
+    assertThat(page.messages()).isEmpty();
+    assertThat(page.strangers()).hasSize(1);
+  }
+
+  /** Alice reads a chat, to which her node adds a message that Mallory has just signed. */
+  private ReadPage readWithMessageOfMallory(Recipient with, ChatKind kind) {
+    Hash chat = with.chat(alice.address());
     long ts = clock.millis();
     Message foreign =
         new Author(mallory.key(), SigningString.PLAIN, honest.peerId())
-            .record(ts, it -> Message.group(group, ChatKind.GROUP, 0, "false", Bytes.EMPTY, it))
+            .record(ts, it -> Message.group(chat, kind, 0, "false", Bytes.EMPTY, it))
             .stamped(Hlc.of(ts, 0));
     node.change(
-        "/groups/" + group + "/messages",
+        with.path() + "/messages",
         page -> {
           page.getJsonArray("messages").add(RecordJsonReader.message(foreign));
           return page;
         });
-
-    ReadPage page =
-        await(alice.client().messages(new Recipient.Group(group), MessageFilter.latest(10)));
-    assertThat(page.messages()).extracting(it -> it.message().text()).containsExactly("true");
-    assertThat(page.strangers()).hasSize(1);
+    return await(alice.client().messages(with, MessageFilter.latest(10)));
   }
 
   @Test
