@@ -185,6 +185,41 @@ test('a lying node cannot show a group message of a stranger in a dialog', async
   assert.deepEqual(texts(chat), ['by Ben']);
 });
 
+test('plain text is not offered if the node answers with the identity of somebody else', async context => {
+  const [{ ada, answers, api }, ben, eve] = await Promise.all([victim(context), person('Ben'), person('Eve')]);
+  answers.set(`/identity/${addressOf(ben)}`, await api.get(`/identity/${addressOf(eve)}`));
+
+  assert.equal(await send(await dialog(ada, ben), 'secret'), 'refused');
+});
+
+test('plain text is offered for a missing key only when the node has caught up', async context => {
+  const { ada, answers, api } = await victim(context);
+  const chat = await openGroup(ada, await ada.people.dialog(stranger().signer.address));
+
+  answers.set('/node', { ...(await api.node()), network: { catching_up: true } });
+  assert.equal(await send(chat, 'secret'), 'catching_up');
+
+  answers.clear();
+  assert.equal(await send(chat, 'secret'), 'no_key');
+});
+
+test('a key that the node refused is published again, so that nobody is offered plain text', async context => {
+  let refuses = true;
+  const link = await cable(nodes[0]!, ({ method }, response) => {
+    if (method !== 'PUT' || !refuses) return false;
+    response.writeHead(401).end('{"code":"wrong_node"}');
+    return true;
+  });
+  context.after(() => link.close());
+  const [ada, ben] = await Promise.all([person('Ada'), person('Ben', link.url)]);
+  assert.deepEqual(ben.problems.value.map(({ code }) => code), ['refused']);
+
+  refuses = false;
+  await until(() => ben.problems.value.length === 0, 'that the key is published');
+
+  assert.equal(await send(await dialog(ada, ben), 'secret'), 'sent');
+});
+
 test('malformed events are skipped, and the next message arrives', async context => {
   const { ada, address, tell } = await victim(context);
   const malformed = ['{', 'null', '[]', '{}', '['.repeat(100_000), '{"kind":"dm","author":7,"chat_id":{},"position":"x"}'];

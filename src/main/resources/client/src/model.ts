@@ -73,6 +73,8 @@ export type Problem =
   | { readonly code: 'too_long'; readonly bytes: number; readonly limit: number }
   /** The message would be sent unencrypted: ask the user, then retry with `plain`. `withdrawn`: there was a key before. */
   | { readonly code: 'no_key'; readonly withdrawn: boolean; readonly people: readonly Person[] }
+  /** The node has no key of the reader, but it has not fetched everything from the other nodes yet. */
+  | { readonly code: 'catching_up' }
   /** The group has too many members to encrypt: ask, and call again with `plain`. */
   | { readonly code: 'too_many' }
   /** The user's encryption keys were replaced on another device: `account.useWords` or `account.resetEncryptionKey`. */

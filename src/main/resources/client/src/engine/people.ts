@@ -2,7 +2,7 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Address, Person } from '../model';
 import { ApiError } from './api';
-import { unbase64 } from './bytes';
+import { Malformed, unbase64 } from './bytes';
 import { Cache } from './cache';
 import { type Identity, keyOf, nameOf, parseIdentity } from './identity';
 import { skeleton } from './names';
@@ -92,7 +92,9 @@ export class People {
     const patience = keyOf(identityOf(known)) ? maxAge : Math.min(maxAge, WITHOUT_KEY_MS);
     if (known && Date.now() - known.asked < patience) return known;
     try {
-      await this.learn(await this.session.api.get<WireIdentity>(`/identity/${address}`));
+      const identity = await this.session.api.get<WireIdentity>(`/identity/${address}`);
+      if (identity.address !== address) throw new Malformed('the identity of somebody else');
+      await this.learn(identity);
     } catch (e) {
       if (!(e instanceof ApiError && e.code === 'not_found')) throw e;
       await this.change(address, old => ({ ...old, asked: Date.now() }));

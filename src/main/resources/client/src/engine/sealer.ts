@@ -53,14 +53,21 @@ export class Sealer {
 
   private async sealForPeer(chat: Chat, context: Context, content: Content, plain: boolean): Promise<Uint8Array | undefined> {
     const peer = await this.people.ask(chat.peer!);
-    const to = keyOf(identityOf(peer));
-    if (!to) {
-      const withdrawn = peer?.hadKey ?? false;
-      if (plain || (chat.plain && !withdrawn)) return undefined;
-      throw new Refusal({ code: 'no_key', withdrawn, people: [this.people.at(chat.peer!).peek()] });
-    }
+    const agreed = plain || (chat.plain && !peer?.hadKey);
+    const to = keyOf(identityOf(peer)) ?? (agreed ? undefined : await this.requireKey(chat.peer!));
+    if (!to) return undefined;
     const own = this.own;
     return seal(pairKey(own, own.public, to, context), pairSource(own.public, to), context, content);
+  }
+
+  /** Asks for a key again. After `no_key` the page offers plain text, so that needs a clear answer from a node that has caught up. */
+  private async requireKey(address: Address): Promise<Uint8Array> {
+    const { network } = await this.session.api.node(true);
+    const peer = await this.people.ask(address, 0);
+    const key = keyOf(identityOf(peer));
+    if (key) return key;
+    if (network.catching_up) throw new Refusal({ code: 'catching_up' });
+    throw new Refusal({ code: 'no_key', withdrawn: peer?.hadKey ?? false, people: [this.people.at(address).peek()] });
   }
 
   /** Encrypts for one reader, who must be in this chat now. Never falls back to plaintext. */

@@ -47,6 +47,8 @@ export class Sync {
   private sending = false;
   private sendAgain = false;
   private checkingKeys: ReturnType<typeof setTimeout> | undefined;
+  /** The problems that were reported because the node refused a check of the user's key. */
+  private readonly keyRefusals = new Set<Problem['code']>();
 
   constructor(
     private readonly parts: Parts,
@@ -203,12 +205,24 @@ export class Sync {
 
   async checkKeys(): Promise<void> {
     clearTimeout(this.checkingKeys);
-    const problem = await this.parts.identity.check();
-    this.report(problem, 'keys_replaced', 'keys_unknown');
-    this.change({});
-    if (this.parts.identity.isPostponed) {
-      this.checkingKeys = setTimeout(() => this.parts.session.background(this.attempt(() => this.checkKeys())), CHECK_AGAIN_MS);
+    try {
+      this.report(await this.parts.identity.check(), 'keys_replaced', 'keys_unknown', ...this.keyRefusals);
+      this.keyRefusals.clear();
+      if (this.parts.identity.isPostponed) this.checkKeysIn(CHECK_AGAIN_MS);
+    } catch (e) {
+      if (!(e instanceof ApiError && isRetryable(e))) throw e;
+      // Tries again: while the key is not published, others can write to the user only in plain text.
+      const problem = problemOf(e);
+      this.report(problem);
+      this.keyRefusals.add(problem.code);
+      this.checkKeysIn(e.retryAfterMs);
     }
+    this.change({});
+  }
+
+  private checkKeysIn(ms: number): void {
+    clearTimeout(this.checkingKeys);
+    this.checkingKeys = setTimeout(() => this.parts.session.background(this.attempt(() => this.checkKeys())), ms);
   }
 
   private async checkNode() {

@@ -42,9 +42,12 @@ record Contact(
   }
 
   Contact learn(Identity identity, long nowMs) {
-    boolean counts =
-        identity.signed().originTs() > ts && identity.signed().originTs() <= nowMs + AHEAD_MS;
+    boolean counts = identity.signed().originTs() > ts && !isFromTheFuture(identity, nowMs);
     return counts ? learn(identity.blob(), identity.signed().originTs()) : this;
+  }
+
+  static boolean isFromTheFuture(Identity identity, long nowMs) {
+    return identity.signed().originTs() > nowMs + AHEAD_MS;
   }
 
   /** Replaces the identity by a newer one. */

@@ -2,6 +2,7 @@ package dev.parley.client.e2ee;
 
 import dev.parley.client.IdentityBlob;
 import dev.parley.client.ParleyClient;
+import dev.parley.client.UntrustedAnswerException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Identity;
 import io.vertx.core.Future;
@@ -38,6 +39,27 @@ final class Contacts {
                       .toList();
               return old.isEmpty() ? Future.succeededFuture(state) : fetch(old);
             });
+  }
+
+  /**
+   * Like {@link #refresh}, for the other user of a dialog. A missing key can lead to plain text, so
+   * it is never taken from the cache, nor from an answer that may be wrong.
+   */
+  Future<DeviceState> refreshPeer(Address peer) {
+    return client
+        .compute(device::state)
+        .compose(
+            state ->
+                state.contact(peer).hasKey() || peer.equals(client.address())
+                    ? refresh(List.of(peer))
+                    : client.identity(peer).compose(found -> learnPeer(peer, found)));
+  }
+
+  private Future<DeviceState> learnPeer(Address peer, Optional<Identity> found) {
+    if (found.isPresent() && Contact.isFromTheFuture(found.get(), client.nowMs())) {
+      throw new UntrustedAnswerException("the identity of " + peer + " is dated in the future");
+    }
+    return client.compute(() -> device.update(state -> learn(state, Map.of(peer, found))));
   }
 
   /**

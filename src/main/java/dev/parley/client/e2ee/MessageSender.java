@@ -5,6 +5,7 @@ import dev.parley.client.Draft;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.UntrustedAnswerException;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
@@ -12,6 +13,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,9 +40,7 @@ final class MessageSender {
 
   Future<Sent> send(Recipient to, Draft draft, WriteConcern concern, Fallback fallback) {
     if (to instanceof Recipient.Peer peer) {
-      return contacts
-          .refresh(List.of(peer.address()))
-          .compose(state -> client.compute(() -> toPeer(state, peer.address(), draft, fallback)))
+      return toPeer(peer.address(), draft, fallback)
           .compose(
               encrypted ->
                   client
@@ -63,16 +63,32 @@ final class MessageSender {
   /** Fails as {@link #send} does if the user has to agree to plain text first. */
   Future<Void> check(Recipient to, Fallback fallback) {
     return to instanceof Recipient.Peer peer
-        ? contacts
-            .refresh(List.of(peer.address()))
-            .compose(
-                state ->
-                    client.compute(() -> toPeer(state, peer.address(), Draft.text("?"), fallback)))
-            .mapEmpty()
+        ? toPeer(peer.address(), Draft.text("?"), fallback).mapEmpty()
         : Future.succeededFuture();
   }
 
   /** The encrypted message; empty if the user agreed to plain text and there is no other way. */
+  private Future<Optional<Draft>> toPeer(Address peer, Draft draft, Fallback fallback) {
+    return contacts
+        .refreshPeer(peer)
+        .compose(state -> client.compute(() -> toPeer(state, peer, draft, fallback)))
+        .recover(
+            failure ->
+                failure instanceof NoEncryptionException missing
+                    ? client.status().compose(node -> Future.failedFuture(reason(node, missing)))
+                    : Future.failedFuture(failure));
+  }
+
+  /** A node that is catching up may just lack the key. That is no reason to offer plain text. */
+  private static RuntimeException reason(JsonObject node, NoEncryptionException missing) {
+    return OwnKeys.isCatchingUp(node)
+        ? new UntrustedAnswerException(
+            "it has no key of "
+                + missing.users().get(0)
+                + ", but is still catching up; try again later")
+        : missing;
+  }
+
   private Optional<Draft> toPeer(DeviceState state, Address peer, Draft draft, Fallback fallback) {
     Contact contact = state.contact(peer);
     if (contact.hasKey() || peer.equals(client.address())) {

@@ -83,8 +83,13 @@ public final class OwnKeys {
     return state.withOwn(own.checked(client.nowMs())).withKeyring(keyring);
   }
 
+  /** Whether a node's status says that it may still lack records of other nodes. */
+  static boolean isCatchingUp(JsonObject node) {
+    return node.getJsonObject("network", new JsonObject()).getBoolean("catching_up", false);
+  }
+
   private Future<KeyStatus> noteAbsence(JsonObject node) {
-    if (node.getJsonObject("network", new JsonObject()).getBoolean("catching_up", false)) {
+    if (isCatchingUp(node)) {
       return Future.succeededFuture(new KeyStatus.Unknown());
     }
     return client

@@ -246,6 +246,38 @@ class LyingNodeAttackTest {
   }
 
   @Test
+  void a_key_that_was_missing_is_asked_for_again_before_plain_text_is_sent() {
+    node.hide("/identity/" + bob.address());
+    alice.send(bob.recipient(), "one", EncryptedClient.Fallback.PLAIN_TEXT);
+    node.tellTheTruth();
+
+    assertThat(alice.send(bob.recipient(), "two").isEncrypted()).isTrue();
+  }
+
+  @Test
+  void plain_text_is_not_offered_while_the_node_is_catching_up() {
+    node.hide("/identity/" + bob.address());
+    node.change("/node", it -> it.put("network", new JsonObject().put("catching_up", true)));
+
+    assertThatThrownBy(() -> alice.send(bob.recipient(), "secret"))
+        .hasCauseInstanceOf(UntrustedAnswerException.class);
+  }
+
+  @Test
+  void plain_text_is_not_offered_for_an_identity_that_is_dated_in_the_future() {
+    Bytes blob = await(alice.client().plain().identity(bob.address())).orElseThrow().blob();
+    long ts = clock.millis() + Duration.ofHours(1).toMillis();
+    Identity future =
+        new Author(bob.key(), SigningString.PLAIN, honest.peerId())
+            .record(ts, it -> Identity.of(blob, it))
+            .stamped(Hlc.of(ts, 0));
+    node.change("/identity/" + bob.address(), identity -> RecordJsonReader.identity(future));
+
+    assertThatThrownBy(() -> alice.send(bob.recipient(), "secret"))
+        .hasCauseInstanceOf(UntrustedAnswerException.class);
+  }
+
+  @Test
   void the_users_own_key_is_not_replaced_because_the_node_hides_it() {
     node.hide("/identity/" + alice.address());
 
