@@ -69,7 +69,8 @@
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-rx-java3</artifactId></dependency>
-    <dependency><groupId>io.vertx</groupId><artifactId>vertx-hazelcast</artifactId></dependency>
+    <!-- Optional: it registers itself as the cluster manager of a program that embeds a node. -->
+    <dependency><groupId>io.vertx</groupId><artifactId>vertx-hazelcast</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-x86_64</classifier></dependency>
@@ -103,7 +104,8 @@
     </dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>2.2.2</version></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
-    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.6.6</version></dependency>
+    <!-- Optional: a program that embeds a node chooses its own logging library. -->
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.6.6</version><optional>true</optional></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>${commonmark.version}</version></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><version>${commonmark.version}</version></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-heading-anchor</artifactId><version>${commonmark.version}</version></dependency>
@@ -131,8 +133,14 @@
   <build>
     <finalName>parley</finalName>
     <resources>
-      <resource><directory>src/main/resources</directory><excludes><exclude>client/**</exclude></excludes></resource>
-      <resource><directory>conf</directory><includes><include>node.toml</include></includes><targetPath>docs</targetPath></resource>
+      <!-- Below dev/parley, so that they don't collide with the files of a program that embeds a node. -->
+      <resource>
+        <directory>src/main/resources</directory><targetPath>dev/parley</targetPath>
+        <excludes><exclude>client/**</exclude><exclude>META-INF/**</exclude><exclude>version.txt</exclude></excludes>
+      </resource>
+      <resource><directory>src/main/resources</directory><includes><include>version.txt</include></includes><targetPath>dev/parley</targetPath><filtering>true</filtering></resource>
+      <resource><directory>src/main/resources</directory><includes><include>META-INF/**</include></includes></resource>
+      <resource><directory>conf</directory><includes><include>node.toml</include></includes><targetPath>dev/parley/docs</targetPath></resource>
       <resource><directory>.</directory><includes><include>LICENSE</include></includes><targetPath>META-INF</targetPath></resource>
     </resources>
     <plugins>
@@ -286,6 +294,10 @@
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/services/ch.qos.logback.classic.spi.Configurator</resource>
+                  <file>src/main/shade/ch.qos.logback.classic.spi.Configurator</file>
+                </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <manifestEntries>
@@ -350,7 +362,7 @@
               <target>
                 <exec executable="node" dir="src/main/resources/client" resultproperty="built" failifexecutionfails="false">
                   <arg value="build.mjs"/>
-                  <arg file="${project.build.outputDirectory}/web/client"/>
+                  <arg file="${project.build.outputDirectory}/dev/parley/web/client"/>
                 </exec>
                 <fail unless="built">The web client needs Node.js (20 or newer) and npm. Install them (on Debian and Ubuntu: apt install nodejs npm), or build without the client: -Dparley.web=skip</fail>
                 <fail message="The web client could not be built; see above.">

@@ -1,7 +1,7 @@
 <configuration>
-  <appender name="STDOUT" class="ch.qos.logback.core.ConsoleAppender">
+  <appender name="STDERR" class="ch.qos.logback.core.ConsoleAppender">
+    <target>System.err</target>
     <encoder><pattern>%d{HH:mm:ss.SSS} [%thread] %-5level %logger{36} - %msg%n</pattern></encoder>
   </appender>
-  <logger name="dev.parley" level="INFO"/>
-  <root level="WARN"><appender-ref ref="STDOUT"/></root>
+  <root level="WARN"><appender-ref ref="STDERR"/></root>
 </configuration>

@@ -9,6 +9,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.security.Security;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -156,6 +157,24 @@ class RoomsTest {
   void the_network_stack_takes_from_vertx_only_its_core() {
     nobodyIn(
         inside("libp2p"), "io.vertx.ext..", "io.vertx.core.http..", "io.vertx.core.eventbus..");
+  }
+
+  @Test
+  void only_the_command_line_changes_settings_of_the_whole_process() {
+    noClasses()
+        .that(notIn(inside("cli")))
+        .and()
+        .doNotHaveSimpleName("FallbackLogging")
+        .should()
+        .dependOnClassesThat(resideInAnyPackage("ch.qos.logback..", "java.util.logging.."))
+        .orShould()
+        .callMethod(System.class, "setProperty", String.class, String.class)
+        .orShould()
+        .callMethod(System.class, "getProperties")
+        .orShould()
+        .dependOnClassesThat()
+        .belongToAnyOf(Security.class)
+        .check(classes);
   }
 
   private void nobodyIn(String room, String... strangers) {

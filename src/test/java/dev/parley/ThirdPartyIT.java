@@ -63,7 +63,7 @@ class ThirdPartyIT {
 
   @Test
   void the_web_client_comes_with_the_licences_of_its_packages() throws IOException {
-    assertThat(text("web/client/licences.txt"))
+    assertThat(text("dev/parley/web/client/licences.txt"))
         .contains("preact ", "@noble/curves ", "Permission is hereby granted")
         .doesNotContain("GNU");
   }

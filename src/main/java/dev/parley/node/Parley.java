@@ -2,6 +2,7 @@ package dev.parley.node;
 
 import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
+import dev.parley.http.pages.Resources;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.protocol.NodeId;
 import io.vertx.core.Future;
@@ -11,6 +12,8 @@ import java.util.Map;
 
 /** A running node inside a Vert.x. Several nodes can run in the same one. */
 public final class Parley {
+
+  private static final String VERSION = Resources.text("/version.txt").strip();
 
   private final Vertx vertx;
   private final NodeVerticle node;
@@ -35,10 +38,9 @@ public final class Parley {
     return vertx.deployVerticle(node).map(deployment -> new Parley(vertx, node, deployment));
   }
 
-  /** The version that the build wrote into the jar. */
+  /** The version of Parley. It isn't read from the manifest, which may be another program's. */
   public static String version() {
-    String version = Parley.class.getPackage().getImplementationVersion();
-    return version == null ? "unreleased" : version;
+    return VERSION;
   }
 
   /** The id of this node, which clients sign for. */

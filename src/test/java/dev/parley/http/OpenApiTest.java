@@ -3,9 +3,11 @@ package dev.parley.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.http.ApiDescription.Operation;
-import dev.parley.http.pages.Resources;
 import io.vertx.core.json.JsonObject;
 import io.vertx.json.schema.OutputUnit;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -139,9 +141,11 @@ class OpenApiTest {
   }
 
   @Test
-  void every_signature_in_an_example_is_a_vector() {
+  void every_signature_in_an_example_is_a_vector() throws IOException {
+    Path directory = Path.of("src/test/resources/vectors");
     String vectors =
-        Resources.text("/vectors/protocol-v1.json") + Resources.text("/vectors/groups.json");
+        Files.readString(directory.resolve("protocol-v1.json"))
+            + Files.readString(directory.resolve("groups.json"));
     Set<Object> signatures = new HashSet<>();
     api.walk(
         (place, object) -> {

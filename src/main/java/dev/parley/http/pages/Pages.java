@@ -104,7 +104,7 @@ public final class Pages {
   }
 
   private static Page readScript() {
-    return Page.file(Page.SCRIPT, Resources.bytes(SCRIPT_FILE));
+    return Page.file(Page.SCRIPT, Resources.fromClassPath(SCRIPT_FILE));
   }
 
   private Map<String, Page> renderArticles() {

@@ -6,14 +6,22 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** Reads files of the jar. */
+/** Reads files of the jar. Paths are those below {@code src/main/resources}. */
 public final class Resources {
+
+  /** The build puts Parley's own files here, apart from those of a program that embeds a node. */
+  private static final String OWN = "/dev/parley";
 
   private Resources() {}
 
   /** The bytes of a file. Throws if the jar lacks it. */
   public static byte[] bytes(String path) {
-    return find(path).orElseThrow(() -> new IllegalStateException("this jar lacks " + path));
+    return fromClassPath(OWN + path);
+  }
+
+  /** The bytes of any file on the class path, also of a library. Throws if there is none. */
+  static byte[] fromClassPath(String path) {
+    return read(path).orElseThrow(() -> new IllegalStateException("this jar lacks " + path));
   }
 
   public static String text(String path) {
@@ -22,6 +30,10 @@ public final class Resources {
 
   /** The bytes of a file that may be missing. */
   static Optional<byte[]> find(String path) {
+    return read(OWN + path);
+  }
+
+  private static Optional<byte[]> read(String path) {
     try (InputStream in = Resources.class.getResourceAsStream(path)) {
       return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
     } catch (IOException e) {
