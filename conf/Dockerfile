@@ -1,5 +1,7 @@
 # docker build -f conf/Dockerfile -t parley .
-# docker run -p 3000:3000 -p 4001:4001 -v parley-data:/data parley
+# docker run -p 127.0.0.1:3000:3000 -v parley-data:/data parley
+# To let other nodes connect, read src/main/resources/docs/run/network.md first, and add:
+#   -p 4001:4001 -e PARLEY_P2P_LISTEN=/ip4/0.0.0.0/tcp/4001 -e PARLEY_P2P_ALLOW_PEERS=16Uiu2HAm…
 
 FROM maven:3.9-eclipse-temurin-17 AS build
 # For the web client. The distribution's own Node.js is too old.
@@ -21,9 +23,9 @@ COPY --from=build /build/target/parley /opt/parley/parley
 COPY conf/node.toml /etc/parley/node.toml
 USER 10001:10001
 VOLUME /data
-# Clients, and peers.
-EXPOSE 3000 4001
-# In a container the listener must be reachable from outside of it; publish the port where you want it.
+# For clients. Peers cannot connect from outside the container unless PARLEY_P2P_LISTEN is set.
+EXPOSE 3000
+# In a container the HTTP listener must be reachable from outside of it; publish the port where you want it.
 # The class archive, which makes starts faster, is kept with the data.
 ENV PARLEY_DATA=/data PARLEY_HTTP_HOST=0.0.0.0 XDG_CACHE_HOME=/data/cache
 # The image has no curl; bash sends the request itself.

@@ -8,12 +8,16 @@ services:
       dockerfile: conf/Dockerfile
     ports:
       - "127.0.0.1:3000:3000"
-      # Peers come from anywhere.
-      - "4001:4001"
+      # For other nodes, together with the settings below:
+      # - "4001:4001"
     environment:
       # Reachable for Prometheus inside this network; the port is not published.
       PARLEY_HTTP_METRICS_LISTEN: "0.0.0.0:9464"
-      # In a container the node does not know its public address. Set it for peers on other machines:
+      # To let other nodes connect, list their peer ids. Without that list, anybody who reaches the port can copy
+      # names, groups, channels and who writes to whom: see src/main/resources/docs/run/network.md.
+      # PARLEY_P2P_LISTEN: "/ip4/0.0.0.0/tcp/4001"
+      # PARLEY_P2P_ALLOW_PEERS: "16Uiu2HAm…,16Uiu2HAm…"
+      # In a container the node does not know its public address:
       # PARLEY_P2P_ANNOUNCE: "/dns4/node.example.org/tcp/4001"
       # PARLEY_P2P_BOOTSTRAP: "/dns4/other.example.org/tcp/4001/p2p/16Uiu2HAm…"
     volumes:

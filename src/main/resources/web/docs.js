@@ -192,7 +192,8 @@
     if (!main.textContent.includes(ID_PLACEHOLDER)) return;
     const response = await fetch('/node', { headers: { 'X-Page-Code': own.dataset.code } });
     const { peer_id: id, addresses: [address] } = await response.json();
-    if (address) replaceInTexts(PEER_PLACEHOLDER, address.includes('/p2p/') ? address : `${address}/p2p/${id}`);
+    // A loopback address is of no use in an example for another machine.
+    if (address && !/^\/ip4\/127\.|^\/ip6\/::1\//.test(address)) replaceInTexts(PEER_PLACEHOLDER, address.includes('/p2p/') ? address : `${address}/p2p/${id}`);
     replaceInTexts(`"${ID_PLACEHOLDER}"`, `"${id}"`);
   }
 

@@ -167,6 +167,7 @@ public record NetworkState(
    * @param mode the mode of this node in Kademlia
    * @param reachability whether peers could dial this node: {@code reachable}, {@code unreachable}
    *     or {@code unknown}
+   * @param openToStrangers whether nodes on other machines may connect, whatever their peer id
    * @param warnings problems that an operator must solve, at most one for each code
    */
   public record Discovery(
@@ -174,12 +175,13 @@ public record NetworkState(
       int routingTable,
       String mode,
       String reachability,
+      boolean openToStrangers,
       List<Warning> warnings,
       List<Bootstrap> bootstrap,
       List<Blocked> blocked) {
 
     public static final Discovery NONE =
-        new Discovery(0, 0, "off", "unknown", List.of(), List.of(), List.of());
+        new Discovery(0, 0, "off", "unknown", false, List.of(), List.of(), List.of());
 
     public Discovery {
       warnings = List.copyOf(warnings);

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 /**
  * Options of the peer-to-peer part. Immutable; start from {@link #DEFAULT}.
  *
- * @param listen addresses to listen on; port 0 for a free one; empty to dial only
+ * @param listen addresses to listen on, by default loopback; port 0 for a free one; empty to dial
+ *     only
  * @param announce addresses to advertise to peers; empty to use {@code listen}
  * @param bootstrap the first peers to dial, each with its {@code /p2p/…}
  * @param kademlia whether to find more peers by Kademlia
@@ -67,7 +68,7 @@ public record NetworkOptions(
 
   public static final NetworkOptions DEFAULT =
       new NetworkOptions(
-          List.of(Multiaddr.parse("/ip4/0.0.0.0/tcp/4001")),
+          List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/4001")),
           List.of(),
           List.of(),
           true,
@@ -120,6 +121,18 @@ public record NetworkOptions(
       throw new Malformed(address + " is not an address like " + like);
     }
     return address;
+  }
+
+  /** The listen addresses that other machines can connect to. */
+  List<Multiaddr> listenBeyondLoopback() {
+    return listen.stream().filter(address -> !Reach.isLoopback(address)).toList();
+  }
+
+  /** Whether nodes on other machines can connect, whatever their peer id. */
+  boolean isOpenToStrangers() {
+    boolean reachable =
+        !listenBeyondLoopback().isEmpty() || !listen.isEmpty() && !announce.isEmpty();
+    return reachable && rules.allowedPeers().isEmpty();
   }
 
   /** The options of the libp2p host. */

@@ -25,12 +25,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs the libp2p host and finds peers. Its children {@link GossipVerticle} and {@link
  * SyncVerticle} exchange records with them, on the event loop of the host.
  */
 final class P2pVerticle extends VerticleBase {
+
+  private static final Logger LOG = LoggerFactory.getLogger(P2pVerticle.class);
 
   private final ParleyOptions options;
   private final PrivateKey key;
@@ -97,6 +101,7 @@ final class P2pVerticle extends VerticleBase {
   private Future<?> started(Host listening) {
     host = listening;
     reachable = peers.reachable();
+    ListenNotice.of(options.network()).writeTo(LOG);
     return Future.all(
             vertx.deployVerticle(new GossipVerticle(peers.gossip(), host.loop(), addresses)),
             vertx.deployVerticle(new SyncVerticle(peers.sync(), host.loop())))
@@ -129,6 +134,7 @@ final class P2pVerticle extends VerticleBase {
         stats.tableSize(),
         mode,
         reachable,
+        options.network().isOpenToStrangers(),
         discovery.warnings(),
         discovery.bootstrap().states(),
         commands.blocked());

@@ -45,6 +45,9 @@ final class Reachability {
   /** Chooses the mode, given the result of AutoNAT. */
   KademliaMode mode(AutoNat.Reachability found) {
     boolean listens = !options.listen().isEmpty() || !options.announce().isEmpty();
+    if (isOnLoopbackWithRemotePeers()) {
+      return KademliaMode.CLIENT;
+    }
     boolean isReachable =
         switch (found) {
           case REACHABLE -> true;
@@ -53,6 +56,12 @@ final class Reachability {
         };
     boolean serves = !options.announce().isEmpty() || isReachable || isInPrivateNetwork();
     return listens && serves ? KademliaMode.SERVER : KademliaMode.CLIENT;
+  }
+
+  /** Peers on other machines cannot dial a node that has only loopback addresses. */
+  private boolean isOnLoopbackWithRemotePeers() {
+    return !options.bootstrap().stream().allMatch(Reach::isLoopback)
+        && host.addresses().stream().allMatch(Reach::isLoopback);
   }
 
   /** Also true for the first node of a network, which has no bootstrap peers. */

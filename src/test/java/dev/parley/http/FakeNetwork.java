@@ -65,7 +65,8 @@ final class FakeNetwork {
         List.of(peers),
         new NetworkState.Gossip(10, 25, 40, 90, 3, 2, 1, 6, 900, 4_800),
         new NetworkState.Sync(30, 4, 118, 2, 5, 6, 7, 8, 51_200, 61, 92),
-        new NetworkState.Discovery(4, 3, "server", "reachable", List.of(), List.of(), List.of()));
+        new NetworkState.Discovery(
+            4, 3, "server", "reachable", false, List.of(), List.of(), List.of()));
   }
 
   static Peer peer(String id, boolean outbound, List<String> mesh, DomainState... domains) {

@@ -303,6 +303,14 @@ class DiscoveryTest {
   }
 
   @Test
+  void a_node_on_loopback_is_no_server_for_its_private_network() {
+    cluster.withAddresses(index -> index == 1 ? "127.0.0.1" : "192.168.1.2");
+    start(2, options -> options);
+
+    assertThat(stats(1).mode()).isEqualTo(KademliaMode.CLIENT);
+  }
+
+  @Test
   void a_node_that_only_dials_is_no_server() {
     start(2, options -> options.withListen(List.of()));
 

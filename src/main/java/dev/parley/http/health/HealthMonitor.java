@@ -44,6 +44,7 @@ public final class HealthMonitor {
     StoreChecks.warnings(now.network().discovery().warnings(), found);
     StoreChecks.load(now, counts, found);
     NetworkChecks.reachability(now.network(), found);
+    NetworkChecks.strangers(now.network(), found);
     NetworkChecks.peers(now, peers(), found);
     NetworkChecks.forgedRecords(counts.forgedRecords(), found);
     return found;

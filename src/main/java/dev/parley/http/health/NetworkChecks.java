@@ -14,12 +14,25 @@ final class NetworkChecks {
 
   private static final long LONG_MS = TimeUnit.MINUTES.toMillis(5);
   private static final Pattern PORT = Pattern.compile("/tcp/(\\d{1,5})");
+  private static final Pattern LOOPBACK = Pattern.compile("^/ip4/127\\.|^/ip6/::1/");
 
   private NetworkChecks() {}
 
+  static void strangers(NetworkState state, List<Finding> found) {
+    if (state.discovery().openToStrangers()) {
+      found.add(
+          Finding.of(
+              Code.OPEN_TO_STRANGERS,
+              "The node accepts peers from other machines, and p2p.allow_peers is empty. Anybody"
+                  + " who reaches its port can copy names, groups, channels and who writes to whom,"
+                  + " fill the disk, and stop replication."));
+    }
+  }
+
   static void reachability(NetworkState state, List<Finding> found) {
-    // A node that does not listen has no address, and is unreachable on purpose.
-    if (state.addresses().isEmpty() || !state.discovery().reachability().equals("unreachable")) {
+    // A node that listens on loopback, or not at all, is unreachable on purpose.
+    if (state.addresses().stream().allMatch(LOOPBACK.asPredicate())
+        || !state.discovery().reachability().equals("unreachable")) {
       return;
     }
     Matcher port = PORT.matcher(state.addresses().get(0));

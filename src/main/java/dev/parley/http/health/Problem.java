@@ -22,7 +22,7 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
     ERROR,
     /** The node works, but needs attention. */
     WARNING,
-    /** The problem is temporary, or nothing can be done about it. */
+    /** The problem is temporary or may be intended, or nothing can be done about it. */
     NOTE;
 
     @Override
@@ -111,7 +111,8 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
     UNREACHABLE(
         Level.WARNING,
         "Nobody can dial this node",
-        "Open the port in the firewall and forward it on the router. Until then the node takes part,"
+        "List your nodes in p2p.allow_peers, or strangers can copy the records too. Then open the"
+            + " port in the firewall and forward it on the router. Until then the node takes part,"
             + " but others do not find it.",
         "run/network"),
     CATCHING_UP(
@@ -123,7 +124,12 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         Level.NOTE,
         "A peer sends forged records",
         "Nothing: they are refused, and a peer that continues is banned.",
-        "run/network");
+        "run/network"),
+    OPEN_TO_STRANGERS(
+        Level.NOTE,
+        "Any node may join",
+        "List the peer ids of your nodes in p2p.allow_peers, unless a firewall keeps others out.",
+        "run/network#what-a-stranger-can-do");
 
     private final Level level;
     private final String title;

@@ -136,7 +136,9 @@ public final class ObservedAddresses {
 
   private static int listeningPort(AddressProtocol family, List<Multiaddr> listening) {
     for (Multiaddr address : listening) {
-      if (address.isTcp() && address.parts().get(0).protocol() == family) {
+      if (address.isTcp()
+          && address.parts().get(0).protocol() == family
+          && !Reach.isLoopback(address)) {
         return address.port();
       }
     }

@@ -9,19 +9,28 @@ import dev.parley.libp2p.Transport;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler.Sharable;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.RecvByteBufAllocator;
+import io.netty.channel.ServerChannel;
 import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.socket.DuplexChannel;
+import io.netty.channel.socket.SocketProtocolFamily;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.impl.transports.EpollTransport;
+import io.vertx.core.impl.transports.NioTransport;
 import io.vertx.core.internal.ContextInternal;
+import java.net.Inet4Address;
 import java.net.InetSocketAddress;
+import java.nio.channels.spi.SelectorProvider;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -139,7 +148,7 @@ public final class TcpTransport implements Transport {
     Promise<TcpListener> promise = Promise.promise();
     new ServerBootstrap()
         .group(context.nettyEventLoop())
-        .channelFactory(sockets.serverChannelFactory(false))
+        .channelFactory(serverChannels(socket))
         .option(ChannelOption.SO_BACKLOG, BACKLOG)
         .option(ChannelOption.SO_REUSEADDR, true)
         .option(ChannelOption.RECVBUF_ALLOCATOR, oneByOne())
@@ -161,6 +170,23 @@ public final class TcpTransport implements Transport {
                       }
                     }));
     return promise.future().compose(TcpListener::refreshAddresses).map(listener -> listener);
+  }
+
+  /**
+   * By default sockets are dual-stack, and 0.0.0.0 would also listen on every IPv6 address, which a
+   * firewall for IPv4 does not cover. With kqueue and io_uring it still does.
+   */
+  private ChannelFactory<? extends ServerChannel> serverChannels(InetSocketAddress socket) {
+    if (socket.getAddress() instanceof Inet4Address) {
+      if (sockets instanceof EpollTransport) {
+        return () -> new EpollServerSocketChannel(SocketProtocolFamily.INET);
+      }
+      if (sockets instanceof NioTransport) {
+        return () ->
+            new NioServerSocketChannel(SelectorProvider.provider(), SocketProtocolFamily.INET);
+      }
+    }
+    return sockets.serverChannelFactory(false);
   }
 
   /** Accepts one connection at a time, so that a pause takes effect at once. */

@@ -26,6 +26,15 @@ public enum Reach {
     if (host == null || address.port() == 0) {
       return NOWHERE;
     }
+    return ofHost(host);
+  }
+
+  /** Whether the host of an address is this machine's loopback, whatever its port. */
+  public static boolean isLoopback(Multiaddr address) {
+    return address.host() != null && ofHost(address.host()) == SAME_MACHINE;
+  }
+
+  private static Reach ofHost(String host) {
     InetAddress ip = NetUtil.createInetAddressFromIpAddressString(host);
     return ip == null ? ofName(host) : of(ip);
   }

@@ -23,6 +23,9 @@ export function Join({ addresses }: { addresses: readonly string[] }): JSX.Eleme
             <code dir="ltr">{best}</code>
           </p>
           {ONLY_HERE.test(best) && <p class="small quiet">{t('join.local')}</p>}
+          <p class="small quiet">
+            {t('join.risk')} <a href="/docs/run/network#let-others-join">{t('join.help')}</a>
+          </p>
           <div class="pair">
             <CopyButton text={best} />
             <button type="button" aria-expanded={code} onClick={() => setCode(!code)}>

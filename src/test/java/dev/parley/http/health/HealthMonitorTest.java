@@ -25,6 +25,8 @@ class HealthMonitorTest {
   private static final long HOUR = 60 * MINUTE;
 
   private final HealthMonitor monitor = new HealthMonitor();
+  private String address = "/ip4/192.0.2.1/tcp/4001/p2p/x";
+  private boolean openToStrangers;
   private long now = 1_767_225_600_000L;
   private String refusal = "";
   private long free = 38 * GB;
@@ -218,6 +220,21 @@ class HealthMonitorTest {
     assertThat(monitor.messagesPerMinute()).isNull();
   }
 
+  @Test
+  void a_node_on_loopback_is_not_told_to_open_its_firewall() {
+    address = "/ip4/127.0.0.1/tcp/4001/p2p/x";
+    reachability = "unreachable";
+    observe();
+    assertThat(codes()).isEmpty();
+  }
+
+  @Test
+  void a_port_that_is_open_to_every_peer_is_noted() {
+    openToStrangers = true;
+    observe();
+    assertThat(monitor.summary()).startsWith("This node is well. Any node may join.");
+  }
+
   private List<Code> codes() {
     return monitor.problems().stream().map(Problem::code).toList();
   }
@@ -229,13 +246,20 @@ class HealthMonitorTest {
             new StoreStats(List.of(1L, 0L, 0L, 0L), GB, 0, 0, refusal.isEmpty(), warnings),
             new StoreCondition(refusal, free, GB / 4, messages, 0, 0, TableCheck.NONE),
             new NetworkState(
-                List.of("/ip4/192.0.2.1/tcp/4001/p2p/x"),
+                List.of(address),
                 catchingUp,
                 peers,
                 NetworkState.Gossip.NONE,
                 NetworkState.Sync.NONE,
                 new NetworkState.Discovery(
-                    1, 1, "server", reachability, List.of(), List.of(), List.of())),
+                    1,
+                    1,
+                    "server",
+                    reachability,
+                    openToStrangers,
+                    List.of(),
+                    List.of(),
+                    List.of())),
             incidents));
   }
 

@@ -39,6 +39,15 @@ class ObservedAddressesTest {
   }
 
   @Test
+  void a_port_on_loopback_is_not_announced_with_the_public_address() {
+    for (int network = 1; network <= ObservedAddresses.MIN_GROUPS; network++) {
+      dialled(network, "/ip4/8.8.4.4/tcp/50000");
+    }
+
+    assertThat(observed.agreed(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/4001")))).isEmpty();
+  }
+
+  @Test
   void the_port_is_the_one_that_peers_dialled() {
     for (int network = 1; network <= 4; network++) {
       dialled(network, "/ip4/8.8.4.4/tcp/50000");

@@ -25,6 +25,8 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TcpTransportTest {
 
@@ -135,6 +137,19 @@ class TcpTransportTest {
               assertThat(address.host()).isNotEqualTo("0.0.0.0");
               assertThat(address.port()).isEqualTo(listener.address().port());
             });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void the_ip4_wildcard_does_not_listen_on_ip6(boolean nativeSockets) throws Exception {
+    stop();
+    use(Vertx.vertx(new VertxOptions().setPreferNativeTransport(nativeSockets)));
+
+    Listener listener = listen("/ip4/0.0.0.0/tcp/0", TcpTransportTest::echo);
+
+    // This is the address of the socket, which is :: if it is dual-stack.
+    assertThat(listener.address().toString()).startsWith("/ip4/0.0.0.0/");
+    assertThat(listener.reachable()).allMatch(address -> address.toString().startsWith("/ip4/"));
   }
 
   @Test

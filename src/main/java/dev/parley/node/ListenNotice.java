@@ -1,0 +1,58 @@
+package dev.parley.node;
+
+import dev.parley.libp2p.Multiaddr;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.event.Level;
+
+/** The line of the log that says, at the start, who can connect to a node as a peer. */
+record ListenNotice(Level level, String text) {
+
+  private static final String HOW_TO_OPEN =
+      "set p2p.listen to [\"/ip4/0.0.0.0/tcp/4001\"] and list their peer ids in p2p.allow_peers;"
+          + " see /docs/run/network";
+
+  static ListenNotice of(NetworkOptions options) {
+    List<Multiaddr> outside = options.listenBeyondLoopback();
+    if (options.listen().isEmpty()) {
+      return new ListenNotice(Level.INFO, "p2p.listen is empty: this node only dials other nodes");
+    }
+    if (outside.isEmpty() && !options.announce().isEmpty()) {
+      return new ListenNotice(
+          Level.WARN,
+          "p2p.announce is set, but this node listens for peers on loopback only. Unless a proxy"
+              + " on this machine forwards to it, other nodes cannot connect: "
+              + HOW_TO_OPEN);
+    }
+    if (outside.isEmpty()) {
+      return options.mdns()
+          ? new ListenNotice(
+              Level.WARN,
+              "p2p.mdns is on, but this node listens for peers on loopback only. Nodes on the"
+                  + " local network cannot find it: "
+                  + HOW_TO_OPEN)
+          : new ListenNotice(
+              Level.INFO,
+              "only nodes on this machine can connect to this one. To let in others, "
+                  + HOW_TO_OPEN);
+    }
+    String where = outside.stream().map(Multiaddr::toString).collect(Collectors.joining(", "));
+    if (options.isOpenToStrangers()) {
+      return new ListenNotice(
+          Level.WARN,
+          "any node that reaches "
+              + where
+              + " can join. It can copy names, groups, channels and who writes to whom, fill the"
+              + " disk, and stop replication. List the peer ids of your nodes in p2p.allow_peers;"
+              + " see /docs/run/network#what-a-stranger-can-do");
+    }
+    return new ListenNotice(
+        Level.INFO,
+        "other machines can reach " + where + "; only the nodes in p2p.allow_peers can join");
+  }
+
+  void writeTo(Logger log) {
+    log.atLevel(level).log(text);
+  }
+}

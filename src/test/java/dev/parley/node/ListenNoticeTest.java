@@ -1,0 +1,61 @@
+package dev.parley.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.libp2p.Multiaddr;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.event.Level;
+
+/** Who can connect as a peer, and what the log says about it. */
+class ListenNoticeTest {
+
+  private static final String PEER = "16Uiu2HAmG9wtyMGxaa9h7tQBJXvKBkL61stVuarXiiPg7pVjtwiW";
+
+  /** The settings of conf/node.toml, with these flags. */
+  private static NetworkOptions options(Map<String, String> flags) {
+    return NodeConfig.load(null, Map.of(), flags).options().network();
+  }
+
+  @Test
+  void by_default_only_this_machine_can_connect_and_the_log_says_how_to_change_that() {
+    for (NetworkOptions options : List.of(NetworkOptions.DEFAULT, options(Map.of()))) {
+      assertThat(options.listen()).containsExactly(Multiaddr.parse("/ip4/127.0.0.1/tcp/4001"));
+      assertThat(options.isOpenToStrangers()).isFalse();
+      assertThat(ListenNotice.of(options).level()).isEqualTo(Level.INFO);
+      assertThat(ListenNotice.of(options).text()).contains("p2p.listen", "p2p.allow_peers");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/ip4/0.0.0.0/tcp/0", "/ip6/::/tcp/4001", "/ip4/10.0.0.1/tcp/4001"})
+  void a_port_that_is_open_to_every_peer_gets_a_warning(String address) {
+    ListenNotice notice =
+        ListenNotice.of(options(Map.of("p2p.listen", "/ip6/::1/tcp/0," + address)));
+
+    assertThat(notice.level()).isEqualTo(Level.WARN);
+    assertThat(notice.text()).contains("reaches " + address + " can", "p2p.allow_peers");
+  }
+
+  @Test
+  void a_list_of_allowed_peers_ends_the_warning() {
+    NetworkOptions options =
+        options(Map.of("p2p.listen", "/ip4/0.0.0.0/tcp/4001", "p2p.allow_peers", PEER));
+
+    assertThat(options.isOpenToStrangers()).isFalse();
+    assertThat(ListenNotice.of(options).level()).isEqualTo(Level.INFO);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"p2p.mdns, true", "p2p.announce, /dns4/node.example.org/tcp/4001"})
+  void a_setting_that_needs_an_open_port_gets_a_warning_on_loopback(String name, String value) {
+    ListenNotice notice = ListenNotice.of(options(Map.of(name, value)));
+
+    assertThat(notice.level()).isEqualTo(Level.WARN);
+    assertThat(notice.text()).contains(name, "p2p.listen");
+  }
+}
