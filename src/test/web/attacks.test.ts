@@ -6,6 +6,7 @@ import { unbase64 } from 'engine/bytes';
 import { parse } from 'engine/e2ee/sealed';
 import { readEvents } from 'engine/events';
 import { secretOf, signingKey } from 'engine/keys/words';
+import { distinctTails } from 'engine/names';
 import { dialogId, messageContent, messageId } from 'engine/records';
 import { keySigner, newPrivateKey } from 'engine/signing';
 import type { WireIdentity, WireMessage } from 'engine/wire';
@@ -242,11 +243,18 @@ for (const [what, piece] of [['one line', 'xxxxxxxx'], ['many lines', 'data: x\n
   });
 }
 
-test('a name with homoglyphs is marked, and the one that was known first is not', async () => {
+test('names that look alike are all marked, even if the imitator was met first and is verified', async () => {
   const [ben, ada, imitator] = await Promise.all([person('Ben'), person('Ada'), person('\u0410d\u0430')]);
+  const [real, other] = [ada.me.value!.address, imitator.me.value!.address];
+  assert.equal((await ben.people.look(other)).tail, undefined);
+  await ben.people.setChecked(other, true);
 
-  await ben.people.look(ada.me.value!.address);
+  for (const address of [real, other]) {
+    const { tail } = await ben.people.look(address);
+    assert.ok(tail && address.endsWith(tail));
+  }
+});
 
-  assert.equal((await ben.people.look(imitator.me.value!.address)).lookalike, true);
-  assert.equal((await ben.people.look(ada.me.value!.address)).lookalike, false);
+test('an imitator whose address ends like the real one gets another mark', () => {
+  assert.deepEqual(distinctTails(['0x11a12ee', '0x22a12ee']).map(([, tail]) => tail), ['1a12ee', '2a12ee']);
 });

@@ -7,7 +7,6 @@ export const DAY = 24 * HOUR;
 const person = (address: Address, name: string, more: Partial<Person> = {}): Person => ({
   address,
   name,
-  lookalike: false,
   ...more,
 });
 
@@ -20,7 +19,7 @@ export const long = person(
   'Wilhelmina-Charlotte von und zu Hohenlohe-Langenburg-Donaudampfschifffahrt',
 );
 export const unnamed = person('0xd70377aa41b28c852ee9808bb7666d2b9d6b391e', '');
-export const imitator = person('0xc4ba6de5b04ff39077e15e02358e6d1e4a5d0b16', 'Аda Ferreira', { lookalike: true });
+export const imitator = person('0xc4ba6de5b04ff39077e15e02358e6d1e4a5d0b16', 'Аda Ferreira', { tail: '0b16' });
 
 export interface Scene {
   readonly conversation: Conversation;

@@ -213,7 +213,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
 
   const people: People = {
     readInvitation: (words) => /0x[0-9a-f]{40}/.exec(words)?.[0],
-    look: async (address) => PEOPLE.find((one) => one.address === address) ?? { address, name: '', lookalike: false },
+    look: async (address) => PEOPLE.find((one) => one.address === address) ?? { address, name: '' },
     dialog: async (address) => {
       const there = [...scenes.values()].find((one) => one.conversation.peer?.address === address);
       if (there) return there.conversation.id;
@@ -318,7 +318,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     },
     crowd: (dialogs, messages) => {
       for (let i = 1; i <= dialogs; i++) {
-        const peer: Person = { address: `0x${i.toString(16).padStart(12, '0')}${ada.address.slice(14)}`, name: `Person ${i}`, lookalike: false };
+        const peer: Person = { address: `0x${i.toString(16).padStart(12, '0')}${ada.address.slice(14)}`, name: `Person ${i}` };
         const id = chatWith(peer);
         const all = Array.from({ length: i === dialogs ? messages : 1 }, (_, n) => message(n % 3 ? peer : mara, Date.now() - (messages - n) * MINUTE, `Message ${n}`));
         accepted.add(id);

@@ -125,8 +125,8 @@ export interface Person {
   readonly address: Address;
   /** The person's chosen name, without characters that could hide or reverse text. Empty if unknown. */
   readonly name: string;
-  /** Somebody else, known for longer, has a name that looks alike: show more of the address. */
-  readonly lookalike: boolean;
+  /** The end of the address, to be shown beside the name. Present if somebody else has a name that looks alike. */
+  readonly tail?: string;
   /** When the user has compared the safety number. */
   readonly checked?: Time;
 }

@@ -1,4 +1,5 @@
 /** Sanitizes names and titles, and detects lookalikes. */
+import type { Address } from '../model';
 
 /** Control characters, invisible ones, and those that reverse text; the joiners U+200C and U+200D are part of some scripts. */
 const HIDDEN = /[\p{Cc}\p{Cs}\p{Co}\p{Zl}\p{Zp}]|(?![\u200c\u200d])\p{Cf}/gu;
@@ -21,4 +22,13 @@ const TWINS = new Map(
 export function skeleton(name: string): string {
   const letters = name.normalize('NFKD').replace(/[\p{M}\p{Cf}\s]/gu, '').toLowerCase();
   return Array.from(letters, letter => TWINS.get(letter) ?? letter).join('').replace(/rn/g, 'm').replace(/vv/g, 'w');
+}
+
+const SHORTEST_TAIL = 4;
+
+/** Pairs different addresses with their last digits, as many as it takes to tell them apart: an impostor can choose a few of his. */
+export function distinctTails(addresses: readonly Address[]): [Address, string][] {
+  let digits = SHORTEST_TAIL;
+  while (new Set(addresses.map(address => address.slice(-digits))).size < new Set(addresses).size) digits++;
+  return addresses.map(address => [address, address.slice(-digits)]);
 }

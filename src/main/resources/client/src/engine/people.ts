@@ -5,7 +5,7 @@ import { ApiError } from './api';
 import { Malformed, unbase64 } from './bytes';
 import { Cache } from './cache';
 import { type Identity, keyOf, nameOf, parseIdentity } from './identity';
-import { skeleton } from './names';
+import { distinctTails, skeleton } from './names';
 import type { Session } from './session';
 import type { Person as Known } from './store/documents';
 import { checkIdentity, type WireIdentity } from './wire';
@@ -21,24 +21,26 @@ export const identityOf = (person: Pick<Known, 'blob'> | undefined): Identity | 
 
 const skeletonOf = (name: string): string => skeletons.of(name, () => skeleton(name));
 
-const UNKNOWN: Omit<Known, 'address' | 'since'> = { blob: '', ts: 0, asked: 0, hadKey: false };
+const UNKNOWN: Omit<Known, 'address'> = { blob: '', ts: 0, asked: 0, hadKey: false };
 
 export class People {
   private readonly shown = new Cache<Address, ReadonlySignal<Person>>(10_000);
 
-  /** For each name skeleton, the best-known person with such a name. All others with it are lookalikes. */
-  private readonly owners = computed(() => {
-    const { ids } = this.session.store.tables.person;
-    const owners = new Map<string, Known>();
-    for (const id of ids.value) {
-      const person = this.session.store.tables.person.get(id)!;
-      const name = nameOf(identityOf(person));
+  /**
+   * The address tails of all people whose name looks like another name. All of them get one: a device cannot know who had the name
+   * first, and even a verified person can take the name of another.
+   */
+  private readonly tails = computed(() => {
+    const { person } = this.session.store.tables;
+    const bySkeleton = new Map<string, Address[]>();
+    for (const address of person.ids.value) {
+      const name = nameOf(identityOf(person.get(address)));
       if (!name) continue;
       const key = skeletonOf(name);
-      const owner = owners.get(key);
-      if (!owner || isKnownBetter(person, owner)) owners.set(key, person);
+      if (!bySkeleton.has(key)) bySkeleton.set(key, []);
+      bySkeleton.get(key)!.push(address);
     }
-    return owners;
+    return new Map([...bySkeleton.values()].filter(alike => alike.length > 1).flatMap(distinctTails));
   });
 
   constructor(private readonly session: Session) {}
@@ -51,9 +53,8 @@ export class People {
   private show(address: Address): Person {
     const known = this.session.store.tables.person.at(address).value;
     const name = nameOf(identityOf(known));
-    const owner = name ? this.owners.value.get(skeletonOf(name)) : undefined;
-    const lookalike = owner !== undefined && owner.address !== address;
-    return { address, name, lookalike, ...(known?.checked && { checked: known.checked }) };
+    const tail = name && this.tails.value.get(address);
+    return { address, name, ...(tail && { tail }), ...(known?.checked && { checked: known.checked }) };
   }
 
   isBlocked(address: Address): boolean {
@@ -81,7 +82,7 @@ export class People {
   }
 
   change(address: Address, edit: (old: Known) => Known): Promise<Known | undefined> {
-    return this.session.store.tables.person.change(address, old => edit(old ?? { ...UNKNOWN, address, since: Date.now() }));
+    return this.session.store.tables.person.change(address, old => edit(old ?? { ...UNKNOWN, address }));
   }
 
   /**
@@ -102,7 +103,3 @@ export class People {
     return this.session.store.tables.person.at(address).peek();
   }
 }
-
-/** A person with a verified safety number ranks first; otherwise the one who was met first. */
-const isKnownBetter = (one: Known, other: Known): boolean =>
-  Boolean(one.checked) === Boolean(other.checked) ? one.since < other.since : Boolean(one.checked);

@@ -9,7 +9,7 @@ export const short = (address: Address): string => `${address.slice(0, HEAD)}…
 /** A person's name as plain text. For a lookalike name, the end of the address is added. */
 export function nameOf(person: Person): string {
   if (!person.name) return short(person.address);
-  return person.lookalike ? `${person.name} (…${person.address.slice(-TAIL)})` : person.name;
+  return person.tail ? `${person.name} (…${person.tail})` : person.name;
 }
 
 export const titleOf = (chat: Conversation): string => (chat.peer ? nameOf(chat.peer) : chat.title);
@@ -22,7 +22,7 @@ export function Name({ person }: { person: Person }): JSX.Element {
   return (
     <>
       <bdi class="name">{person.name}</bdi>
-      {person.lookalike && <span class="tail"> …{person.address.slice(-TAIL)}</span>}
+      {person.tail && <span class="tail"> …{person.tail}</span>}
     </>
   );
 }

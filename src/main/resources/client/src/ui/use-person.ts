@@ -15,7 +15,7 @@ export function usePerson(address: Address | undefined): Person | undefined {
     let wanted = true;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const look = async (delay: number): Promise<void> => {
-      const unknown: Person = { address, name: '', lookalike: false };
+      const unknown: Person = { address, name: '' };
       const found = await parley.people.look(address).catch(() => unknown);
       if (!wanted) return;
       setPerson(found);

@@ -38,7 +38,7 @@ export class PeopleActions implements People {
     const identity = await api.get<WireIdentity>(`/identity/${address}`).catch(() => undefined);
     if (identity) checkIdentity(identity, Date.now());
     const isHis = identity?.address === address;
-    return { address, name: isHis ? nameOf(identityOf(identity)) : '', lookalike: false };
+    return { address, name: isHis ? nameOf(identityOf(identity)) : '' };
   }
 
   async dialog(address: Address): Promise<ChatId> {

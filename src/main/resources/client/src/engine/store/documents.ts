@@ -152,8 +152,6 @@ export interface Person {
   /** When the node was asked last. */
   readonly asked: Time;
   readonly hadKey: boolean;
-  /** When this device first saw the person. */
-  readonly since: Time;
   readonly formerName?: { readonly name: string; readonly until: Time } | undefined;
   readonly checked?: Time | undefined;
   readonly blocked?: boolean | undefined;

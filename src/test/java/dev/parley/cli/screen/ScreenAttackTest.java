@@ -3,7 +3,9 @@ package dev.parley.cli.screen;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.base.VisibleCharacters;
+import dev.parley.protocol.Address;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,6 +58,17 @@ class ScreenAttackTest {
       String address = chat.recipient.toString();
       assertThat(drawn.model.names.of(chat)).endsWith(" …" + address.substring(38));
     }
+  }
+
+  @Test
+  void an_imitator_whose_address_ends_like_the_real_one_is_told_apart() {
+    Address ada = Address.parse("0x" + "1".repeat(35) + "a12ee");
+    Address imitator = Address.parse("0x" + "2".repeat(35) + "a12ee");
+
+    drawn.model.names.learn(List.of(ada, imitator), Map.of(ada, "Ada", imitator, "Ada"));
+
+    assertThat(drawn.model.names.of(ada)).isEqualTo("Ada …1a12ee");
+    assertThat(drawn.model.names.of(imitator)).isEqualTo("Ada …2a12ee");
   }
 
   @Test
