@@ -41,6 +41,19 @@ test('a group talks, encrypted for its members', async () => {
   assert.deepEqual(atBen.messages.value.at(-1)!.delivery, { state: 'failed', problem: { code: 'not_member' } });
 });
 
+test('an open group shows the names of people who join it, and of those who have left', async () => {
+  const [ada, ben, cem, dora] = await Promise.all([person('Ada'), person('Ben'), person('Cem'), person('Dora')]);
+  const id = await ada.groups.create('group', 'Harbour crew', [addressOf(ben), addressOf(dora)]);
+  await ada.groups.remove(id, addressOf(dora));
+  const atBen = await openGroup(ben, id);
+  const named = () => atBen.messages.value.map(({ content }) => content.type === 'member' && content.whom?.name);
+  await until(() => atBen.members.value.length === 2 && named().includes('Dora'), 'the name of the former member');
+
+  await ada.groups.add(id, [addressOf(cem)]);
+
+  await until(() => named().includes('Cem'), 'the name of the new member');
+});
+
 test('what an admin did can be taken back', async () => {
   const [ada, ben, cem] = await Promise.all([person('Ada'), person('Ben'), person('Cem')]);
   const id = await ada.groups.create('group', 'Harbour crew', [addressOf(cem)]);

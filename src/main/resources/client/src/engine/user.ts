@@ -1,14 +1,12 @@
 /** Wires up all parts of the engine for one user, from the keys to the views. */
 import { computed, effect, type ReadonlySignal, type Signal, signal } from '@preact/signals';
-import type { Arrival, ChatId, Me } from '../model';
+import type { Address, Arrival, ChatId, Me } from '../model';
 import { Api } from './api';
 import { unhex } from './bytes';
 import { Search } from './actions/search';
 import { Arrivals } from './arrivals';
 import { Chats } from './chats';
-import { MAX_READERS } from './e2ee/sealed';
 import type { EarlierKeys } from './earlier-keys';
-import { membersOf } from './group';
 import { Groups } from './groups';
 import { History } from './history';
 import { nameOf } from './identity';
@@ -22,7 +20,7 @@ import { Sealer } from './sealer';
 import type { Session } from './session';
 import { keySigner } from './signing';
 import { CONNECTING, type Status } from './status';
-import type { Account, Chat } from './store/documents';
+import type { Account } from './store/documents';
 import type { Store } from './store/store';
 import { Sync } from './sync';
 import { ChatView } from './views/chat';
@@ -50,6 +48,7 @@ export class User {
   private readonly end = new AbortController();
   private readonly sync: Sync;
   private leads = false;
+  private stopMeeting = (): void => undefined;
 
   private constructor(
     readonly session: Session,
@@ -147,6 +146,7 @@ export class User {
     const chat = session.store.tables.chat.at(id).peek();
     if (!chat) return;
     if (chat.kind !== 'dm') await session.store.tables.group.read(id);
+    const group = chat.kind === 'dm' ? undefined : new GroupView(session, people, groups, id);
     const view = new ChatView(id, new Search(() => this, id), {
       session,
       people,
@@ -155,24 +155,34 @@ export class User {
       earlierKeys,
       status,
       conversation: this.conversations.at(id),
-      group: chat.kind === 'dm' ? undefined : new GroupView(session, people, groups, id),
+      group,
       tellsReads: () => session.store.tables.settings.at('settings').peek()?.tellReads ?? true,
       tellReads: () => session.background(chats.tellReads()),
     });
     this.opened.value = view;
+    this.stopMeeting();
+    this.stopMeeting = this.meet(() => group?.named.value ?? [chat.peer!]);
     await view.start();
-    session.background(this.meet(chat));
+    if (group) session.background(chats.askReads(id));
   }
 
-  /** Fetches the identities of a conversation's people, and the read positions of a group. */
-  private async meet({ id, peer }: Chat): Promise<void> {
-    const state = peer ? undefined : await this.groups.state(id);
-    const people = peer ? [peer] : state ? [...membersOf(state).keys()] : [];
-    for (const person of people.slice(0, MAX_READERS)) await this.people.ask(person, DAY);
-    if (!peer) await this.chats.askReads(id);
+  /** Fetches the identities of the people whom the open conversation names, also of those who join it later. Returns how to stop. */
+  private meet(named: () => readonly Address[]): () => void {
+    const met = new Set<Address>();
+    const ask = async (people: readonly Address[]): Promise<void> => {
+      for (const person of people) await this.people.ask(person, DAY).catch(() => undefined);
+    };
+    return effect(() => {
+      // Requests may have failed, so everybody is looked at again on the next connection.
+      if (this.status.value.state !== 'live') return met.clear();
+      const others = named().filter(person => !met.has(person));
+      others.forEach(person => met.add(person));
+      this.session.background(ask(others));
+    });
   }
 
   close(): void {
+    this.stopMeeting();
     this.opened.peek()?.close();
     this.opened.value = undefined;
   }

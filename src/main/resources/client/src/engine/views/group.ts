@@ -1,6 +1,7 @@
 /** Members and events of the open group. */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Address, ChatId, Content, Member, Message } from '../../model';
+import { MAX_READERS } from '../e2ee/sealed';
 import { type GroupState, memberSince, membersOf, type Op, roleOf } from '../group';
 import type { Groups } from '../groups';
 import { keyOf } from '../identity';
@@ -35,6 +36,15 @@ export class GroupView {
         };
       })
       .sort((a, b) => (a.rank ?? NO_RANK) - (b.rank ?? NO_RANK) || a.since - b.since);
+  });
+
+  /** The people whose names are needed: the first members, and those in the latest events, who may have left since. */
+  readonly named: ReadonlySignal<readonly Address[]> = computed(() => {
+    const state = this.state.value;
+    if (!state) return [];
+    const members = [...membersOf(state).keys()].slice(0, MAX_READERS);
+    const latest = state.memberships.slice(-MAX_READERS).flatMap(({ user, addedBy }) => [user, addedBy]);
+    return [...new Set([...members, ...latest])];
   });
 
   constructor(
