@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import type { Chat, Parley } from 'model';
-import { closeAll, person, texts, until } from './people';
+import { browser, closeAll, person, texts, until } from './people';
 
 after(closeAll);
 
@@ -11,6 +11,14 @@ async function openGroup(one: Parley, id: string): Promise<Chat> {
   await until(() => [...one.conversations.value, ...one.newPeople.value].some(chat => chat.id === id && chat.role), 'the group');
   await one.open(id);
   return one.opened.value!;
+}
+
+/** Another device of the same user. */
+async function restored(user: Parley): Promise<Parley> {
+  const { address, encryption } = await user.account.words();
+  const device = await browser();
+  await device.account.startWithWords(address.join(' '), encryption.join(' '));
+  return device;
 }
 
 test('a group talks, encrypted for its members', async () => {
@@ -52,6 +60,28 @@ test('an open group shows the names of people who join it, and of those who have
   await ada.groups.add(id, [addressOf(cem)]);
 
   await until(() => named().includes('Cem'), 'the name of the new member');
+});
+
+test('a message counts as read only by those for whom it was encrypted, on all devices of its author', async () => {
+  const [ada, ben, cem] = await Promise.all([person('Ada'), person('Ben'), person('Cem')]);
+  const id = await ada.groups.create('group', 'Harbour crew', [addressOf(ben)]);
+  const [atAda, atBen] = [await openGroup(ada, id), await openGroup(ben, id)];
+  await atAda.send({ text: 'with slots' });
+  await atAda.send({ text: 'without slots' });
+  await until(() => texts(atBen).includes('without slots'), 'both messages');
+  await ada.groups.add(id, [addressOf(cem)]);
+  await atAda.send({ text: 'welcome' });
+  const atCem = await openGroup(cem, id);
+  await until(() => [atBen, atCem].every(chat => texts(chat).includes('welcome')), 'the last message');
+
+  await Promise.all([ben.people.accept(id), cem.people.accept(id)]);
+  for (const chat of [atBen, atCem]) chat.markRead(chat.messages.value[texts(chat).indexOf('welcome')]!.id);
+
+  for (const chat of [atAda, await openGroup(await restored(ada), id)]) {
+    const readers = () => chat.messages.value.flatMap(({ delivery }) => (delivery?.state === 'read' ? [delivery.by.map(({ address }) => address)] : []));
+    await until(() => readers().at(-1)?.length === 2, 'that both have read the last message');
+    assert.deepEqual(readers().slice(0, -1), [[addressOf(ben)], [addressOf(ben)]]);
+  }
 });
 
 test('what an admin did can be taken back', async () => {

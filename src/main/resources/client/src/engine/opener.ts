@@ -1,5 +1,5 @@
 /** Decrypts messages with the user's keys, the keys of earlier messages, and keys that others have shared. */
-import type { ChatId } from '../model';
+import type { Address, ChatId } from '../model';
 import { base64, hex, Malformed, unbase64, unhex } from './bytes';
 import { Cache } from './cache';
 import { GIVES_KEYS, splitKeys } from './e2ee/earlier';
@@ -28,6 +28,8 @@ export class Opener {
   private readonly asked = new Cache<string, true>(1_000);
   /** Keys known to be meant only for others, by chat and key id. */
   private readonly foreign = new Cache<string, true>(10_000);
+  /** For whom the user has sealed a key, by key id. */
+  private readonly sealedFor = new Cache<string, readonly Address[]>(1_000);
 
   constructor(private readonly session: Session) {}
 
@@ -60,7 +62,7 @@ export class Opener {
     }
   }
 
-  private opened({ closed: _, ...message }: Closed, { source }: Sealed, content: Content): Message {
+  private opened({ closed: _, ...message }: Closed, { keyId: id, source }: Sealed, content: Content): Message {
     const outdated = source.way === 1 && isOutdated(this.account.secrets, source.to, message.ts);
     return {
       ...message,
@@ -68,6 +70,7 @@ export class Opener {
       text: content.text,
       control: base64(content.control),
       ...(source.way === 2 && { readers: source.slots.map(({ reader }) => reader) }),
+      ...(message.author === this.session.self && { sealedFor: this.sealedFor.get(id) }),
       ...(outdated && { oldKey: true }),
     };
   }
@@ -88,7 +91,13 @@ export class Opener {
     return (await Promise.all(waiting.map(one => this.open(one.context, one.message)))).flat();
   }
 
+  /** Remembers the slots of the user's own messages, since later messages with the same key have none. */
+  private noteSlots({ keyId: id, source }: Sealed, { author }: Context): void {
+    if (source.way === 2 && author === this.session.self) this.sealedFor.set(id, source.slots.map(({ reader }) => reader));
+  }
+
   private find(sealed: Sealed, context: Context): MessageKey | undefined {
+    this.noteSlots(sealed, context);
     return (
       this.known.get(`${context.chat} ${sealed.keyId}`) ??
       this.given(context.chat, sealed.keyId) ??
@@ -152,6 +161,7 @@ export class Opener {
     if (!wire) return undefined;
     const sealed = parse(controlOf(wire), context);
     if (sealed.keyId !== id) return undefined;
+    this.noteSlots(sealed, context);
     const key = findKey(sealed, context, this.session.self, this.account.secrets.flatMap(keysOf));
     if (!key) this.foreign.set(`${context.chat} ${id}`, true);
     return key;

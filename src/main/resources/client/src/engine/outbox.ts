@@ -96,11 +96,12 @@ export class Outbox {
     const file = outgoing.file && (await this.sendFile(chat, outgoing.id, outgoing.file, plain));
     const control = concat(unbase64(outgoing.control), encodeReplyTo(replyTo), file ? encodeFileItem(file) : new Uint8Array());
     const sealed = await this.sealer.seal(chat, { type, text, control }, plain, to);
-    const message = sealed ? { msg_type: type === 0 ? 0 : NOT_FOR_READING, text: '', control: sealed } : { msg_type: type, text, control };
+    const message = sealed ? { msg_type: type === 0 ? 0 : NOT_FOR_READING, text: '', control: sealed.control } : { msg_type: type, text, control };
     const bytes = messageContent({ ...message, chat_id: chat.id, kind: chat.kind, peer: chat.peer });
     const body = { ...message, control: message.control.length > 0 ? base64(message.control) : undefined };
     const write = await this.session.api.prepare('POST', `${pathOf(chat)}/messages`, body, 'message', bytes);
-    return { write, id: messageId(this.session.self, write.ts, bytes), control: base64(control), encrypted: sealed !== undefined };
+    const id = messageId(this.session.self, write.ts, bytes);
+    return { write, id, control: base64(control), encrypted: sealed !== undefined, sealedFor: sealed?.sealedFor };
   }
 
   /** Sends the parts of a file, which must precede its message. */
@@ -111,9 +112,10 @@ export class Outbox {
   }
 
   /** Moves a sent message from the outbox to the chat's history. */
-  private async keep({ id: local, chat, type, text, to }: Outgoing, { write: { ts }, id, control, encrypted }: Signed, hlc: string): Promise<void> {
+  private async keep({ id: local, chat, type, text, to }: Outgoing, signed: Signed, hlc: string): Promise<void> {
+    const { write: { ts }, id, control, encrypted, sealedFor } = signed;
     if (!to) this.sealer.accepted(chat, ts);
-    const message = { id, author: this.session.self, ts, hlc, type, text, control, encrypted, local };
+    const message = { id, author: this.session.self, ts, hlc, type, text, control, encrypted, sealedFor, local };
     await this.session.store.addMessages(chat, [message]);
     await this.chats.received(chat, [message], false);
     for (const answer of this.table.ids.peek()) {

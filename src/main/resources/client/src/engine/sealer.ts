@@ -25,6 +25,13 @@ interface SharedKey {
   readonly uses: number;
 }
 
+export interface Encrypted {
+  /** The `control` of the record. */
+  readonly control: Uint8Array;
+  /** In a group, who can decrypt it. */
+  readonly sealedFor?: readonly Address[];
+}
+
 export class Sealer {
   private readonly shared = new Map<ChatId, SharedKey>();
 
@@ -35,11 +42,11 @@ export class Sealer {
   ) {}
 
   /**
-   * Returns the `control` of the encrypted record; undefined if the message is sent unencrypted.
+   * Encrypts a message; returns undefined if it is sent unencrypted.
    * @param plain whether the user agreed to send this message unencrypted
    * @param reader the only reader besides the user
    */
-  async seal(chat: Chat, content: Content, plain: boolean, reader?: Address): Promise<Uint8Array | undefined> {
+  async seal(chat: Chat, content: Content, plain: boolean, reader?: Address): Promise<Encrypted | undefined> {
     const length = utf8(content.text).length + content.control.length + 9;
     if (length > MAX_CONTENT) throw new Refusal({ code: 'too_long', bytes: length, limit: MAX_CONTENT });
     const context = { chat: chat.id, author: this.session.self, dialog: chat.kind === 'dm' };
@@ -51,13 +58,13 @@ export class Sealer {
     return presentKey(this.session.store.tables.account.at('me').peek()!.secrets.at(-1)!);
   }
 
-  private async sealForPeer(chat: Chat, context: Context, content: Content, plain: boolean): Promise<Uint8Array | undefined> {
+  private async sealForPeer(chat: Chat, context: Context, content: Content, plain: boolean): Promise<Encrypted | undefined> {
     const peer = await this.people.ask(chat.peer!);
     const agreed = plain || (chat.plain && !peer?.hadKey);
     const to = keyOf(identityOf(peer)) ?? (agreed ? undefined : await this.requireKey(chat.peer!));
     if (!to) return undefined;
     const own = this.own;
-    return seal(pairKey(own, own.public, to, context), pairSource(own.public, to), context, content);
+    return { control: seal(pairKey(own, own.public, to, context), pairSource(own.public, to), context, content) };
   }
 
   /** Asks for a key again. After `no_key` the page offers plain text, so that needs a clear answer from a node that has caught up. */
@@ -71,7 +78,7 @@ export class Sealer {
   }
 
   /** Encrypts for one reader, who must be in this chat now. Never falls back to plaintext. */
-  private async sealForOne(chat: Chat, context: Context, content: Content, reader: Address): Promise<Uint8Array> {
+  private async sealForOne(chat: Chat, context: Context, content: Content, reader: Address): Promise<Encrypted> {
     const isHere = context.dialog ? chat.peer === reader : membersOf(await this.groups.current(chat.id)).has(reader);
     // Bypasses the cache: a reader who lost their keys has just published new ones.
     await this.people.ask(reader, 0);
@@ -79,12 +86,12 @@ export class Sealer {
     const to = keys.get(reader);
     if (!isHere || !to) throw new Refusal({ code: 'no_reader' });
     const own = this.own;
-    if (context.dialog) return seal(pairKey(own, own.public, to, context), pairSource(own.public, to), context, content);
+    if (context.dialog) return { control: seal(pairKey(own, own.public, to, context), pairSource(own.public, to), context, content) };
     const key = random(32);
-    return seal(key, slotSource(key, own, keys, context), context, content);
+    return { control: seal(key, slotSource(key, own, keys, context), context, content), sealedFor: [...keys.keys()] };
   }
 
-  private async sealForMembers(chat: Chat, context: Context, content: Content, plain: boolean): Promise<Uint8Array | undefined> {
+  private async sealForMembers(chat: Chat, context: Context, content: Content, plain: boolean): Promise<Encrypted | undefined> {
     // The create is signed: a node cannot pass off a group as a channel.
     if ((await this.groups.state(chat.id))?.create.kind === 'channel') return undefined;
     // Asks before each message, since the event of a removal may be late or lost.
@@ -101,11 +108,11 @@ export class Sealer {
     const known = this.shared.get(context.chat);
     if (known?.ts !== undefined && known.readers === readers && known.uses < MAX_USES && expireTogether(known.ts, now)) {
       this.shared.set(context.chat, { ...known, uses: known.uses + 1 });
-      return seal(known.key, earlierSource(known.ts), context, content);
+      return { control: seal(known.key, earlierSource(known.ts), context, content), sealedFor: [...keys.keys()] };
     }
     const key = random(32);
     this.shared.set(context.chat, { key, readers, uses: 0 });
-    return seal(key, slotSource(key, this.own, keys, context), context, content);
+    return { control: seal(key, slotSource(key, this.own, keys, context), context, content), sealedFor: [...keys.keys()] };
   }
 
   /** The public keys of the members who have one, including the user. */

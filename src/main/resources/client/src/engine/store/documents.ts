@@ -138,6 +138,8 @@ export interface Message {
   readonly closed?: Closed | undefined;
   /** The readers named in the message's slots, if it has slots. */
   readonly readers?: readonly Address[] | undefined;
+  /** Of the user's own encrypted message in a group: who can decrypt it, also if the slots are in an earlier message. */
+  readonly sealedFor?: readonly Address[] | undefined;
   readonly oldKey?: boolean | undefined;
   /** The id that the message had on this device before it was sent. */
   readonly local?: string | undefined;
@@ -195,6 +197,8 @@ export interface Signed {
   readonly write: SignedWrite;
   readonly id: MessageId;
   readonly encrypted: boolean;
+  /** In a group, who can decrypt it. */
+  readonly sealedFor?: readonly Address[] | undefined;
   /** The `control` before encryption, in base64. */
   readonly control: string;
 }

@@ -167,8 +167,10 @@ export class ChatView implements Chat {
     return { warning: { type: 'readers', more: show(more), fewer: show(fewer) } };
   }
 
-  private deliveryOf({ hlc }: Stored): Delivery {
-    const reads = Object.entries(this.chats.get(this.id)!.reads).filter(([, { position }]) => compareHlc(position, hlc) >= 0);
+  private deliveryOf({ hlc, encrypted, sealedFor }: Stored): Delivery {
+    // A read position also passes the messages that its reader cannot decrypt.
+    const canRead = (reader: Address): boolean => !encrypted || !this.parts.group || sealedFor?.includes(reader) === true;
+    const reads = Object.entries(this.chats.get(this.id)!.reads).filter(([reader, { position }]) => compareHlc(position, hlc) >= 0 && canRead(reader));
     if (reads.length > 0) {
       const time = Math.min(...reads.map(([, read]) => read.time));
       return { state: 'read', time, by: reads.map(([reader]) => this.parts.people.at(reader).value) };
