@@ -33,6 +33,27 @@ describe('a device', { skip: nodes.length === 0 }, () => {
     link.close();
   });
 
+  test('follows the state of the network while it stays connected', async context => {
+    const node = await (await fetch(`${nodes[0]}/node`)).json();
+    let network = node.network;
+    const link = await cable(nodes[0]!, ({ url }, response) => url === '/node' && Boolean(response.end(JSON.stringify({ ...node, network }))));
+    context.after(() => link.close());
+    context.mock.timers.enable({ apis: ['setInterval'] });
+    const ada = await person('Ada', link.url);
+    const peer = (equal_ms_ago: number | null) => ({ sync: [{ domain: 'message', equal_ms_ago }] });
+    const becomes = (catching_up: boolean, ...peers: object[]): void => {
+      network = { catching_up, peers };
+      context.mock.timers.tick(15_000);
+    };
+
+    becomes(true, peer(null));
+    await until(() => ada.connection.value.catchingUp, 'that the node is catching up');
+    becomes(false, peer(0));
+    await until(() => !ada.connection.value.catchingUp && ada.connection.value.nodes === 2, 'that it has caught up');
+    becomes(false);
+    await until(() => ada.connection.value.nodes === 1, 'that the other node is gone');
+  });
+
   test('has one user, also if two tabs start at the same time', async () => {
     const name = randomUUID();
     const tabs = [await browser(undefined, name), await browser(undefined, name)];

@@ -20,6 +20,8 @@ const DAY = 86_400_000;
 /** This many conversations are prefetched for offline use. */
 const PREFETCHED = 30;
 const CHECK_AGAIN_MS = 5_000;
+/** How often to ask for the state of the node's network, about which there are no events. */
+const CHECK_NODE_MS = 15_000;
 
 export interface Parts {
   readonly session: Session;
@@ -61,8 +63,13 @@ export class Sync {
   }
 
   /** Stays connected until `end`. */
-  run(end: AbortSignal): Promise<void> {
-    return this.connection.run(end);
+  async run(end: AbortSignal): Promise<void> {
+    const checking = setInterval(() => {
+      // The event stream decides whether the node is reachable.
+      if (this.status.state === 'live') this.checkNode().catch(() => undefined);
+    }, CHECK_NODE_MS);
+    end.addEventListener('abort', () => clearInterval(checking));
+    await this.connection.run(end);
   }
 
   /** Connects at once if there is no connection. */
@@ -72,7 +79,7 @@ export class Sync {
 
   private lost(e: unknown): void {
     if (!(e instanceof Unreachable)) this.report(problemOf(e));
-    this.change({ state: 'offline' });
+    this.change({ state: 'offline', catchingUp: false });
   }
 
   private change(status: Partial<Status>): void {
