@@ -20,7 +20,7 @@ describe('a device', { skip: nodes.length === 0 }, () => {
     const two = await chat.send({ text: 'two' });
     await chat.send({ text: 'three', replyTo: two });
     assert.deepEqual(texts(chat), ['one', 'two', 'three']);
-    assert.deepEqual(chat.messages.value.at(-1)!.delivery, { state: 'waiting' });
+    assert.deepEqual(chat.messages.value.at(-1)!.delivery, { state: 'waiting', offline: true });
     const atBen = await dialog(ben, ada);
     await atBen.send({ text: 'meanwhile' });
 
@@ -31,6 +31,18 @@ describe('a device', { skip: nodes.length === 0 }, () => {
     const answer = atBen.messages.value.find(({ content }) => content.type === 'text' && content.text === 'three')!;
     assert.equal(answer.content.type === 'text' && answer.content.replyTo?.text, 'two');
     link.close();
+  });
+
+  test('with a connection does not say that its queued messages wait for one', async context => {
+    // The first message gets no answer.
+    const link = await cable(nodes[0]!, ({ method, url = '' }) => method === 'POST' && url.endsWith('/messages'));
+    context.after(() => link.close());
+    const chat = await dialog(await person('Ada', link.url), await person('Ben'));
+
+    await chat.send({ text: 'one' });
+    await chat.send({ text: 'two' });
+
+    assert.deepEqual(chat.messages.value.map(({ delivery }) => delivery), Array(2).fill({ state: 'waiting', offline: false }));
   });
 
   test('follows the state of the network while it stays connected', async context => {

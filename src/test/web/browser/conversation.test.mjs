@@ -63,7 +63,7 @@ test('two people meet by an invitation, write to each other, and found a group',
 
   await ken.context().setOffline(true);
   await write(ken, 'I do.');
-  await ken.getByText('Waits for a connection').waitFor();
+  await ken.getByText('Waiting for connection').waitFor();
   await ken.context().setOffline(false);
   await sees(ada, 'I do.');
 

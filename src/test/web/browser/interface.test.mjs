@@ -83,6 +83,8 @@ test('the state of a message stands in words below the last own one', async () =
     const last = page.locator('.message').last();
     await last.getByText('· Sent').waitFor();
     const deliver = state => page.evaluate(next => window.parley.deliver(window.parley.opened.value.id, next), state);
+    await deliver({ state: 'waiting', offline: false });
+    await last.getByText('· Sending…').waitFor();
     await deliver({ state: 'on_nodes', nodes: 3 });
     await last.getByText('· On 3 nodes').waitFor();
     assert.equal(await page.locator('.meta', { hasText: 'Read' }).count(), 0, 'the others keep silent');
@@ -96,7 +98,7 @@ test('offline, a message waits and the page says so', async () => {
     await chat('Ada')(page);
     await page.locator('#composer').fill('On my way');
     await page.getByRole('button', { name: 'Send' }).click();
-    await page.getByText('Waits for a connection').waitFor();
+    await page.getByText('Waiting for connection').waitFor();
   });
 });
 

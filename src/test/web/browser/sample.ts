@@ -139,7 +139,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
         if (file?.name === 'refused.txt') throw new Refusal({ code: 'refused', detail: 'no room' });
         called('send', words, ...(replyTo ? [replyTo] : []), ...(file ? [file.name, file.bytes.length, file.width, file.height] : []));
         const content: Content = { type: 'text', text: words, ...(file && { file: { ...file, size: file.bytes.length } }) };
-        const next = message(mara, Date.now(), content, { delivery: { state: connection.value.state === 'offline' ? 'waiting' : 'sent' } });
+        const next = message(mara, Date.now(), content, { delivery: connection.value.state === 'offline' ? { state: 'waiting', offline: true } : { state: 'sent' } });
         append(id, next, 0);
         return next.id;
       },

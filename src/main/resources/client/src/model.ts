@@ -294,8 +294,8 @@ export interface Quote {
 }
 
 export type Delivery =
-  /** Waits for a connection, or for earlier messages. */
-  | { readonly state: 'waiting' }
+  /** In the outbox. It waits for a connection if `offline`, otherwise only for its turn and the node's answer. */
+  | { readonly state: 'waiting'; readonly offline: boolean }
   /** This many parts of its file have been sent. */
   | { readonly state: 'sending'; readonly parts: number; readonly of: number }
   | { readonly state: 'sent' }

@@ -38,7 +38,7 @@ const when = (time: number): string => (isSameDay(time, Date.now()) ? clock(time
 export function delivery(state: Delivery, inGroup: boolean): string {
   switch (state.state) {
     case 'waiting':
-      return t('delivery.waiting');
+      return t(state.offline ? 'delivery.offline' : 'delivery.waiting');
     case 'sending':
       return t('delivery.sending', { parts: state.parts, of: state.of });
     case 'sent':

@@ -147,7 +147,7 @@ export class ChatView implements Chat {
   }
 
   private showOutgoing(outgoing: Outgoing): Message {
-    const { id, time, problem, replyTo, plain, file } = outgoing;
+    const { id, time, replyTo, plain } = outgoing;
     return {
       id,
       author: this.parts.people.at(this.parts.session.self).value,
@@ -155,8 +155,14 @@ export class ChatView implements Chat {
       time,
       content: contentOf(outgoing, replyTo ? this.quote(replyTo) : undefined),
       encrypted: !plain && this.conversation.value.encryption.state === 'encrypted',
-      delivery: problem ? { state: 'failed', problem } : file?.sent ? { state: 'sending', parts: file.sent, of: partsOf(file) } : { state: 'waiting' },
+      delivery: this.progressOf(outgoing),
     };
+  }
+
+  private progressOf({ problem, file }: Outgoing): Delivery {
+    if (problem) return { state: 'failed', problem };
+    const offline = this.parts.status.value.state !== 'live';
+    return file?.sent && !offline ? { state: 'sending', parts: file.sent, of: partsOf(file) } : { state: 'waiting', offline };
   }
 
   private warningOf({ readers, oldKey, hlc }: Stored): Pick<Message, 'warning'> {
