@@ -7,7 +7,7 @@ import { readCopy, writeCopy } from 'engine/keys/copy';
 import { parseCode, showCode } from 'engine/keys/link';
 import { newPassphrase, secretOf, signingKey, wordsOf } from 'engine/keys/words';
 import { addressOf, newPrivateKey } from 'engine/signing';
-import { Refusal } from 'model';
+import { type Parley, Refusal } from 'model';
 import { browser, closeAll, dialog, nodes, person, texts, until } from './people';
 import { vectors } from './vectors';
 
@@ -100,6 +100,27 @@ describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
     await until(() => second.me.value!.name === 'Ben', 'the name');
     assert.deepEqual(texts(await dialog(second, ada)), ['to Ben']);
     assert.deepEqual(second.problems.value, []);
+  });
+
+  test('that was restored from a backup asks for none, until it has a key that the backup lacks', async () => {
+    const [ada, ben] = [await person('Ada'), await person('Ben')];
+    const file = await (await ben.account.saveCopy('six words')).text();
+    const words = await ben.account.words();
+    const [fromFile, fromWords] = [await browser(), await browser()];
+    await (await fromFile.account.readCopy(file, 'six words')).use();
+    await fromWords.account.startWithWords(words.address.join(' '), words.encryption.join(' '));
+    await until(() => [fromFile, fromWords].every(device => device.connection.value.state === 'live'), 'the connections');
+    const says = async (from: Parley, to: Parley, text: string): Promise<void> => {
+      await (await dialog(from, to)).send({ text });
+      const lines = (device: Parley) => [...device.conversations.value, ...device.newPeople.value].map(({ last }) => last?.content);
+      await until(() => [fromFile, fromWords].every(device => lines(device).some(line => line?.type === 'text' && line.text === text)), text);
+    };
+    await says(ada, ben, 'hello');
+    await says(ben, ada, 'an answer');
+
+    assert.deepEqual([fromFile.me.value!.copyDue, fromWords.me.value!.copyDue], [undefined, undefined]);
+    await fromFile.account.resetEncryptionKey();
+    assert.equal(fromFile.me.value!.copyDue, 'answered');
   });
 
   test('is let in by the first one', async () => {

@@ -103,7 +103,8 @@ export class OwnIdentity {
     if (own && !keyOf(identity)) return this.publish(identity, own);
     const line = newLine(identity.epoch + 1);
     const now = Date.now();
-    await this.change(old => ({ ...old, secrets: [...retired(old.secrets, now), line] }));
+    // No backup has the new secret.
+    await this.change(old => ({ ...old, secrets: [...retired(old.secrets, now), line], copied: undefined }));
     await this.publish(identity, line);
   }
 }

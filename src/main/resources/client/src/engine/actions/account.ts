@@ -57,6 +57,11 @@ export class AccountActions implements Account {
     void globalThis.navigator?.storage?.persist?.().catch(() => false);
   }
 
+  /** Begins with the keys of a backup. If it has both keys, the user needs no reminder to make one. */
+  private restore(keys: Keys): Promise<void> {
+    return this.begin(keys, keys.secret ? { copied: Date.now() } : {});
+  }
+
   /** Refuses plain HTTP from another machine: others in the network could steal the secrets entered here. */
   private requireSafePage(): void {
     if (originOf(this.device.page) === 'exposed') throw new Refusal({ code: 'exposed' });
@@ -82,7 +87,7 @@ export class AccountActions implements Account {
     const keys = await (await copies()).readCopy(file, passphrase);
     const address = addressOf(keys.key);
     const present = this.device.store.tables.account.at('me').peek();
-    return { address, replaces: present !== undefined && present.address !== address, use: () => this.begin(keys) };
+    return { address, replaces: present !== undefined && present.address !== address, use: () => this.restore(keys) };
   }
 
   async saveCopy(passphrase: string): Promise<Blob> {
@@ -114,7 +119,7 @@ export class AccountActions implements Account {
     const { secretOf, signingKey } = await words();
     const entropy = secretOf(address);
     const secret = encryption.trim() ? { epoch: 1, secret: encryptionSecret(secretOf(encryption)) } : undefined;
-    await this.begin({ key: await signingKey(entropy), entropy, secret });
+    await this.restore({ key: await signingKey(entropy), entropy, secret });
   }
 
   async useWords(encryption: string): Promise<void> {

@@ -42,7 +42,7 @@ export interface Account {
   readonly identityTs: Time;
   /** The name that the user has chosen, until it is published. */
   readonly name?: string | undefined;
-  /** When the user last saved a copy of the keys. */
+  /** When the user last saved a copy of the current keys, or restored them from one. */
   readonly copied?: Time | undefined;
   /** The node's id of this browser's push subscription. */
   readonly push?: string | undefined;
