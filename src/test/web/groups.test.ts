@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
+import { isDeepStrictEqual } from 'node:util';
 import type { Chat, Parley } from 'model';
 import { browser, closeAll, person, texts, until } from './people';
 
@@ -82,6 +83,27 @@ test('a message counts as read only by those for whom it was encrypted, on all d
     await until(() => readers().at(-1)?.length === 2, 'that both have read the last message');
     assert.deepEqual(readers().slice(0, -1), [[addressOf(ben)], [addressOf(ben)]]);
   }
+});
+
+test('a new device shows the last message of a group in the list, also if its key is in an earlier one or comes later', async () => {
+  const ada = await person('Ada');
+  const chat = await openGroup(ada, await ada.groups.create('group', 'Harbour crew', []));
+  await chat.send({ text: 'with slots' });
+  await chat.send({ text: 'without slots' });
+  await until(() => chat.messages.value.at(-1)!.delivery?.state === 'sent', 'that both are sent');
+  const row = (device: Parley) => device.conversations.value[0]?.last?.content;
+  const isReadable = (device: Parley) => isDeepStrictEqual(row(device), { type: 'text', text: 'without slots' });
+
+  const second = await restored(ada);
+  await until(() => isReadable(second), 'the text in the list');
+
+  const { address, encryption } = await ada.account.words();
+  const third = await browser();
+  await third.account.startWithWords(address.join(' '), '');
+  await openGroup(third, chat.id);
+  await until(() => isDeepStrictEqual(row(third), { type: 'closed', reason: 'no_key' }), 'that the key is missing');
+  await third.account.useWords(encryption.join(' '));
+  await until(() => isReadable(third), 'the text after the key has come');
 });
 
 test('what an admin did can be taken back', async () => {

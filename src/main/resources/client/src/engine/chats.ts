@@ -90,10 +90,12 @@ export class Chats {
     const { chat_id: id, kind, peer } = listed;
     if (kind === 'dm' ? dialogId(this.session.self, peer!) !== id : !(await this.group(id))) return;
     const known = this.table.at(id).peek();
-    const newest = listed.last && known?.last?.hlc !== listed.last.hlc ? this.preview(id, kind === 'dm', listed.last) : undefined;
-    const last = newest && isShown(newest) ? newest : known?.last;
+    const isKnown = known?.last?.hlc === listed.last?.hlc && known?.last?.closed !== 'waiting';
+    const newest = listed.last && !isKnown ? await this.preview(id, kind === 'dm', listed.last) : undefined;
     await this.table.change(id, old => {
       const chat = old ?? newChat(id, { kind, peer });
+      // A newer message may have arrived while the key was fetched.
+      const last = newest && isShown(newest) && chat.last?.hlc === known?.last?.hlc ? newest : chat.last;
       const position = later(chat.position, listed.read_position);
       const ahead = compareHlc(chat.position, listed.read_position) > 0;
       return {
@@ -109,11 +111,16 @@ export class Chats {
     if (peer && listed.peer_read) await this.readBy(id, new Map([[peer, listed.peer_read]]));
   }
 
-  private preview(id: ChatId, dialog: boolean, last: NonNullable<WireConversation['last']>): Preview {
+  private async preview(id: ChatId, dialog: boolean, last: NonNullable<WireConversation['last']>): Promise<Preview> {
     const { msg_id, author, ts, hlc, msg_type: type, text, control = '' } = last;
     if (!isSealed(text, controlOf(last))) return previewOf({ id: msg_id, author, ts, hlc, type, text, control, encrypted: false });
     const message = { id: msg_id, author, ts, hlc, type, text, control, encrypted: true, closed: 'waiting' } as const;
-    return previewOf(this.opener.preview({ chat: id, author, dialog }, message));
+    const context = { chat: id, author, dialog };
+    const opened = this.opener.preview(context, message);
+    if (opened.closed !== 'waiting') return previewOf(opened);
+    // The key is in an earlier message.
+    await this.opener.keyOf(context, controlOf(last)).catch(() => undefined);
+    return previewOf(this.opener.preview(context, message));
   }
 
   /** Updates a conversation after new messages were stored; `live` ones count as unread. */
@@ -189,7 +196,7 @@ export class Chats {
   }
 }
 
-const previewOf = ({ author, hlc, type, text, control, closed }: Message): Preview => {
+export const previewOf = ({ author, hlc, type, text, control, closed }: Message): Preview => {
   const file = closed ? undefined : attachmentIn(control);
   return {
     author,

@@ -1,5 +1,6 @@
 /** The message history of a chat on this device; missing messages are fetched from the node. */
 import type { ChatId } from '../model';
+import { previewOf } from './chats';
 import type { Opener } from './opener';
 import type { Reader } from './reader';
 import { pathOf } from './records';
@@ -57,7 +58,7 @@ export class History {
   async openAgain(): Promise<void> {
     const { chat } = this.session.store.tables;
     for (const id of chat.ids.peek()) {
-      await this.session.store.addMessages(id, await this.opener.openStored(id, chat.at(id).peek()!.kind === 'dm'));
+      await this.store(id, await this.opener.openStored(id, chat.at(id).peek()!.kind === 'dm'));
     }
   }
 
@@ -70,6 +71,16 @@ export class History {
       if (signed) own.set(signed.id, local);
     }
     const messages = await this.reader.read(id, wires);
-    return this.session.store.addMessages(id, messages.map(message => (own.has(message.id) ? { ...message, local: own.get(message.id) } : message)));
+    return this.store(id, messages.map(message => (own.has(message.id) ? { ...message, local: own.get(message.id) } : message)));
+  }
+
+  /** Stores messages and returns the new ones. A preview in the list that could not be decrypted is replaced by its message. */
+  private async store(id: ChatId, messages: readonly Message[]): Promise<Message[]> {
+    const { store } = this.session;
+    const added = await store.addMessages(id, messages);
+    const { last } = store.tables.chat.at(id).peek() ?? {};
+    const same = last?.closed && added.filter(({ author, hlc }) => author === last.author && hlc === last.hlc).at(-1);
+    if (same) await store.tables.chat.change(id, old => (old?.last?.hlc === same.hlc && old.last.closed ? { ...old, last: previewOf(same) } : old));
+    return added;
   }
 }

@@ -56,7 +56,7 @@ export class Opener {
     try {
       const sealed = parse(unbase64(message.control), context);
       const key = this.find(sealed, context);
-      return key ? this.opened(message, sealed, open(sealed, key, context)) : message;
+      return key ? this.opened(message, sealed, open(sealed, key, context)) : this.withoutKey(sealed, context, message);
     } catch (e) {
       return { ...message, closed: reasonOf(e) };
     }
@@ -75,11 +75,16 @@ export class Opener {
     };
   }
 
-  private wait({ keyId: id, source }: Sealed, context: Context, message: Closed): Closed {
+  /** A message waits only if its key is in an earlier message that was not seen yet. */
+  private withoutKey({ keyId: id, source }: Sealed, context: Context, message: Closed): Closed {
     const place = `${context.chat} ${id}`;
     if (source.way === 2) this.foreign.set(place, true);
-    const closed: Closed = { ...message, closed: source.way === 3 && !this.foreign.has(place) ? 'waiting' : 'no_key' };
-    this.waiting.set(id, [...(this.waiting.get(id) ?? []), { context, message: closed }]);
+    return { ...message, closed: source.way === 3 && !this.foreign.has(place) ? 'waiting' : 'no_key' };
+  }
+
+  private wait(sealed: Sealed, context: Context, message: Closed): Closed {
+    const closed = this.withoutKey(sealed, context, message);
+    this.waiting.set(sealed.keyId, [...(this.waiting.get(sealed.keyId) ?? []), { context, message: closed }]);
     return closed;
   }
 
@@ -127,9 +132,13 @@ export class Opener {
     const closed = (await this.session.store.closedMessages(chat)).filter(isClosed).filter(one => one.closed === 'no_key' || one.closed === 'waiting');
     return closed.flatMap(message => {
       const context = { chat, author: message.author, dialog };
-      if (!mayOpen(parse(unbase64(message.control), context).keyId)) return [];
+      const sealed = parse(unbase64(message.control), context);
+      if (!mayOpen(sealed.keyId)) return [];
       const opened = this.preview(context, message);
-      return isClosed(opened) ? [] : [opened];
+      if (isClosed(opened)) return [];
+      // The messages come oldest first, and later ones may use the same key.
+      this.known.set(`${chat} ${sealed.keyId}`, this.find(sealed, context)!);
+      return [opened];
     });
   }
 
@@ -154,9 +163,9 @@ export class Opener {
     const { ts } = source;
     const place = `${context.chat} ${context.author} ${ts}`;
     if (this.asked.has(place)) return undefined;
-    this.asked.set(place, true);
     const period = `from_ts=${ts - STAMP_ERROR_MS}&to_ts=${ts + STAMP_ERROR_MS}`;
     const { messages } = await this.session.api.get<{ messages: WireMessage[] }>(`/groups/${context.chat}/messages?limit=500&${period}`);
+    this.asked.set(place, true);
     const wire = messages.find(one => one.author === context.author && one.ts === ts && isSealed(one.text, controlOf(one)));
     if (!wire) return undefined;
     const sealed = parse(controlOf(wire), context);
