@@ -45,6 +45,16 @@ describe('a device', { skip: nodes.length === 0 }, () => {
     assert.deepEqual(chat.messages.value.map(({ delivery }) => delivery), Array(2).fill({ state: 'waiting', offline: false }));
   });
 
+  test('keeps the draft that was begun while the last message was being stored', async () => {
+    const chat = await dialog(await person('Ada'), await person('Ben'));
+
+    const sending = chat.send({ text: 'one' });
+    chat.keepDraft('tw');
+    await sending;
+
+    assert.equal(chat.conversation.value.draft, 'tw');
+  });
+
   test('follows the state of the network while it stays connected', async context => {
     const node = await (await fetch(`${nodes[0]}/node`)).json();
     let network = node.network;

@@ -91,6 +91,28 @@ test('the state of a message stands in words below the last own one', async () =
   });
 });
 
+test('messages that are typed faster than they are stored stay apart, and failed ones come back', async () => {
+  await visit('', {}, async page => {
+    await chat('Ada')(page);
+    await page.evaluate(() => {
+      const open = window.parley.opened.value;
+      const { send } = open;
+      const stored = new Promise(resolve => (window.store = resolve));
+      open.send = draft => stored.then(() => (draft.text.startsWith('bad') ? Promise.reject(new Error('disk full')) : send(draft)));
+    });
+    await page.locator('#composer:focus').waitFor();
+
+    await page.keyboard.type('ok\nyes\nbad 1\nbad 2\nno\nso');
+    assert.equal(await page.locator('#composer').inputValue(), 'so');
+    await page.evaluate(() => window.store());
+
+    await page.locator('.own .text').getByText('no', { exact: true }).waitFor();
+    assert.deepEqual(await calls(page), ['send ok', 'send yes', 'send no']);
+    assert.equal(await page.locator('#composer').inputValue(), 'bad 1\nbad 2\nso');
+    await page.locator('.composer .trouble').waitFor();
+  });
+});
+
 test('offline, a message waits and the page says so', async () => {
   await visit('', { phone: true }, async page => {
     await page.evaluate(() => (window.parley.connection.value = { ...window.parley.connection.value, state: 'offline' }));

@@ -10,6 +10,8 @@ export interface Action {
   run(work: () => Promise<unknown>): Promise<boolean>;
 }
 
+export const problemOf = (error: unknown): Problem => (error instanceof Refusal ? error.problem : { code: 'refused', detail: String(error) });
+
 /** The state of an async action that may fail. Only one runs at a time. */
 export function useAction(): Action {
   const [busy, setBusy] = useState(false);
@@ -22,7 +24,7 @@ export function useAction(): Action {
       await work();
       return true;
     } catch (error) {
-      setProblem(error instanceof Refusal ? error.problem : { code: 'refused', detail: String(error) });
+      setProblem(problemOf(error));
       return false;
     } finally {
       setBusy(false);

@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
-import type { Chat, Conversation, NewFile } from '../model';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { Chat, Conversation } from '../model';
 import { replyTarget } from './reply-target';
-import { ErrorMessage, useAction } from './action';
+import { ErrorMessage } from './action';
 import { useParley } from './context';
 import { focusComposer, focusLastMessage, hasMouse } from './focus';
 import { Icon } from './icon';
@@ -10,6 +10,7 @@ import { later } from './later';
 import { nameOf, titleOf } from './person';
 import { t } from './texts';
 import { useFiles } from './use-files';
+import { useSendQueue } from './use-send-queue';
 import { line } from './words';
 
 const Attached = later(async () => (await import('./attached')).Attached);
@@ -32,7 +33,7 @@ export function Composer({ chat }: { chat: Chat }): JSX.Element {
 function Field({ chat, conversation }: { chat: Chat; conversation: Conversation }): JSX.Element {
   const parley = useParley();
   const [text, setText] = useState(conversation.draft);
-  const { problem, run } = useAction();
+  const typed = useRef(text);
   const files = useFiles();
   const answered = replyTarget.value?.chat === chat.id ? replyTarget.value.message : null;
   const excess = chat.excess(text);
@@ -44,35 +45,19 @@ function Field({ chat, conversation }: { chat: Chat; conversation: Conversation 
   }, []);
 
   const write = (next: string): void => {
-    setText(next);
+    setText((typed.current = next));
     chat.keepDraft(next);
   };
-  const send = async (): Promise<void> => {
+  const { problem, add } = useSendQueue(chat, (unsent) => {
+    // The user may have typed on in the meantime.
+    write([...unsent.texts, typed.current].filter(Boolean).join('\n'));
+    files.putBack(unsent.files);
+  });
+  const send = (): void => {
     if (isEmpty || excess > 0) return;
-    const draft = { text, ...(answered && { replyTo: answered.id }) };
+    add(text, answered?.id, files.take());
     write('');
     replyTarget.value = null;
-    // After a failure, only what is not in the outbox yet goes back into the composer.
-    let unsentText = text;
-    let unsent: NewFile[] = [];
-    const sent = await run(async () => {
-      unsent = [...(await files.take())];
-      // The chosen files could not be read.
-      if (!text.trim() && unsent.length === 0) return;
-      if (parley.newPeople.value.some((other) => other.id === chat.id)) await parley.people.accept(chat.id);
-      const [first, ...others] = unsent;
-      await chat.send({ ...draft, ...(first && { file: first }) });
-      unsentText = '';
-      unsent.shift();
-      for (const file of others) {
-        await chat.send({ text: '', file });
-        unsent.shift();
-      }
-      if (chat.later.value) await chat.showNewest();
-    });
-    if (sent) return;
-    write(unsentText);
-    files.putBack(unsent);
   };
   const press = (event: KeyboardEvent): void => {
     if (event.key === 'ArrowUp' && !text) {
@@ -85,7 +70,7 @@ function Field({ chat, conversation }: { chat: Chat; conversation: Conversation 
       const sends = event.ctrlKey || event.metaKey || (hasMouse && enterSends !== event.shiftKey);
       if (!sends) return;
       event.preventDefault();
-      void send();
+      send();
     }
   };
 
@@ -95,7 +80,7 @@ function Field({ chat, conversation }: { chat: Chat; conversation: Conversation 
       class="composer"
       onSubmit={(event) => {
         event.preventDefault();
-        void send();
+        send();
       }}
     >
       {answered && (

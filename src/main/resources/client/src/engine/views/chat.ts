@@ -233,7 +233,7 @@ export class ChatView implements Chat {
     const replied = replyTo && this.window.messages.peek().find(message => message.local === replyTo);
     const outgoing = { id, chat: this.id, type: 0, text, control: '', replyTo: replied ? replied.id : replyTo, plain, time: Date.now(), file: kept };
     await this.parts.session.store.tables.outgoing.change(id, () => outgoing);
-    await this.chats.change(this.id, old => old && { ...old, accepted: true, draft: '', plain: old.plain || plain });
+    await this.chats.change(this.id, old => old && { ...old, accepted: true, plain: old.plain || plain });
     return id;
   }
 
