@@ -1,5 +1,6 @@
 package dev.parley.cli.screen;
 
+import dev.parley.cli.screen.ChatModel.Connection;
 import dev.parley.client.ApiException;
 import dev.parley.client.Draft;
 import dev.parley.client.Recipient;
@@ -76,6 +77,9 @@ final class Outbox {
       return;
     }
     sending = true;
+    if (model.connection == Connection.LIVE) {
+      remarkAll("");
+    }
     if (unconfirmed == null) {
       send(letters.element());
     } else {
@@ -151,7 +155,10 @@ final class Outbox {
 
   private void wait(Throwable failure) {
     sending = false;
-    String reason = failure instanceof ApiException ? "the node is busy" : "waits for a connection";
+    remarkAll(failure instanceof ApiException ? "the node is busy" : "waits for a connection");
+  }
+
+  private void remarkAll(String reason) {
     letters.forEach(letter -> letter.chat().remark(letter.entry(), reason));
   }
 
