@@ -1,18 +1,23 @@
 import assert from 'node:assert/strict';
 import type { ServerResponse } from 'node:http';
 import { after, test, type TestContext } from 'node:test';
+import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
+import { x25519 } from '@noble/curves/ed25519.js';
+import { signal } from '@preact/signals';
 import { Api } from 'engine/api';
-import { unbase64 } from 'engine/bytes';
+import { base64, concat, hex, unbase64, utf8 } from 'engine/bytes';
+import { agree, derive } from 'engine/e2ee/keys';
 import { parse } from 'engine/e2ee/sealed';
 import { readEvents } from 'engine/events';
+import { parseCode } from 'engine/keys/link';
 import { secretOf, signingKey } from 'engine/keys/words';
 import { distinctTails } from 'engine/names';
 import { dialogId, messageContent, messageId } from 'engine/records';
 import { keySigner, newPrivateKey } from 'engine/signing';
-import type { WireIdentity, WireMessage } from 'engine/wire';
-import type { Address, Chat, Parley } from 'model';
+import type { WireConversation, WireIdentity, WireMessage } from 'engine/wire';
+import type { Address, Chat, Parley, Refusal } from 'model';
 import { cable } from './cable';
-import { closeAll, dialog, nodes, person, texts, until } from './people';
+import { browser, closeAll, dialog, nodes, person, texts, until } from './people';
 
 after(closeAll);
 
@@ -219,6 +224,50 @@ test('a key that the node refused is published again, so that nobody is offered 
   await until(() => ben.problems.value.length === 0, 'that the key is published');
 
   assert.equal(await send(await dialog(ada, ben), 'secret'), 'sent');
+});
+
+/** Enters a code on a new device. Resolves when the device shows its digits. */
+async function enter(code: string) {
+  const device = await browser();
+  const digits = signal('');
+  const outcome = device.account.joinDevice(code, shown => (digits.value = shown)).then(() => 'joined', (e: Refusal) => e.problem.code);
+  await until(() => digits.value, 'the digits');
+  return { device, digits: digits.value, outcome };
+}
+
+test('somebody who saw the code for a new device and asks first gets no keys', async () => {
+  const offer = await (await person('Ada')).account.offerDevice();
+  const thief = await enter(offer.code);
+  await until(() => offer.state.value.step === 'asking', 'a device asks');
+  const phone = await enter(offer.code);
+  assert.notEqual(phone.digits, thief.digits);
+
+  await offer.confirm();
+
+  assert.deepEqual(offer.state.value, { step: 'ended', problem: { code: 'code_used_twice' } });
+  assert.deepEqual([await thief.outcome, await phone.outcome], ['code_declined', 'code_declined']);
+});
+
+test('somebody who saw the code for a new device cannot give it other keys', async () => {
+  const ada = await person('Ada');
+  const offer = await ada.account.offerDevice();
+  const phone = await enter(offer.code);
+  const [none, code] = [new Uint8Array(), parseCode(offer.code)];
+  const thief = new Api(nodes[0]!, keySigner(derive(none, code, 'device address', [], 32)));
+  const { peer, chat_id } = (await thief.get<{ conversations: WireConversation[] }>('/conversations')).conversations[0]!;
+  const [request] = (await thief.get<{ messages: WireMessage[] }>(`/dialogs/${peer}/messages`)).messages;
+  const [own, to] = [x25519.keygen(), unbase64(request!.control!).subarray(0, 32)];
+  const key = derive(code, agree(own.secretKey, to)!, 'device keys', [own.publicKey, to], 44);
+  const box = chacha20poly1305(key.subarray(0, 32), key.subarray(32)).encrypt(utf8(JSON.stringify({ key: hex(newPrivateKey()) })));
+  const answer = { msg_type: 9, text: '', control: concat(own.publicKey, box) };
+  const content = messageContent({ ...answer, chat_id, kind: 'dm', peer: peer! });
+  await thief.write(await thief.prepare('POST', `/dialogs/${peer}/messages`, { ...answer, control: base64(answer.control) }, 'message', content));
+
+  await until(() => offer.state.value.step === 'asking', 'a device asks');
+  offer.cancel();
+
+  assert.equal(await phone.outcome, 'code_declined');
+  assert.equal(phone.device.phase.value, 'welcome');
 });
 
 test('malformed events are skipped, and the next message arrives', async context => {

@@ -2,12 +2,14 @@ import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
 import { secp256k1 } from '@noble/curves/secp256k1.js';
 import { keccak_256 } from '@noble/hashes/sha3.js';
+import { signal } from '@preact/signals';
 import { concat, hex, unhex, utf8 } from 'engine/bytes';
 import { readCopy, writeCopy } from 'engine/keys/copy';
 import { parseCode, showCode } from 'engine/keys/link';
 import { newPassphrase, secretOf, signingKey, wordsOf } from 'engine/keys/words';
 import { addressOf, newPrivateKey } from 'engine/signing';
 import { type Parley, Refusal } from 'model';
+import { cable } from './cable';
 import { browser, closeAll, dialog, nodes, person, texts, until } from './people';
 import { vectors } from './vectors';
 
@@ -81,7 +83,7 @@ test('a code for another device can be typed, or followed as a link', () => {
   const code = unhex('000102030405060708090a0b0c0d0e0f');
   assert.deepEqual(parseCode(showCode(code)), code);
   assert.deepEqual(parseCode(`https://parley.example/#device=${hex(code)}`), code);
-  assert.throws(() => parseCode('0001'), refuses('code_expired'));
+  assert.throws(() => parseCode('0001'), refuses('not_a_code'));
 });
 
 describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
@@ -127,13 +129,33 @@ describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
     const ada = await person('Ada');
     const offer = await ada.account.offerDevice();
     const second = await browser();
-    const joined = second.account.joinDevice(offer.code);
-    await until(() => offer.state.value === 'asking', 'a device asks');
+    const digits = signal('');
+    const joined = second.account.joinDevice(offer.code, shown => (digits.value = shown));
+    await until(() => offer.state.value.step === 'asking' && digits.value, 'a device asks');
+    assert.match(digits.value, /^\d{5}( \d{5}){3}$/);
+    assert.deepEqual(offer.state.value, { step: 'asking', digits: digits.value });
     assert.equal(second.phase.value, 'welcome');
     await offer.confirm();
     await joined;
     assert.equal(second.me.value!.address, ada.me.value!.address);
     await until(() => second.me.value!.name === 'Ada', 'the name');
+  });
+
+  test('is told that the node is down, and the code outlasts that', async context => {
+    const link = await cable(nodes[0]!);
+    context.after(() => link.close());
+    const ada = await person('Ada', link.url);
+    const offer = await ada.account.offerDevice();
+    context.after(() => offer.cancel());
+
+    link.set(false);
+    await assert.rejects(ada.account.offerDevice(), refuses('offline'));
+    await assert.rejects((await browser(link.url)).account.joinDevice(offer.code, () => undefined), refuses('offline'));
+    await until(() => offer.problem.value?.code === 'offline', 'that the node is down');
+
+    link.set(true);
+    await until(() => !offer.problem.value, 'that the node is back');
+    assert.deepEqual(offer.state.value, { step: 'waiting' });
   });
 });
 

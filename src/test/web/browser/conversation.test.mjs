@@ -153,6 +153,9 @@ test('a copy opens in another browser, and a code lets in a third one', async ()
   await third.getByText('Use another device').click();
   await third.getByLabel('Code').fill(code);
   await third.keyboard.press('Enter');
+  const digits = await third.locator('.number').textContent();
+  assert.match(digits, /^\d{20}$/);
+  assert.equal(await second.locator('dialog .number').textContent(), digits);
   await second.getByRole('button', { name: 'Yes, let it in' }).click();
   await third.getByRole('button', { name: 'Settings' }).click();
   assert.equal(await third.locator('.content code').textContent(), address);

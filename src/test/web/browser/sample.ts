@@ -11,6 +11,7 @@ import {
   type Found,
   type Me,
   type Message,
+  type OfferState,
   type Parley,
   type People,
   type Person,
@@ -197,13 +198,14 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       await begin('Mara');
     },
     offerDevice: async () => {
-      const state = signal<'waiting' | 'asking' | 'done' | 'expired'>('waiting');
+      const state = signal<OfferState>({ step: 'waiting' });
       return {
         code: 'k7dm-q2xw-8vtn-p4hc',
         link: 'https://parley.example/#join',
         expires: Date.now() + 300_000,
         state,
-        confirm: async () => void (state.value = 'done'),
+        problem: signal(null),
+        confirm: async () => void (state.value = { step: 'done' }),
         cancel: () => called('cancelDevice'),
       };
     },

@@ -91,7 +91,9 @@ export type Problem =
    * reached.
    */
   | { readonly code: 'push_forbidden' | 'push_failed' | 'push_unknown' | 'push_full' }
-  | { readonly code: 'wrong_passphrase' | 'wrong_words' | 'not_a_copy' | 'code_expired' | 'storage_failed' }
+  | { readonly code: 'wrong_passphrase' | 'wrong_words' | 'not_a_copy' | 'storage_failed' }
+  /** Linking a device failed. `code_used_twice`: two devices asked with one code. `code_declined`: the old device gave no keys. */
+  | { readonly code: 'not_a_code' | 'code_expired' | 'code_used_twice' | 'code_declined' }
   /** A key file or another device has the key of a different user than this browser. */
   | { readonly code: 'other_user'; readonly address: Address }
   /** `reason` is the node's error code, for which the page may have its own text. */
@@ -375,8 +377,11 @@ export interface Account {
 
   /** Starts to link another device of the user. */
   offerDevice(): Promise<DeviceOffer>;
-  /** Links this device as the new one. `code` is the code that the first device shows, or a link that contains it. */
-  joinDevice(code: string): Promise<void>;
+  /**
+   * Links this device as the new one. `code` is the code that the first device shows, or a link that contains it. `show` gets the digits
+   * that the user compares on both devices.
+   */
+  joinDevice(code: string, show: (digits: string) => void): Promise<void>;
 
   /** Deletes everything of Parley in this browser, in all tabs. */
   remove(): Promise<void>;
@@ -389,13 +394,21 @@ export interface Copy {
   use(): Promise<void>;
 }
 
+export type OfferState =
+  | { readonly step: 'waiting' | 'done' }
+  /** A device wants the keys. It is the user's if it shows the same digits. `confirm` gives the keys, `cancel` does not. */
+  | { readonly step: 'asking'; readonly digits: string }
+  /** The code is no longer valid, and no device got the keys. */
+  | { readonly step: 'ended'; readonly problem: Problem };
+
 export interface DeviceOffer {
   readonly code: string;
   /** For a QR code; absent where a phone could not open it. */
   readonly link?: string;
   readonly expires: Time;
-  /** `asking`: a device wants the keys; `confirm` gives them, `cancel` does not. */
-  readonly state: ReadonlySignal<'waiting' | 'asking' | 'done' | 'expired'>;
+  readonly state: ReadonlySignal<OfferState>;
+  /** Why the node could not be asked for new devices just now. The code stays valid. */
+  readonly problem: ReadonlySignal<Problem | null>;
   confirm(): Promise<void>;
   cancel(): void;
 }

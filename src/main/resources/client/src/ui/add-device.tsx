@@ -4,9 +4,11 @@ import type { DeviceOffer } from '../model';
 import { ErrorMessage, useAction } from './action';
 import { useParley } from './context';
 import { Dialog, useClickGuard } from './dialog';
+import { Digits } from './digits';
 import { QrCode } from './qr-code';
 import { t } from './texts';
 import { clock } from './time';
+import { describeProblem } from './words';
 
 /** Links another device of the user: shows a one-time code, and asks the user to confirm. */
 export function AddDevice({ onClose }: { onClose: () => void }): JSX.Element {
@@ -14,12 +16,9 @@ export function AddDevice({ onClose }: { onClose: () => void }): JSX.Element {
   const [offer, setOffer] = useState<DeviceOffer | null>(null);
   const { problem, run } = useAction();
   useEffect(() => {
-    let made: DeviceOffer | null = null;
-    void run(async () => {
-      made = await parley.account.offerDevice();
-      setOffer(made);
-    });
-    return () => made?.cancel();
+    const made = parley.account.offerDevice();
+    void run(async () => setOffer(await made));
+    return () => void made.then((one) => one.cancel(), () => undefined);
   }, []);
   return (
     <Dialog title={t('device.add')} onClose={onClose}>
@@ -30,7 +29,8 @@ export function AddDevice({ onClose }: { onClose: () => void }): JSX.Element {
 }
 
 function Offer({ offer, onClose }: { offer: DeviceOffer; onClose: () => void }): JSX.Element {
-  switch (offer.state.value) {
+  const state = offer.state.value;
+  switch (state.step) {
     case 'waiting':
       return (
         <>
@@ -38,10 +38,11 @@ function Offer({ offer, onClose }: { offer: DeviceOffer; onClose: () => void }):
           {offer.link && <QrCode text={offer.link} label={t('device.qr')} />}
           <p class="secret">{offer.code}</p>
           <p class="small quiet">{t('device.until', { time: clock(offer.expires) })}</p>
+          <ErrorMessage of={offer.problem.value} />
         </>
       );
     case 'asking':
-      return <ConfirmDevice offer={offer} />;
+      return <ConfirmDevice offer={offer} digits={state.digits} onClose={onClose} />;
     case 'done':
       return (
         <>
@@ -53,26 +54,27 @@ function Offer({ offer, onClose }: { offer: DeviceOffer; onClose: () => void }):
           </button>
         </>
       );
-    case 'expired':
-      return <p role="status">{t('problem.code_expired')}</p>;
+    case 'ended':
+      return <p role="alert">{describeProblem(state.problem)}</p>;
   }
 }
 
-function ConfirmDevice({ offer }: { offer: DeviceOffer }): JSX.Element {
+function ConfirmDevice({ offer, digits, onClose }: { offer: DeviceOffer; digits: string; onClose: () => void }): JSX.Element {
   const clickable = useClickGuard();
   const { busy, problem, run } = useAction();
   return (
     <>
       <p role="alert">{t('device.asks')}</p>
+      <Digits of={digits} />
       <div class="pair">
         <button type="button" class="main" disabled={busy || !clickable} onClick={() => void run(() => offer.confirm())}>
           {t('device.confirm')}
         </button>
-        <button type="button" onClick={() => offer.cancel()}>
+        <button type="button" onClick={onClose}>
           {t('device.refuse')}
         </button>
       </div>
-      <ErrorMessage of={problem} />
+      <ErrorMessage of={problem ?? offer.problem.value} />
     </>
   );
 }

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import type { Chat, Conversation, Person } from '../model';
 import { ErrorMessage, useAction } from './action';
 import { useParley } from './context';
+import { Digits } from './digits';
 import { FlagOf, FlagRow } from './flag';
 import { Group } from './group';
 import { Page } from './page';
@@ -52,11 +53,7 @@ function Identity({ person }: { person: Person }): JSX.Element {
       <section>
         <h2>{t('safety')}</h2>
         <p>{t('safety.text', { name: nameOf(person) })}</p>
-        <p class="number">
-          {number.split(' ').map((group) => (
-            <span>{group}</span>
-          ))}
-        </p>
+        <Digits of={number} />
         {person.checked ? (
           <p>
             <span class="calm">{t('safety.checked', { date: date(person.checked) })}</span>{' '}

@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import type { Copy } from '../model';
 import { type Action, ErrorMessage, useAction } from './action';
 import { useParley } from './context';
+import { Digits } from './digits';
 import { FlagRow } from './flag';
 import { short } from './person';
 import { route } from './route';
@@ -68,14 +69,20 @@ function FromDevice(): JSX.Element {
   const action = useAction();
   const link = route.value.at === 'joining' ? route.value.link : '';
   const [code, setCode] = useState(link);
-  const join = (): Promise<void> => parley.account.joinDevice(code);
+  const [digits, setDigits] = useState('');
+  const join = (): Promise<void> => parley.account.joinDevice(code, setDigits).finally(() => setDigits(''));
   return (
     <SignInMethod title={t('arrive.device')} text={t('arrive.device.text')} action={action} onSubmit={join} open={link !== ''}>
       <label>
         {t('arrive.device.code')}
         <input required type="text" spellcheck={false} autocomplete="off" value={code} onInput={(event) => setCode(event.currentTarget.value)} />
       </label>
-      {action.busy && <p role="status">{t('arrive.device.asked')}</p>}
+      {digits && (
+        <div role="status">
+          <p>{t('arrive.device.asked')}</p>
+          <Digits of={digits} />
+        </div>
+      )}
     </SignInMethod>
   );
 }

@@ -8,7 +8,6 @@ import { clean } from '../names';
 import { originOf } from '../place';
 import { addressOf } from '../signing';
 import type { Account as Stored } from '../store/documents';
-import { offerDevice } from './offer';
 
 /** Imported keys. */
 interface Keys {
@@ -145,13 +144,13 @@ export class AccountActions implements Account {
   async offerDevice(): Promise<DeviceOffer> {
     this.requireSafePage();
     const { key, entropy, secrets } = this.stored;
-    return offerDevice(await links(), this.device.page, JSON.stringify({ key, entropy, line: secrets.at(-1) }));
+    return (await links()).Offer.start(this.device.page, JSON.stringify({ key, entropy, line: secrets.at(-1) }));
   }
 
-  async joinDevice(code: string): Promise<void> {
+  async joinDevice(code: string, show: (digits: string) => void): Promise<void> {
     this.requireSafePage();
     const { join, parseCode } = await links();
-    const { key, entropy, line } = JSON.parse(await join(this.device.page.origin, parseCode(code), new AbortController().signal));
+    const { key, entropy, line } = JSON.parse(await join(this.device.page.origin, parseCode(code), show));
     await this.begin({ key: unhex(key), ...(entropy && { entropy: unhex(entropy) }) }, { secrets: line ? [line] : [] });
   }
 

@@ -4,10 +4,11 @@ import { derive } from './keys';
 
 /** The safety number: 30 digits for each address. If two people see the same number, there is no man in the middle. */
 export function safetyNumber(...addresses: Address[]): string {
-  return [...addresses].sort().flatMap(digits).join(' ');
+  return [...addresses].sort().flatMap(address => digitGroups(derive(new Uint8Array(), unhex(address), 'safety', [], 30))).join(' ');
 }
 
-function digits(address: Address): string[] {
-  const hash = new Reader(derive(new Uint8Array(), unhex(address), 'safety', [], 30));
-  return Array.from({ length: 6 }, () => String(hash.uint(5) % 100_000).padStart(5, '0'));
+/** Five digits for each five bytes of a hash, for people to compare. */
+export function digitGroups(hash: Uint8Array): string[] {
+  const reader = new Reader(hash);
+  return Array.from({ length: hash.length / 5 }, () => String(reader.uint(5) % 100_000).padStart(5, '0'));
 }

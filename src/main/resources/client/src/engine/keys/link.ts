@@ -1,30 +1,43 @@
 /**
  * Transfers the user's keys to another device. Both devices know a code, and exchange messages between two single-use addresses through
- * their nodes. The code alone decrypts nothing: the keys are encrypted for a key pair that only the new device has.
+ * their nodes. Others may have seen the code: they cannot decrypt the keys or answer in place of the old device, and if they ask for the
+ * keys, the two screens show different digits.
  */
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { x25519 } from '@noble/curves/ed25519.js';
-import type { Address } from '../../model';
+import { signal } from '@preact/signals';
+import type { Address, DeviceOffer, OfferState, Problem } from '../../model';
 import { Refusal } from '../../model';
-import { Api } from '../api';
-import { base64, concat, equal, hex, Malformed, random, unbase64, unhex } from '../bytes';
-import { agree, derive } from '../e2ee/keys';
+import { Api, ApiError, Unreachable } from '../api';
+import { base64, concat, equal, hex, unbase64, unhex, utf8 } from '../bytes';
+import { agree, derive, isUsable } from '../e2ee/keys';
+import { digitGroups } from '../e2ee/safety';
+import { isRetryable, problemOf } from '../outbox';
+import { originOf } from '../place';
 import { dialogId, messageContent } from '../records';
 import { addressOf, keySigner, newPrivateKey } from '../signing';
 import type { WireConversation, WireMessage } from '../wire';
 
-export const CODE_BYTES = 16;
+const CODE_BYTES = 16;
+const KEY_BYTES = 32;
 const LIFETIME_MS = 5 * 60_000;
 const POLL_MS = 2_000;
 /** A message type for encryption, which does not count as unread. */
 const TYPE = 9;
-const PROOF_BYTES = 32;
+/** The limit of conversations, and of messages in each, that a device reads. */
+const PAGE = 10;
+/** Tells a new device that it gets no keys. */
+const DECLINED = Uint8Array.of(0);
 
 const NONE = new Uint8Array();
 
+/** The code is a hash of the old device's key, so that the new device can tell who answers. */
+const codeOf = (oldKey: Uint8Array): Uint8Array => derive(NONE, oldKey, 'device code', [], CODE_BYTES);
 /** The key of the address that the new device writes to; both devices derive it from the code. */
 const rendezvousKey = (code: Uint8Array): Uint8Array => derive(NONE, code, 'device address', [], 32);
-const proof = (code: Uint8Array, key: Uint8Array): Uint8Array => derive(NONE, code, 'device proof', [key], PROOF_BYTES);
+const proof = (code: Uint8Array, newKey: Uint8Array, from: Address): Uint8Array => derive(NONE, code, 'device proof', [newKey, unhex(from)], 32);
+/** 20 digits. With fewer, somebody could search for another key that gives the same ones. */
+const digitsOf = (code: Uint8Array, newKey: Uint8Array): string => digitGroups(derive(NONE, code, 'device digits', [newKey], 20)).join(' ');
 
 function boxCipher(code: Uint8Array, shared: Uint8Array, from: Uint8Array, to: Uint8Array) {
   const key = derive(code, shared, 'device keys', [from, to], 44);
@@ -34,7 +47,7 @@ function boxCipher(code: Uint8Array, shared: Uint8Array, from: Uint8Array, to: U
 /** Reads a code as it is shown, or the link with it. */
 export function parseCode(text: string): Uint8Array {
   const digits = /[#&]device=([0-9a-f]{32})$/i.exec(text.trim())?.[1] ?? text.replace(/[\s-]/g, '');
-  if (!/^[0-9a-f]{32}$/i.test(digits)) throw new Refusal({ code: 'code_expired' });
+  if (!/^[0-9a-f]{32}$/i.test(digits)) throw new Refusal({ code: 'not_a_code' });
   return unhex(digits.toLowerCase());
 }
 
@@ -56,76 +69,135 @@ class TemporaryUser {
     await this.api.write(await this.api.prepare('POST', `/dialogs/${to}/messages`, body, 'message', messageContent(message)));
   }
 
-  async callers(): Promise<readonly WireConversation[]> {
-    return (await this.api.get<{ conversations: WireConversation[] }>('/conversations?limit=100')).conversations;
+  async callers(): Promise<Address[]> {
+    const { conversations } = await this.api.get<{ conversations: WireConversation[] }>(`/conversations?limit=${PAGE}`);
+    return conversations.slice(0, PAGE).flatMap(({ peer }) => peer ?? []);
   }
 
-  async from(peer: Address): Promise<Uint8Array | undefined> {
-    const { messages } = await this.api.get<{ messages: WireMessage[] }>(`/dialogs/${peer}/messages?limit=10`);
-    const control = messages.find(({ author }) => author === peer)?.control;
-    return control === undefined ? undefined : unbase64(control);
+  /** The `control` of the newest messages that somebody has sent. */
+  async from(peer: Address): Promise<Uint8Array[]> {
+    const { messages } = await this.api.get<{ messages: WireMessage[] }>(`/dialogs/${peer}/messages?limit=${PAGE}`);
+    return messages.slice(0, PAGE).filter(({ author }) => author === peer).map(({ control = '' }) => unbase64(control));
   }
 }
 
-/** Polls until there is a result or the code has expired. */
-async function poll<T>(look: () => Promise<T | undefined>, end: AbortSignal, until: number): Promise<T> {
-  while (!end.aborted && Date.now() < until) {
-    const found = await look();
-    if (found !== undefined) return found;
-    await new Promise(resolve => setTimeout(resolve, POLL_MS));
+const pause = (): Promise<void> => new Promise(resolve => setTimeout(resolve, POLL_MS));
+const isTemporary = (e: unknown): boolean => e instanceof Unreachable || (e instanceof ApiError && isRetryable(e));
+
+function refuse(e: unknown): never {
+  throw new Refusal(problemOf(e));
+}
+
+/** A device that has proved that it knows the code. */
+interface Asker {
+  readonly address: Address;
+  readonly key: Uint8Array;
+}
+
+/** The old device's side. */
+export class Offer implements DeviceOffer {
+  private readonly own = x25519.keygen();
+  private readonly secret = codeOf(this.own.publicKey);
+  private readonly rendezvous: TemporaryUser;
+  /** All devices that have asked so far, by their keys. */
+  private readonly askers = new Map<string, Asker>();
+  /** Whether the keys may have left this device. From then on, the screen must not say that nobody got them. */
+  private answered = false;
+
+  readonly code = showCode(this.secret);
+  readonly link?: string;
+  readonly expires = Date.now() + LIFETIME_MS;
+  readonly state = signal<OfferState>({ step: 'waiting' });
+  readonly problem = signal<Problem | null>(null);
+
+  private constructor(
+    page: URL,
+    private readonly keys: string,
+  ) {
+    this.rendezvous = new TemporaryUser(page.origin, rendezvousKey(this.secret));
+    if (originOf(page) === 'https') this.link = `${page.origin}/#device=${hex(this.secret)}`;
+  }
+
+  /** Fails if the node does not answer: a code would be useless then. */
+  static async start(page: URL, keys: string): Promise<Offer> {
+    const offer = new Offer(page, keys);
+    await offer.look().catch(refuse);
+    void offer.watch();
+    return offer;
+  }
+
+  private get isOpen(): boolean {
+    return !this.answered && this.state.peek().step !== 'ended';
+  }
+
+  /** Polls until the keys are sent, also while the user compares the digits: a second device may ask later. */
+  private async watch(): Promise<void> {
+    for (await pause(); this.isOpen; await pause()) {
+      this.problem.value = await this.look().then(() => null, problemOf);
+    }
+  }
+
+  private async look(): Promise<void> {
+    if (Date.now() >= this.expires) return this.end('code_expired');
+    for (const address of await this.rendezvous.callers()) {
+      for (const control of await this.rendezvous.from(address)) {
+        const key = control.subarray(0, KEY_BYTES);
+        if (equal(proof(this.secret, key, address), control.subarray(KEY_BYTES)) && isUsable(key)) this.askers.set(hex(key), { address, key });
+      }
+    }
+    const [first, second] = this.askers.values();
+    if (second) this.end('code_used_twice');
+    else if (first && this.isOpen) this.state.value = { step: 'asking', digits: digitsOf(this.secret, first.key) };
+  }
+
+  private end(code: 'code_expired' | 'code_used_twice' | 'code_declined'): void {
+    if (!this.isOpen) return;
+    this.state.value = { step: 'ended', problem: { code } };
+    // If this message is lost, the new device waits until the code has expired.
+    for (const { address } of this.askers.values()) this.rendezvous.send(address, DECLINED).catch(() => undefined);
+  }
+
+  async confirm(): Promise<void> {
+    if (this.state.peek().step !== 'asking') return;
+    if (!this.answered) await this.look().catch(refuse);
+    if (this.state.peek().step !== 'asking') return;
+    const { address, key } = [...this.askers.values()][0]!;
+    const box = boxCipher(this.secret, agree(this.own.secretKey, key)!, this.own.publicKey, key).encrypt(utf8(this.keys));
+    this.answered = true;
+    this.problem.value = null;
+    await this.rendezvous.send(address, concat(this.own.publicKey, box)).catch(refuse);
+    this.state.value = { step: 'done' };
+  }
+
+  cancel(): void {
+    this.end('code_declined');
+  }
+}
+
+/** Requests the keys for the new device, and waits until the user has agreed on the other one. `show` gets the digits to compare. */
+export async function join(origin: string, code: Uint8Array, show: (digits: string) => void): Promise<string> {
+  const own = x25519.keygen();
+  const self = new TemporaryUser(origin, newPrivateKey());
+  const rendezvous = addressOf(rendezvousKey(code));
+  await self.send(rendezvous, concat(own.publicKey, proof(code, own.publicKey, self.address))).catch(refuse);
+  show(digitsOf(code, own.publicKey));
+  for (const expires = Date.now() + LIFETIME_MS; Date.now() < expires; await pause()) {
+    const answers = await self.from(rendezvous).catch(e => (isTemporary(e) ? [] : refuse(e)));
+    const keys = answers.map(answer => keysIn(answer, code, own)).find(found => found !== undefined);
+    if (keys !== undefined) return keys;
+    if (answers.some(answer => equal(answer, DECLINED))) throw new Refusal({ code: 'code_declined' });
   }
   throw new Refusal({ code: 'code_expired' });
 }
 
-export interface LinkRequest {
-  /** Sends the keys to the requesting device. */
-  answer(keys: string): Promise<void>;
-}
-
-export interface Offer {
-  readonly code: Uint8Array;
-  readonly expires: number;
-  /** Resolves when a device has proved that it knows the code. */
-  readonly request: Promise<LinkRequest>;
-}
-
-export function offer(origin: string, end: AbortSignal): Offer {
-  const code = random(CODE_BYTES);
-  const expires = Date.now() + LIFETIME_MS;
-  const rendezvous = new TemporaryUser(origin, rendezvousKey(code));
-  const look = async (): Promise<LinkRequest | undefined> => {
-    for (const { peer, last } of await rendezvous.callers()) {
-      const control = unbase64(last?.control ?? '');
-      const key = control.subarray(0, 32);
-      if (!peer || control.length !== 32 + PROOF_BYTES || !equal(proof(code, key), control.subarray(32))) continue;
-      return { answer: keys => answer(rendezvous, peer, code, key, keys) };
-    }
-    return undefined;
-  };
-  return { code, expires, request: poll(look, end, expires) };
-}
-
-async function answer(rendezvous: TemporaryUser, to: Address, code: Uint8Array, key: Uint8Array, keys: string): Promise<void> {
-  const own = x25519.keygen();
-  const shared = agree(own.secretKey, key);
-  if (!shared) throw new Malformed('a key on which every secret agrees');
-  const box = boxCipher(code, shared, own.publicKey, key).encrypt(new TextEncoder().encode(keys));
-  await rendezvous.send(to, concat(own.publicKey, box));
-}
-
-/** Requests the keys for the new device, and waits until the user has agreed on the other one. */
-export async function join(origin: string, code: Uint8Array, end: AbortSignal): Promise<string> {
-  const own = x25519.keygen();
-  const self = new TemporaryUser(origin, newPrivateKey());
-  const rendezvous = addressOf(rendezvousKey(code));
-  await self.send(rendezvous, concat(own.publicKey, proof(code, own.publicKey)));
-  const answered = await poll(() => self.from(rendezvous), end, Date.now() + LIFETIME_MS);
-  const from = answered.subarray(0, 32);
-  const shared = agree(own.secretKey, from);
-  if (!shared) throw new Refusal({ code: 'code_expired' });
+/** Decrypts an answer; undefined if it is not from the device that made the code. */
+function keysIn(answer: Uint8Array, code: Uint8Array, own: { secretKey: Uint8Array; publicKey: Uint8Array }): string | undefined {
+  const from = answer.subarray(0, KEY_BYTES);
+  const shared = equal(codeOf(from), code) && agree(own.secretKey, from);
+  if (!shared) return undefined;
   try {
-    return new TextDecoder().decode(boxCipher(code, shared, from, own.publicKey).decrypt(answered.subarray(32)));
+    return new TextDecoder().decode(boxCipher(code, shared, from, own.publicKey).decrypt(answer.subarray(KEY_BYTES)));
   } catch {
-    throw new Refusal({ code: 'code_expired' });
+    return undefined;
   }
 }
