@@ -152,6 +152,13 @@
             <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
             <requireJavaVersion><version>[17,)</version></requireJavaVersion>
             <requirePluginVersions/>
+            <!-- They go into the jar, and Maven would skip a missing resource without a word. -->
+            <requireFilesExist>
+              <files>
+                <file>${project.basedir}/conf/node.toml</file>
+                <file>${project.basedir}/LICENSE</file>
+              </files>
+            </requireFilesExist>
           </rules>
         </configuration>
         <executions><execution><goals><goal>enforce</goal></goals></execution></executions>

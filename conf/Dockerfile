@@ -11,6 +11,7 @@ RUN ln -s ../lib/node_modules/npm/bin/npm-cli.js /usr/local/bin/npm
 WORKDIR /build
 COPY .mvn .mvn
 COPY pom.xml LICENSE ./
+COPY conf/node.toml conf/node.toml
 COPY src src
 # Tests need tools that this image lacks; run them with .ci/run.
 RUN --mount=type=cache,target=/root/.m2 mvn -B -ntp -DskipTests package
