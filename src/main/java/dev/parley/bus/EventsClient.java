@@ -3,6 +3,7 @@ package dev.parley.bus;
 import dev.parley.protocol.Address;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import java.util.UUID;
 import java.util.function.BiConsumer;
@@ -14,11 +15,13 @@ public final class EventsClient {
   private static final int PAGE_BYTES = 64 * 1024;
 
   private final Vertx vertx;
+  private final DeliveryOptions timeout;
   private final String feed;
   private final String listener;
 
   public EventsClient(Vertx vertx, Addresses addresses) {
     this.vertx = vertx;
+    this.timeout = StoreTimeout.of(vertx);
     this.feed = addresses.events();
     // A new address after each start, so that the feed cannot confuse new streams with old ones.
     this.listener = feed + "." + UUID.randomUUID();
@@ -53,6 +56,6 @@ public final class EventsClient {
   }
 
   private <T> Future<T> ask(EventQuery query) {
-    return vertx.eventBus().<T>request(feed, query).map(Message::body);
+    return vertx.eventBus().<T>request(feed, query, timeout).map(Message::body);
   }
 }

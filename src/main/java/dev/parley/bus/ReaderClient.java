@@ -22,6 +22,7 @@ public final class ReaderClient {
   private static final int RECORD_BYTES = 1024 * 1024;
 
   private final Vertx vertx;
+  private final DeliveryOptions timeout;
   private final String address;
   private final String mailAddress;
   private final int maxInFlight;
@@ -33,6 +34,7 @@ public final class ReaderClient {
    */
   public ReaderClient(Vertx vertx, Addresses addresses, int maxInFlight) {
     this.vertx = vertx;
+    this.timeout = StoreTimeout.of(vertx);
     this.address = addresses.reader();
     this.mailAddress = addresses.mailReader();
     this.maxInFlight = maxInFlight;
@@ -98,7 +100,7 @@ public final class ReaderClient {
     inFlight++;
     return vertx
         .eventBus()
-        .<T>request(address, query)
+        .<T>request(address, query, timeout)
         .map(Message::body)
         .onComplete(answer -> inFlight--);
   }

@@ -20,7 +20,7 @@ public enum Refusal {
   NOT_YET_READ,
   /** A queue is full: try again. */
   OVERLOADED,
-  /** The disk is full, read-only or failing, or the node is stopping. */
+  /** The store cannot read or write, or the node is stopping. The failure's message says why. */
   UNAVAILABLE;
 
   private static final Refusal[] ALL = values();
@@ -30,7 +30,7 @@ public enum Refusal {
     return new ReplyException(ReplyFailure.RECIPIENT_FAILURE, ordinal(), detail);
   }
 
-  /** The reason of a failed request to the store; {@link #UNAVAILABLE} for unexpected failures. */
+  /** The refusal that a failed request carries; null if it failed for another reason. */
   public static Refusal of(Throwable failure) {
     if (failure instanceof ReplyException reply
         && reply.failureType() == ReplyFailure.RECIPIENT_FAILURE
@@ -38,6 +38,6 @@ public enum Refusal {
         && reply.failureCode() < ALL.length) {
       return ALL[reply.failureCode()];
     }
-    return UNAVAILABLE;
+    return null;
   }
 }

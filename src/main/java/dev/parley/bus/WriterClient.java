@@ -6,6 +6,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.List;
 public final class WriterClient {
 
   private final Vertx vertx;
+  private final DeliveryOptions timeout;
   private final String address;
   private final Source source;
   private final int maxInFlight;
@@ -32,6 +34,7 @@ public final class WriterClient {
    */
   public WriterClient(Vertx vertx, Addresses addresses, Source source, int maxInFlight) {
     this.vertx = vertx;
+    this.timeout = StoreTimeout.of(vertx);
     this.address = addresses.writer();
     this.source = source;
     this.maxInFlight = maxInFlight;
@@ -79,7 +82,7 @@ public final class WriterClient {
       promises = new ArrayList<>();
       vertx
           .eventBus()
-          .<Outcomes>request(address, submission)
+          .<Outcomes>request(address, submission, timeout)
           .map(Message::body)
           .onComplete(
               answer -> {

@@ -203,7 +203,7 @@ final class AnswerReader {
       case "not_member", "not_admin", "user_mismatch" -> 403;
       case "not_found" -> 404;
       case "exists", "stale_prev" -> 409;
-      case "overloaded", "unavailable" -> 503;
+      case "overloaded", "unavailable", "store_timeout" -> 503;
       default -> 400;
     };
   }

@@ -2,10 +2,14 @@ package dev.parley.client;
 
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Tracks the failed attempts of a request, to know whether a node may have stored its record. */
 final class Attempts {
+
+  /** Errors that leave open whether a record was stored. An error of a proxy has no code. */
+  private static final Set<String> INCONCLUSIVE = Set.of("", "store_timeout");
 
   private volatile boolean unconfirmed;
   private volatile boolean stale;
@@ -18,7 +22,8 @@ final class Attempts {
   }
 
   void failed(Throwable failure) {
-    boolean answered = failure instanceof ApiException refusal && !refusal.code().isEmpty();
+    boolean answered =
+        failure instanceof ApiException refusal && !INCONCLUSIVE.contains(refusal.code());
     boolean sent = !(failure instanceof UnreachableException absent) || absent.isConnected();
     unconfirmed |= sent && !answered;
     stale = failure instanceof ApiException refusal && refusal.code().equals("stale_timestamp");

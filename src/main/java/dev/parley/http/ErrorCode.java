@@ -33,7 +33,8 @@ enum ErrorCode {
   INTERNAL(500, "Internal error"),
   PEER_FAILED(502, "The other node failed"),
   OVERLOADED(503, "The node is busy"),
-  UNAVAILABLE(503, "The node cannot store or read records now");
+  UNAVAILABLE(503, "The node cannot store or read records now"),
+  STORE_TIMEOUT(503, "The node's store did not answer in time");
 
   private final int status;
   private final String title;

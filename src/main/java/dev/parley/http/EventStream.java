@@ -1,7 +1,6 @@
 package dev.parley.http;
 
 import dev.parley.bus.EventPage;
-import dev.parley.bus.Refusal;
 import dev.parley.http.StreamMetrics.End;
 import dev.parley.protocol.Address;
 import io.vertx.core.buffer.Buffer;
@@ -99,7 +98,7 @@ final class EventStream {
   void failed(Throwable failure) {
     if (!response.hasBegun()) {
       leave();
-      exchange.fail(HttpError.by(Refusal.of(failure)));
+      exchange.fail(exchange.errorFor(failure));
     } else {
       releaseMemory();
       // If only the reply was lost, the feed may already treat the old number as live.
@@ -195,7 +194,7 @@ final class EventStream {
       exchange.fail(
           reason == End.LIMIT
               ? HttpError.tooManyStreams("of this node")
-              : HttpError.by(Refusal.UNAVAILABLE));
+              : HttpError.because(ErrorCode.UNAVAILABLE, "the node is stopping"));
       return;
     }
     streams.end(response, new EventWriter().end(cursor, reason).toBuffer());

@@ -25,6 +25,9 @@ final class HealthVerticle extends VerticleBase {
 
   static final DeliveryOptions LOCAL = new DeliveryOptions().setLocalOnly(true);
 
+  /** A failure code that is not the ordinal of a refusal, so the failure is logged as a bug. */
+  private static final int NO_REFUSAL = -1;
+
   private static final long PERIOD_MS = 10_000;
   private static final long FRESH_MS = 1_000;
   private static final long TIMEOUT_MS = 2_000;
@@ -57,7 +60,7 @@ final class HealthVerticle extends VerticleBase {
   private void answer(Message<String> question) {
     latest()
         .compose(seen -> question.body().equals(REPORT) ? report(seen) : overview(seen))
-        .onComplete(question::reply, failure -> question.fail(0, failure.getMessage()));
+        .onComplete(question::reply, failure -> question.fail(NO_REFUSAL, failure.toString()));
   }
 
   private Future<Buffer> overview(HealthMonitor seen) {

@@ -1,7 +1,6 @@
 package dev.parley.http;
 
 import dev.parley.base.Malformed;
-import dev.parley.bus.Refusal;
 import dev.parley.http.pages.Gzip;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -76,7 +75,7 @@ record HttpCall(
           if (result.succeeded()) {
             run(() -> next.accept(result.result()));
           } else {
-            exchange.fail(HttpError.by(Refusal.of(result.cause())));
+            exchange.fail(exchange.errorFor(result.cause()));
           }
         });
   }

@@ -3,6 +3,7 @@ package dev.parley.http;
 import dev.parley.base.Malformed;
 import dev.parley.bus.Refusal;
 import dev.parley.protocol.JsonWriter;
+import io.vertx.core.eventbus.ReplyException;
 
 /** An error response. It has no stack trace, so it is cheap to throw. */
 final class HttpError extends RuntimeException {
@@ -24,7 +25,7 @@ final class HttpError extends RuntimeException {
     int retryAfterSeconds =
         switch (code) {
           case OVERLOADED -> 1;
-          case UNAVAILABLE -> 5;
+          case UNAVAILABLE, STORE_TIMEOUT -> 5;
           default -> 0;
         };
     return new HttpError(code, null, detail, retryAfterSeconds);
@@ -77,11 +78,32 @@ final class HttpError extends RuntimeException {
       case NOT_YET_READ ->
           invalid("position", "is in the future: send the hlc of a message that you have read");
       case OVERLOADED -> because(ErrorCode.OVERLOADED, "the store's queue is full: try again");
-      case UNAVAILABLE ->
-          because(
-              ErrorCode.UNAVAILABLE,
-              "the disk is full or failing, or the node is stopping; its log says which");
+      case UNAVAILABLE -> because(ErrorCode.UNAVAILABLE, "the store is not available");
     };
+  }
+
+  /** The error for a failed request to the store; null if the failure is unexpected. */
+  static HttpError ofStore(Throwable failure) {
+    if (!(failure instanceof ReplyException reply)) {
+      return null;
+    }
+    return switch (reply.failureType()) {
+      case RECIPIENT_FAILURE -> refused(reply);
+      case NO_HANDLERS -> because(ErrorCode.UNAVAILABLE, "the node's store is not running");
+      case TIMEOUT ->
+          because(
+              ErrorCode.STORE_TIMEOUT,
+              "the store did not answer; it may have stored a write: send the same request again");
+      case ERROR -> because(ErrorCode.UNAVAILABLE, "the node's store cannot be reached");
+    };
+  }
+
+  private static HttpError refused(ReplyException reply) {
+    Refusal refusal = Refusal.of(reply);
+    if (refusal == Refusal.UNAVAILABLE) {
+      return because(ErrorCode.UNAVAILABLE, reply.getMessage());
+    }
+    return refusal == null ? null : by(refusal);
   }
 
   ErrorCode code() {

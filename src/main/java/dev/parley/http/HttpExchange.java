@@ -1,6 +1,7 @@
 package dev.parley.http;
 
 import dev.parley.base.Malformed;
+import dev.parley.bus.Refusal;
 import dev.parley.protocol.JsonWriter;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
@@ -25,6 +26,7 @@ final class HttpExchange {
   private final HttpServerRequest request;
   private final ResponseWriter writer;
   private final HttpMetrics metrics;
+  private final MissingStoreLog missingStore;
   private final long startedNanos = System.nanoTime();
   private String id;
   private Endpoint endpoint;
@@ -32,10 +34,15 @@ final class HttpExchange {
   private Runnable onEnd;
   private boolean ended;
 
-  HttpExchange(HttpServerRequest request, ResponseWriter writer, HttpMetrics metrics) {
+  HttpExchange(
+      HttpServerRequest request,
+      ResponseWriter writer,
+      HttpMetrics metrics,
+      MissingStoreLog missingStore) {
     this.request = request;
     this.writer = writer;
     this.metrics = metrics;
+    this.missingStore = missingStore;
   }
 
   HttpServerRequest request() {
@@ -85,7 +92,7 @@ final class HttpExchange {
     } catch (Malformed malformed) {
       fail(HttpError.invalid(malformed));
     } catch (RuntimeException unexpected) {
-      failUnexpectedly(unexpected);
+      fail(internal(unexpected));
     }
   }
 
@@ -111,14 +118,26 @@ final class HttpExchange {
     end(code.status(), Buffer.buffer(problem.toBytes()));
   }
 
-  private void failUnexpectedly(RuntimeException unexpected) {
+  /** The error for a failed step. Logs the failure, unless it is a refusal by the store. */
+  HttpError errorFor(Throwable failure) {
+    HttpError error = HttpError.ofStore(failure);
+    if (error == null) {
+      return internal(failure);
+    }
+    if (Refusal.of(failure) == null) {
+      missingStore.report(failure);
+    }
+    return error;
+  }
+
+  private HttpError internal(Throwable unexpected) {
     if (id == null) {
       id = RequestId.of(request);
     }
     // Log the endpoint and not the path, because paths contain user addresses.
     Object what = endpoint == null ? request.method() : endpoint;
     LOG.error("request {} ({}) failed unexpectedly", id, what, unexpected);
-    fail(HttpError.because(ErrorCode.INTERNAL, "the node's log says why, at request " + id));
+    return HttpError.because(ErrorCode.INTERNAL, "the node's log says why, at request " + id);
   }
 
   /**

@@ -85,7 +85,7 @@ final class OperatorPeersApi {
               code(Refused.values()[((ReplyException) failure).failureCode()]),
               failure.getMessage());
       case NO_HANDLERS ->
-          HttpError.because(ErrorCode.UNAVAILABLE, "this node runs without the role p2p");
+          HttpError.because(ErrorCode.UNAVAILABLE, "no process with the role p2p is running");
       default -> HttpError.because(ErrorCode.PEER_FAILED, "there was no answer in time");
     };
   }

@@ -1,7 +1,6 @@
 package dev.parley.http;
 
 import dev.parley.bus.Outcome;
-import dev.parley.bus.Refusal;
 import dev.parley.bus.WriterClient;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -123,7 +122,7 @@ final class OpsApi {
 
     private void decided(int index, AsyncResult<Outcome> done) {
       if (done.failed()) {
-        refusals[index] = HttpError.by(Refusal.of(done.cause()));
+        refusals[index] = call.exchange().errorFor(done.cause());
       } else if (done.result() == null) {
         refusals[index] =
             HttpError.because(

@@ -40,6 +40,7 @@ final class RequestPipeline {
   private final ForeignPages foreignPages;
   private final ResponseWriter responses;
   private final HttpMetrics metrics;
+  private final MissingStoreLog missingStore = new MissingStoreLog();
   private final BodyReader bodies;
   private final MemoryBudget memory;
   private final RateLimiter perIp;
@@ -91,14 +92,14 @@ final class RequestPipeline {
           });
       return;
     }
-    HttpExchange exchange = new HttpExchange(request, responses, metrics);
+    HttpExchange exchange = new HttpExchange(request, responses, metrics, missingStore);
     exchange.run(() -> admit(exchange));
   }
 
   /** Answers what the HTTP decoder could not read, and closes the connection. */
   void refuseInvalid(HttpServerRequest request) {
     request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
-    new HttpExchange(request, responses, metrics)
+    new HttpExchange(request, responses, metrics, missingStore)
         .fail(HttpError.because(ErrorCode.ofInvalid(request), "the request cannot be read"));
     request.connection().close();
   }

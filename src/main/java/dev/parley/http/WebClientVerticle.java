@@ -27,6 +27,7 @@ public final class WebClientVerticle extends VerticleBase {
   private static final int CONNECTIONS = 100;
   private static final byte[] NO_BODY = new byte[0];
 
+  private final MissingStoreLog missingStore = new MissingStoreLog();
   private final URI node;
   private final HttpOptions options;
   private final Cors cors = new Cors(List.of(), true);
@@ -85,7 +86,7 @@ public final class WebClientVerticle extends VerticleBase {
   }
 
   private void handle(HttpServerRequest request) {
-    HttpExchange exchange = new HttpExchange(request, responses, metrics);
+    HttpExchange exchange = new HttpExchange(request, responses, metrics, missingStore);
     exchange.run(() -> answer(exchange));
   }
 

@@ -108,7 +108,9 @@ final class MailVerticle extends VerticleBase {
       disk.syncIfAlways();
       health.recovered();
     } catch (RocksDBException | RuntimeException e) {
-      LOG.error("cannot write the mail: {}", e.getMessage());
+      // Only a bug needs a stack trace.
+      LOG.error(
+          "cannot write the mail: {}", e.getMessage(), e instanceof RuntimeException ? e : null);
       writes.reset();
       disk.failed("the mail cannot be written: " + e.getMessage());
       queue.refuseAll(taken);

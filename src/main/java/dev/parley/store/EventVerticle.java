@@ -82,7 +82,7 @@ final class EventVerticle extends VerticleBase {
       message.fail(e.refusal().ordinal(), e.getMessage());
     } catch (RuntimeException e) {
       LOG.error("cannot answer {}", query.getClass().getSimpleName(), e);
-      message.fail(Refusal.UNAVAILABLE.ordinal(), "the store cannot read");
+      message.fail(Refusal.UNAVAILABLE.ordinal(), "the store cannot read; the node's log says why");
     }
   }
 

@@ -38,7 +38,7 @@ final class ReaderVerticle extends VerticleBase {
       message.fail(e.refusal().ordinal(), e.getMessage());
     } catch (RuntimeException e) {
       LOG.error("cannot answer {}", message.body().getClass().getSimpleName(), e);
-      message.fail(Refusal.UNAVAILABLE.ordinal(), "the store cannot read");
+      message.fail(Refusal.UNAVAILABLE.ordinal(), "the store cannot read; the node's log says why");
     }
   }
 }

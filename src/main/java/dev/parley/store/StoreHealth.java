@@ -44,7 +44,17 @@ public final class StoreHealth {
     return lowDisk == null;
   }
 
-  /** Why writes are refused, for clients and the log. */
+  /** Why writes are refused, without the paths that the operator sees. */
+  String reasonForClients() {
+    if (missingFiles != null) {
+      return "the database's files were moved, deleted or replaced";
+    }
+    return lowDisk != null && failure == null
+        ? "the disk is nearly full"
+        : "the store cannot write; the node's log says why";
+  }
+
+  /** Why writes are refused, for operators. */
   String reason() {
     String missing = missingFiles;
     if (missing != null) {

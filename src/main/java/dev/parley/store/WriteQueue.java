@@ -112,7 +112,7 @@ public final class WriteQueue<T> {
 
   /** Refuses all requests as unavailable. This has no effect on requests that were answered. */
   public void refuseAll(List<Message<T>> requests) {
-    requests.forEach(request -> refuse(request, Refusal.UNAVAILABLE, health.reason()));
+    requests.forEach(request -> refuse(request, Refusal.UNAVAILABLE, health.reasonForClients()));
   }
 
   public static void refuse(Message<?> request, Refusal refusal, String detail) {

@@ -154,7 +154,8 @@ final class WriterVerticle extends VerticleBase {
   }
 
   private void fail(List<Message<Submission>> taken, Exception e) {
-    LOG.error("cannot write: {}", e.getMessage());
+    // Only a bug needs a stack trace.
+    LOG.error("cannot write: {}", e.getMessage(), e instanceof RuntimeException ? e : null);
     announce(writes.reset());
     disk.failed("the store cannot write: " + e.getMessage());
     queue.refuseAll(taken);

@@ -129,7 +129,7 @@ export class Outbox {
 const isOutdated = ({ code }: ApiError): boolean => code === 'stale_timestamp' || code === 'wrong_node';
 
 /** Whether the same request can succeed later. */
-export const isRetryable = (e: ApiError): boolean => isOutdated(e) || ['rate_limited', 'overloaded', 'unavailable', 'internal'].includes(e.code);
+export const isRetryable = (e: ApiError): boolean => isOutdated(e) || ['rate_limited', 'overloaded', 'unavailable', 'store_timeout', 'internal'].includes(e.code);
 
 /** Converts an error to a problem that the page can show. */
 export function problemOf(e: unknown): Problem {
@@ -141,7 +141,8 @@ export function problemOf(e: unknown): Problem {
     case 'overloaded':
       return { code: 'busy', until: Date.now() + e.retryAfterMs };
     case 'unavailable':
-      return { code: 'node_full' };
+    case 'store_timeout':
+      return { code: 'node_unavailable' };
     case 'not_member':
     case 'not_admin':
       return { code: e.code };

@@ -246,7 +246,7 @@ export class Sync {
     while (this.sendAgain) {
       this.sendAgain = false;
       const outcome = await this.parts.outbox.send();
-      this.report(undefined, 'busy', 'node_full', 'clock');
+      this.report(undefined, 'busy', 'node_unavailable', 'clock');
       if (outcome === 'unreachable') this.connection.renew();
       if (typeof outcome === 'object') {
         this.report(outcome.problem);

@@ -104,10 +104,10 @@ class ClientsTest {
   }
 
   @Test
-  void without_a_writer_a_submission_is_unavailable() throws Exception {
+  void without_a_writer_a_submission_fails_without_a_refusal() throws Exception {
     WriterClient client = new WriterClient(vertx, Addresses.of(random.peerId()), Source.LOCAL, 10);
     Future<Outcome> outcome = onContext(() -> client.submit(random.message(), false));
-    assertThat(Refusal.of(failure(outcome))).isEqualTo(Refusal.UNAVAILABLE);
+    assertThat(Refusal.of(failure(outcome))).isNull();
   }
 
   @Test
@@ -141,7 +141,7 @@ class ClientsTest {
     for (Refusal refusal : Refusal.values()) {
       assertThat(Refusal.of(refusal.toException("why"))).isEqualTo(refusal);
     }
-    assertThat(Refusal.of(new IllegalStateException())).isEqualTo(Refusal.UNAVAILABLE);
+    assertThat(Refusal.of(new IllegalStateException())).isNull();
   }
 
   private WriterClient writer(int maxInFlight) {

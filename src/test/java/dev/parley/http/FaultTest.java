@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.parley.bus.Refusal;
 import dev.parley.http.TestUser.Reply;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,7 +19,8 @@ class FaultTest {
 
   private final Logger log = (Logger) LoggerFactory.getLogger(HttpExchange.class);
   private final ListAppender<ILoggingEvent> told = new ListAppender<>();
-  private final TestNode node = TestNode.with(new FaultyStore(), TestNode.options());
+  private final FaultyStore store = new FaultyStore();
+  private final TestNode node = TestNode.with(store, TestNode.options());
 
   @BeforeEach
   void listen() {
@@ -43,5 +45,26 @@ class FaultTest {
     assertThat(told.list)
         .extracting(ILoggingEvent::getFormattedMessage)
         .containsExactly("request " + id + " (CONVERSATIONS) failed unexpectedly");
+  }
+
+  @Test
+  void a_failure_in_an_asynchronous_step_is_logged_and_not_blamed_on_the_disk() {
+    // This store answers with something else than a record.
+    store.answersNonsense();
+    Reply reply = new TestUser(node).get("/records/" + "ab".repeat(32));
+
+    assertThat(reply.code()).isEqualTo("internal");
+    assertThat(told.list)
+        .extracting(event -> event.getThrowableProxy().getClassName())
+        .containsExactly(ClassCastException.class.getName());
+  }
+
+  @Test
+  void an_unavailable_store_is_quoted_with_its_own_reason() {
+    store.fault.set(Refusal.UNAVAILABLE);
+    Reply reply = new TestUser(node).get("/conversations");
+
+    assertThat(reply.code()).isEqualTo("unavailable");
+    assertThat(reply.json().getString("detail")).isEqualTo("asked to fail");
   }
 }

@@ -30,11 +30,17 @@ final class FaultyStore {
 
   private final Queue<Runnable> held = new ConcurrentLinkedQueue<>();
   private volatile boolean holding;
+  private volatile boolean nonsense;
   private volatile List<Warning> warnings = List.of();
 
   void serve(Vertx vertx, Addresses addresses) {
     vertx.eventBus().<Submission>consumer(addresses.writer(), this::write);
     vertx.eventBus().<Query>consumer(addresses.reader(), this::read);
+  }
+
+  /** From now on queries get an answer of the wrong type. */
+  void answersNonsense() {
+    nonsense = true;
   }
 
   void warns(Warning warning) {
@@ -74,6 +80,8 @@ final class FaultyStore {
     Refusal refusal = fault.get();
     if (refusal != null) {
       reply(() -> fail(message, refusal));
+    } else if (nonsense) {
+      reply(() -> message.reply("nonsense"));
     } else if (message.body() instanceof Query.Stats) {
       List<Long> none = List.of(0L, 0L, 0L, 0L);
       reply(() -> message.reply(new StoreStats(none, 0, 0, 0, true, warnings)));

@@ -16,6 +16,7 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.UnconfirmedException;
 import dev.parley.client.WriteConcern;
 import dev.parley.crypto.SigningKey;
 import dev.parley.http.HttpOptions;
@@ -261,6 +262,26 @@ class ClusterTest {
   }
 
   @Test
+  void a_write_to_a_store_that_has_died_gets_an_answer_and_stays_unconfirmed() {
+    ParleyOptions dead = ParleyOptions.at(directory.resolve("dead"));
+    await(Parley.create(serving, dead.withRoles(Set.of(NodeRole.STORE))).compose(Parley::close));
+    Parley alone = await(Parley.create(serving, frontOptions(dead.keyFile())));
+    // The cluster still lists the address of a killed process, and nothing answers there.
+    await(serving.eventBus().consumer(alone.addresses().writer(), lost -> {}).completion());
+    URI url = URI.create("http://" + LOOPBACK + ":" + alone.httpPort());
+    ParleyClient dave = ParleyClient.create(serving, ClientOptions.of(url, SigningKey.random()));
+
+    Throwable failure =
+        catchThrowable(() -> await(dave.send(to(bob), Draft.text("?"), WriteConcern.ACCEPTED)));
+
+    assertThat(failure).hasCauseInstanceOf(UnconfirmedException.class);
+    assertThat(failure.getCause().getCause())
+        .isInstanceOfSatisfying(
+            ApiException.class, refusal -> assertThat(refusal.code()).isEqualTo("store_timeout"));
+    await(dave.close().eventually(alone::close));
+  }
+
+  @Test
   void a_front_without_its_store_says_that_it_cannot() {
     ParleyOptions lonely = ParleyOptions.at(directory.resolve("lonely"));
     await(Parley.create(serving, lonely.withRoles(Set.of(NodeRole.STORE))).compose(Parley::close));
@@ -271,6 +292,9 @@ class ClusterTest {
     ApiException refusal = refusal(dave.send(to(bob), Draft.text("?"), WriteConcern.ACCEPTED));
 
     assertThat(refusal.status()).isEqualTo(503);
+    assertThat(refusal)
+        .hasMessageContaining("store is not running")
+        .hasMessageNotContaining("disk");
     await(dave.close().eventually(alone::close));
   }
 }

@@ -24,6 +24,7 @@ import dev.parley.protocol.Ids;
 import dev.parley.protocol.InboxFilter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.ReplyException;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -118,7 +119,7 @@ class ReaderVerticleTest {
       shortLived.close();
       answers.stream()
           .filter(Future::failed)
-          .forEach(answer -> assertThat(Refusal.of(answer.cause())).isNotNull());
+          .forEach(answer -> assertThat(answer.cause()).isInstanceOf(ReplyException.class));
     }
   }
 

@@ -21,6 +21,7 @@ import dev.parley.protocol.Message;
 import dev.parley.protocol.SignedRecord;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.ReplyException;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -196,7 +197,7 @@ class WriterVerticleTest {
     await(undeployed);
     for (Future<Outcomes> answer : answers) {
       Throwable failure = failure(answer);
-      assertThat(failure == null || Refusal.of(failure) == Refusal.UNAVAILABLE).isTrue();
+      assertThat(failure == null || failure instanceof ReplyException).isTrue();
     }
   }
 

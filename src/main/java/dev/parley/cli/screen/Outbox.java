@@ -26,7 +26,8 @@ final class Outbox {
   /** The limit of queued files, which stay in memory until they are sent. */
   private static final int MAX_FILES = 10;
 
-  private static final Set<String> BUSY = Set.of("rate_limited", "overloaded", "unavailable");
+  private static final Set<String> BUSY =
+      Set.of("rate_limited", "overloaded", "unavailable", "store_timeout");
 
   private final EncryptedClient client;
   private final ChatModel model;

@@ -67,7 +67,7 @@ final class ScreenCallbacks {
       case "not_member" -> "You are no longer in this group.";
       case "not_admin" -> "Only admins can do that.";
       case "rate_limited", "overloaded" -> "The node is busy. Try again in a few seconds.";
-      case "unavailable" -> "The node can't store messages now. Its disk may be full.";
+      case "unavailable", "store_timeout" -> "The node has a problem right now. Try again later.";
       default -> message(refusal);
     };
   }

@@ -36,8 +36,8 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
     NOT_WRITABLE(
         Level.ERROR,
         "This node takes no messages",
-        "Free some disk space. If there is enough, the node's log says what fails. The node resumes"
-            + " by itself, and people can read meanwhile.",
+        "If the disk is full, free some space. Otherwise the node's log says what fails. The node"
+            + " resumes by itself when the cause is gone.",
         "run/problems#a-node-lags-behind"),
     RECORDS_MISSING(
         Level.WARNING,
