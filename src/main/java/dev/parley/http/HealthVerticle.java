@@ -34,7 +34,7 @@ final class HealthVerticle extends VerticleBase {
   private static final int MAX_QUERIES = 10;
 
   private final HttpShared shared;
-  private final HealthMonitor monitor = new HealthMonitor();
+  private final HealthMonitor monitor;
   private final long startedMs;
   private ReaderClient reader;
   private NetworkClient network;
@@ -42,6 +42,7 @@ final class HealthVerticle extends VerticleBase {
 
   HealthVerticle(HttpShared shared) {
     this.shared = shared;
+    this.monitor = new HealthMonitor(shared.services().options().exposesMetrics());
     this.startedMs = shared.services().clock().millis();
   }
 

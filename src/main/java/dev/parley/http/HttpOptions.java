@@ -21,7 +21,8 @@ import java.util.List;
  * @param showPeers whether {@code GET /node} and the metrics show the peers' identities to
  *     everybody; off
  * @param push notifications of browsers whose page is closed
- * @param operations a separate port for health and metrics, null to serve them with the API
+ * @param operations a separate port for health and metrics, null to serve them with the API, the
+ *     metrics to this machine only
  */
 public record HttpOptions(
     String host,
@@ -81,6 +82,11 @@ public record HttpOptions(
   /** Whether the server serves only programs on this machine, without a proxy. */
   public boolean isLocal() {
     return LocalMachine.isHost(host) && !trustForwardedFor;
+  }
+
+  /** Whether the metrics have a listener that other machines can reach. */
+  boolean exposesMetrics() {
+    return operations != null && !LocalMachine.isHost(operations.host());
   }
 
   /** Whether the metrics may show the peers' identities. */

@@ -132,7 +132,7 @@ final class HttpVerticle extends VerticleBase {
     new PagesApi(vertx, shared.pages(), options.isLocal() && !options.host().equals("::1"))
         .addTo(actions);
     if (options.operations() == null) {
-      new OperationsApi(vertx, shared, reader, network).addTo(actions);
+      new OperationsApi(vertx, shared, reader, network).addToPublicPort(actions);
     }
     return actions;
   }

@@ -38,6 +38,22 @@ final class OperationsApi {
     actions.put(Endpoint.METRICS, this::metrics);
   }
 
+  /** Adds the endpoints to the API's port, where the metrics are for this machine only. */
+  void addToPublicPort(Map<Endpoint, Consumer<HttpCall>> actions) {
+    addTo(actions);
+    actions.put(Endpoint.METRICS, this::localMetrics);
+  }
+
+  /** Behind a proxy everybody seems to come from this machine, so nobody gets the metrics. */
+  private void localMetrics(HttpCall call) {
+    if (shared.services().options().trustForwardedFor() || !LocalMachine.isSender(call.request())) {
+      throw HttpError.because(
+          ErrorCode.NOT_FOUND,
+          "metrics are not served to other machines or behind a proxy: set http.metrics_listen");
+    }
+    metrics(call);
+  }
+
   /** A node that is catching up is ready: it accepts writes, and serves the records that it has. */
   private void ready(HttpCall call) {
     Future<NetworkState> networkState = network.state();

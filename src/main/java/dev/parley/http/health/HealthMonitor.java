@@ -14,8 +14,16 @@ public final class HealthMonitor {
   private final RecentCounts counts = new RecentCounts();
   private final DiskForecast disk = new DiskForecast();
   private final PeerLog peers = new PeerLog();
+  private final boolean exposesMetrics;
   private Map<Code, Problem> problems = Map.of();
   private Observation now;
+
+  /**
+   * @param exposesMetrics whether the metrics have a listener that other machines can reach
+   */
+  public HealthMonitor(boolean exposesMetrics) {
+    this.exposesMetrics = exposesMetrics;
+  }
 
   /** Adds an observation. Call it every ten seconds, and before any other method. */
   public void observe(Observation observation) {
@@ -47,6 +55,13 @@ public final class HealthMonitor {
     NetworkChecks.strangers(now.network(), found);
     NetworkChecks.peers(now, peers(), found);
     NetworkChecks.forgedRecords(counts.forgedRecords(), found);
+    if (exposesMetrics) {
+      found.add(
+          Finding.of(
+              Code.METRICS_EXPOSED,
+              "http.metrics_listen is not a loopback address. Anybody who reaches it sees how much"
+                  + " the node is used, and the ids of its peers."));
+    }
     return found;
   }
 
