@@ -4,19 +4,25 @@ import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.crypto.SigningKey;
+import dev.parley.node.UrlFile;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
 /** {@code parley doctor}: reports whether a node is healthy, and what to do if not. */
 final class DoctorCommand extends Command implements Callable<Integer> {
 
   private static final int PROBLEMS = 1;
+  private static final URI DEFAULT_NODE = URI.create("http://127.0.0.1:3000");
 
   private final OperatorKeyFile operator = new OperatorKeyFile(this);
   private final Argument<URI> node =
-      option("--node", "URL", URI.class, "The node, by default ${DEFAULT-VALUE}.")
-          .byDefault("http://127.0.0.1:3000");
+      option(
+          "--node",
+          "URL",
+          URI.class,
+          "The node (default: the one of the data directory; with --key, " + DEFAULT_NODE + ").");
   private final Argument<Boolean> json = flag("--json", "Print all that the node says, as JSON.");
 
   DoctorCommand() {
@@ -35,19 +41,35 @@ final class DoctorCommand extends Command implements Callable<Integer> {
                     new Failure(
                         "only operators may ask: name the node's data directory with --data on its"
                             + " own machine, or your key file with --key"));
-    JsonObject seen = ask(key);
+    URI url = url();
+    JsonObject seen = ask(url, key);
     if (json.get()) {
       out().println(seen.encode());
     } else {
-      HealthFormat.of(seen, node.get()).forEach(out()::println);
+      HealthFormat.of(seen, url).forEach(out()::println);
     }
     out().flush();
     return "well".equals(seen.getString("state")) ? 0 : PROBLEMS;
   }
 
-  private JsonObject ask(SigningKey key) {
+  private URI url() {
+    if (node.get() != null) {
+      return node.get();
+    }
+    if (operator.data() == null && operator.hasUserKey()) {
+      return DEFAULT_NODE;
+    }
+    Path data = operator.data() == null ? Path.of("data") : operator.data();
+    return UrlFile.read(data)
+        .orElseThrow(
+            () ->
+                new Failure(
+                    "cannot read the node's address from " + data + ": name it with --node"));
+  }
+
+  private JsonObject ask(URI url, SigningKey key) {
     try (BlockingClient link =
-        BlockingClient.blocking(ClientOptions.of(node.get(), key), DeviceStore.inMemory())) {
+        BlockingClient.blocking(ClientOptions.of(url, key), DeviceStore.inMemory())) {
       return link.await(link.client().overview());
     } catch (IllegalArgumentException e) {
       throw wrongUsage(e.getMessage(), e);
@@ -55,7 +77,7 @@ final class DoctorCommand extends Command implements Callable<Integer> {
       if (e.code().equals("not_operator")) {
         throw new Failure(
             "%s is not an operator of %s: put it into the node's setting `operators`"
-                .formatted(key.address(), node.get()),
+                .formatted(key.address(), url),
             e);
       }
       throw e;

@@ -121,7 +121,10 @@ final class NodeCommand extends Command implements Callable<Integer> {
       log()
           .info(
               "become this node's operator: open {}/#operator and enter {}",
-              url(settings, node),
+              // The browser keeps the key for one origin, so it must be the one that people use.
+              settings.options().http().trustForwardedFor()
+                  ? "https://YOUR-DOMAIN"
+                  : url(settings, node),
               node.operatorCode());
     }
   }

@@ -20,6 +20,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.DeliveryOptions;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
@@ -199,10 +200,7 @@ final class NodeVerticle extends VerticleBase {
             peerId,
             new Signatures(Secp256k1.load()),
             new OperatorOptions(
-                options.operators(),
-                options.data().resolve("operator"),
-                OperatorKey.of(key).address(),
-                options.log()),
+                options.operators(), operatorFile(), OperatorKey.of(key).address(), options.log()),
             options.clock(),
             meters,
             Parley.version(),
@@ -211,7 +209,28 @@ final class NodeVerticle extends VerticleBase {
     return HttpService.open(vertx, services)
         .onSuccess(service -> http = service)
         .recover(failure -> Future.failedFuture(explain(failure)))
-        .mapEmpty();
+        .compose(service -> vertx.executeBlocking(() -> writeUrl(service.port())));
+  }
+
+  /**
+   * Only the process with the store makes a one-time code. The others cannot know whether the node
+   * has an operator, and each would appoint one of its own.
+   */
+  private Path operatorFile() {
+    if (has(NodeRole.STORE)) {
+      return options.data().resolve("operator");
+    }
+    if (options.operators().isEmpty()) {
+      LOG.info(
+          "without the role store, this process makes no operator code: name the operators in the"
+              + " setting `operators`");
+    }
+    return null;
+  }
+
+  private Void writeUrl(int port) {
+    UrlFile.write(options.data(), options.http().host(), port);
+    return null;
   }
 
   private Throwable explain(Throwable failure) {

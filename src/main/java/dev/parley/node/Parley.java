@@ -60,7 +60,7 @@ public final class Parley {
 
   /**
    * The one-time code: the first user who enters it on the operator's page becomes the operator.
-   * Null if there already is an operator.
+   * Null if there already is an operator, and in a process without the store.
    */
   public String operatorCode() {
     return node.operatorCode();

@@ -89,6 +89,14 @@ class RunningNodesTest {
   }
 
   @Test
+  void doctor_finds_the_port_of_the_node_in_its_data_directory() {
+    Result result =
+        new Shell().run("doctor", "--data", directory.resolve("bob").toString(), "--json");
+    assertThat(result.code()).as(result.err()).isZero();
+    assertThat(result.out()).contains(bob.peerId().toString());
+  }
+
+  @Test
   void doctor_tells_others_nothing() {
     String data = directory.resolve("bob").toString();
     Result result = new Shell().run("doctor", "--node", url(ann), "--data", data);

@@ -165,6 +165,11 @@ class ClusterTest {
   }
 
   @Test
+  void a_process_without_the_store_offers_no_operator_code() {
+    assertThat(front.operatorCode()).isNull();
+  }
+
+  @Test
   void messages_travel_there_and_back() {
     await(alice.send(to(bob), Draft.text("hello"), WriteConcern.ACCEPTED));
     Receipt receipt =

@@ -1,0 +1,51 @@
+package dev.parley.node;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The file in the data directory that tells commands where the node has listened since its last
+ * start. Methods block on the disk.
+ */
+public final class UrlFile {
+
+  private static final Logger LOG = LoggerFactory.getLogger(UrlFile.class);
+
+  private static final String NAME = "url";
+  private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::");
+
+  private UrlFile() {}
+
+  /** A failure is only logged: a node with a full disk must still start. */
+  static void write(Path data, String host, int port) {
+    if (!Files.isDirectory(data)) {
+      return;
+    }
+    String reachable = WILDCARDS.contains(host) ? "127.0.0.1" : HostPort.inUrl(host);
+    try {
+      Files.writeString(data.resolve(NAME), "http://" + reachable + ":" + port + "\n");
+    } catch (IOException e) {
+      LOG.warn(
+          "cannot write {}, so parley doctor needs --node: {}",
+          data.resolve(NAME),
+          FailureText.of(e));
+    }
+  }
+
+  /** The node's URL; empty if the file is missing or damaged. */
+  public static Optional<URI> read(Path data) {
+    try {
+      return Optional.of(new URI(Files.readString(data.resolve(NAME)).strip()))
+          .filter(url -> url.getHost() != null);
+    } catch (IOException | URISyntaxException e) {
+      return Optional.empty();
+    }
+  }
+}
