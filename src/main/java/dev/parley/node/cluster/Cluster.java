@@ -54,7 +54,8 @@ public final class Cluster {
     config.setProperty("hazelcast.shutdownhook.enabled", "false");
     config.setProperty("hazelcast.socket.bind.any", "false");
     NetworkConfig network = config.getNetworkConfig();
-    network.setPort(cluster.port()).setPublicAddress(null);
+    // Otherwise Hazelcast also dials the next two ports, on which any local user can listen.
+    network.setPort(cluster.port()).setPortAutoIncrement(false).setPublicAddress(null);
     network.getInterfaces().setEnabled(true).clear().addInterface(cluster.host());
     JoinConfig join = network.getJoin();
     join.getAutoDetectionConfig().setEnabled(false);

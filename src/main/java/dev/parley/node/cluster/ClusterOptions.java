@@ -9,9 +9,10 @@ import java.util.Optional;
  * Options of a clustered process.
  *
  * @param host the address on which both ports are opened
- * @param port the port of Hazelcast; the next free one if it is in use
+ * @param port the port of Hazelcast
  * @param busPort the port of the event bus; 0 for a free one
- * @param members hosts of the other processes, with or without a port
+ * @param members the processes of the cluster, as HOST:PORT, or as HOST if they use {@code port}
+ *     too
  * @param secret the shared secret; required unless {@code host} is loopback
  */
 public record ClusterOptions(

@@ -15,6 +15,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Mutual challenge-response authentication on each new Hazelcast connection. A member that does not
  * know the secret is disconnected before Hazelcast reads anything.
+ *
+ * <p>The proof does not name the connection. So an attacker whom a member dials can relay it, and
+ * is then accepted without the secret.
  */
 final class MemberHandshake implements MemberSocketInterceptor {
 
