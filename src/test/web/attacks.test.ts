@@ -9,10 +9,11 @@ import { base64, concat, hex, unbase64, utf8 } from 'engine/bytes';
 import { agree, derive } from 'engine/e2ee/keys';
 import { parse } from 'engine/e2ee/sealed';
 import { readEvents } from 'engine/events';
+import { encodeIdentity, NO_IDENTITY, withName } from 'engine/identity';
 import { parseCode } from 'engine/keys/link';
 import { secretOf, signingKey } from 'engine/keys/words';
 import { distinctTails } from 'engine/names';
-import { dialogId, messageContent, messageId } from 'engine/records';
+import { dialogId, identityContent, messageContent, messageId } from 'engine/records';
 import { keySigner, newPrivateKey } from 'engine/signing';
 import type { WireConversation, WireIdentity, WireMessage } from 'engine/wire';
 import type { Address, Chat, Parley, Refusal } from 'model';
@@ -268,6 +269,59 @@ test('somebody who saw the code for a new device cannot give it other keys', asy
 
   assert.equal(await phone.outcome, 'code_declined');
   assert.equal(phone.device.phase.value, 'welcome');
+});
+
+/** An identity with only a name, signed at `ts`. */
+async function named(by: Api, name: string, ts: number): Promise<WireIdentity> {
+  const blob = encodeIdentity(withName(NO_IDENTITY, name));
+  const { peer_id: origin } = await by.node();
+  const signature = await by.sign({ record: 'identity', content: identityContent(blob) }, ts, origin);
+  return { ...signature, address: by.signer.address, blob: base64(blob), ts, origin, hlc: String(BigInt(ts) << 16n) };
+}
+
+test('a lying node cannot bring back an identity that was replaced', async context => {
+  const { ada, address, tell } = await victim(context);
+  const ben = stranger();
+  await ada.open(await ada.people.dialog(ben.signer.address));
+  const chat = ada.opened.value!;
+  const now = Date.now();
+
+  for (const [name, age] of [['Ben', 3], ['Ben', 1], ['Benny', 2]] as const) tell('identity', JSON.stringify(await named(ben, name, now - age)));
+  tell('message', JSON.stringify(await signed(ben, address, 'the end')));
+
+  await until(() => texts(chat).includes('the end'), 'the message');
+  assert.equal(chat.conversation.value.peer!.name, 'Ben');
+});
+
+test('the identity is published again when the node serves an older one', async context => {
+  const { ada, address, tell, answers } = await victim(context);
+  const published = () => stranger().get<WireIdentity>(`/identity/${address}`);
+  const old = await published();
+  await ada.account.resetEncryptionKey();
+  const reset = await published();
+  answers.set(`/identity/${address}`, old);
+
+  tell('identity', JSON.stringify(old));
+  tell('message', JSON.stringify(await signed(stranger(), address, 'the end')));
+
+  await until(() => ada.newPeople.value.some(({ last }) => last), 'the message');
+  const again = await published();
+  assert.equal(again.blob, reset.blob);
+  assert.ok(again.ts > reset.ts);
+});
+
+test('a key reset replaces an identity from a device whose clock is ahead', async context => {
+  const ada = await person('Ada');
+  const published = () => stranger().get<WireIdentity>(`/identity/${ada.me.value!.address}`);
+  const { now } = Date;
+  const ahead = context.mock.method(Date, 'now', () => now() + 15_000);
+  await ada.account.rename('Ada Adler');
+  ahead.mock.restore();
+  const before = await published();
+
+  await ada.account.resetEncryptionKey();
+
+  assert.notEqual((await published()).blob, before.blob);
 });
 
 test('malformed events are skipped, and the next message arrives', async context => {

@@ -190,7 +190,7 @@ export function admission (domain, one, now) {
 const MERGES = [
   [['hlc', 'lowest'], ['origin', 'lowest'], ['sig', 'lowest']],
   [['hlc', 'lowest'], ['origin', 'lowest'], ['sig', 'lowest']],
-  [['hlc', 'highest'], ['digest', 'highest'], ['origin', 'lowest'], ['sig', 'lowest']],
+  [['ts', 'highest'], ['digest', 'highest'], ['hlc', 'lowest'], ['origin', 'lowest'], ['sig', 'lowest']],
   [['position', 'highest'], ['hlc', 'lowest'], ['origin', 'lowest'], ['sig', 'lowest']]
 ]
 
@@ -198,7 +198,7 @@ const MERGES = [
 export function replaces (domain, other, held) {
   for (const [name, which] of MERGES[domain]) {
     const [a, b] = [other, held].map(one => name === 'digest' ? digestOf(domain, one) : one[name] ?? 0n)
-    const order = typeof a === 'bigint' ? Number(a > b) - Number(a < b) : Buffer.compare(a, b)
+    const order = typeof a === 'object' ? Buffer.compare(a, b) : Number(a > b) - Number(a < b)
     if (order !== 0) {
       return which === 'lowest' ? order < 0 : order > 0
     }

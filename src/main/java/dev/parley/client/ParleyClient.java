@@ -204,10 +204,21 @@ public final class ParleyClient {
 
   /** Publishes the user's identity, at most 128 bytes. */
   public Future<Receipt> putIdentity(Bytes blob) {
+    return putIdentity(blob, 0);
+  }
+
+  /**
+   * Publishes the user's identity in place of a known one, even if that was signed on a device
+   * whose clock is ahead.
+   *
+   * @param replacedTs the signed time of the known identity
+   */
+  public Future<Receipt> putIdentity(Bytes blob, long replacedTs) {
     JsonObject body = new JsonObject().put("blob", RecordJsonReader.base64(blob));
     return requests.write(
         "PUT",
         "/identity",
+        replacedTs,
         signed -> Identity.of(blob, signed),
         body,
         (json, identity) -> AnswerReader.receipt(json, null, identity));

@@ -111,6 +111,21 @@ final class SignedRequests {
       Function<Signed, R> content,
       JsonObject body,
       BiFunction<JsonObject, R, T> parser) {
+    return write(method, path, 0, content, body, parser);
+  }
+
+  /**
+   * The same for a record that replaces another one.
+   *
+   * @param replacedTs the signed time of that record; this one is signed later
+   */
+  <R extends SignedRecord, T> Future<T> write(
+      String method,
+      String path,
+      long replacedTs,
+      Function<Signed, R> content,
+      JsonObject body,
+      BiFunction<JsonObject, R, T> parser) {
     byte[] bytes = body == null ? null : utf8(body);
     Attempts attempts = new Attempts();
     AtomicReference<R> last = new AtomicReference<>();
@@ -118,7 +133,8 @@ final class SignedRequests {
         author -> {
           R before = last.get();
           boolean isNew = before == null || attempts.mayRenew();
-          R record = author.record(isNew ? nextTs() : before.signed().originTs(), content);
+          R record =
+              author.record(isNew ? tsAfter(replacedTs) : before.signed().originTs(), content);
           last.set(record);
           return new Outgoing(record.signed(), bytes);
         };
@@ -247,6 +263,17 @@ final class SignedRequests {
   /** Whether an hlc is not in the future, allowing for the drift of clocks. */
   boolean isDue(long hlc) {
     return Hlc.physicalMs(hlc) <= nowMs() + Limits.MAX_DRIFT_MS;
+  }
+
+  /**
+   * A time after that of a replaced record, even if its author's clock was ahead of this one. A
+   * record that is further ahead than nodes accept is from a wrong clock, and any other replaces
+   * it.
+   */
+  private long tsAfter(long replacedTs) {
+    long ts = nextTs();
+    boolean isFromWrongClock = replacedTs > ts + Limits.MAX_STAMP_DISTANCE_MS + Limits.MAX_DRIFT_MS;
+    return isFromWrongClock ? ts : Math.max(ts, replacedTs + 1);
   }
 
   /**

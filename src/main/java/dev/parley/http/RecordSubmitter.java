@@ -79,7 +79,7 @@ final class RecordSubmitter {
     if (sent instanceof ReadMark mark) {
       return ((ReadMark) stored).position() >= mark.position();
     }
-    return !(sent instanceof Identity) || stored.signed().originTs() >= sent.signed().originTs();
+    return !(sent instanceof Identity identity) || identity.compareVersion((Identity) stored) <= 0;
   }
 
   /**

@@ -11,10 +11,27 @@ public record Identity(Bytes blob, Signed signed, Hash digest, Hash key) impleme
     if (blob.length() > Limits.BLOB_BYTES) {
       throw new Malformed("blob", "must be at most " + Limits.BLOB_BYTES + " bytes");
     }
+    return new Identity(blob, signed, digestOf(blob), Ids.identity(signed.author()));
+  }
+
+  private static Hash digestOf(Bytes blob) {
     ByteBuffer content = ByteBuffer.allocate(4 + blob.length());
     content.putInt(blob.length()).put(blob.view());
-    Hash digest = Hash.of(Blake3.hash(content.array()));
-    return new Identity(blob, signed, digest, Ids.identity(signed.author()));
+    return Hash.of(Blake3.hash(content.array()));
+  }
+
+  /**
+   * Compares with another identity of the same user by (ts, digest); positive if this one is newer.
+   * The hlc has no part in it: it is not signed, so anybody could raise that of an old identity.
+   */
+  public int compareVersion(Bytes otherBlob, long otherTs) {
+    int byTime = Long.compare(signed.originTs(), otherTs);
+    return byTime != 0 ? byTime : digest.compareTo(digestOf(otherBlob));
+  }
+
+  /** The same for a whole record. */
+  public int compareVersion(Identity other) {
+    return compareVersion(other.blob, other.signed.originTs());
   }
 
   @Override

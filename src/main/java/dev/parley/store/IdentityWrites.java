@@ -7,24 +7,13 @@ import dev.parley.protocol.Fingerprint;
 import dev.parley.protocol.HybridClock;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.RecordCodec;
-import java.util.Comparator;
 import org.rocksdb.RocksDBException;
 
 /**
- * Applies identities: of a user's identities the one with the highest (hlc, digest) wins, then the
- * lowest (origin, sig). One with a timestamp in the future can be replaced by any other.
+ * Applies identities: of a user's identities the one with the highest (ts, digest) wins, then the
+ * lowest (hlc, origin, sig). One with a timestamp in the future can be replaced by any other.
  */
 final class IdentityWrites {
-
-  private static final Comparator<Identity> PREFERENCE =
-      Comparator.comparingLong(Identity::hlc)
-          .thenComparing(Identity::digest)
-          .thenComparing(ConflictOrder.BY_ORIGIN.reversed());
-
-  /** By the signed time, so that a replayed request can't restore an old identity. */
-  private static final Comparator<Identity> AUTHORS_ORDER =
-      Comparator.<Identity>comparingLong(identity -> identity.signed().originTs())
-          .thenComparing(Identity::digest);
 
   private final Database database;
   private final Batch batch;
@@ -58,8 +47,12 @@ final class IdentityWrites {
   }
 
   private static boolean isPreferred(Identity identity, Identity held, Source source) {
-    Comparator<Identity> order = source == Source.LOCAL ? AUTHORS_ORDER : PREFERENCE;
-    return order.compare(identity, held) > 0;
+    int version = identity.compareVersion(held);
+    if (version != 0) {
+      return version > 0;
+    }
+    // A client's copy has no stamp yet, and would get a higher one.
+    return source == Source.REPLICA && ConflictOrder.ORDER.compare(identity, held) < 0;
   }
 
   private Identity held(Identity identity) {

@@ -126,10 +126,13 @@ export class Api {
     }
   }
 
-  /** Signs a record, which every node will verify. It uses this device's time, never the node's. */
-  async prepare(method: SignedWrite['method'], path: string, body: unknown, record: RecordKind, content: Uint8Array): Promise<SignedWrite> {
+  /**
+   * Signs a record, which every node will verify. It uses this device's time, never the node's.
+   * @param replacedTs the signed time of a record that this one replaces; it is signed later than that
+   */
+  async prepare(method: SignedWrite['method'], path: string, body: unknown, record: RecordKind, content: Uint8Array, replacedTs = 0): Promise<SignedWrite> {
     const { peer_id: node } = await this.node();
-    const ts = Date.now();
+    const ts = Math.max(Date.now(), replacedTs + 1);
     const signature = await this.sign({ record, content }, ts, node);
     return { ...signature, method, path, body: body === undefined ? '' : JSON.stringify(body), ts, node };
   }

@@ -5,14 +5,16 @@ import { base64 } from './bytes';
 import { encodeIdentity, type Identity, keyOf, NO_IDENTITY, withName } from './identity';
 import { follow, forgetOld, lineOf, newLine, presentKey, RENEW_AFTER, renewed } from './keyring';
 import { identityOf, type People } from './people';
-import { identityContent } from './records';
+import { hlcAt, identityContent, isNewerIdentity } from './records';
 import type { Session } from './session';
 import type { Account, SecretLine } from './store/documents';
 
 const ME = 'me';
+/** No node accepts an identity that is further ahead. It is from a wrong clock, and any other replaces it. */
+const MAX_AHEAD_MS = 50_000;
 
 export class OwnIdentity {
-  /** Whether publishing the first key was postponed: the node is still catching up, and may not have an existing key yet. */
+  /** Whether publishing was postponed: the node is still catching up, and may not have the user's newest key yet. */
   isPostponed = false;
 
   constructor(
@@ -28,18 +30,30 @@ export class OwnIdentity {
     return this.table.at(ME).peek()!;
   }
 
+  /** The newest identity of the user that this device has seen. */
+  private get known() {
+    return this.session.store.tables.person.at(this.session.self).peek();
+  }
+
+  /** The signed time that the next identity must be later than; 0 if there is none. */
+  private get replacedTs(): number {
+    const ts = this.known?.ts ?? 0;
+    return ts > Date.now() + MAX_AHEAD_MS ? 0 : ts;
+  }
+
   private change(edit: (old: Account) => Account): Promise<Account | undefined> {
     return this.table.change(ME, old => old && edit(old));
   }
 
   /**
-   * Compares the identity at the node with the secrets of this device, and publishes a new key or name if one is due. Never replaces a
-   * key that was made elsewhere: that is the user's decision.
+   * Compares the identity at the node with the secrets of this device, and publishes a new key or name if one is due, or the present
+   * ones again if the node has an older identity. Never replaces a key that was made elsewhere: that is the user's decision.
    * @returns a problem that the user has to decide on
    */
   async check(): Promise<Problem | undefined> {
     this.isPostponed = false;
-    const known = await this.people.ask(this.session.self, 0);
+    const served = await this.people.fetch(this.session.self);
+    const { known } = this;
     const identity = identityOf(known);
     const key = keyOf(identity);
     if (!known || !key) return this.begin(identity);
@@ -47,9 +61,12 @@ export class OwnIdentity {
     const followed = line && follow(line, identity!, known.ts);
     if (!followed) return { code: 'keys_replaced', time: known.ts };
     await this.change(old => ({ ...old, secrets: replaceLast(old.secrets, followed), identityTs: known.ts }));
+    const isServedOlder = served !== undefined && this.replacedTs > 0 && isNewerIdentity(known, served);
+    this.isPostponed = isServedOlder && (await this.session.api.node(true)).network.catching_up;
+    if (this.isPostponed) return undefined;
     if (Date.now() - known.ts > RENEW_AFTER) {
       await this.publish(identity!, renewed(followed, Date.now()));
-    } else if (this.account.name !== undefined) {
+    } else if (isServedOlder || this.account.name !== undefined) {
       await this.publish(identity!, followed);
     }
     const now = Date.now();
@@ -75,8 +92,11 @@ export class OwnIdentity {
     const blob = encodeIdentity(name === undefined ? next : withName(next, name));
     // Stores the secret first, so that messages encrypted for the announced key are always readable.
     await this.change(old => ({ ...old, secrets: replaceLast(old.secrets, line) }));
-    const write = await this.session.api.prepare('PUT', '/identity', { blob: base64(blob) }, 'identity', identityContent(blob));
+    const write = await this.session.api.prepare('PUT', '/identity', { blob: base64(blob) }, 'identity', identityContent(blob), this.replacedTs);
     await this.session.api.write(write);
+    // Remembers it, in case the node goes on serving an older one.
+    const { ts, node: origin, sig, sig_version } = write;
+    await this.people.learn({ address: this.session.self, blob: base64(blob), ts, hlc: hlcAt(ts), origin, sig, sig_version });
     await this.change(old => ({ ...old, identityTs: write.ts, ...(old.name === name && { name: undefined }) }));
     await this.people.ask(this.session.self, 0);
   }

@@ -6,6 +6,7 @@ import { Malformed, unbase64 } from './bytes';
 import { Cache } from './cache';
 import { type Identity, keyOf, nameOf, parseIdentity } from './identity';
 import { distinctTails, skeleton } from './names';
+import { isNewerIdentity } from './records';
 import type { Session } from './session';
 import type { Person as Known } from './store/documents';
 import { checkIdentity, type WireIdentity } from './wire';
@@ -67,7 +68,7 @@ export class People {
     const parsed = parseIdentity(unbase64(identity.blob));
     await this.change(identity.address, old => {
       const asked = Date.now();
-      if (identity.ts < old.ts || identity.blob === old.blob) return { ...old, asked };
+      if (!isNewerIdentity(identity, old)) return { ...old, asked };
       const former = nameOf(identityOf(old));
       const renamed = former !== '' && former !== nameOf(parsed);
       return {
@@ -92,14 +93,21 @@ export class People {
     const known = this.session.store.tables.person.at(address).peek();
     const patience = keyOf(identityOf(known)) ? maxAge : Math.min(maxAge, WITHOUT_KEY_MS);
     if (known && Date.now() - known.asked < patience) return known;
+    await this.fetch(address);
+    return this.session.store.tables.person.at(address).peek();
+  }
+
+  /** Fetches and learns an identity. Returns what the node has, which may be older than what this device knows. */
+  async fetch(address: Address): Promise<WireIdentity | undefined> {
     try {
       const identity = await this.session.api.get<WireIdentity>(`/identity/${address}`);
       if (identity.address !== address) throw new Malformed('the identity of somebody else');
       await this.learn(identity);
+      return identity;
     } catch (e) {
       if (!(e instanceof ApiError && e.code === 'not_found')) throw e;
       await this.change(address, old => ({ ...old, asked: Date.now() }));
+      return undefined;
     }
-    return this.session.store.tables.person.at(address).peek();
   }
 }

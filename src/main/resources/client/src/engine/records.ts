@@ -1,7 +1,7 @@
 /** Ids and contents of records, and the strings that are signed: the protocol's pure functions. */
 import { blake3 } from '@noble/hashes/blake3.js';
 import type { Address, ChatId } from '../model';
-import { concat, hex, sized, uint, unhex, utf8 } from './bytes';
+import { concat, hex, sized, uint, unbase64, unhex, utf8 } from './bytes';
 
 export const KINDS = ['dm', 'group', 'channel'] as const;
 export type Kind = (typeof KINDS)[number];
@@ -90,6 +90,18 @@ export function opContent(chat: ChatId, op: OpFields): Uint8Array {
 
 export const readContent = (chat: ChatId, position: string): Uint8Array => concat(unhex(chat), uint(position, 8));
 export const identityContent = sized;
+
+/** A version of a user's identity: its signed time, and its blob in base64. */
+interface IdentityVersion {
+  readonly ts: number;
+  readonly blob: string;
+}
+
+const digestOf = ({ blob }: IdentityVersion): string => hex(blake3(identityContent(unbase64(blob))));
+
+/** Whether an identity replaces another one of the same user. Nodes use the same order: the highest (ts, digest) wins. */
+export const isNewerIdentity = (one: IdentityVersion, other: IdentityVersion): boolean =>
+  one.ts === other.ts ? digestOf(one) > digestOf(other) : one.ts > other.ts;
 
 /** The seven lines that a user signs. */
 export function signingString(signed: Signable, user: Address, ts: number, node: string): string {

@@ -75,6 +75,15 @@ class RestampAttackTest {
         .contains(HexFormat.of().formatHex("new".getBytes()));
   }
 
+  @Test
+  void a_replaced_identity_does_not_come_back_with_a_higher_stamp() {
+    long now = attack.network.nowMs();
+    attack.victim.write(attack.alice.identity("new", now));
+    attack.tell(attack.alice.identity("old", now - 6_000).stamped(Hlc.of(now + 9_000, 0)));
+    assertThat(attack.victim.export(Domain.IDENTITY).get(0).toHex())
+        .contains(HexFormat.of().formatHex("new".getBytes()));
+  }
+
   private long stamp() {
     byte[] held = attack.victim.export(Domain.MESSAGES).get(0).view();
     return RecordCodec.decode(Domain.MESSAGES, held).hlc();

@@ -10,7 +10,6 @@ import dev.parley.protocol.Limits;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
-import dev.parley.sim.Plan.Trait;
 import dev.parley.store.InlineStore;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -107,7 +106,7 @@ final class Ledger {
     return held;
   }
 
-  /** Of identities and marks a later one may have come. A liar may restamp an old identity. */
+  /** Of identities and marks a later one may have come. */
   private boolean keeps(SignedRecord promise, SignedRecord held) {
     if (held == null) {
       return false;
@@ -115,9 +114,7 @@ final class Ledger {
     if (promise instanceof ReadMark mark) {
       return ((ReadMark) held).position() >= mark.position();
     }
-    return !(promise instanceof Identity)
-        || world.plan.has(Trait.HOSTILE)
-        || held.hlc() >= promise.hlc();
+    return !(promise instanceof Identity identity) || identity.compareVersion((Identity) held) <= 0;
   }
 
   private void broken(String what, Hash key) {

@@ -102,21 +102,27 @@ class IdentityWritesTest {
   }
 
   @Test
-  void of_two_replica_identities_the_later_stamped_one_stays_in_either_order() {
-    Identity early = identity(1, NOW).stamped(Hlc.of(NOW, 0));
-    Identity late = identity(2, NOW).stamped(Hlc.of(NOW, 1));
+  void of_two_replica_identities_the_later_signed_one_stays_whatever_their_stamps() {
+    Identity early = identity(1, NOW).stamped(Hlc.of(NOW + 9_000, 0));
+    Identity late = identity(2, NOW + 1).stamped(Hlc.of(NOW, 0));
+    assertThat(store.replica(early).status()).isEqualTo(Status.STORED);
     assertThat(store.replica(late).status()).isEqualTo(Status.STORED);
     assertThat(store.replica(early)).isEqualTo(Outcome.known(late.key(), late.hlc()));
     assertThat(blob()).isEqualTo(2);
-    Identity later = identity(3, NOW).stamped(Hlc.of(NOW, 2));
-    assertThat(store.replica(later).status()).isEqualTo(Status.STORED);
-    assertThat(blob()).isEqualTo(3);
   }
 
   @Test
-  void of_two_replica_identities_with_one_stamp_the_higher_digest_stays() {
+  void of_two_copies_of_one_identity_the_lower_stamp_stays() {
+    Identity low = identity(1, NOW).stamped(Hlc.of(NOW, 0));
+    Identity high = identity(1, NOW).stamped(Hlc.of(NOW, 1));
+    store.apply(List.of(high, low, high), Source.REPLICA);
+    assertThat(store.reads.identity(alice).hlc()).isEqualTo(low.hlc());
+  }
+
+  @Test
+  void of_two_replica_identities_with_one_signed_time_the_higher_digest_stays() {
     Identity one = identity(1, NOW).stamped(Hlc.of(NOW, 0));
-    Identity other = identity(2, NOW).stamped(Hlc.of(NOW, 0));
+    Identity other = identity(2, NOW).stamped(Hlc.of(NOW, 1));
     boolean oneIsHigher = one.digest().compareTo(other.digest()) > 0;
     store.apply(List.of(one, other, one), Source.REPLICA);
     assertThat(blob()).isEqualTo(oneIsHigher ? 1 : 2);

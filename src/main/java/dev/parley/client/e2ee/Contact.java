@@ -41,8 +41,13 @@ record Contact(
     return Math.abs(nowMs - checkedMs) < FRESH_NAME_MS;
   }
 
+  /** Whether the cached identity is newer than this one, and not from a clock that was wrong. */
+  boolean replaces(Identity identity, long nowMs) {
+    return identity.compareVersion(blob, ts) < 0 && ts <= nowMs + AHEAD_MS;
+  }
+
   Contact learn(Identity identity, long nowMs) {
-    boolean counts = identity.signed().originTs() > ts && !isFromTheFuture(identity, nowMs);
+    boolean counts = identity.compareVersion(blob, ts) > 0 && !isFromTheFuture(identity, nowMs);
     return counts ? learn(identity.blob(), identity.signed().originTs()) : this;
   }
 

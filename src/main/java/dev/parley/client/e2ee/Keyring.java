@@ -67,8 +67,21 @@ record Keyring(List<Line> lines) {
       return new Line(oldest, epoch, times, 0);
     }
 
+    private boolean isInUse() {
+      return endedMs == 0;
+    }
+
+    /** Whether this is a new line that follows the identity, and may not have reached the node. */
+    private boolean isWaitingAfter(IdentityBlob announced) {
+      return latest == oldest.epoch() && announced.epoch() < latest;
+    }
+
+    private Line resumed() {
+      return new Line(oldest, latest, replaced, 0);
+    }
+
     private Line ended(long ts) {
-      return endedMs == 0 ? new Line(oldest, latest, replaced, ts) : this;
+      return isInUse() ? new Line(oldest, latest, replaced, ts) : this;
     }
 
     private Line withoutOld(long nowMs) {
@@ -103,18 +116,33 @@ record Keyring(List<Line> lines) {
     return lines.isEmpty() ? Optional.empty() : Optional.of(lines.get(lines.size() - 1).oldest);
   }
 
-  /** The line to which an identity belongs, empty if this device does not have it. */
+  /** The line to which an identity belongs, empty if this device has no such line in use. */
   Optional<Line> line(IdentityBlob announced) {
-    return lines.stream().filter(line -> line.secret(announced).isPresent()).findFirst();
+    return lines.stream()
+        .filter(Line::isInUse)
+        .filter(line -> line.secret(announced).isPresent())
+        .findFirst();
   }
 
-  /** The secret to which an identity belongs, empty if this device does not have it. */
+  /** The secret to which an identity belongs, empty if this device has no such line in use. */
   Optional<UserSecret> secret(IdentityBlob announced) {
-    return lines.stream().flatMap(line -> line.secret(announced).stream()).findFirst();
+    return lines.stream()
+        .filter(Line::isInUse)
+        .flatMap(line -> line.secret(announced).stream())
+        .findFirst();
+  }
+
+  /** Puts the line of an identity into use again, because this device has published it. */
+  Keyring resumed(IdentityBlob published) {
+    return new Keyring(
+        lines.stream()
+            .map(line -> line.secret(published).isPresent() ? line.resumed() : line)
+            .toList());
   }
 
   /**
-   * Updates the lines after the user's identity has changed.
+   * Updates the lines after the user's identity has changed. A line that has ended stays so, even
+   * if a device that missed the reset announces it again: its secret may be stolen.
    *
    * @param ts its signed time
    */
@@ -122,10 +150,10 @@ record Keyring(List<Line> lines) {
     List<Line> changed = new ArrayList<>();
     Line current = null;
     for (Line line : lines) {
-      if (current == null && line.secret(identity).isPresent()) {
+      if (current == null && line.isInUse() && line.secret(identity).isPresent()) {
         current = line.announced(identity.epoch(), ts);
       } else {
-        changed.add(line.ended(ts));
+        changed.add(line.isWaitingAfter(identity) ? line : line.ended(ts));
       }
     }
     if (current != null) {
@@ -138,7 +166,7 @@ record Keyring(List<Line> lines) {
   Keyring withoutOld(long nowMs) {
     return new Keyring(
         lines.stream()
-            .filter(line -> line.endedMs == 0 || line.endedMs + NEEDED_MS >= nowMs)
+            .filter(line -> line.isInUse() || line.endedMs + NEEDED_MS >= nowMs)
             .map(line -> line.withoutOld(nowMs))
             .toList());
   }
@@ -171,7 +199,7 @@ record Keyring(List<Line> lines) {
         longest = old;
       }
     }
-    others.add(longest);
+    others.add(longest.resumed());
     return new Keyring(others);
   }
 

@@ -14,6 +14,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * The user's own keys for encrypted messages, shared by all of the user's devices. The public key
@@ -56,25 +59,60 @@ public final class OwnKeys {
   }
 
   /**
-   * Asks the node for the user's identity. Publishes the first keys, or the next ones when it is
-   * time; never replaces keys that were made elsewhere.
+   * Asks the node for the user's identity. Publishes the first keys, the next ones when it is time,
+   * and the present ones again if the node has an older identity; never replaces keys that were
+   * made elsewhere.
    */
   public Future<KeyStatus> check() {
     return client
         .identity(client.address())
         .compose(
             found ->
-                found.isPresent() ? note(found.get()) : client.status().compose(this::noteAbsence));
+                found.isPresent()
+                    ? check(found.get())
+                    : isCatchingUp().compose(this::checkAbsence));
   }
 
-  private Future<KeyStatus> note(Identity identity) {
+  private Future<KeyStatus> check(Identity served) {
+    return note(served)
+        .compose(
+            state ->
+                state.own().replaces(served, client.nowMs())
+                    ? publishAgain(state)
+                    : publishIfDue(state));
+  }
+
+  private Future<DeviceState> note(Identity identity) {
     long nowMs = client.nowMs();
+    return client.compute(
+        () ->
+            device.update(
+                state -> noted(state, state.own().learn(identity, nowMs)).withoutOld(nowMs)));
+  }
+
+  /** Learns the user's identity from the node, and publishes nothing. */
+  private Future<DeviceState> fetch() {
     return client
-        .compute(
-            () ->
-                device.update(
-                    state -> noted(state, state.own().learn(identity, nowMs)).withoutOld(nowMs)))
-        .compose(this::publishIfDue);
+        .identity(client.address())
+        .compose(found -> found.isPresent() ? note(found.get()) : client.compute(device::state));
+  }
+
+  /** Waits while the node is catching up: it may still get an even newer identity. */
+  private Future<KeyStatus> publishAgain(DeviceState state) {
+    return isCatchingUp()
+        .compose(
+            catchingUp ->
+                publishIfPresent(
+                    state,
+                    () ->
+                        catchingUp
+                            ? Optional.empty()
+                            : due(state)
+                                .or(() -> state.own().key().flatMap(state.keyring()::secret))));
+  }
+
+  private Future<Boolean> isCatchingUp() {
+    return client.status().map(OwnKeys::isCatchingUp);
   }
 
   private DeviceState noted(DeviceState state, Contact own) {
@@ -88,8 +126,8 @@ public final class OwnKeys {
     return node.getJsonObject("network", new JsonObject()).getBoolean("catching_up", false);
   }
 
-  private Future<KeyStatus> noteAbsence(JsonObject node) {
-    if (isCatchingUp(node)) {
+  private Future<KeyStatus> checkAbsence(boolean catchingUp) {
+    if (catchingUp) {
       return Future.succeededFuture(new KeyStatus.Unknown());
     }
     return client
@@ -102,8 +140,13 @@ public final class OwnKeys {
   }
 
   private Future<KeyStatus> publishIfDue(DeviceState state) {
+    return publishIfPresent(state, () -> due(state));
+  }
+
+  private Future<KeyStatus> publishIfPresent(
+      DeviceState state, Callable<Optional<UserSecret>> secret) {
     return client
-        .compute(() -> due(state))
+        .compute(secret)
         .compose(due -> due.isPresent() ? publish(due.get()) : client.compute(() -> status(state)));
   }
 
@@ -133,29 +176,49 @@ public final class OwnKeys {
 
   private Future<KeyStatus> publish(UserSecret secret) {
     return publish(
-        () ->
-            IdentityBlob.parse(device.state().own().blob())
+        own ->
+            IdentityBlob.parse(own.blob())
                 .orElse(IdentityBlob.EMPTY)
-                .withKey(secret.epoch(), secret.inboxKey().publicKey()));
+                .withKey(secret.epoch(), secret.inboxKey().publicKey()),
+        Keyring::resumed);
   }
 
-  private Future<KeyStatus> publish(Callable<IdentityBlob> identity) {
+  /**
+   * @param change makes the new identity from the known one
+   * @param keys changes the keyring once the node has the new identity
+   */
+  private Future<KeyStatus> publish(
+      Function<Contact, IdentityBlob> change, BiFunction<Keyring, IdentityBlob, Keyring> keys) {
     return client
-        .compute(() -> identity.call().encode())
+        .compute(() -> device.state().own())
         .compose(
-            blob ->
+            own ->
                 client
-                    .putIdentity(blob)
-                    .compose(receipt -> client.compute(() -> published(blob, receipt.ts()))));
+                    .compute(() -> change.apply(own))
+                    .compose(next -> put(next, own.ts(), keyring -> keys.apply(keyring, next))))
+        .compose(state -> client.compute(() -> status(state)));
+  }
+
+  private Future<DeviceState> put(IdentityBlob next, long replacedTs, UnaryOperator<Keyring> keys) {
+    Bytes blob = next.encode();
+    return client
+        .putIdentity(blob, replacedTs)
+        .compose(
+            receipt ->
+                // "known" may mean that the node keeps a newer identity from another device.
+                receipt.status().equals("known")
+                    ? fetch()
+                    : client.compute(() -> published(blob, receipt.ts(), keys)));
   }
 
   /** Publishes a name in the identity, keeping the key. */
   Future<KeyStatus> publishName(String name) {
-    return check().compose(status -> publish(() -> named(status, name)));
+    return check()
+        .compose(
+            status -> publish(own -> named(own.blob(), status, name), (keyring, next) -> keyring));
   }
 
-  private IdentityBlob named(KeyStatus status, String name) {
-    Bytes blob = device.state().own().blob();
+  private static IdentityBlob named(Bytes blob, KeyStatus status, String name) {
     if (status instanceof KeyStatus.Unknown && blob.isEmpty()) {
       throw new IllegalStateException(
           "the node is still fetching records, and your identity may be among them; try again later");
@@ -166,8 +229,10 @@ public final class OwnKeys {
         .withName(name);
   }
 
-  private KeyStatus published(Bytes blob, long ts) {
-    return status(device.update(state -> noted(state, state.own().learn(blob, ts))));
+  private DeviceState published(Bytes blob, long ts, UnaryOperator<Keyring> keys) {
+    return device.update(
+        state ->
+            noted(state.withKeyring(keys.apply(state.keyring())), state.own().learn(blob, ts)));
   }
 
   /**
@@ -191,9 +256,7 @@ public final class OwnKeys {
    * cannot decrypt old messages.
    */
   public Future<KeyStatus> reset() {
-    return check()
-        .compose(before -> client.compute(() -> begin(device.state())))
-        .compose(this::publish);
+    return fetch().compose(state -> client.compute(() -> begin(state))).compose(this::publish);
   }
 
   /** Creates a new secret, and stores it before anybody can encrypt to it. */

@@ -24,6 +24,7 @@ import dev.parley.protocol.SigningString;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -220,6 +221,50 @@ class LyingNodeAttackTest {
     assertThat(bob.read(alice.recipient()))
         .extracting(ReadMessage::protection)
         .containsOnly(new Protection.Encrypted(Set.of(), Set.of(), false));
+  }
+
+  @Test
+  void the_users_identity_is_published_again_when_the_node_serves_an_older_one() {
+    Identity old = identityOf(alice);
+    await(alice.client().keys().reset());
+    Identity reset = identityOf(alice);
+    node.change("/identity/" + alice.address(), identity -> RecordJsonReader.identity(old));
+
+    assertThat(alice.check()).isInstanceOf(Ready.class);
+    Identity again = identityOf(alice);
+    assertThat(again.blob()).isEqualTo(reset.blob());
+    assertThat(again.signed().originTs()).isGreaterThan(reset.signed().originTs());
+  }
+
+  @Test
+  void nothing_is_published_again_while_the_node_is_catching_up() {
+    Identity old = identityOf(alice);
+    await(alice.client().keys().reset());
+    Identity reset = identityOf(alice);
+    node.change("/identity/" + alice.address(), identity -> RecordJsonReader.identity(old));
+    node.change("/node", info -> info.put("network", new JsonObject().put("catching_up", true)));
+
+    assertThat(alice.check()).isInstanceOf(Ready.class);
+    assertThat(identityOf(alice)).isEqualTo(reset);
+  }
+
+  @Test
+  void a_device_with_a_copy_of_the_new_secret_uses_it_once_the_node_shows_the_reset() {
+    Identity old = identityOf(bob);
+    await(bob.client().keys().reset());
+    DeviceStore store = DeviceStore.inMemory();
+    JsonObject copy = SecretCopy.of(bob.store(), bob.key(), new SecureRandom()).orElseThrow();
+    SecretCopy.restore(copy, bob.key(), store);
+    TestDevice phone = TestDevice.of(node.url(), clock, bob.key(), store);
+    node.change("/identity/" + bob.address(), identity -> RecordJsonReader.identity(old));
+    assertThat(phone.check()).isInstanceOf(KeyStatus.Elsewhere.class);
+
+    node.tellTheTruth();
+    assertThat(phone.check()).isInstanceOf(Ready.class);
+  }
+
+  private Identity identityOf(TestDevice user) {
+    return await(mallory.client().plain().identity(user.address())).orElseThrow();
   }
 
   @Test

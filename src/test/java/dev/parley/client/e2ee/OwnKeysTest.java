@@ -16,6 +16,7 @@ import dev.parley.protocol.Bytes;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -196,6 +197,39 @@ class OwnKeysTest {
 
     await(phone.client().keys().enterWords(words(alice)));
     assertThat(phone.texts(bob.recipient())).containsExactly("before", "after");
+  }
+
+  @Test
+  void a_reset_does_not_publish_a_due_renewal_of_the_old_keys_first() {
+    alice.check();
+    clock.advance(Duration.ofDays(8));
+    await(alice.client().keys().reset());
+
+    assertThat(announced(alice).epoch()).isEqualTo(2);
+  }
+
+  @Test
+  void a_reset_replaces_an_identity_from_a_device_whose_clock_is_ahead() {
+    alice.check();
+    InstantSource ahead = InstantSource.offset(clock, Duration.ofSeconds(20));
+    TestDevice phone = TestDevice.of(node.url(), ahead, alice.key(), DeviceStore.inMemory());
+    await(phone.client().keys().reset());
+    await(alice.client().keys().reset());
+
+    assertThat(announced(alice).epoch()).isEqualTo(3);
+  }
+
+  @Test
+  void keys_that_a_reset_replaced_are_not_used_again_when_another_device_announces_them() {
+    alice.check();
+    Bytes old = announced(alice).encode();
+    Mnemonic oldWords = words(alice);
+    await(alice.client().keys().reset());
+    clock.advance(Duration.ofSeconds(1));
+    await(second(alice).client().plain().putIdentity(old));
+
+    assertThat(alice.check()).isInstanceOf(Elsewhere.class);
+    assertThat(await(alice.client().keys().enterWords(oldWords))).isInstanceOf(Ready.class);
   }
 
   @Test
