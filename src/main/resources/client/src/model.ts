@@ -67,7 +67,7 @@ export type Problem =
   | { readonly code: 'clock'; readonly ms: number }
   /** The node is busy. The engine retries by itself at `until`. */
   | { readonly code: 'busy'; readonly until: Time }
-  | { readonly code: 'offline' | 'node_unavailable' | 'not_member' | 'not_admin' | 'group_changed' | 'wallet_refused' }
+  | { readonly code: 'offline' | 'node_unavailable' | 'not_member' | 'not_admin' | 'group_changed' | 'group_busy' | 'group_frozen' | 'wallet_refused' }
   /** The message was for one person, who has no key or is no longer in the group. */
   | { readonly code: 'no_reader' }
   | { readonly code: 'too_long'; readonly bytes: number; readonly limit: number }

@@ -20,6 +20,8 @@ public record Warning(Code code, String detail) {
     RECORDS_MISSING,
     /** A part of the database cannot be read. */
     TABLE_DAMAGED,
+    /** A group has too many ops for a replay, and cannot be changed. */
+    GROUP_FROZEN,
     /** No peer is connected, although some are expected. */
     NO_PEERS,
     /** A bootstrap address belongs to a peer with another id. */

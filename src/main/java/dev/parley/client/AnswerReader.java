@@ -179,7 +179,7 @@ final class AnswerReader {
     for (JsonObject result : results) {
       if (result.getString("status", "").equals("rejected")) {
         String code = result.getString("code", "");
-        String reason = json.getString("detail", "the node rejected the op");
+        String reason = json.getString("detail", reason(code));
         throw new ApiException(status(code), code, reason, List.of(), null);
       }
     }
@@ -196,14 +196,24 @@ final class AnswerReader {
         json.getString("next"));
   }
 
+  /** The reason for an op that failed while others of its request succeeded. */
+  private static String reason(String code) {
+    return switch (code) {
+      case "group_busy" -> "a part of the change is not applied yet: check the group in a moment";
+      case "group_frozen" ->
+          "a part of the change is not applied: the group has too many ops for this node";
+      default -> "the node rejected the op";
+    };
+  }
+
   /** The HTTP status for an error code: a response with several results has one status for all. */
   private static int status(String code) {
     return switch (code) {
       case "bad_signature", "stale_timestamp", "unsupported_sig_version" -> 401;
       case "not_member", "not_admin", "user_mismatch" -> 403;
       case "not_found" -> 404;
-      case "exists", "stale_prev" -> 409;
-      case "overloaded", "unavailable", "store_timeout" -> 503;
+      case "exists", "stale_prev", "group_frozen" -> 409;
+      case "overloaded", "unavailable", "store_timeout", "group_busy" -> 503;
       default -> 400;
     };
   }

@@ -23,6 +23,7 @@ enum ErrorCode {
   REQUEST_TIMEOUT(408, "The request took too long to arrive"),
   EXISTS(409, "It exists already"),
   STALE_PREV(409, "The group has changed"),
+  GROUP_FROZEN(409, "The group cannot be changed on this node"),
   IN_SETTINGS(409, "Only the node's settings can change this"),
   REPEATED(409, "The request was sent before"),
   TOO_LARGE(413, "The body is too large"),
@@ -32,6 +33,7 @@ enum ErrorCode {
   HEADERS_TOO_LARGE(431, "The headers are too large"),
   INTERNAL(500, "Internal error"),
   PEER_FAILED(502, "The other node failed"),
+  GROUP_BUSY(503, "The change is not applied yet"),
   OVERLOADED(503, "The node is busy"),
   UNAVAILABLE(503, "The node cannot store or read records now"),
   STORE_TIMEOUT(503, "The node's store did not answer in time");

@@ -24,7 +24,7 @@ final class HttpError extends RuntimeException {
   static HttpError because(ErrorCode code, String detail) {
     int retryAfterSeconds =
         switch (code) {
-          case OVERLOADED -> 1;
+          case OVERLOADED, GROUP_BUSY -> 1;
           case UNAVAILABLE, STORE_TIMEOUT -> 5;
           default -> 0;
         };
@@ -67,6 +67,16 @@ final class HttpError extends RuntimeException {
               ErrorCode.STALE_PREV,
               "prev must name all heads of the group, and nothing that this node lacks: ask for the"
                   + " heads again");
+      case GROUP_BUSY ->
+          because(
+              ErrorCode.GROUP_BUSY,
+              "the change is stored but not applied yet, as the node is recomputing the group: check"
+                  + " the group in a moment");
+      case GROUP_FROZEN ->
+          because(
+              ErrorCode.GROUP_FROZEN,
+              "the change is not applied, as the group has more ops than fit in this node's memory:"
+                  + " create the group again, or tell the node's operator");
       case NOT_MEMBER -> because(ErrorCode.NOT_MEMBER, "you are not a member of this group");
       case NOT_ADMIN ->
           because(ErrorCode.NOT_ADMIN, "you are not an admin of this group, or not senior enough");

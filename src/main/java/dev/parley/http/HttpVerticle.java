@@ -112,13 +112,15 @@ final class HttpVerticle extends VerticleBase {
         new WriterClient(vertx, services.addresses(), Source.UNDO, 10 * OpsBody.MAX_OPS);
     NetworkClient network = new NetworkClient(vertx, services.addresses(), System::nanoTime);
     Authenticator authenticator = new Authenticator(services.signatures(), shared.perAddress());
-    RecordSubmitter submitter = new RecordSubmitter(authenticator, writer, reader);
+    ReplayWaiter replays = new ReplayWaiter(vertx, inFlight / 4);
+    RecordSubmitter submitter = new RecordSubmitter(authenticator, writer, reader, replays);
     GroupKindCache kinds = new GroupKindCache(authenticator, reader);
 
     Map<Endpoint, Consumer<HttpCall>> actions = new EnumMap<>(Endpoint.class);
     new MessagesApi(authenticator, reader, submitter, kinds).addTo(actions);
     new GroupsApi(authenticator, reader, submitter, kinds).addTo(actions);
-    new OpsApi(vertx, authenticator, writer, undoing, submitter, services.clock()).addTo(actions);
+    new OpsApi(vertx, authenticator, writer, undoing, submitter, replays, services.clock())
+        .addTo(actions);
     new RecordsApi(authenticator, reader).addTo(actions);
     ClientIp clientIp = new ClientIp(options.trustForwardedFor());
     new EventsApi(authenticator, clientIp, streams).addTo(actions);

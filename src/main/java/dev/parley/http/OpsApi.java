@@ -26,6 +26,7 @@ final class OpsApi {
   private final WriterClient normalWriter;
   private final WriterClient undoingWriter;
   private final RecordSubmitter writes;
+  private final ReplayWaiter replays;
   private final InstantSource clock;
 
   OpsApi(
@@ -34,12 +35,14 @@ final class OpsApi {
       WriterClient normalWriter,
       WriterClient undoingWriter,
       RecordSubmitter writes,
+      ReplayWaiter replays,
       InstantSource clock) {
     this.vertx = vertx;
     this.authority = authority;
     this.normalWriter = normalWriter;
     this.undoingWriter = undoingWriter;
     this.writes = writes;
+    this.replays = replays;
     this.clock = clock;
   }
 
@@ -116,7 +119,7 @@ final class OpsApi {
     /** Submits an op. An old op is only looked up: it may be a retry after a lost response. */
     private Future<Outcome> submit(MemberOp op) {
       return Credentials.isFresh(op.signed().originTs(), clock.millis())
-          ? writer.submit(op, untilDurable)
+          ? replays.submit(writer, op, untilDurable)
           : writes.known(op);
     }
 

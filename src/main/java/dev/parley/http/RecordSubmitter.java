@@ -5,6 +5,7 @@ import dev.parley.bus.ReaderClient;
 import dev.parley.bus.WriterClient;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.JsonWriter;
+import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.SignedRecord;
 import io.vertx.core.Future;
@@ -17,11 +18,14 @@ final class RecordSubmitter {
   private final Authenticator authenticator;
   private final WriterClient writer;
   private final ReaderClient reader;
+  private final ReplayWaiter replays;
 
-  RecordSubmitter(Authenticator authenticator, WriterClient writer, ReaderClient reader) {
+  RecordSubmitter(
+      Authenticator authenticator, WriterClient writer, ReaderClient reader, ReplayWaiter replays) {
     this.authenticator = authenticator;
     this.writer = writer;
     this.reader = reader;
+    this.replays = replays;
   }
 
   /**
@@ -42,20 +46,12 @@ final class RecordSubmitter {
   /** Stores a verified record, and continues with its outcome unless it is refused. */
   void store(HttpCall call, SignedRecord record, Consumer<Outcome> next) {
     boolean untilDurable = call.query().untilDurable();
-    if (!call.credentials().isFresh()) {
-      call.then(
-          known(record),
-          known -> {
-            if (known == null) {
-              throw call.credentials().stale();
-            }
-            next.accept(known);
-          });
-      return;
-    }
     call.then(
-        writer.submit(record, untilDurable),
+        call.credentials().isFresh() ? write(record, untilDurable) : known(record),
         outcome -> {
+          if (outcome == null) {
+            throw call.credentials().stale();
+          }
           if (outcome.status() == Outcome.Status.REFUSED) {
             throw HttpError.by(outcome.refusal());
           }
@@ -63,15 +59,26 @@ final class RecordSubmitter {
         });
   }
 
+  private Future<Outcome> write(SignedRecord record, boolean untilDurable) {
+    return record instanceof MemberOp op
+        ? replays.submit(writer, op, untilDurable)
+        : writer.submit(record, untilDurable);
+  }
+
   /** The outcome for a record that is already stored; null if it is not stored. */
   Future<Outcome> known(SignedRecord record) {
     return reader
         .record(record.domain(), record.key())
-        .map(
-            stored ->
-                stored != null && replaces(stored, record)
-                    ? Outcome.known(record.key(), stored.hlc())
-                    : null);
+        .compose(
+            stored -> {
+              if (stored == null || !replaces(stored, record)) {
+                return Future.succeededFuture(null);
+              }
+              // Only the writer knows whether a stored op is applied.
+              return record instanceof MemberOp
+                  ? write(record, false)
+                  : Future.succeededFuture(Outcome.known(record.key(), stored.hlc()));
+            });
   }
 
   /** Whether the stored record with the same key is the sent one or a newer one. */

@@ -31,7 +31,7 @@ final class GroupReplay {
   /** The memory that one op and its rows need during a replay. */
   private static final int OP_BYTES = 1_000;
 
-  private static final int MAX_OPS =
+  static final int OPS_IN_HEAP =
       (int) Math.min(5_000_000, Runtime.getRuntime().maxMemory() / OP_BYTES);
 
   /** A row that is to be written, or deleted if the value is null. */
@@ -83,7 +83,7 @@ final class GroupReplay {
     byte[] prefix = GroupKeys.prefix(chat, GroupKeys.OP);
     try (RocksIterator rows = database.within(Column.MEMBERS)) {
       for (rows.seek(prefix); rows.isValid() && Keys.startsWith(rows.key(), prefix); rows.next()) {
-        if (ops.size() == MAX_OPS) {
+        if (ops.size() == database.options().maxReplayOps()) {
           return null;
         }
         ops.add(compact(GroupOp.of(GroupRows.decode(rows.value())), known));

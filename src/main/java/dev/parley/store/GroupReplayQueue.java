@@ -1,6 +1,7 @@
 package dev.parley.store;
 
 import dev.parley.base.BoundedMap;
+import dev.parley.bus.Warning;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -36,6 +37,7 @@ final class GroupReplayQueue {
   private final Vertx vertx;
   private final Database database;
   private final MemberWrites groups;
+  private final Warnings warnings;
   private final Runnable written;
   private final Lane quick;
   private final Lane slow;
@@ -53,10 +55,16 @@ final class GroupReplayQueue {
    * @param written is called when groups have changed
    */
   GroupReplayQueue(
-      Vertx vertx, String name, Database database, MemberWrites groups, Runnable written) {
+      Vertx vertx,
+      String name,
+      Database database,
+      MemberWrites groups,
+      Warnings warnings,
+      Runnable written) {
     this.vertx = vertx;
     this.database = database;
     this.groups = groups;
+    this.warnings = warnings;
     this.written = written;
     quick = new Lane(name + ".groups");
     slow = new Lane(name + ".slow-groups");
@@ -73,6 +81,20 @@ final class GroupReplayQueue {
 
   private void add(Hash chat) {
     (knownSlow.containsKey(chat) ? slow : quick).add(chat);
+  }
+
+  /** Everybody can read the warning, so only the log names the group. */
+  private void freeze(Hash chat) {
+    int frozen = groups.freeze(chat);
+    int max = database.options().maxReplayOps();
+    LOG.warn("group {} is frozen: it has more than {} ops", chat, max);
+    warnings.raise(
+        Warning.Code.GROUP_FROZEN,
+        (frozen == 1 ? "1 group has" : frozen + " groups have")
+            + " more ops than fit in memory ("
+            + max
+            + "), so nobody can be added or removed there on this node: restart it with a larger"
+            + " heap, or ask the members to create the group again");
   }
 
   /** Stops all replays. Unfinished ones are repeated at the next start. */
@@ -132,7 +154,7 @@ final class GroupReplayQueue {
               changes -> {
                 long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
                 if (changes == null) {
-                  LOG.warn("group {} has too many ops to replay it: it stays as it is", chat);
+                  freeze(chat);
                   finishAndContinue();
                 } else {
                   write(chat, changes, 0, tookMs);

@@ -41,6 +41,9 @@ public final class InlineStore implements AutoCloseable {
       }
       List<SignedRecord> committed = writes.write();
       writes.groups().replayAll();
+      for (int i = 0; i < outcomes.size(); i++) {
+        outcomes.set(i, writes.groups().afterReplays(records.get(i), outcomes.get(i)));
+      }
       return new Applied(outcomes, committed);
     } catch (RocksDBException e) {
       writes.reset();

@@ -11,12 +11,15 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.HybridClock;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.RecordCodec;
+import dev.parley.protocol.SignedRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
@@ -24,7 +27,7 @@ import org.rocksdb.RocksIterator;
  * Applies membership ops. They form a set by id; of two copies, the one with the lowest (hlc,
  * origin, sig) is kept. The resulting state of the group is kept in derived rows, which each op
  * updates by a {@link GroupUpdate}. If that is not possible, the group waits for a {@link
- * GroupReplay} in the background.
+ * GroupReplay} in the background. A client's op succeeds only when the rows show it.
  */
 final class MemberWrites {
 
@@ -59,6 +62,12 @@ final class MemberWrites {
   /** The groups whose derived rows are out of date. */
   private final Map<Hash, Postponed> postponed = new LinkedHashMap<>();
 
+  /** Those of them whose replay has written only a part of its changes. */
+  private final Set<Hash> halfWritten = new HashSet<>();
+
+  /** Those of them that have too many ops for a replay. They are tried again at the next start. */
+  private final Set<Hash> frozen = new HashSet<>();
+
   private List<Hash> toReplay = new ArrayList<>();
 
   MemberWrites(Database database, Batch batch, HybridClock clock, InboxRows inbox) {
@@ -79,7 +88,9 @@ final class MemberWrites {
     batch.settle(op.key());
     byte[] seen = database.get(Column.SEEN_MEMBER, op.key().view());
     if (seen != null) {
-      return applyKnown(op, IndexEntry.of(seen), source);
+      return source == Source.REPLICA
+          ? applyKnown(op, IndexEntry.of(seen))
+          : ifApplied(op, Outcome.known(op.key(), IndexEntry.of(seen).hlc()));
     }
     batch.settle(op.chat());
     MemberOp stamped = op;
@@ -88,6 +99,9 @@ final class MemberWrites {
       Refusal refusal =
           new GroupPermissions(groups, op.chat(), GroupOp.of(op), source == Source.UNDO)
               .refusal(id -> isKnown(op.chat(), id));
+      if (refusal != Refusal.NOT_MEMBER && frozen.contains(op.chat())) {
+        return Outcome.refused(op.key(), Refusal.GROUP_FROZEN);
+      }
       if (refusal != null) {
         return Outcome.refused(op.key(), refusal);
       }
@@ -95,7 +109,39 @@ final class MemberWrites {
     inbox.accept(stamped);
     store(stamped);
     update(stamped);
-    return Outcome.stored(stamped.key(), stamped.hlc());
+    Outcome stored = Outcome.stored(stamped.key(), stamped.hlc());
+    return source != Source.REPLICA && postponed.containsKey(op.chat())
+        ? ifApplied(op, stored)
+        : stored;
+  }
+
+  /** The outcome for a client's op that is stored: {@code success} only if it has taken effect. */
+  private Outcome ifApplied(MemberOp op, Outcome success) throws RocksDBException {
+    Hash chat = op.chat();
+    batch.settle(chat);
+    OpPlace place = groups.place(chat, op.key());
+    if (place != null && place.listed() && !halfWritten.contains(chat)) {
+      return success;
+    }
+    if (frozen.contains(chat)) {
+      return Outcome.refused(op.key(), Refusal.GROUP_FROZEN);
+    }
+    // With current rows, an op that is not listed is void, or a part of its past is missing.
+    return Outcome.refused(
+        op.key(), postponed.containsKey(chat) ? Refusal.GROUP_BUSY : Refusal.STALE_PREV);
+  }
+
+  /** The final outcome of a record, after {@link #replayAll}. */
+  Outcome afterReplays(SignedRecord record, Outcome before) throws RocksDBException {
+    if (before.refusal() == Refusal.GROUP_BUSY && record instanceof MemberOp op) {
+      return ifApplied(op, Outcome.stored(op.key(), groups.op(op.chat(), op.key()).hlc()));
+    }
+    return before;
+  }
+
+  boolean isStored(MemberOp op) throws RocksDBException {
+    batch.settle(op.key());
+    return database.get(Column.SEEN_MEMBER, op.key().view()) != null;
   }
 
   private boolean isKnown(Hash chat, Hash op) {
@@ -103,8 +149,8 @@ final class MemberWrites {
         || postponed.containsKey(chat) && groups.op(chat, op) != null;
   }
 
-  private Outcome applyKnown(MemberOp op, IndexEntry seen, Source source) throws RocksDBException {
-    if (source != Source.REPLICA || op.hlc() > seen.hlc()) {
+  private Outcome applyKnown(MemberOp op, IndexEntry seen) throws RocksDBException {
+    if (op.hlc() > seen.hlc()) {
       return Outcome.known(op.key(), seen.hlc());
     }
     MemberOp held = groups.op(op.chat(), op.key());
@@ -133,6 +179,9 @@ final class MemberWrites {
 
   /** Updates the derived rows of the group for a stored op. */
   private void update(MemberOp op) throws RocksDBException {
+    if (frozen.contains(op.chat())) {
+      return;
+    }
     Postponed waiting = postponed.get(op.chat());
     if (waiting != null) {
       waiting.add(op);
@@ -217,8 +266,16 @@ final class MemberWrites {
     postponed.put(chat, new Postponed());
   }
 
+  /** Gives up the replay of a group that has too many ops. Returns how many groups are frozen. */
+  int freeze(Hash chat) {
+    postponed.put(chat, new Postponed());
+    frozen.add(chat);
+    return frozen.size();
+  }
+
   /** Writes a part of the changes that a replay has found. */
   void applyReplay(Hash chat, List<GroupReplay.Change> changes) throws RocksDBException {
+    halfWritten.add(chat);
     GroupArrivals arrivals = new GroupArrivals();
     for (GroupReplay.Change change : changes) {
       change.addTo(batch);
@@ -255,6 +312,7 @@ final class MemberWrites {
 
   /** Applies the ops that arrived during the replay. Call it after all its changes are written. */
   void finishReplay(Hash chat) throws RocksDBException {
+    halfWritten.remove(chat);
     Postponed since = postponed.remove(chat);
     if (since.again) {
       postpone(chat);
@@ -284,7 +342,9 @@ final class MemberWrites {
       for (Hash chat : chats) {
         beginReplay(chat);
         List<GroupReplay.Change> changes = GroupReplay.of(database, chat);
-        if (changes != null) {
+        if (changes == null) {
+          freeze(chat);
+        } else {
           applyReplay(chat, changes);
           finishReplay(chat);
         }

@@ -56,7 +56,7 @@ final class RecordWrites implements AutoCloseable {
         return Outcome.refused(record.key(), Refusal.INVALID);
       }
       clock.observe(record.hlc());
-    } else if (isLate(record)) {
+    } else if (isLate(record) && !(record instanceof MemberOp op && members.isStored(op))) {
       // Other nodes would refuse the record, and penalize this node for it.
       return Outcome.refused(record.key(), Refusal.STALE);
     }

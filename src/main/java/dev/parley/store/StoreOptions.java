@@ -17,6 +17,7 @@ import java.time.Duration;
  * @param writeBufferBytes the size of the write buffers of all column families
  * @param minFreeDiskBytes the free disk space below which writes are refused
  * @param retention how long messages are kept
+ * @param maxReplayOps the most ops of a group that a replay may hold in memory
  */
 public record StoreOptions(
     Path directory,
@@ -27,7 +28,8 @@ public record StoreOptions(
     long cacheBytes,
     long writeBufferBytes,
     long minFreeDiskBytes,
-    Duration retention) {
+    Duration retention,
+    int maxReplayOps) {
 
   public static final Durability DEFAULT_DURABILITY = Durability.INTERVAL;
   public static final Duration DEFAULT_FLUSH_INTERVAL = Duration.ofMillis(100);
@@ -36,6 +38,30 @@ public record StoreOptions(
   public static final long DEFAULT_CACHE_BYTES = 96L << 20;
   public static final long DEFAULT_WRITE_BUFFER_BYTES = 48L << 20;
   public static final long DEFAULT_MIN_FREE_DISK_BYTES = 256L << 20;
+
+  /** With as many ops for a replay as fit in the heap. */
+  public StoreOptions(
+      Path directory,
+      Durability durability,
+      Duration flushInterval,
+      int queueLimit,
+      int readers,
+      long cacheBytes,
+      long writeBufferBytes,
+      long minFreeDiskBytes,
+      Duration retention) {
+    this(
+        directory,
+        durability,
+        flushInterval,
+        queueLimit,
+        readers,
+        cacheBytes,
+        writeBufferBytes,
+        minFreeDiskBytes,
+        retention,
+        GroupReplay.OPS_IN_HEAP);
+  }
 
   /** The defaults for {@code directory}. */
   public static StoreOptions at(Path directory) {
@@ -53,19 +79,14 @@ public record StoreOptions(
 
   /** The same for a database in another directory. */
   public StoreOptions in(Path value) {
-    return new StoreOptions(
-        value,
-        durability,
-        flushInterval,
-        queueLimit,
-        readers,
-        cacheBytes,
-        writeBufferBytes,
-        minFreeDiskBytes,
-        retention);
+    return Records.with(this, "directory", value);
   }
 
   public StoreOptions withDurability(Durability durability) {
     return Records.with(this, "durability", durability);
+  }
+
+  public StoreOptions withMaxReplayOps(int maxReplayOps) {
+    return Records.with(this, "maxReplayOps", maxReplayOps);
   }
 }

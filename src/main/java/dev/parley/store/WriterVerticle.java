@@ -69,7 +69,12 @@ final class WriterVerticle extends VerticleBase {
     disk.start(vertx);
     replays =
         new GroupReplayQueue(
-            vertx, addresses.writer(), database, writes.groups(), this::wakeEventFeed);
+            vertx,
+            addresses.writer(),
+            database,
+            writes.groups(),
+            health.warnings(),
+            this::wakeEventFeed);
     replays.schedulePending();
     vertx.setTimer(EXPIRY_AGAIN_MS, timer -> expire(0));
     queue = new WriteQueue<>(context, bounds(), queued, disk, health, this::commit);

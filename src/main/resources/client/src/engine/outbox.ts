@@ -145,6 +145,8 @@ export function problemOf(e: unknown): Problem {
       return { code: 'node_unavailable' };
     case 'not_member':
     case 'not_admin':
+    case 'group_busy':
+    case 'group_frozen':
       return { code: e.code };
     case 'stale_prev':
       return { code: 'group_changed' };

@@ -72,8 +72,12 @@ final class TestNode implements AutoCloseable {
   }
 
   static TestNode withStore(Path directory, HttpOptions options, OperatorOptions operators) {
+    return withStore(StoreOptions.at(directory), options, operators);
+  }
+
+  static TestNode withStore(StoreOptions store, HttpOptions options, OperatorOptions operators) {
     TestNode node = new TestNode(operators);
-    node.store = Store.open(StoreOptions.at(directory), InstantSource.system());
+    node.store = Store.open(store, InstantSource.system());
     await(node.store.deploy(node.vertx, node.addresses()));
     node.open(options);
     return node;
@@ -133,7 +137,11 @@ final class TestNode implements AutoCloseable {
 
   /** Stores records as if clients had sent them, and waits until they are stored. */
   void store(List<SignedRecord> records) {
-    Submission submission = new Submission(records, Submission.Source.LOCAL, false);
+    store(records, Submission.Source.LOCAL);
+  }
+
+  void store(List<SignedRecord> records, Submission.Source source) {
+    Submission submission = new Submission(records, source, false);
     Outcomes outcomes =
         await(vertx.eventBus().<Outcomes>request(addresses().writer(), submission)).body();
     assertThat(outcomes.outcomes()).allMatch(outcome -> outcome.status() == Outcome.Status.STORED);

@@ -7,6 +7,7 @@ import dev.parley.bus.MessageRange;
 import dev.parley.bus.MessagesPage;
 import dev.parley.bus.Outcome;
 import dev.parley.bus.Query;
+import dev.parley.bus.Refusal;
 import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -106,21 +107,30 @@ final class TestStore implements AutoCloseable {
   List<Outcome> apply(List<? extends SignedRecord> records, Source source) {
     try {
       List<Outcome> outcomes = new ArrayList<>();
+      List<SignedRecord> applied = new ArrayList<>();
       lastOps.clear();
       for (SignedRecord record : records) {
         SignedRecord next = record instanceof MemberOp op ? withHeads(op) : record;
         Outcome outcome = writes.apply(next, source);
-        if (next instanceof MemberOp op && outcome.status() == Outcome.Status.STORED) {
+        if (next instanceof MemberOp op && isStored(outcome)) {
           lastOps.put(op.chat(), op.key());
         }
+        applied.add(next);
         outcomes.add(outcome);
       }
       writes.write();
       replays += writes.groups().replayAll();
+      for (int i = 0; i < outcomes.size(); i++) {
+        outcomes.set(i, writes.groups().afterReplays(applied.get(i), outcomes.get(i)));
+      }
       return outcomes;
     } catch (RocksDBException e) {
       throw new AssertionError(e);
     }
+  }
+
+  private static boolean isStored(Outcome outcome) {
+    return outcome.status() == Outcome.Status.STORED || outcome.refusal() == Refusal.GROUP_BUSY;
   }
 
   /** Puts in what {@link Records#HEADS} stands for. */

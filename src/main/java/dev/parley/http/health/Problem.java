@@ -50,6 +50,12 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "A part of the database is damaged",
         "Stop the node when it suits you, run `parley repair`, and start it again. Check the disk.",
         "run/problems#the-database-is-damaged"),
+    GROUP_FROZEN(
+        Level.WARNING,
+        "A group cannot be changed any more",
+        "Restart the node with a larger heap (-Xmx), or ask the members to create the group again."
+            + " The node's log names the group.",
+        "run/problems#a-group-is-frozen"),
     DISK_LOW(
         Level.WARNING,
         "The disk is nearly full",

@@ -1,0 +1,196 @@
+package dev.parley.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.bus.Submission.Source;
+import dev.parley.http.TestUser.Reply;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Ids;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Signature;
+import dev.parley.protocol.Signed;
+import dev.parley.protocol.SignedRecord;
+import dev.parley.store.StoreOptions;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A stranger floods a group with ops, until the node cannot replay it. */
+class FrozenGroupAttackTest {
+
+  private static final ChatKind GROUP = ChatKind.GROUP;
+  private static final int MAX_OPS = 400;
+
+  /** More waiting ops than the writer releases without a replay. */
+  private static final int FOR_A_REPLAY = 300;
+
+  @TempDir Path directory;
+
+  private TestNode node;
+  private TestUser alice;
+  private TestUser bob;
+  private TestUser mallory;
+  private Hash chat;
+  private Hash bobAdded;
+
+  @BeforeEach
+  void createGroup() {
+    node = start(MAX_OPS);
+    alice = new TestUser(node);
+    bob = new TestUser(node);
+    mallory = new TestUser(node);
+    Bytes nonce = Bytes.of(new byte[16]);
+    chat = Ids.groupChat(alice.address(), GROUP, nonce);
+    alice.ops(
+        chat,
+        alice.create(chat, nonce, GROUP, "Tea"),
+        alice.add(chat, GROUP, bob.address(), Role.ADMIN));
+    bobAdded = node.newestOps.get(chat);
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  @Test
+  void changes_of_a_frozen_group_are_refused_and_the_operator_is_warned() {
+    flood(MAX_OPS);
+    forceReplay();
+
+    Reply removal = alice.ops(chat, alice.json(removeBob()));
+    assertThat(removal.status()).isEqualTo(409);
+    assertThat(removal.code()).isEqualTo("group_frozen");
+    assertThat(bob.leave(op(bob, OpType.REMOVE, bob.address(), bobAdded)).code())
+        .isEqualTo("group_frozen");
+    assertThat(mallory.leave(chat, GROUP).code()).isEqualTo("not_member");
+    assertWarned();
+  }
+
+  @Test
+  void an_op_whose_own_replay_gives_up_never_succeeds_however_late_it_is_repeated() {
+    flood(MAX_OPS);
+    JsonObject undo = undoBob();
+
+    assertThat(alice.ops(chat, undo.encode(), "").code()).isEqualTo("group_frozen");
+    assertThat(alice.ops(chat, undo.encode(), "").code()).isEqualTo("group_frozen");
+    node.later.set(Duration.ofMinutes(5));
+    alice.ts += Duration.ofMinutes(5).toMillis();
+    assertThat(alice.ops(chat, undo.encode(), "").code()).isEqualTo("group_frozen");
+  }
+
+  @Test
+  void a_restart_warns_again_and_one_with_more_memory_applies_what_was_stored() {
+    flood(MAX_OPS);
+    alice.ops(chat, undoBob().encode(), "");
+
+    restart(MAX_OPS);
+    MemberOp title = op(alice, OpType.SET_TITLE, alice.address(), bobAdded);
+    assertThat(alice.ops(chat, alice.json(title)).code()).isEqualTo("group_frozen");
+    assertWarned();
+
+    restart(2 * MAX_OPS);
+    title = op(alice, OpType.SET_TITLE, alice.address(), bobAdded);
+    assertThat(alice.ops(chat, alice.json(title)).status()).isEqualTo(202);
+    assertThat(members()).hasSize(1);
+    assertThat(open("/health/ready").body()).doesNotContain("group_frozen");
+  }
+
+  @Test
+  void an_op_that_needs_a_replay_is_answered_when_the_next_read_shows_it() {
+    assertThat(alice.ops(chat, undoBob().encode(), "").status()).isEqualTo(202);
+    assertThat(members()).hasSize(1);
+  }
+
+  @Test
+  void a_stored_op_that_is_void_is_not_answered_as_known() {
+    MemberOp late = op(bob, OpType.ADD, mallory.address(), bobAdded);
+    alice.ops(chat, alice.json(removeBob()));
+    node.store(List.of(replicated(late)), Source.REPLICA);
+
+    assertThat(bob.ops(chat, bob.json(late)).code()).isEqualTo("stale_prev");
+  }
+
+  private TestNode start(int maxOps) {
+    StoreOptions store = StoreOptions.at(directory).withMaxReplayOps(maxOps);
+    return TestNode.withStore(store, TestNode.options(), OperatorOptions.NONE);
+  }
+
+  private void restart(int maxOps) {
+    node.close();
+    node = start(maxOps);
+    alice = new TestUser(node, alice.key);
+  }
+
+  private void assertWarned() {
+    assertThat(open("/health/ready").body()).contains("group_frozen").doesNotContain(chat.toHex());
+    assertThat(open("/metrics").body()).contains("parley_warnings{code=\"group_frozen\"} 1");
+  }
+
+  private Reply open(String path) {
+    return alice.call("GET", path, null, Map.of());
+  }
+
+  private JsonArray members() {
+    return alice.get("/groups/" + chat + "/members").json().getJsonArray("members");
+  }
+
+  private MemberOp removeBob() {
+    return op(alice, OpType.REMOVE, bob.address(), bobAdded);
+  }
+
+  /** Bob adds somebody. Returns the request that removes him and undoes that: it needs a replay. */
+  private JsonObject undoBob() {
+    bob.ops(chat, bob.json(op(bob, OpType.ADD, mallory.address(), bobAdded)));
+    return new JsonObject().put("ops", JsonArray.of(alice.json(removeBob()))).put("undo", true);
+  }
+
+  /** Sends ops that name an op which does not exist. */
+  private void flood(int ops) {
+    node.store(junk(ops, chat), Source.REPLICA);
+  }
+
+  private void forceReplay() {
+    MemberOp awaited = op(mallory, OpType.ADD, mallory.address(), bobAdded);
+    List<SignedRecord> ops = junk(FOR_A_REPLAY, awaited.key());
+    ops.add(replicated(awaited));
+    node.store(ops, Source.REPLICA);
+  }
+
+  private List<SignedRecord> junk(int count, Hash prev) {
+    List<SignedRecord> ops = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      ops.add(replicated(op(mallory, OpType.ADD, mallory.address(), prev)));
+    }
+    return ops;
+  }
+
+  private MemberOp op(TestUser author, OpType type, Address target, Hash prev) {
+    Signed signed = author.unsigned(++author.ts);
+    return MemberOp.of(
+        chat, target, type, Role.MEMBER, GROUP, Bytes.EMPTY, "", List.of(prev), signed);
+  }
+
+  /** The op as a peer sends it. The store does not check signatures, so any will do. */
+  private MemberOp replicated(MemberOp op) {
+    Signed by = op.signed();
+    Signature signature = mallory.key.sign(by.version(), op.key().toArray());
+    long hlc = Hlc.of(by.originTs(), 0);
+    return op.signed(
+        new Signed(by.author(), by.originTs(), by.origin(), by.version(), signature, hlc));
+  }
+}
