@@ -324,6 +324,20 @@ test('a key reset replaces an identity from a device whose clock is ahead', asyn
   assert.notEqual((await published()).blob, before.blob);
 });
 
+test('a change of a group that the node cannot apply fails with its reason', async context => {
+  let code = '';
+  const link = await cable(nodes[0]!, ({ method, url = '' }, response) => {
+    if (method !== 'POST' || !url.endsWith('/ops') || !code) return false;
+    response.writeHead(code === 'group_frozen' ? 409 : 503).end(JSON.stringify({ code }));
+    return true;
+  });
+  context.after(() => link.close());
+  const ada = await person('Ada', link.url);
+  const id = await ada.groups.create('group', 'Harbour crew', []);
+
+  for (code of ['group_frozen', 'group_busy']) await assert.rejects(ada.groups.rename(id, 'Crew'), { problem: { code } });
+});
+
 test('malformed events are skipped, and the next message arrives', async context => {
   const { ada, address, tell } = await victim(context);
   const malformed = ['{', 'null', '[]', '{}', '['.repeat(100_000), '{"kind":"dm","author":7,"chat_id":{},"position":"x"}'];

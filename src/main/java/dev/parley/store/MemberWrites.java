@@ -10,6 +10,7 @@ import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.HybridClock;
 import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.OpType;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
 import java.util.ArrayDeque;
@@ -121,7 +122,7 @@ final class MemberWrites {
     batch.settle(chat);
     OpPlace place = groups.place(chat, op.key());
     if (place != null && place.listed() && !halfWritten.contains(chat)) {
-      return success;
+      return leavesTargetIn(op) ? Outcome.refused(op.key(), Refusal.STALE_PREV) : success;
     }
     if (frozen.contains(chat)) {
       return Outcome.refused(op.key(), Refusal.GROUP_FROZEN);
@@ -129,6 +130,15 @@ final class MemberWrites {
     // With current rows, an op that is not listed is void, or a part of its past is missing.
     return Outcome.refused(
         op.key(), postponed.containsKey(chat) ? Refusal.GROUP_BUSY : Refusal.STALE_PREV);
+  }
+
+  /** Whether the op is a removal whose target is still a member, though no later op added it. */
+  private boolean leavesTargetIn(MemberOp op) {
+    GroupRow group = groups.row(op.chat());
+    return op.type() == OpType.REMOVE
+        && group != null
+        && group.heads().contains(op.key())
+        && groups.member(op.chat(), op.target()).isMember();
   }
 
   /** The final outcome of a record, after {@link #replayAll}. */

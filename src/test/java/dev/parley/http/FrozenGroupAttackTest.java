@@ -125,6 +125,15 @@ class FrozenGroupAttackTest {
     assertThat(bob.ops(chat, bob.json(late)).code()).isEqualTo("stale_prev");
   }
 
+  @Test
+  void a_stored_removal_that_loses_against_an_unseen_add_is_not_answered_as_known() {
+    MemberOp add = op(alice, OpType.ADD, bob.address(), bobAdded);
+    MemberOp removal = removeBob();
+    node.store(List.of(replicated(add), replicated(removal)), Source.REPLICA);
+
+    assertThat(alice.ops(chat, alice.json(removal)).code()).isEqualTo("stale_prev");
+  }
+
   private TestNode start(int maxOps) {
     StoreOptions store = StoreOptions.at(directory).withMaxReplayOps(maxOps);
     return TestNode.withStore(store, TestNode.options(), OperatorOptions.NONE);
