@@ -1,7 +1,6 @@
 package dev.parley.http;
 
 import dev.parley.crypto.Signatures;
-import dev.parley.protocol.Address;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.SigningString;
 
@@ -10,10 +9,14 @@ final class Authenticator {
 
   private final Signatures signatures;
   private final RateLimiter perAddress;
+  private final RateLimiter perIp;
+  private final ClientIp clientIp;
 
-  Authenticator(Signatures signatures, RateLimiter perAddress) {
-    this.signatures = signatures;
-    this.perAddress = perAddress;
+  Authenticator(HttpShared shared) {
+    this.signatures = shared.services().signatures();
+    this.perAddress = shared.perAddress();
+    this.perIp = shared.perIp();
+    this.clientIp = new ClientIp(shared.services().options().trustForwardedFor());
   }
 
   /** Throws unless the user signed the request. Returns the signed bytes. */
@@ -60,14 +63,22 @@ final class Authenticator {
     }
   }
 
+  /**
+   * Charges a verified request that does the work of several. The IP address pays too, since users
+   * cost nothing.
+   *
+   * @param requests how many it counts as, including the one that is paid already
+   */
+  void chargeBatch(HttpCall call, int requests) {
+    if (requests > 1) {
+      perIp.charge(clientIp.of(call.request()), requests - 1, "IP address", call.response());
+      charge(call, requests - 1);
+    }
+  }
+
   /** Takes rate limit tokens from the verified user. The response says how many are left. */
   void charge(HttpCall call, int tokens) {
-    Address user = call.credentials().user();
-    long wait = perAddress.take(user, tokens);
-    perAddress.putHeaders(user, call.response());
-    if (wait > 0) {
-      throw HttpError.rateLimited("address", wait);
-    }
+    perAddress.charge(call.credentials().user(), tokens, "address", call.response());
   }
 
   boolean isSigned(SignedRecord record) {

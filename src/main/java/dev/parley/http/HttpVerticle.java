@@ -111,7 +111,7 @@ final class HttpVerticle extends VerticleBase {
     WriterClient undoing =
         new WriterClient(vertx, services.addresses(), Source.UNDO, 10 * OpsBody.MAX_OPS);
     NetworkClient network = new NetworkClient(vertx, services.addresses(), System::nanoTime);
-    Authenticator authenticator = new Authenticator(services.signatures(), shared.perAddress());
+    Authenticator authenticator = new Authenticator(shared);
     ReplayWaiter replays = new ReplayWaiter(vertx, inFlight / 4);
     RecordSubmitter submitter = new RecordSubmitter(authenticator, writer, reader, replays);
     GroupKindCache kinds = new GroupKindCache(authenticator, reader);

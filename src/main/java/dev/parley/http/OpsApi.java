@@ -56,9 +56,7 @@ final class OpsApi {
     boolean untilDurable = call.query().untilDurable();
     Address user = call.credentials().user();
     OpsBody body = OpsBody.read(call.body(), chat, user, call.credentials().node());
-    if (body.ops().size() > 1) {
-      authority.charge(call, body.ops().size() - 1);
-    }
+    authority.chargeBatch(call, body.ops().size());
     new Batch(call, body, untilDurable).verifyFrom(0);
   }
 

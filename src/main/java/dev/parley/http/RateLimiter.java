@@ -78,8 +78,22 @@ final class RateLimiter {
     }
   }
 
+  /**
+   * Takes tokens for a request, and tells the client how many are left. Throws if there are too
+   * few.
+   *
+   * @param whose what the key is, for the error
+   */
+  void charge(Object key, int tokens, String whose, HttpServerResponse response) {
+    long wait = take(key, tokens);
+    putHeaders(key, response);
+    if (wait > 0) {
+      throw HttpError.rateLimited(whose, wait);
+    }
+  }
+
   /** Sets the RateLimit and RateLimit-Policy headers (an IETF draft). */
-  void putHeaders(Object key, HttpServerResponse response) {
+  private void putHeaders(Object key, HttpServerResponse response) {
     if (off) {
       return;
     }

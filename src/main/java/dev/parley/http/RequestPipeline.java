@@ -123,7 +123,7 @@ final class RequestPipeline {
     }
     Object ip = clientIp.of(request);
     if (endpoint == null || !endpoint.isOperations()) {
-      chargeIp(exchange, ip);
+      perIp.charge(ip, 1, "IP address", exchange.response());
     }
     if (match == null) {
       throw HttpError.because(ErrorCode.NOT_FOUND, "there is no such path");
@@ -161,14 +161,6 @@ final class RequestPipeline {
     }
     String path = request.path();
     return path == null ? "" : path;
-  }
-
-  private void chargeIp(HttpExchange exchange, Object ip) {
-    long wait = perIp.take(ip, 1);
-    perIp.putHeaders(ip, exchange.response());
-    if (wait > 0) {
-      throw HttpError.rateLimited("IP address", wait);
-    }
   }
 
   private static void refuseMethod(HttpExchange exchange, Routes.Match match) {

@@ -11,6 +11,7 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
 import io.vertx.core.json.JsonObject;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -157,6 +158,22 @@ class OverloadTest {
       assertThat(statuses).contains(404, 429);
       limited(alice.send(stranger(node), "hi"));
       assertThat(open(alice, "/health/live").status()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void an_ip_address_pays_for_each_op_of_a_request() {
+    HttpOptions options = TestNode.options().withRates(RateLimit.OFF, new RateLimit(1, 100));
+    try (TestNode node = TestNode.with(store, options)) {
+      Hash chat = Hash.of(new byte[Hash.LENGTH]);
+      TestUser alice = new TestUser(node);
+      JsonObject[] ops = new JsonObject[90];
+      Arrays.fill(ops, alice.title(chat, ChatKind.GROUP, "Tea"));
+      assertThat(alice.ops(chat, ops).status()).isEqualTo(202);
+
+      TestUser bob = new TestUser(node);
+      Arrays.fill(ops, bob.title(chat, ChatKind.GROUP, "Tea"));
+      assertThat(bob.ops(chat, ops).code()).isEqualTo("rate_limited");
     }
   }
 
