@@ -20,13 +20,22 @@ final class ClientIp {
   }
 
   Object of(HttpServerRequest request) {
+    return key(address(request));
+  }
+
+  /** The client's whole IP address; empty if it has none. */
+  String address(HttpServerRequest request) {
     String ip = trustForwardedFor ? forwarded(request) : null;
-    return ip == null ? of(request.connection().remoteAddress()) : key(ip);
+    return ip == null ? address(request.connection().remoteAddress()) : ip;
   }
 
   /** The key of the other end of a connection, which may be a proxy. */
   static Object of(SocketAddress remote) {
-    return remote == null || remote.hostAddress() == null ? "" : key(remote.hostAddress());
+    return key(address(remote));
+  }
+
+  private static String address(SocketAddress remote) {
+    return remote == null || remote.hostAddress() == null ? "" : remote.hostAddress();
   }
 
   private static Object key(String ip) {

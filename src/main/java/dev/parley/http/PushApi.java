@@ -1,6 +1,7 @@
 package dev.parley.http;
 
 import dev.parley.base.Malformed;
+import dev.parley.http.push.ClientNetwork;
 import dev.parley.http.push.Subscription;
 import dev.parley.http.push.Subscriptions.TooMany;
 import dev.parley.http.push.WebPush;
@@ -53,9 +54,10 @@ final class PushApi {
     Address user = user(call);
     String endpoint = OperatorBody.text(call, "endpoint");
     Object ip = clientIp.of(call.request());
+    ClientNetwork network = ClientNetwork.of(clientIp.address(call.request()));
     try {
       long nowMs = shared.services().clock().millis();
-      answer(call, push.subscriptions().add(user, endpoint, ip, nowMs).id());
+      answer(call, push.subscriptions().add(user, endpoint, ip, network, nowMs).id());
     } catch (Malformed malformed) {
       throw HttpError.invalid(malformed);
     } catch (TooMany full) {

@@ -3,14 +3,17 @@ package dev.parley.http.push;
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** All subscriptions of a node, within limits. Thread-safe; does no disk I/O. */
+/**
+ * All subscriptions of a node, within limits. When the node is full, the network with the most
+ * loses one, so that a flood does not keep others out. Thread-safe; does no disk I/O.
+ */
 public final class Subscriptions {
 
   static final int PER_USER = 5;
@@ -35,8 +38,10 @@ public final class Subscriptions {
     }
   }
 
+  private record Browser(Subscription subscription, NetworkShares.Place place) {}
+
   private static final class Owner {
-    final Map<String, Subscription> browsers = new HashMap<>();
+    final Map<String, Browser> browsers = new HashMap<>();
     long seenMs;
     long visits;
   }
@@ -44,6 +49,7 @@ public final class Subscriptions {
   private final PushServices services;
   private final Map<Address, Owner> owners = new HashMap<>();
   private final Map<Object, Integer> newOfIps = new BoundedMap<>(MAX_IPS);
+  private final NetworkShares shares = new NetworkShares();
   private long day;
   private int size;
   private boolean changed;
@@ -56,19 +62,22 @@ public final class Subscriptions {
    * Adds a browser, or renews it. Throws {@link Malformed} or {@link TooMany}.
    *
    * @param ip the key of the client's IP address
+   * @param network the networks of that address
    */
-  public synchronized Subscription add(Address user, String endpoint, Object ip, long nowMs) {
+  public synchronized Subscription add(
+      Address user, String endpoint, Object ip, ClientNetwork network, long nowMs) {
     Subscription added = new Subscription(user, services.check(endpoint));
     Owner owner = owners.get(user);
     if (owner == null || !owner.browsers.containsKey(added.id())) {
-      requireRoom(owner, ip, nowMs);
+      requireAllowed(owner, ip, nowMs);
+      makeRoom(network);
       newOfIps.merge(ip, 1, Integer::sum);
     }
-    put(added, nowMs);
+    put(added, network, nowMs);
     return added;
   }
 
-  private void requireRoom(Owner owner, Object ip, long nowMs) {
+  private void requireAllowed(Owner owner, Object ip, long nowMs) {
     if (owner != null && owner.browsers.size() >= PER_USER) {
       throw new TooMany("you have " + PER_USER + " browsers with notifications: remove one first");
     }
@@ -79,14 +88,24 @@ public final class Subscriptions {
     if (newOfIps.getOrDefault(ip, 0) >= PER_IP) {
       throw new TooMany("too many browsers of this IP address asked for notifications today");
     }
-    if (size >= MAX) {
-      throw new TooMany("this node has reached its limit of push subscriptions");
-    }
   }
 
-  private void put(Subscription added, long seenMs) {
+  private void makeRoom(ClientNetwork network) {
+    if (size < MAX) {
+      return;
+    }
+    Subscription evicted = shares.toEvictFor(network);
+    if (evicted == null) {
+      throw new TooMany("this node has reached its limit of push subscriptions");
+    }
+    remove(evicted.user(), evicted.id());
+  }
+
+  /** A renewed subscription keeps its place. */
+  private void put(Subscription added, ClientNetwork network, long seenMs) {
     Owner owner = owners.computeIfAbsent(added.user(), first -> new Owner());
-    if (owner.browsers.put(added.id(), added) == null) {
+    if (!owner.browsers.containsKey(added.id())) {
+      owner.browsers.put(added.id(), new Browser(added, shares.add(network, added)));
       size++;
       changed = true;
     }
@@ -102,15 +121,19 @@ public final class Subscriptions {
 
   public synchronized List<Subscription> of(Address user) {
     Owner owner = owners.get(user);
-    return owner == null ? List.of() : List.copyOf(owner.browsers.values());
+    return owner == null
+        ? List.of()
+        : owner.browsers.values().stream().map(Browser::subscription).toList();
   }
 
   /** Removes a subscription of a user; false if there is none with this id. */
   public synchronized boolean remove(Address user, String id) {
     Owner owner = owners.get(user);
-    if (owner == null || owner.browsers.remove(id) == null) {
+    Browser removed = owner == null ? null : owner.browsers.remove(id);
+    if (removed == null) {
       return false;
     }
+    shares.remove(removed.place());
     size--;
     changed = true;
     if (owner.browsers.isEmpty()) {
@@ -134,10 +157,11 @@ public final class Subscriptions {
   }
 
   synchronized void removeOld(long nowMs) {
-    if (owners.values().removeIf(owner -> nowMs - owner.seenMs > KEPT_MS)) {
-      size = owners.values().stream().mapToInt(owner -> owner.browsers.size()).sum();
-      changed = true;
-    }
+    owners.values().stream()
+        .filter(owner -> nowMs - owner.seenMs > KEPT_MS)
+        .flatMap(owner -> owner.browsers.values().stream().map(Browser::subscription))
+        .toList()
+        .forEach(old -> remove(old.user(), old.id()));
   }
 
   synchronized Set<Address> users() {
@@ -148,20 +172,29 @@ public final class Subscriptions {
     return size;
   }
 
-  /** The lines to save; null if nothing has changed. */
+  /** The lines to save, the oldest subscription first; null if nothing has changed. */
   synchronized List<String> changes() {
     if (!changed) {
       return null;
     }
     changed = false;
-    List<String> lines = new ArrayList<>(size);
-    owners.forEach(
-        (user, owner) ->
-            owner
-                .browsers
-                .values()
-                .forEach(one -> lines.add(user + " " + owner.seenMs + " " + one.endpoint())));
-    return lines;
+    return owners.values().stream()
+        .flatMap(owner -> owner.browsers.values().stream())
+        .sorted(Comparator.comparingLong(browser -> browser.place().number()))
+        .map(this::line)
+        .toList();
+  }
+
+  private String line(Browser browser) {
+    Address user = browser.subscription().user();
+    ClientNetwork network = browser.place().network();
+    return String.join(
+        " ",
+        user.toString(),
+        Long.toString(owners.get(user).seenMs),
+        network.provider(),
+        network.site(),
+        browser.subscription().endpoint().toString());
   }
 
   /** Marks the state as unsaved again, after a failed write. */
@@ -171,11 +204,12 @@ public final class Subscriptions {
 
   /** Loads a line of the file, unless the settings no longer allow its host. */
   synchronized void read(String line) {
-    String[] parts = line.split(" ", 3);
+    String[] parts = line.split(" ", 5);
     try {
-      if (parts.length == 3 && size < MAX) {
+      if (parts.length == 5 && size < MAX) {
         long seenMs = Long.parseLong(parts[1]);
-        put(new Subscription(Address.parse(parts[0]), services.check(parts[2])), seenMs);
+        Subscription saved = new Subscription(Address.parse(parts[0]), services.check(parts[4]));
+        put(saved, new ClientNetwork(parts[2], parts[3]), seenMs);
       }
     } catch (Malformed | NumberFormatException e) {
       // Drop the line. The user subscribes again at the next visit.

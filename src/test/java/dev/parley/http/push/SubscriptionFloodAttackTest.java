@@ -8,6 +8,8 @@ import dev.parley.protocol.Address;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Thousands of subscriptions, of one user or of many who are one. */
@@ -35,7 +37,8 @@ class SubscriptionFloodAttackTest {
     assertThatThrownBy(() -> add(1_000, 0, "ip")).isInstanceOf(TooMany.class);
     add(1_000, 0, "another");
     add(1, 0, "ip");
-    subscriptions.add(user(1_001), endpoint(0), "ip", NOW + TimeUnit.DAYS.toMillis(1));
+    subscriptions.add(
+        user(1_001), endpoint(0), "ip", ClientNetwork.of("ip"), NOW + TimeUnit.DAYS.toMillis(1));
   }
 
   @Test
@@ -53,6 +56,50 @@ class SubscriptionFloodAttackTest {
   }
 
   @Test
+  void a_hundred_ipv6_networks_keep_nobody_else_out_also_after_a_restart() {
+    add(1, 0, "192.0.2.1");
+    flood(i -> "2001:db8:0:%x::1".formatted(i));
+    Subscriptions restarted = new Subscriptions(new PushServices(List.of()));
+    subscriptions.changes().forEach(restarted::read);
+
+    for (Subscriptions full : List.of(subscriptions, restarted)) {
+      for (String ip : List.of("192.0.2.1", "198.51.100.1", "2001:db8:1::1")) {
+        full.add(user(2), endpoint(ip.hashCode()), ip, ClientNetwork.of(ip), NOW);
+      }
+      String more = "2001:db8:0:ffff::1";
+      assertThatThrownBy(() -> full.add(user(3), endpoint(0), more, ClientNetwork.of(more), NOW))
+          .isInstanceOf(TooMany.class);
+      assertThat(full.of(user(1))).hasSize(1);
+      assertThat(full.of(user(2))).hasSize(3);
+      assertThat(full.size()).isEqualTo(Subscriptions.MAX);
+    }
+  }
+
+  @Test
+  void many_sites_of_one_provider_do_not_evict_an_office_of_another() {
+    for (int i = 0; i < 200; i++) {
+      add(i, 0, "192.0.2." + i);
+    }
+    flood(i -> "2001:db8:%x::1".formatted(i));
+    for (int i = 0; i < 1_000; i++) {
+      add(1_000 + i, 0, "2001:db8:%x::1".formatted(1_000 + i));
+    }
+
+    assertThat(IntStream.range(0, 200)).allMatch(i -> subscriptions.of(user(i)).size() == 1);
+  }
+
+  @Test
+  void a_network_loses_its_newest_subscription_first() {
+    add(1, 0, "2001:db8::1");
+    flood(i -> "2001:db8:0:%x::1".formatted(1 + i));
+
+    add(2, 0, "192.0.2.1");
+
+    assertThat(subscriptions.of(user(1))).hasSize(1);
+    assertThat(subscriptions.of(user(100_000 + Subscriptions.MAX - 2))).isEmpty();
+  }
+
+  @Test
   void damaged_lines_and_hosts_that_are_not_allowed_any_more_are_left_out() {
     add(1, 0, "ip");
     List<String> lines = subscriptions.changes();
@@ -60,16 +107,23 @@ class SubscriptionFloodAttackTest {
     Subscriptions read = new Subscriptions(new PushServices(List.of()));
     lines.forEach(read::read);
     for (String damaged :
-        List.of("", "x", user(2) + " x https://fcm.googleapis.com/", "0x 1 https://x/")) {
+        List.of("", "x", user(2) + " x - - https://fcm.googleapis.com/", "0x 1 - - https://x/")) {
       read.read(damaged);
     }
-    read.read(user(2) + " " + NOW + " https://removed.example.org/x");
+    read.read(user(2) + " " + NOW + " - - https://removed.example.org/x");
     assertThat(read.users()).containsExactly(user(1));
     assertThat(read.of(user(1))).isEqualTo(subscriptions.of(user(1)));
   }
 
   private void add(int user, int browser, Object ip) {
-    subscriptions.add(user(user), endpoint(browser), ip, NOW);
+    subscriptions.add(user(user), endpoint(browser), ip, ClientNetwork.of(ip.toString()), NOW);
+  }
+
+  /** Takes all free places, with a hundred users at each address. */
+  private void flood(IntFunction<String> address) {
+    for (int i = 0; subscriptions.size() < Subscriptions.MAX; i++) {
+      add(100_000 + i, 0, address.apply(i / Subscriptions.PER_IP));
+    }
   }
 
   private static String endpoint(int browser) {
