@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import picocli.CommandLine.Model.ArgGroupSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -21,6 +22,10 @@ import picocli.CommandLine.ParameterException;
  * generates a proxy class for each annotation type at every start.
  */
 abstract class Command {
+
+  /** The help for a parameter that is read with {@link #textOrInput}. */
+  static final String TEXT_HELP =
+      "`-` reads it from standard input. After `--`, any text is sent as it is.";
 
   private final CommandSpec spec = CommandSpec.wrapWithoutInspection(this);
   private final List<Argument<?>> arguments = new ArrayList<>();
@@ -111,18 +116,16 @@ abstract class Command {
   }
 
   /**
-   * Completes picocli's model with the arguments, and with the subcommands that {@code words} name.
-   * If they name none, all are added with a description only, for the help.
+   * Completes picocli's model with the arguments, and with the subcommands that are needed. If none
+   * is, all are added with a description only, for the help.
    */
-  final void build(Terminal terminal, List<String> words) {
+  final void build(Terminal terminal, Predicate<String> isNeeded) {
     this.terminal = terminal;
     for (Argument<?> argument : arguments) {
       spec.add(argument.build());
     }
     List<String> named = new ArrayList<>(subcommands.keySet());
-    if (!namesFile(words)) {
-      named.retainAll(words);
-    }
+    named.removeIf(isNeeded.negate());
     if (named.isEmpty()) {
       for (String name : subcommands.keySet()) {
         spec.addSubcommand(name, subcommands.get(name).get().spec);
@@ -130,19 +133,18 @@ abstract class Command {
     }
     for (String name : named) {
       Command command = subcommands.get(name).get();
-      command.build(terminal, words);
+      command.build(terminal, isNeeded);
       spec.addSubcommand(name, command.spec);
     }
   }
 
-  /** Picocli replaces {@code @FILE} by the words in that file, which may name any command. */
-  private static boolean namesFile(List<String> words) {
-    for (String word : words) {
-      if (word.startsWith("@")) {
-        return true;
-      }
-    }
-    return false;
+  /**
+   * The text of a message: standard input for {@code -}, otherwise the word itself. After {@code
+   * --} the dash is a text too, so that a script can pass on whatever somebody else wrote.
+   */
+  final String textOrInput(String word) {
+    boolean isLiteral = spec.commandLine().getParseResult().originalArgs().contains("--");
+    return word.equals("-") && !isLiteral ? terminal.readAll() : word;
   }
 
   /** Picocli's model of this command. */

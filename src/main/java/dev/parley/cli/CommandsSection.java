@@ -21,7 +21,7 @@ public final class CommandsSection implements GeneratedSection {
   @Override
   public String markdown() {
     StringBuilder markdown = new StringBuilder();
-    RootCommand.commandLine(Terminal.system(), RootCommand.ALL)
+    RootCommand.commandLine(Terminal.system())
         .getSubcommands()
         .values()
         .forEach(command -> add(command, "##", markdown));

@@ -26,7 +26,7 @@ final class CompletionCommand extends Command implements Runnable {
 
   @Override
   public void run() {
-    CommandLine all = RootCommand.commandLine(terminal(), RootCommand.ALL);
+    CommandLine all = RootCommand.commandLine(terminal());
     out()
         .print(
             shell.get() == ShellName.FISH

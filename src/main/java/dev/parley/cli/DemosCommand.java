@@ -43,8 +43,7 @@ final class DemosCommand extends Command {
 
     private final DemosTarget target = new DemosTarget(this);
     private final Argument<String> peer = parameter("PEER", String.class);
-    private final Argument<String> text =
-        parameter("TEXT", String.class, "`-` reads it from standard input.");
+    private final Argument<String> text = parameter("TEXT", String.class, TEXT_HELP);
 
     Send() {
       super("Send an encrypted message.");
@@ -52,7 +51,7 @@ final class DemosCommand extends Command {
 
     @Override
     public void run() {
-      String words = text.get().equals("-") ? terminal().readAll() : text.get();
+      String words = textOrInput(text.get());
       DemosOutput output = output(out(), target.json());
       try (DemosLink<SignalingClient> link = target.open(output, nobody -> false)) {
         output.say(

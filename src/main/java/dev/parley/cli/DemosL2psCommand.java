@@ -60,8 +60,7 @@ final class DemosL2psCommand extends Command {
 
     private final Target target = new Target(this);
     private final Argument<String> peer = parameter("ADDRESS", String.class);
-    private final Argument<String> text =
-        parameter("TEXT", String.class, "`-` reads it from standard input.");
+    private final Argument<String> text = parameter("TEXT", String.class, TEXT_HELP);
 
     Send() {
       super("Send a message, signed and encrypted with the network's key.");
@@ -71,7 +70,7 @@ final class DemosL2psCommand extends Command {
     public void run() {
       String to = target.address(peer.get());
       NetworkKey key = target.key();
-      String words = text.get().equals("-") ? terminal().readAll() : text.get();
+      String words = textOrInput(text.get());
       DemosOutput output = output(target);
       try (DemosLink<L2psClient> link = target.open(output, key)) {
         SendResult sending = Await.await(link.client().send(to, words, key));

@@ -5,15 +5,13 @@ import dev.parley.node.Parley;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.util.List;
+import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** {@code parley}: the list of commands, and the options that all of them have. */
 final class RootCommand extends Command {
-
-  /** Arguments that make {@link #commandLine} load all commands. */
-  static final List<String> ALL = List.of("@");
 
   private final Argument<Boolean> verbose;
 
@@ -50,9 +48,20 @@ final class RootCommand extends Command {
 
   /** Builds the command line with the commands that {@code words} name. */
   static CommandLine commandLine(Terminal terminal, List<String> words) {
+    return commandLine(terminal, words::contains);
+  }
+
+  /** Builds the command line with all commands. */
+  static CommandLine commandLine(Terminal terminal) {
+    return commandLine(terminal, name -> true);
+  }
+
+  private static CommandLine commandLine(Terminal terminal, Predicate<String> isNeeded) {
     RootCommand root = new RootCommand();
     CommandLine line = new CommandLine(root.spec());
-    root.build(terminal, words);
+    root.build(terminal, isNeeded);
+    // Otherwise picocli replaces the text "@name" by the content of the file "name".
+    line.setExpandAtFiles(false);
     line.registerConverter(Address.class, new Converter<>(Address::parse));
     line.registerConverter(Hash.class, new Converter<>(Hash::parse));
     line.registerConverter(Recipient.class, new Converter<>(Recipient::parse));

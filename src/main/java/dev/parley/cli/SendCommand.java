@@ -21,8 +21,7 @@ final class SendCommand extends Command implements Callable<Void> {
 
   private final ChatCommand chat;
   private final Argument<Recipient> to = parameter(ChatCommand.RECIPIENT, Recipient.class);
-  private final Argument<String> text =
-      parameter("TEXT", String.class, "`-` reads it from standard input.").optional();
+  private final Argument<String> text = parameter("TEXT", String.class, TEXT_HELP).optional();
   private final Argument<Path> file =
       option(
           "--file",
@@ -47,8 +46,7 @@ final class SendCommand extends Command implements Callable<Void> {
     if (text.get() == null && file.get() == null) {
       throw wrongUsage("Missing required parameter: 'TEXT'");
     }
-    String given = Objects.requireNonNullElse(text.get(), "");
-    String words = given.equals("-") ? terminal().readAll() : given;
+    String words = textOrInput(Objects.requireNonNullElse(text.get(), ""));
     FileUpload upload = file.get() == null ? null : new LocalFile(file.get(), words).read();
     try (BlockingClient link = chat.open()) {
       WriteConcern delivery = committed.get() ? WriteConcern.COMMITTED : WriteConcern.ACCEPTED;

@@ -3,12 +3,8 @@ package dev.parley.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
@@ -52,7 +48,7 @@ class CommandTest {
     String[] words = line.split(" ");
     Parent parent = new Parent();
     CommandLine parser = new CommandLine(parent.spec());
-    parent.build(Terminal.system(), List.of(words));
+    parent.build(Terminal.system(), List.of(words)::contains);
     parser.parseArgs(words);
     return parent;
   }
@@ -117,12 +113,5 @@ class CommandTest {
   @Test
   void a_subcommand_that_is_not_named_is_not_created() {
     assertThat(parse("send hi").forget).isNull();
-  }
-
-  @Test
-  void a_file_of_arguments_may_name_the_subcommand(@TempDir Path directory) throws IOException {
-    Path file = Files.writeString(directory.resolve("words"), "send hello");
-
-    assertThat(parse("@" + file).send.text.get()).isEqualTo("hello");
   }
 }
