@@ -14,6 +14,9 @@ import java.nio.file.NoSuchFileException;
  */
 public final class FailureText {
 
+  /** Enough for the 256 MiB that scrypt takes to unlock a key file, with any collector. */
+  private static final long SUGGESTED_HEAP_MIB = 512;
+
   private FailureText() {}
 
   public static String of(Throwable failure) {
@@ -62,6 +65,13 @@ public final class FailureText {
     return failure.getReason() == null ? failure.getMessage() : failure.getReason();
   }
 
+  /** Suggests twice the present heap, and at least what the unlocking of a key file needs. */
+  private static String heapTooSmall() {
+    long heapMib = Runtime.getRuntime().maxMemory() >> 20;
+    long suggested = Math.max(SUGGESTED_HEAP_MIB, 2 * heapMib);
+    return "the Java heap is too small: raise it, for instance with -Xmx" + suggested + "m";
+  }
+
   private static String ofError(Error error) {
     String message = String.valueOf(error.getMessage());
     if (error instanceof OutOfMemoryError) {
@@ -71,7 +81,7 @@ public final class FailureText {
       }
       return message.contains("direct buffer")
           ? "the memory outside of the Java heap is used up: raise -XX:MaxDirectMemorySize"
-          : "the Java heap is too small: raise it, for instance with -Xmx160m";
+          : heapTooSmall();
     }
     if (error instanceof StackOverflowError) {
       return "the stack of a thread is too small: start Java without -Xss";

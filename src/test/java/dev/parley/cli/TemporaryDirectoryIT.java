@@ -120,6 +120,21 @@ class TemporaryDirectoryIT {
   }
 
   @Test
+  void the_heap_that_an_error_suggests_is_enough_for_a_new_key() throws Exception {
+    Process failing = newKeyWith("-Xmx200m").redirectErrorStream(true).start();
+    String error = new String(failing.getInputStream().readAllBytes()).strip();
+    assertThat(failing.waitFor()).isEqualTo(1);
+    assertThat(error).contains("the Java heap is too small");
+
+    Programs.run(newKeyWith(error.substring(error.lastIndexOf("-Xmx"))));
+  }
+
+  private ProcessBuilder newKeyWith(String heap) {
+    Map<String, String> passphrase = Map.of("PARLEY_PASSPHRASE", "x");
+    return Jar.withFlags(List.of(heap), directory, passphrase, "key", "new", "--key", "key.json");
+  }
+
+  @Test
   void a_heap_that_is_too_small_is_one_line() throws Exception {
     ProcessBuilder starting =
         Jar.process(directory, Map.of(), "node", "--http", "127.0.0.1:0", "--data", "data");
@@ -128,7 +143,7 @@ class TemporaryDirectoryIT {
     try {
       assertThat(process.inputReader().lines().filter(line -> !line.startsWith("20")))
           .containsExactly(
-              "parley: the Java heap is too small: raise it, for instance with -Xmx160m");
+              "parley: the Java heap is too small: raise it, for instance with -Xmx512m");
       assertThat(process.waitFor()).isEqualTo(1);
     } finally {
       process.destroyForcibly();
