@@ -2,11 +2,14 @@ package dev.parley;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -40,6 +43,31 @@ public final class Programs {
     } finally {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly().waitFor();
+    }
+  }
+
+  /** Sends a signal such as {@code INT}. It uses the shell, since some systems have no kill. */
+  public static void signal(Process process, String name) throws IOException, InterruptedException {
+    run(new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()));
+  }
+
+  /**
+   * Lets a program react to Ctrl+C. A shell starts a background job with SIGINT ignored, and all
+   * its processes inherit that. Only GNU's env can undo it; elsewhere the program stays as it is.
+   */
+  public static ProcessBuilder interruptible(ProcessBuilder program) throws IOException {
+    List<String> reset = List.of("env", "--default-signal=INT");
+    ProcessBuilder trial = new ProcessBuilder(reset);
+    if (trial.redirectOutput(Redirect.DISCARD).start().onExit().join().exitValue() != 0) {
+      return program;
+    }
+    return program.command(Stream.concat(reset.stream(), program.command().stream()).toList());
+  }
+
+  /** Skips the test unless all these programs are on the path. */
+  public static void assumeInstalled(String... names) {
+    for (String name : names) {
+      assumeTrue(find(name).isPresent(), "there is no " + name + " on the path");
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.parley.cli;
 
+import dev.parley.Programs;
 import dev.parley.npm.NodePrograms;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -128,8 +129,7 @@ final class ForeignPeer implements AutoCloseable {
 
   /** Stops it in the middle of whatever it does, or lets it go on. */
   void freeze(boolean frozen) throws IOException, InterruptedException {
-    String signal = frozen ? "-STOP" : "-CONT";
-    new ProcessBuilder("kill", signal, String.valueOf(process.pid())).start().waitFor();
+    Programs.signal(process, frozen ? "STOP" : "CONT");
   }
 
   /** Ends it as {@code kill -9} does. */

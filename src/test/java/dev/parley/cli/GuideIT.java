@@ -67,6 +67,7 @@ class GuideIT {
 
   @Test
   void in_a_shell() throws Exception {
+    Programs.assumeInstalled("curl", "openssl");
     python();
     Path program = write("sh", directory.resolve("client.sh"));
     assertThat(run("bash", "-e", program.toString())).contains("known");

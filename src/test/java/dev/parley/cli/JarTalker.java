@@ -2,6 +2,7 @@ package dev.parley.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Programs;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +29,8 @@ final class JarTalker implements AutoCloseable {
   JarTalker(ProcessBuilder builder, Path directory) throws IOException {
     out = Files.createTempFile(directory, "talker", ".out");
     err = Files.createTempFile(directory, "talker", ".err");
-    process = builder.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
+    builder.redirectOutput(out.toFile()).redirectError(err.toFile());
+    process = Programs.interruptible(builder).start();
     keyboard = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
   }
 
@@ -84,7 +86,7 @@ final class JarTalker implements AutoCloseable {
   }
 
   void signal(String name) throws IOException, InterruptedException {
-    new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start().waitFor();
+    Programs.signal(process, name);
   }
 
   int exitCode() throws InterruptedException {
