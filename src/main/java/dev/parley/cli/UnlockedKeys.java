@@ -124,9 +124,9 @@ final class UnlockedKeys {
     }
   }
 
-  /** Deletes all entries. */
+  /** Deletes all entries. A directory of another user has none of ours, and stays as it is. */
   void forget() throws IOException {
-    if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+    if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS) || owner(directory) != user()) {
       return;
     }
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
@@ -203,8 +203,13 @@ final class UnlockedKeys {
     return Keccak256.hash(input.toByteArray());
   }
 
+  /** The user of this process: the owner of the directory that the link /proc/self leads to. */
   private static int user() throws IOException {
-    return (int) Files.getAttribute(Path.of("/proc/self"), "unix:uid", LinkOption.NOFOLLOW_LINKS);
+    return owner(Path.of("/proc/self"));
+  }
+
+  private static int owner(Path path) throws IOException {
+    return (int) Files.getAttribute(path, "unix:uid");
   }
 
   private static void requireOwn(Path path) throws IOException {

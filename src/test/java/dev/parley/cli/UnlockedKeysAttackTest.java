@@ -41,8 +41,6 @@ class UnlockedKeysAttackTest {
   @AfterEach
   void clean() throws IOException {
     if (parent != null) {
-      keys.forget();
-      Files.deleteIfExists(directory);
       Files.walk(parent).sorted((a, b) -> b.compareTo(a)).forEach(path -> path.toFile().delete());
     }
   }
@@ -134,5 +132,8 @@ class UnlockedKeysAttackTest {
     assumeTrue("root".equals(System.getProperty("user.name")), "only root can give files away");
     Files.setAttribute(directory, "unix:uid", 12_345);
     assertNotFound();
+
+    keys.forget();
+    assertThat(entry()).exists();
   }
 }
