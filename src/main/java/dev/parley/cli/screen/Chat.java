@@ -9,6 +9,7 @@ import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.Role;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 
@@ -207,6 +209,11 @@ final class Chat {
   /** Whether any message is waiting for a key that another message may contain. */
   boolean waitsForKey() {
     return entries.stream().anyMatch(Entry::waitsForKey);
+  }
+
+  /** The loaded messages whose key is missing. */
+  List<Message> locked() {
+    return entries.stream().map(Entry::locked).filter(Objects::nonNull).toList();
   }
 
   /** The last message that the user wrote, if there is one. */

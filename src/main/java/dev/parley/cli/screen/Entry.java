@@ -22,9 +22,17 @@ import java.util.Comparator;
  * @param text the original text, not escaped
  * @param remark a warning about its encryption, or the reason why it was not sent
  * @param file the attachment, or null
+ * @param locked the encrypted message while its key is missing, otherwise null
  */
 record Entry(
-    long hlc, Hash id, long ts, Address author, String text, String remark, Attachment file)
+    long hlc,
+    Hash id,
+    long ts,
+    Address author,
+    String text,
+    String remark,
+    Attachment file,
+    Message locked)
     implements Comparable<Entry> {
 
   private static final long FIRST_ON_THE_WAY = Long.MAX_VALUE - Integer.MAX_VALUE;
@@ -43,7 +51,8 @@ record Entry(
         message.author(),
         isReadable ? text(read) : "",
         remark(read),
-        Attachment.of(message).orElse(null));
+        Attachment.of(message).orElse(null),
+        read.lacksKey() ? read.record() : null);
   }
 
   private static String text(ReadMessage read) {
@@ -72,7 +81,7 @@ record Entry(
   }
 
   static Entry pending(int number, long ts, Address author, String text, Attachment file) {
-    return new Entry(FIRST_ON_THE_WAY + number, null, ts, author, text, "", file);
+    return new Entry(FIRST_ON_THE_WAY + number, null, ts, author, text, "", file, null);
   }
 
   /** The signed time, clamped to the valid range. */
@@ -93,7 +102,7 @@ record Entry(
   }
 
   Entry withRemark(String other) {
-    return new Entry(hlc, id, ts, author, text, other, file);
+    return new Entry(hlc, id, ts, author, text, other, file, locked);
   }
 
   @Override

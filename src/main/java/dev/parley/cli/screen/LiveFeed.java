@@ -77,9 +77,7 @@ final class LiveFeed {
             .compose(
                 noted ->
                     event instanceof NewMessage arrived
-                        ? client
-                            .open(arrived.chat(), List.of(arrived.message()))
-                            .compose(this::keep)
+                        ? history.open(arrived.chat(), List.of(arrived.message()))
                         : Future.succeededFuture(List.of()));
     answers.use(
         read,
@@ -93,21 +91,14 @@ final class LiveFeed {
         });
   }
 
-  private Future<List<ReadMessage>> keep(List<ReadMessage> messages) {
-    return client
-        .plain()
-        .compute(
-            () -> {
-              history.history().add(messages);
-              return messages;
-            })
-        // A full disk must not keep the user from reading.
-        .otherwise(messages);
-  }
-
   private void show(LiveEvent event, List<ReadMessage> messages) {
     if (event instanceof NewMessage arrived) {
-      model.chats.find(arrived.chat()).filter(Chat::waitsForKey).ifPresent(loader::loadNewest);
+      boolean givesKeys = messages.stream().anyMatch(ReadMessage::givesKeys);
+      model
+          .chats
+          .find(arrived.chat())
+          .filter(chat -> givesKeys || chat.waitsForKey())
+          .ifPresent(loader::decryptAgain);
       messages.stream().filter(read -> !read.isSilent()).forEach(read -> show(arrived, read));
     } else if (event instanceof LiveEvent.ReadPosition read) {
       model.chats.find(read.chat()).ifPresent(chat -> show(chat, read));

@@ -121,6 +121,9 @@ final class Loader {
           chat.loaded = true;
           chat.peerRead = page.page().peerRead();
           add(chat, page);
+          if (page.messages().stream().anyMatch(ReadMessage::givesKeys)) {
+            decryptAgain(chat);
+          }
           if (chat == model.chats.open()) {
             read(chat);
           }
@@ -167,6 +170,13 @@ final class Loader {
           chat.loading = false;
           model.notice = ScreenCallbacks.text(failure);
         });
+  }
+
+  /** Decrypts the loaded messages whose key was missing, after new keys have arrived. */
+  void decryptAgain(Chat chat) {
+    answers.use(
+        history.open(chat.recipient, chat.locked()),
+        read -> chat.add(read.stream().map(Entry::of).filter(chat.entries::contains).toList()));
   }
 
   private void add(Chat chat, ReadPage page) {

@@ -127,7 +127,8 @@ final class Outbox {
                 entry.author(),
                 entry.text(),
                 isExpected ? "" : "not encrypted",
-                letter.file() == null ? null : letter.file().file()));
+                letter.file() == null ? null : letter.file().file(),
+                null));
     if (!sent.excluded().isEmpty()) {
       model.notice = sent.excluded().size() + " in this group have no key and can't read it.";
     }

@@ -112,8 +112,8 @@ final class MessageReader {
   /** Decrypts again if one of the messages gives keys for older messages. */
   private Future<List<ReadMessage>> useGivenKeys(List<ReadMessage> all, VerifiedGroup group) {
     boolean isUseful =
-        all.stream().anyMatch(read -> read.message().type() == Opener.KEYS)
-            && all.stream().anyMatch(read -> read.isUnreadable(Reason.NO_KEY));
+        all.stream().anyMatch(ReadMessage::givesKeys)
+            && all.stream().anyMatch(ReadMessage::lacksKey);
     return isUseful ? openAgain(all, group) : Future.succeededFuture(all);
   }
 

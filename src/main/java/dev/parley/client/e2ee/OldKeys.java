@@ -4,7 +4,6 @@ import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
-import dev.parley.client.e2ee.Protection.Reason;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -100,7 +99,7 @@ final class OldKeys {
             MessageFilter.latest(PAGE),
             MAX_PAGES,
             read -> {
-              if (read.isUnreadable(Reason.NO_KEY) || read.isUnreadable(Reason.WAITING)) {
+              if (read.lacksKey()) {
                 closed.accept(Hlc.physicalMs(read.record().hlc()));
               }
             })

@@ -27,6 +27,16 @@ public record ReadMessage(Message message, Message record, Protection protection
             && KeyRequest.of(this).isEmpty();
   }
 
+  /** Whether the message can be decrypted once its key arrives. */
+  public boolean lacksKey() {
+    return isUnreadable(Protection.Reason.NO_KEY) || isUnreadable(Protection.Reason.WAITING);
+  }
+
+  /** Whether the message gives this user the keys of earlier messages. */
+  public boolean givesKeys() {
+    return protection instanceof Protection.Encrypted && message.type() == Opener.KEYS;
+  }
+
   boolean isUnreadable(Protection.Reason reason) {
     return protection instanceof Protection.Unreadable unreadable && unreadable.reason() == reason;
   }

@@ -36,7 +36,7 @@ public final class HistoryClient {
     return new HistoryClient(client, history);
   }
 
-  /** The history, for searching and for adding messages from live events. */
+  /** The history, for searching. */
   public LocalHistory history() {
     return history;
   }
@@ -54,6 +54,19 @@ public final class HistoryClient {
           return withOlder(with, filter, page);
         },
         () -> Optional.of(history.messages(with, filter)).filter(it -> !it.messages().isEmpty()));
+  }
+
+  /** Decrypts messages as {@link EncryptedClient#open} does, and saves them. */
+  public Future<List<ReadMessage>> open(Recipient with, List<Message> messages) {
+    return client
+        .open(with, messages)
+        // A full disk must not keep the user from reading.
+        .compose(read -> client.plain().compute(() -> save(read)).otherwise(read));
+  }
+
+  private List<ReadMessage> save(List<ReadMessage> messages) {
+    history.add(messages);
+    return messages;
   }
 
   /**

@@ -266,6 +266,21 @@ class ChatWindowTest {
   }
 
   @Test
+  void keys_that_were_given_make_the_open_chat_readable() throws Exception {
+    Hash group = done(bobClient.plain().groups().create(ChatKind.GROUP, "Crew")).chat();
+    Recipient crew = new Recipient.Group(group);
+    done(bobClient.send(crew, Draft.text("before Alice"), WriteConcern.COMMITTED, Fallback.NONE));
+    done(bobClient.plain().groups().add(group, alice.address(), Role.MEMBER));
+    sees("Crew");
+    type("\u001b1");
+    sees("encrypted for a key");
+
+    done(bobClient.send(done(bobClient.offerKeys(crew, alice.address()))));
+
+    sees("before Alice");
+  }
+
+  @Test
   void a_mistake_is_explained_and_can_be_corrected() throws Exception {
     type("hello?\r");
     sees("choose a conversation first");

@@ -43,7 +43,7 @@ final class Drawn {
   private Entry add(Chat chat, Address author, String text) {
     long ts = NOON + 1_000L * ++sent;
     Hash id = Hash.of(new byte[Hash.LENGTH]);
-    Entry entry = new Entry(Hlc.of(ts, 0), id, ts, author, text, "", null);
+    Entry entry = new Entry(Hlc.of(ts, 0), id, ts, author, text, "", null, null);
     chat.arrived(entry);
     return entry;
   }
