@@ -1,5 +1,6 @@
 package dev.parley.bus;
 
+import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import java.util.List;
@@ -8,9 +9,11 @@ import java.util.List;
  * A page of a group's ops, in the order in which they became relevant to clients at this node.
  *
  * @param heads the ops that the next op must name
- * @param next the number of the last op if there are more, 0 at the end
+ * @param cursor the position after this page; ops that are listed later follow it too
  */
-public record GroupOpsPage(List<Hash> heads, List<MemberOp> ops, long next) {
+public record GroupOpsPage(List<Hash> heads, List<MemberOp> ops, Bytes cursor, boolean hasMore) {
+
+  public static final int CURSOR_BYTES = 16;
 
   public GroupOpsPage {
     heads = List.copyOf(heads);

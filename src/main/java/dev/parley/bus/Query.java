@@ -48,9 +48,9 @@ public sealed interface Query
    * The ops of a group that matter to clients, answered by {@link GroupOpsPage}. Fails with {@link
    * Refusal#NOT_MEMBER} as {@link Messages} does.
    *
-   * @param after the {@link GroupOpsPage#next} of an earlier page, 0 for the first
+   * @param after the {@link GroupOpsPage#cursor} of an earlier page, null for the first
    */
-  record GroupOps(Address reader, Hash chat, int limit, long after) implements Query {}
+  record GroupOps(Address reader, Hash chat, int limit, Bytes after) implements Query {}
 
   /** A group's kind, answered by {@link OptionalAnswer.Kind}. */
   record KindOf(Hash chat) implements Query {}

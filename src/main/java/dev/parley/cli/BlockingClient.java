@@ -5,6 +5,7 @@ import dev.parley.client.LiveEvent.NewMessage;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.e2ee.GroupCache;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
@@ -25,25 +26,31 @@ final class BlockingClient implements AutoCloseable {
   private final ParleyClient client;
   private final EncryptedClient encrypted;
 
-  private BlockingClient(Vertx vertx, ParleyClient client, DeviceStore store) {
+  private BlockingClient(Vertx vertx, ParleyClient client, DeviceStore store, GroupCache groups) {
     this.vertx = vertx;
     this.client = client;
-    this.encrypted = EncryptedClient.of(client, store);
+    this.encrypted = EncryptedClient.of(client, store, groups);
   }
 
   /** A client without a user, for requests without a signature. */
   static BlockingClient anonymous(URI node) {
-    return open(ClientOptions.of(node, SigningKey.random()), DeviceStore.inMemory());
+    return open(
+        ClientOptions.of(node, SigningKey.random()), DeviceStore.inMemory(), GroupCache.NONE);
   }
 
-  static BlockingClient open(ClientOptions options, DeviceStore store) {
+  static BlockingClient open(ClientOptions options, DeviceStore store, GroupCache groups) {
     Vertx vertx = Await.vertx();
-    return new BlockingClient(vertx, ParleyClient.create(vertx, options), store);
+    return new BlockingClient(vertx, ParleyClient.create(vertx, options), store, groups);
   }
 
   /** A client without an event loop, for a command that sends a few requests and exits. */
-  static BlockingClient blocking(ClientOptions options, DeviceStore store) {
-    return new BlockingClient(null, ParleyClient.blocking(options), store);
+  static BlockingClient blocking(ClientOptions options, DeviceStore store, GroupCache groups) {
+    return new BlockingClient(null, ParleyClient.blocking(options), store, groups);
+  }
+
+  /** The same for a command that does not chat, and so stores nothing. */
+  static BlockingClient blocking(ClientOptions options) {
+    return blocking(options, DeviceStore.inMemory(), GroupCache.NONE);
   }
 
   Vertx vertx() {

@@ -2,6 +2,7 @@ package dev.parley.cli;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Receipt;
+import dev.parley.client.Recipient;
 import dev.parley.client.history.Answer;
 import dev.parley.client.history.LocalHistory;
 import dev.parley.crypto.SigningKey;
@@ -67,12 +68,28 @@ final class ChatCommand extends Command implements Callable<Integer> {
   /** Connects as the key file's user. */
   BlockingClient open() {
     ClientOptions options = options();
-    return BlockingClient.blocking(options, keyFile.deviceStore(options.key()));
+    return BlockingClient.blocking(
+        options, keyFile.deviceStore(options.key()), keyFile.groups(options.key()));
   }
 
   BlockingClient openWithEvents() {
     ClientOptions options = options();
-    return BlockingClient.open(options, keyFile.deviceStore(options.key()));
+    return BlockingClient.open(
+        options, keyFile.deviceStore(options.key()), keyFile.groups(options.key()));
+  }
+
+  /** Deletes what this device has kept of a chat, or of all chats if {@code with} is null. */
+  void forget(Recipient with) throws IOException {
+    SigningKey key = key();
+    if (with == null) {
+      keyFile.history(key).forgetAll();
+      keyFile.groups(key).forgetAll();
+      return;
+    }
+    keyFile.history(key).forget(with);
+    if (with instanceof Recipient.Group group) {
+      keyFile.groups(key).forget(group.chat());
+    }
   }
 
   /** The local history of the messages that this user has read. It needs no node. */

@@ -2,7 +2,6 @@ package dev.parley.cli;
 
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.UrlFile;
 import io.vertx.core.json.JsonObject;
@@ -68,8 +67,7 @@ final class DoctorCommand extends Command implements Callable<Integer> {
   }
 
   private JsonObject ask(URI url, SigningKey key) {
-    try (BlockingClient link =
-        BlockingClient.blocking(ClientOptions.of(url, key), DeviceStore.inMemory())) {
+    try (BlockingClient link = BlockingClient.blocking(ClientOptions.of(url, key))) {
       return link.await(link.client().overview());
     } catch (IllegalArgumentException e) {
       throw wrongUsage(e.getMessage(), e);

@@ -1,10 +1,11 @@
 package dev.parley.cli;
 
 import dev.parley.client.Recipient;
-import dev.parley.client.history.LocalHistory;
+import java.io.IOException;
+import java.util.concurrent.Callable;
 
 /** {@code parley chat forget}: deletes the local history. */
-final class ForgetCommand extends Command implements Runnable {
+final class ForgetCommand extends Command implements Callable<Void> {
 
   private final ChatCommand chat;
   private final Argument<Recipient> with = parameter(ChatCommand.RECIPIENT, Recipient.class);
@@ -19,12 +20,8 @@ final class ForgetCommand extends Command implements Runnable {
   }
 
   @Override
-  public void run() {
-    LocalHistory history = chat.history();
-    if (all.get()) {
-      history.forgetAll();
-    } else {
-      history.forget(with.get());
-    }
+  public Void call() throws IOException {
+    chat.forget(with.get());
+    return null;
   }
 }

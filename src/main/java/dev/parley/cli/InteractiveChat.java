@@ -4,6 +4,7 @@ import dev.parley.cli.screen.ChatFiles;
 import dev.parley.cli.screen.ChatWindow;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.e2ee.DeviceStore;
+import dev.parley.client.e2ee.GroupCache;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -32,6 +33,7 @@ final class InteractiveChat {
   /** Runs until the user leaves; returns the exit code. */
   int run(ClientOptions options, UserKeyFile keyFile) throws InterruptedException, IOException {
     DeviceStore store = keyFile.deviceStore(options.key());
+    GroupCache groups = keyFile.groups(options.key());
     Optional<org.jline.terminal.Terminal> terminal =
         plain.get() ? Optional.empty() : LineEditor.terminal();
     if (terminal.isPresent()) {
@@ -39,12 +41,12 @@ final class InteractiveChat {
           new ChatFiles(
               keyFile.history(options.key()), keyFile.blocked(options.key()), Path.of(""));
       try (org.jline.terminal.Terminal screen = terminal.get();
-          BlockingClient link = BlockingClient.open(options, store)) {
+          BlockingClient link = BlockingClient.open(options, store, groups)) {
         return new ChatWindow(screen, link.encrypted(), files, !keepUnread.get(), !quiet.get())
             .run();
       }
     }
-    try (BlockingClient link = BlockingClient.open(options, store);
+    try (BlockingClient link = BlockingClient.open(options, store, groups);
         ChatScreen screen = ChatScreen.of(command, ChatSession.NAMES)) {
       return new ChatSession(link, screen, !keepUnread.get()).call();
     }

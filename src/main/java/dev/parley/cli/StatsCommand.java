@@ -4,7 +4,6 @@ import dev.parley.bus.StoreStats;
 import dev.parley.bus.Warning;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.UnreachableException;
-import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.ParleyOptions;
 import dev.parley.protocol.Domain;
@@ -85,7 +84,7 @@ final class StatsCommand extends Command implements Callable<Integer> {
   /** Operators see who the peers are, others only how many there are and what they hold. */
   private BlockingClient client() {
     SigningKey key = operator.find().orElseGet(SigningKey::random);
-    return BlockingClient.blocking(ClientOptions.of(node.get(), key), DeviceStore.inMemory());
+    return BlockingClient.blocking(ClientOptions.of(node.get(), key));
   }
 
   private void show(JsonObject status) {

@@ -2,6 +2,7 @@ package dev.parley.cli;
 
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedFile;
+import dev.parley.client.e2ee.GroupCache;
 import dev.parley.client.e2ee.SecretCopy;
 import dev.parley.client.history.LocalHistory;
 import dev.parley.crypto.SigningKey;
@@ -115,6 +116,11 @@ final class UserKeyFile {
   /** The local history, in encrypted files next to the key file. */
   LocalHistory history(SigningKey key) {
     return LocalHistory.in(path().resolveSibling(path().getFileName() + ".history"), key);
+  }
+
+  /** The cached ops of groups, in encrypted files next to the key file. */
+  GroupCache groups(SigningKey key) {
+    return GroupCache.in(path().resolveSibling(path().getFileName() + ".groups"), key);
   }
 
   /** The list of blocked users, in an encrypted file next to the key file. */

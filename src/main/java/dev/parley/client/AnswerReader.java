@@ -22,6 +22,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -187,13 +188,23 @@ final class AnswerReader {
   }
 
   /** A page of ops; a single one that does not verify makes the answer untrusted. */
-  record OpPage(List<MemberOp> ops, List<Hash> heads, String next) {}
+  record OpPage(List<MemberOp> ops, List<Hash> heads, String cursor, boolean hasMore) {}
 
   static OpPage ops(JsonObject json, Hash chat) {
     return new OpPage(
         objects(json, "ops").stream().map(op -> RecordJsonReader.readOp(op, chat)).toList(),
         RecordJsonReader.hashes(json, "heads"),
-        json.getString("next"));
+        cursor(json),
+        json.getString("next") != null);
+  }
+
+  private static String cursor(JsonObject json) {
+    String cursor = json.getString("cursor", "");
+    // It is kept and sent again, perhaps to another node, which must not refuse it.
+    if (cursor.length() != 32 || !cursor.chars().allMatch(HexFormat::isHexDigit)) {
+      throw new Malformed("cursor", "must be 32 hex digits");
+    }
+    return cursor;
   }
 
   /** The reason for an op that failed while others of its request succeeded. */

@@ -66,8 +66,12 @@ public final class GroupClient {
    *
    * @param heads the heads that the node reports. If they differ from those of {@link
    *     GroupState#of}, the node withholds some ops.
+   * @param cursor where the node's list ended; empty if nothing was read
    */
-  public record History(List<MemberOp> ops, List<Hash> heads) {}
+  public record History(List<MemberOp> ops, List<Hash> heads, String cursor) {
+
+    public static final History NONE = new History(List.of(), List.of(), "");
+  }
 
   private interface Content {
     MemberOp of(ChatKind kind, List<Hash> prev, Signed signed);
@@ -207,12 +211,16 @@ public final class GroupClient {
 
   /** All ops that decide who is in a group, each verified: {@link GroupState#of} resolves them. */
   public Future<List<MemberOp>> ops(Hash chat) {
-    return history(chat).map(History::ops);
+    return history(chat, History.NONE).map(History::ops);
   }
 
-  /** All verified ops of a group, and the heads that the node reports. */
-  public Future<History> history(Hash chat) {
-    return history(chat, new ArrayList<>(), null)
+  /**
+   * All verified ops of a group, and the heads that the node reports.
+   *
+   * @param known an earlier result, so that only newer ops are downloaded
+   */
+  public Future<History> history(Hash chat, History known) {
+    return history(chat, new ArrayList<>(known.ops()), known.cursor(), 0)
         .onSuccess(
             history ->
                 history.ops().stream()
@@ -221,20 +229,24 @@ public final class GroupClient {
                     .ifPresent(create -> kinds.put(chat, create.kind())));
   }
 
-  private Future<History> history(Hash chat, List<MemberOp> read, String after) {
+  private Future<History> history(Hash chat, List<MemberOp> read, String after, int pages) {
     return requests
         .get(
-            "/groups/" + chat + "/ops" + SignedRequests.page(PAGE, after),
+            "/groups/" + chat + "/ops" + SignedRequests.page(PAGE, after.isEmpty() ? null : after),
             json -> AnswerReader.ops(json, chat))
         .compose(
             page -> {
+              if (!page.ops().isEmpty() && page.ops().get(0).type() == OpType.CREATE) {
+                // The node did not know the cursor, and lists all ops again.
+                read.clear();
+              }
               read.addAll(page.ops());
-              if (read.size() > MAX_OPS) {
+              if (read.size() > MAX_OPS || pages > MAX_OPS / PAGE) {
                 throw new UntrustedAnswerException("it has too many ops");
               }
-              return page.next() == null
-                  ? Future.succeededFuture(new History(read, page.heads()))
-                  : history(chat, read, page.next());
+              return page.hasMore()
+                  ? history(chat, read, page.cursor(), pages + 1)
+                  : Future.succeededFuture(new History(read, page.heads(), page.cursor()));
             });
   }
 

@@ -97,8 +97,9 @@ final class GroupsApi {
     Hash chat = call.chatParameter();
     QueryParameters query = call.query();
     Address user = call.credentials().user();
+    Bytes after = query.cursor("after", GroupOpsPage.CURSOR_BYTES);
     call.then(
-        reader.ops(new Query.GroupOps(user, chat, query.limit(), query.number("after"))),
+        reader.ops(new Query.GroupOps(user, chat, query.limit(), after)),
         page -> call.answer(200, json(page)));
   }
 
@@ -127,7 +128,8 @@ final class GroupsApi {
     RecordJsonWriter.hashes(json, "heads", page.heads());
     json.name("ops").array();
     page.ops().forEach(op -> RecordJsonWriter.op(json, op));
-    json.endArray().name("next");
-    return (page.next() == 0 ? json.nothing() : json.decimal(page.next())).end();
+    String cursor = page.cursor().toHex();
+    json.endArray().field("cursor", cursor);
+    return (page.hasMore() ? json.field("next", cursor) : json.name("next").nothing()).end();
   }
 }

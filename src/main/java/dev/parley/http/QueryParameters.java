@@ -122,11 +122,6 @@ final class QueryParameters {
     return order.equals("asc");
   }
 
-  /** A numeric cursor from an earlier page, 0 if absent. */
-  long number(String name) {
-    return number(name, 0, 0, Long.MAX_VALUE - 1);
-  }
-
   private long number(String name, long absent, long min, long max) {
     String text = values.get(name);
     if (text == null) {

@@ -41,6 +41,7 @@ public final class StoreReads {
   private final ReadPositions positions;
   private final MessageReads messages;
   private final InboxReads inbox;
+  private final OpCursors opCursors = new OpCursors();
 
   StoreReads(
       Database database,
@@ -175,12 +176,12 @@ public final class StoreReads {
     GroupRow group = groups.requireMember(chat, asked.reader());
     List<MemberOp> page = new ArrayList<>();
     byte[] prefix = GroupKeys.prefix(chat, GroupKeys.LISTED);
-    long last = asked.after();
+    long last = opCursors.numberOf(asked.after());
     try (RocksIterator rows = database.within(Column.MEMBERS)) {
-      rows.seek(GroupKeys.listed(chat, asked.after() + 1));
+      rows.seek(GroupKeys.listed(chat, last + 1));
       for (; rows.isValid() && Keys.startsWith(rows.key(), prefix); rows.next()) {
         if (page.size() == asked.limit()) {
-          return new GroupOpsPage(group.heads(), page, last);
+          return new GroupOpsPage(group.heads(), page, opCursors.after(last), true);
         }
         MemberOp op = groups.op(chat, Hash.of(rows.value()));
         if (op == null) {
@@ -190,6 +191,6 @@ public final class StoreReads {
         last = GroupKeys.numberOf(rows.key());
       }
     }
-    return new GroupOpsPage(group.heads(), page, 0);
+    return new GroupOpsPage(group.heads(), page, opCursors.after(last), false);
   }
 }

@@ -9,10 +9,11 @@ import { checkOp, opOf, type WireOp } from './wire';
 interface OpsPage {
   readonly heads: readonly string[];
   readonly ops: readonly WireOp[];
+  readonly cursor: string;
   readonly next: string | null;
 }
 
-const NOTHING: Group = { ops: [], next: '', withheld: false };
+const NOTHING: Group = { ops: [], cursor: '', withheld: false };
 const MAX_PAGES = 50;
 
 export class Groups {
@@ -70,24 +71,23 @@ export class Groups {
   }
 
   private async fetchNew(chat: ChatId): Promise<Group> {
-    const { peer_id: node } = await this.session.api.node();
     const known = (await this.session.store.tables.group.read(chat)) ?? NOTHING;
     const { era } = this;
-    // A cursor is valid only at the node that issued it, and not after that node was restored from a backup.
-    let next = known.era === era && known.next.startsWith(`${node} `) ? known.next.slice(node.length + 1) : '';
+    let { cursor } = known;
     let heads: readonly string[] = [];
     const ops: WireOp[] = [];
     for (let pages = 0; pages < MAX_PAGES; pages++) {
-      const page = await this.session.api.get<OpsPage>(`/groups/${chat}/ops?limit=500${next && `&after=${next}`}`);
+      const page = await this.session.api.get<OpsPage>(`/groups/${chat}/ops?limit=500${cursor ? `&after=${cursor}` : ''}`);
       ops.push(...page.ops);
       heads = page.heads;
+      cursor = page.cursor;
       if (!page.next) break;
-      next = page.next;
     }
     return this.add(chat, ops, old => {
       const state = this.resolve(old.ops);
       const withheld = state !== undefined && !heads.every(head => state.complete.has(head));
-      return { ...old, next: `${node} ${next}`, era, withheld };
+      // If ops were withheld, the cursor would skip them for ever.
+      return { ...old, cursor: withheld ? '' : cursor, era, withheld };
     });
   }
 

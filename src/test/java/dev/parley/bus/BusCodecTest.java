@@ -99,8 +99,9 @@ class BusCodecTest {
                     new ReadPosition(7, 8))),
             random.address()),
         new MembersPage(ChatKind.GROUP, "", List.of(), List.of(), null),
-        new Query.GroupOps(random.address(), random.hash(), 50, 7),
-        new GroupOpsPage(List.of(random.hash()), List.of(random.memberOp()), 7),
+        new Query.GroupOps(random.address(), random.hash(), 50, Bytes.of(new byte[16])),
+        new GroupOpsPage(
+            List.of(random.hash()), List.of(random.memberOp()), Bytes.of(new byte[16]), true),
         new EventQuery.Read("listener", 7, random.address(), "1.a", 1 << 16),
         new EventQuery.Close("listener", 7),
         new EventQuery.Check("listener"),

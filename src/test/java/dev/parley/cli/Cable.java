@@ -7,6 +7,7 @@ import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** The way from one process to another, which can be cut: all TCP of it goes through here. */
 final class Cable {
@@ -14,6 +15,7 @@ final class Cable {
   private final NetServer server;
   private final NetClient client;
   private final Set<NetSocket> open = ConcurrentHashMap.newKeySet();
+  private final AtomicLong downloaded = new AtomicLong();
   private final int target;
   private volatile boolean cut;
 
@@ -31,6 +33,11 @@ final class Cable {
 
   int port() {
     return server.actualPort();
+  }
+
+  /** The bytes that have come from the port since the last call. */
+  long takeDownloaded() {
+    return downloaded.getAndSet(0);
   }
 
   void cut() {
@@ -60,7 +67,12 @@ final class Cable {
     from.closeHandler(closed -> end(from, to));
     to.closeHandler(closed -> end(to, from));
     from.pipeTo(to);
-    to.pipeTo(from);
+    to.handler(
+        bytes -> {
+          downloaded.addAndGet(bytes.length());
+          to.pause();
+          from.write(bytes).onComplete(written -> to.resume());
+        });
     from.resume();
     if (cut) {
       from.close();

@@ -11,6 +11,7 @@ import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
+import dev.parley.client.e2ee.GroupCache;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.crypto.SigningKey;
 import java.io.BufferedReader;
@@ -48,8 +49,8 @@ class ChatSessionTest {
   @BeforeEach
   void start() throws IOException {
     node = TestNode.start(data);
-    aliceLink = BlockingClient.open(ClientOptions.of(node.url(), alice), store());
-    bobLink = BlockingClient.open(ClientOptions.of(node.url(), bob), store());
+    aliceLink = BlockingClient.open(ClientOptions.of(node.url(), alice), store(), GroupCache.NONE);
+    bobLink = BlockingClient.open(ClientOptions.of(node.url(), bob), store(), GroupCache.NONE);
     aliceLink.await(aliceLink.encrypted().keys().check());
     bobLink.await(bobLink.encrypted().keys().check());
     chat(true);

@@ -186,6 +186,30 @@ class GroupsApiTest {
   }
 
   @Test
+  void the_cursor_of_the_last_page_lists_only_later_ops() {
+    makeGroup(GROUP);
+    String path = "/groups/" + chat + "/ops";
+    String later = path + "?after=" + bob.get(path).json().getString("cursor");
+    assertThat(bob.get(later).json().getJsonArray("ops")).isEmpty();
+
+    alice.ops(chat, alice.title(chat, GROUP, "New"));
+
+    JsonArray ops = bob.get(later).json().getJsonArray("ops");
+    assertThat(ops).hasSize(1);
+    assertThat(ops.getJsonObject(0).getString("title")).isEqualTo("New");
+  }
+
+  @Test
+  void a_cursor_of_another_node_lists_all_ops_again() {
+    makeGroup(GROUP);
+    String path = "/groups/" + chat + "/ops?after=";
+
+    assertThat(bob.get(path + "0123456789abcdef0000000000000002").json().getJsonArray("ops"))
+        .hasSize(2);
+    refused(bob.get(path + "2"), 400, "validation");
+  }
+
+  @Test
   void who_does_not_know_of_the_newest_ops_makes_no_admin() {
     makeGroup(GROUP);
     Hash old = node.newestOps.get(chat);

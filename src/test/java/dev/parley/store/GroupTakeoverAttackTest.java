@@ -152,7 +152,7 @@ class GroupTakeoverAttackTest {
   }
 
   private GroupOpsPage ops() {
-    return (GroupOpsPage) store.reads.answer(new Query.GroupOps(alice, group, 500, 0));
+    return (GroupOpsPage) store.reads.answer(new Query.GroupOps(alice, group, 500, null));
   }
 
   private MemberOp stored(MemberOp op) {

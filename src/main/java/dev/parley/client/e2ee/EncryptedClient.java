@@ -42,12 +42,12 @@ public final class EncryptedClient {
   private final OldKeys oldKeys;
   private final FileClient files;
 
-  private EncryptedClient(ParleyClient client, DeviceStore store) {
+  private EncryptedClient(ParleyClient client, DeviceStore store, GroupCache groupCache) {
     this.client = client;
     device = new Device(store);
     keys = new OwnKeys(client, device);
     contacts = new Contacts(client, device);
-    groups = new VerifiedGroups(client);
+    groups = new VerifiedGroups(client, groupCache);
     Opener opener = new Opener(client.address(), device);
     reader = new MessageReader(client, device, keys, groups, opener);
     sender = new MessageSender(client, device, contacts, groups);
@@ -58,7 +58,12 @@ public final class EncryptedClient {
 
   /** Creates a client for one device. */
   public static EncryptedClient of(ParleyClient client, DeviceStore store) {
-    return new EncryptedClient(client, store);
+    return of(client, store, GroupCache.NONE);
+  }
+
+  /** Creates a client that need not download the ops of its groups again at each start. */
+  public static EncryptedClient of(ParleyClient client, DeviceStore store, GroupCache groups) {
+    return new EncryptedClient(client, store, groups);
   }
 
   /** What is sent when a message cannot be encrypted for all its readers. */

@@ -161,8 +161,8 @@ export interface Person {
 
 export interface Group {
   readonly ops: readonly Op[];
-  /** The cursor for fetching more ops. */
-  readonly next: string;
+  /** The cursor for fetching newer ops; empty to fetch all. */
+  readonly cursor: string;
   /** The era in which the ops were last fetched. */
   readonly era?: string | undefined;
   /** Whether the node reports heads that don't follow from the ops that it delivered. */

@@ -160,6 +160,25 @@ class LyingNodeAttackTest {
   }
 
   @Test
+  void a_removal_that_a_cursor_has_skipped_is_found_at_an_honest_node() {
+    Hash group = group();
+    await(alice.client().plain().groups().add(group, mallory.address(), Role.MEMBER));
+    await(alice.client().plain().groups().remove(group, mallory.address()));
+    node.change(
+        "/groups/" + group + "/ops",
+        page -> {
+          JsonArray ops = page.getJsonArray("ops");
+          ops.remove(ops.size() - 1);
+          String add = ops.getJsonObject(ops.size() - 1).getString("op_id");
+          return page.put("heads", new JsonArray().add(add));
+        });
+    alice.send(group, "lost");
+    node.tellTheTruth();
+
+    assertThat(alice.send(group, "secret").isComplete()).isTrue();
+  }
+
+  @Test
   void a_strangers_message_is_not_shown_in_a_group() {
     Hash group = group();
     alice.send(group, "true");

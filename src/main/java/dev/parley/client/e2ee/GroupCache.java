@@ -1,0 +1,131 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.base.Malformed;
+import dev.parley.base.SecretFile;
+import dev.parley.client.GroupClient.History;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.CborReader;
+import dev.parley.protocol.CborWriter;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.RecordCodec;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+
+/**
+ * A cache of the verified ops of groups, in one encrypted file for each group. With it, a program
+ * that starts again downloads and verifies only new ops. A file that is missing or damaged only
+ * costs a download. The methods block on the disk.
+ */
+public final class GroupCache {
+
+  /** Keeps nothing. */
+  public static final GroupCache NONE = new GroupCache(null, null);
+
+  /** The size of all files together. Above it, those that changed longest ago are deleted. */
+  private static final int MAX_BYTES = 64 * 1024 * 1024;
+
+  private final Path directory;
+  private final StorageKey key;
+
+  private GroupCache(Path directory, StorageKey key) {
+    this.directory = directory;
+    this.key = key;
+  }
+
+  /** A cache in a directory of its own, encrypted with the user's key. */
+  public static GroupCache in(Path directory, SigningKey user) {
+    Bytes purpose = Bytes.of("groups".getBytes(StandardCharsets.UTF_8));
+    return new GroupCache(directory, StorageKey.of(user).derive(purpose));
+  }
+
+  History read(Hash chat) {
+    try {
+      return this == NONE
+          ? History.NONE
+          : decode(key.open(chat.view(), SecretFile.read(file(chat), MAX_BYTES)));
+    } catch (IOException | Malformed e) {
+      return History.NONE;
+    }
+  }
+
+  void write(Hash chat, History history) {
+    if (this == NONE) {
+      return;
+    }
+    try {
+      Files.createDirectories(directory);
+      SecretFile.replace(file(chat), key.seal(chat.view(), encode(history)));
+      evict();
+    } catch (IOException e) {
+      // A full disk must not keep the user from chatting.
+    }
+  }
+
+  /** Deletes what is kept of one group. */
+  public void forget(Hash chat) throws IOException {
+    if (this != NONE) {
+      Files.deleteIfExists(file(chat));
+    }
+  }
+
+  /** Deletes what is kept of all groups. */
+  public void forgetAll() throws IOException {
+    for (File file : files()) {
+      Files.deleteIfExists(file.toPath());
+    }
+  }
+
+  private void evict() throws IOException {
+    // Each date is read once, since another process may change it during the sort.
+    record Dated(File file, long changedMs) {}
+    List<Dated> newestFirst =
+        files().stream()
+            .map(file -> new Dated(file, file.lastModified()))
+            .sorted(Comparator.comparingLong(Dated::changedMs).reversed())
+            .toList();
+    long total = 0;
+    for (Dated dated : newestFirst) {
+      total += dated.file().length();
+      if (total > MAX_BYTES) {
+        Files.deleteIfExists(dated.file().toPath());
+      }
+    }
+  }
+
+  private List<File> files() {
+    File[] files = this == NONE ? null : directory.toFile().listFiles();
+    return files == null ? List.of() : List.of(files);
+  }
+
+  /** The name of the file does not reveal the group. */
+  private Path file(Hash chat) {
+    return directory.resolve(HexFormat.of().toHexDigits(key.hash(chat)));
+  }
+
+  private static byte[] encode(History history) {
+    CborWriter out = new CborWriter(512 * history.ops().size());
+    out.text(history.cursor()).array(history.ops().size());
+    history.ops().forEach(op -> out.raw(RecordCodec.encode(op)));
+    return out.toArray();
+  }
+
+  private static History decode(byte[] content) {
+    CborReader in = new CborReader(content);
+    String cursor = in.text(content.length);
+    List<MemberOp> ops = new ArrayList<>();
+    for (int left = in.array(); left > 0; left--) {
+      ops.add((MemberOp) RecordCodec.read(Domain.MEMBERS, in));
+    }
+    return new History(ops, List.of(), cursor);
+  }
+}

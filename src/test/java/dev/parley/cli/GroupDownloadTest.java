@@ -1,0 +1,120 @@
+package dev.parley.cli;
+
+import static dev.parley.client.TestNode.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.client.TestNode;
+import dev.parley.crypto.SigningKey;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What commands download in a large group. Each command starts with what is on the disk. */
+class GroupDownloadTest {
+
+  private static final int LITTLE = 5_000;
+
+  @TempDir private static Path directory;
+
+  private static Vertx vertx;
+  private static TestNode node;
+  private static Cable cable;
+
+  @BeforeAll
+  static void start() {
+    vertx = Vertx.vertx();
+    node = TestNode.start(directory.resolve("data"));
+    cable = await(Cable.lay(vertx, node.url().getPort()));
+    KeyFiles.create(directory.resolve("key.json").toString(), "secret");
+  }
+
+  @AfterAll
+  static void stop() {
+    await(vertx.close());
+    node.close();
+  }
+
+  private static String run(String... words) {
+    List<String> all = new ArrayList<>(List.of("chat", "--json"));
+    all.addAll(List.of("--node", "http://127.0.0.1:" + cable.port()));
+    all.addAll(List.of("--key", directory.resolve("key.json").toString()));
+    all.addAll(List.of(words));
+    Shell shell = new Shell().environment("PARLEY_PASSPHRASE", "secret");
+    Shell.Result result = shell.run(all.toArray(String[]::new));
+    assertThat(result.code()).as(result.err()).isZero();
+    return result.out();
+  }
+
+  /** A group in which the user has written. The others have no keys. */
+  private static String group(int members) {
+    Stream<String> others =
+        Stream.generate(() -> SigningKey.random().address().toString()).limit(members - 1);
+    String[] create =
+        Stream.concat(Stream.of("group", "create", "Club"), others).toArray(String[]::new);
+    String group = new JsonObject(run(create)).getString("chat_id");
+    run("send", group, "first");
+    return group;
+  }
+
+  private static long downloadOf(String... words) {
+    cable.takeDownloaded();
+    run(words);
+    return cable.takeDownloaded();
+  }
+
+  private static List<Object> others(String group) {
+    return List.copyOf(
+        new JsonObject(run("send", group, "hi")).getJsonArray("excluded").stream().toList());
+  }
+
+  private static List<Path> cached() throws IOException {
+    try (Stream<Path> files = Files.list(directory.resolve("key.json.groups"))) {
+      return files.toList();
+    }
+  }
+
+  @Test
+  void commands_in_a_group_of_256_download_only_new_ops() {
+    String group = group(256);
+    assertThat(downloadOf("send", group, "second")).isLessThan(LITTLE);
+    assertThat(downloadOf("read", group)).isLessThan(2 * LITTLE);
+
+    Object removed = others(group).get(0);
+    run("group", "remove", group, removed.toString());
+
+    assertThat(downloadOf("send", group, "third")).isLessThan(LITTLE);
+    assertThat(others(group)).hasSize(254).doesNotContain(removed);
+  }
+
+  @Test
+  void a_damaged_cache_costs_one_download() throws IOException {
+    String group = group(20);
+    for (Path file : cached()) {
+      Files.write(file, new byte[] {1, 2, 3});
+    }
+
+    assertThat(others(group)).hasSize(19);
+    assertThat(downloadOf("send", group, "again")).isLessThan(LITTLE);
+  }
+
+  @Test
+  void forget_deletes_the_cache() throws IOException {
+    String group = group(2);
+    group(2);
+    int before = cached().size();
+
+    run("forget", group);
+    assertThat(cached()).hasSize(before - 1);
+    run("forget", "--all");
+    assertThat(cached()).isEmpty();
+  }
+}
