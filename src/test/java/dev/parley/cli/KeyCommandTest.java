@@ -1,6 +1,7 @@
 package dev.parley.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.cli.Shell.Result;
 import dev.parley.crypto.Mnemonic;
@@ -53,6 +54,18 @@ class KeyCommandTest {
     imported();
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(Path.of(key))))
         .isEqualTo("rw-------");
+  }
+
+  @Test
+  void an_unlocked_key_is_kept_for_the_next_command() {
+    assumeTrue(Files.isWritable(Path.of("/dev/shm")), "there is no directory in memory");
+    imported();
+    String[] search = {"chat", "--key", key, "--keep-key", "1", "search", "word"};
+    assertThat(new Shell().run(search).err()).contains("passphrase");
+
+    assertThat(shell().run(search).code()).isZero();
+
+    assertThat(new Shell().run(search).code()).isZero();
   }
 
   @Test
