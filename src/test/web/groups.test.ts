@@ -1,8 +1,12 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
+import { Api } from 'engine/api';
+import { secretOf, signingKey } from 'engine/keys/words';
+import { keySigner } from 'engine/signing';
 import type { Chat, Parley } from 'model';
-import { browser, closeAll, person, texts, until } from './people';
+import { cable } from './cable';
+import { browser, closeAll, nodes, person, texts, until } from './people';
 
 after(closeAll);
 
@@ -142,4 +146,25 @@ test('a group goes on without its creator', async () => {
   const next = await ben.groups.moveOn(id, []);
   await until(() => texts(atAda).includes('moved'), 'that the group has moved');
   assert.deepEqual(atAda.messages.value.at(-1)!.content, { type: 'moved', to: next });
+});
+
+test('a message to a group downloads no ops that the device has', async context => {
+  const asked: string[] = [];
+  const link = await cable(nodes[0]!, ({ url = '' }) => {
+    if (url.includes('/ops?limit')) asked.push(url);
+    return false;
+  });
+  context.after(() => link.close());
+  const [ada, ben] = await Promise.all([person('Ada', link.url), person('Ben')]);
+  const id = await ada.groups.create('group', 'Harbour crew', [addressOf(ben)]);
+  const [atAda, atBen] = [await openGroup(ada, id), await openGroup(ben, id)];
+
+  for (const text of ['one', 'two']) {
+    await atAda.send({ text });
+    await until(() => texts(atBen).includes(text), 'the message');
+  }
+
+  const key = await signingKey(secretOf((await ada.account.words()).address.join(' ')));
+  const again = await new Api(nodes[0]!, keySigner(key)).get<{ ops: unknown[] }>(asked.at(-1)!);
+  assert.deepEqual(again.ops, []);
 });
