@@ -104,23 +104,29 @@ describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
     assert.deepEqual(second.problems.value, []);
   });
 
-  test('that was restored from a backup asks for none, until it has a key that the backup lacks', async () => {
+  test('is not asked for a backup that exists, until there is a key that it lacks', async () => {
     const [ada, ben] = [await person('Ada'), await person('Ben')];
     const file = await (await ben.account.saveCopy('six words')).text();
     const words = await ben.account.words();
     const [fromFile, fromWords] = [await browser(), await browser()];
     await (await fromFile.account.readCopy(file, 'six words')).use();
     await fromWords.account.startWithWords(words.address.join(' '), words.encryption.join(' '));
-    await until(() => [fromFile, fromWords].every(device => device.connection.value.state === 'live'), 'the connections');
+    const [offer, linked] = [await ben.account.offerDevice(), await browser()];
+    const joined = linked.account.joinDevice(offer.code, () => undefined);
+    await until(() => offer.state.value.step === 'asking', 'a device asks');
+    await offer.confirm();
+    await joined;
+    const devices = [fromFile, fromWords, linked];
+    await until(() => devices.every(device => device.connection.value.state === 'live'), 'the connections');
     const says = async (from: Parley, to: Parley, text: string): Promise<void> => {
       await (await dialog(from, to)).send({ text });
       const lines = (device: Parley) => [...device.conversations.value, ...device.newPeople.value].map(({ last }) => last?.content);
-      await until(() => [fromFile, fromWords].every(device => lines(device).some(line => line?.type === 'text' && line.text === text)), text);
+      await until(() => devices.every(device => lines(device).some(line => line?.type === 'text' && line.text === text)), text);
     };
     await says(ada, ben, 'hello');
     await says(ben, ada, 'an answer');
 
-    assert.deepEqual([fromFile.me.value!.copyDue, fromWords.me.value!.copyDue], [undefined, undefined]);
+    assert.deepEqual(devices.map(device => device.me.value!.copyDue), [undefined, undefined, undefined]);
     await fromFile.account.resetEncryptionKey();
     assert.equal(fromFile.me.value!.copyDue, 'answered');
   });

@@ -143,15 +143,15 @@ export class AccountActions implements Account {
 
   async offerDevice(): Promise<DeviceOffer> {
     this.requireSafePage();
-    const { key, entropy, secrets } = this.stored;
-    return (await links()).Offer.start(this.device.page, JSON.stringify({ key, entropy, line: secrets.at(-1) }));
+    const { key, entropy, secrets, copied } = this.stored;
+    return (await links()).Offer.start(this.device.page, JSON.stringify({ key, entropy, line: secrets.at(-1), copied }));
   }
 
   async joinDevice(code: string, show: (digits: string) => void): Promise<void> {
     this.requireSafePage();
     const { join, parseCode } = await links();
-    const { key, entropy, line } = JSON.parse(await join(this.device.page.origin, parseCode(code), show));
-    await this.begin({ key: unhex(key), ...(entropy && { entropy: unhex(entropy) }) }, { secrets: line ? [line] : [] });
+    const { key, entropy, line, copied } = JSON.parse(await join(this.device.page.origin, parseCode(code), show));
+    await this.begin({ key: unhex(key), ...(entropy && { entropy: unhex(entropy) }) }, { secrets: line ? [line] : [], copied });
   }
 
   remove(): Promise<void> {
