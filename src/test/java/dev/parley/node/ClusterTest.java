@@ -139,6 +139,11 @@ class ClusterTest {
     }
   }
 
+  @Test
+  void a_port_that_is_in_use_stops_the_start_and_names_the_setting() {
+    assertThat(clustered(seed, seed, SECRET).cause()).hasMessageContaining("cluster.port");
+  }
+
   private static List<String> nodes(Vertx vertx) {
     return ((VertxInternal) vertx).clusterManager().getNodes();
   }

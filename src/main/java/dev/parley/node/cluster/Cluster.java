@@ -12,6 +12,8 @@ import com.hazelcast.instance.impl.HazelcastInstanceFactory;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.instance.impl.NodeExtension;
 import com.hazelcast.nio.MemberSocketInterceptor;
+import dev.parley.node.CannotStart;
+import dev.parley.node.FailureText;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -21,6 +23,9 @@ import io.vertx.core.http.ClientAuth;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.spi.cluster.hazelcast.ConfigUtil;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.UUID;
 
 /**
@@ -33,6 +38,15 @@ public final class Cluster {
 
   /** Joins the cluster or creates it. Blocks for a few seconds. */
   public static Future<Vertx> join(VertxOptions options, ClusterOptions cluster) {
+    try {
+      requireFreePort(cluster);
+    } catch (IOException e) {
+      return Future.failedFuture(
+          new CannotStart(
+              "cannot listen on %s:%d (cluster.host and cluster.port): %s"
+                  .formatted(cluster.host(), cluster.port(), FailureText.of(e)),
+              e));
+    }
     HazelcastInstance member =
         HazelcastInstanceFactory.newHazelcastInstance(
             config(cluster), "parley-" + UUID.randomUUID(), new Context(cluster));
@@ -41,6 +55,11 @@ public final class Cluster {
         .withClusterManager(new Manager(member))
         .buildClustered()
         .onFailure(failure -> member.shutdown());
+  }
+
+  /** Hazelcast would report a port that is in use with a stack trace, and without the setting. */
+  private static void requireFreePort(ClusterOptions cluster) throws IOException {
+    new ServerSocket(cluster.port(), 1, InetAddress.getByName(cluster.host())).close();
   }
 
   private static Config config(ClusterOptions cluster) {
