@@ -54,7 +54,7 @@ test('a problem says since when, why and what to do, in the language of the user
     const problem = page.locator('.problems li');
     await problem.getByRole('heading', { name: /Niemand erreicht diesen Knoten von außen seit/ }).waitFor();
     await problem.getByText('TCP-Port \u20684001\u2069 ist von außen zu').waitFor();
-    await problem.getByText('Was zu tun ist: Öffne den Port').waitFor();
+    await problem.getByText('Was zu tun ist: Trag deine Knoten in p2p.allow_peers ein').waitFor();
   });
 });
 
