@@ -34,7 +34,7 @@ public final class NetworkClient {
   private final Vertx vertx;
   private final Addresses addresses;
   private final LongSupplier nanoTime;
-  private final Map<Hash, Future<Boolean>> fetches = new HashMap<>();
+  private final Map<List<Hash>, Future<Boolean>> fetches = new HashMap<>();
   private NetworkState known;
   private long knownAt;
   private Future<NetworkState> asking;
@@ -82,13 +82,18 @@ public final class NetworkClient {
    * @return whether the record arrived and can be read now; never fails
    */
   public Future<Boolean> fetch(Domain domain, Hash key) {
-    return state()
-        .compose(
-            state -> state.catchingUp() ? fetchOnce(domain, key) : Future.succeededFuture(false));
+    return fetch(domain, List.of(key));
   }
 
-  private Future<Boolean> fetchOnce(Domain domain, Hash key) {
-    Future<Boolean> running = fetches.get(key);
+  /** Asks for several records in one query, and tells whether any of them arrived. */
+  public Future<Boolean> fetch(Domain domain, List<Hash> keys) {
+    return state()
+        .compose(
+            state -> state.catchingUp() ? fetchOnce(domain, keys) : Future.succeededFuture(false));
+  }
+
+  private Future<Boolean> fetchOnce(Domain domain, List<Hash> keys) {
+    Future<Boolean> running = fetches.get(keys);
     if (running != null) {
       return running;
     }
@@ -96,11 +101,11 @@ public final class NetworkClient {
       return Future.succeededFuture(false);
     }
     Future<Boolean> fetch =
-        this.<Outcomes>ask(addresses.mesh(), new MeshQuery(domain, List.of(key)), FETCH_TIMEOUT_MS)
+        this.<Outcomes>ask(addresses.mesh(), new MeshQuery(domain, keys), FETCH_TIMEOUT_MS)
             .map(NetworkClient::isStored)
             .otherwise(false);
-    fetches.put(key, fetch);
-    return fetch.onSuccess(came -> fetches.remove(key));
+    fetches.put(keys, fetch);
+    return fetch.onSuccess(came -> fetches.remove(keys));
   }
 
   private static boolean isStored(Outcomes answer) {

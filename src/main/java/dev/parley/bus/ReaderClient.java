@@ -68,12 +68,14 @@ public final class ReaderClient {
 
   /** A record by its id or key, null if the store does not have it. */
   public Future<SignedRecord> record(Domain domain, Hash key) {
-    return this.<SyncAnswer.Records>ask(new SyncQuery.ByKey(domain, List.of(key), RECORD_BYTES))
+    return records(domain, List.of(key)).map(found -> found.isEmpty() ? null : found.get(0));
+  }
+
+  /** The records with these keys that the store has, up to a MiB of them. */
+  public Future<List<SignedRecord>> records(Domain domain, List<Hash> keys) {
+    return this.<SyncAnswer.Records>ask(new SyncQuery.ByKey(domain, keys, RECORD_BYTES))
         .map(
-            found ->
-                found.records().isEmpty()
-                    ? null
-                    : RecordCodec.decode(domain, found.records().get(0)));
+            found -> found.records().stream().map(one -> RecordCodec.decode(domain, one)).toList());
   }
 
   /** Statistics of the store, with the warnings of the Demos servers' mail if there is one. */

@@ -125,8 +125,7 @@ final class ChatArrivals {
       return "";
     }
     String title =
-        titles.computeIfAbsent(
-            group.chat(), id -> link.await(link.client().groups().members(id, 1, null)).title());
+        titles.computeIfAbsent(group.chat(), id -> link.await(link.encrypted().title(id)));
     return "[" + Printable.of(title) + "] ";
   }
 }

@@ -161,7 +161,8 @@ final class ChatFormat {
 
   private String inbox(Conversation line, Map<Address, String> names) {
     StringBuilder text = new StringBuilder();
-    text.append(line.last() == null ? " ".repeat(16) : time(DATE, line.last().ts())).append("  ");
+    long ms = line.last() == null ? Hlc.physicalMs(line.lastHlc()) : line.last().ts();
+    text.append(ms == 0 ? " ".repeat(16) : time(DATE, ms)).append("  ");
     String unread = line.unread() + (line.unreadCapped() ? "+" : "");
     text.append(line.unread() == 0 ? " ".repeat(12) : String.format("%5s unread", unread));
     text.append("  ").append(line.recipient());

@@ -67,6 +67,9 @@ final class ChatJson {
       json.put("peer", conversation.peer().toString());
     }
     json.put("accepted", conversation.accepted());
+    if (conversation.lastHlc() != 0) {
+      json.put("last_hlc", Long.toString(conversation.lastHlc()));
+    }
     if (conversation.last() != null) {
       json.put("last", preview(conversation.last()));
     }
@@ -92,7 +95,7 @@ final class ChatJson {
     if (!last.control().isEmpty()) {
       json.put("control", Base64.getEncoder().encodeToString(last.control().view()));
     }
-    return json.put("control_omitted", last.controlOmitted());
+    return json;
   }
 
   static JsonObject member(Member member) {

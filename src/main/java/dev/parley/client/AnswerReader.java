@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -62,17 +63,22 @@ final class AnswerReader {
     List<Rejected> rejected = new ArrayList<>();
     for (JsonObject item : objects(json, "messages")) {
       try {
-        Message message = RecordJsonReader.readMessage(item);
-        // Anybody can sign a message to a "group" with the id of a dialog.
-        if (!message.chat().equals(chat) || (message.kind() == ChatKind.DM) != isDialog) {
-          throw new Malformed("chat_id", "is another chat's");
-        }
-        messages.add(message);
+        messages.add(message(item, chat, isDialog));
       } catch (Malformed | ClassCastException e) {
         rejected.add(new Rejected(String.valueOf(item.getValue("msg_id")), e.getMessage()));
       }
     }
     return new MessagePage(messages, rejected, json.getString("next"), read(json, "peer_read"));
+  }
+
+  /** Parses and verifies a message that must belong to a certain chat. */
+  private static Message message(JsonObject json, Hash chat, boolean isDialog) {
+    Message message = RecordJsonReader.readMessage(json);
+    // Anybody can sign a group message that names the id of a dialog.
+    if (!message.chat().equals(chat) || (message.kind() == ChatKind.DM) != isDialog) {
+      throw new Malformed("chat_id", "is another chat's");
+    }
+    return message;
   }
 
   static ConversationPage conversations(JsonObject json, Address self) {
@@ -88,14 +94,19 @@ final class AnswerReader {
     if (peer != null && !chat.equals(Ids.dmChat(self, peer))) {
       throw new Malformed("chat_id", "does not derive from the two users");
     }
-    JsonObject last = json.getJsonObject("last");
+    JsonObject newest = json.getJsonObject("last");
+    Message last = newest == null ? null : message(newest, chat, peer != null);
+    if (last != null && last.kind() != kind) {
+      throw new Malformed("kind", "is not that of the conversation");
+    }
     return new Conversation(
         chat,
         kind,
         peer,
         json.getString("title", ""),
         json.getBoolean("accepted", false),
-        last == null ? null : preview(last),
+        Hlc.parse(json.getString("last_hlc", "0"), "last_hlc"),
+        last == null ? null : Preview.of(last),
         RecordJsonReader.number(json, "unread").intValue(),
         json.getBoolean("unread_capped", false),
         Hlc.parse(json.getString("read_position", "0"), "read_position"),
@@ -109,18 +120,6 @@ final class AnswerReader {
         : new ReadPosition(
             Hlc.parse(RecordJsonReader.text(read, "position"), "position"),
             RecordJsonReader.number(read, "ts").longValue());
-  }
-
-  private static Preview preview(JsonObject json) {
-    return new Preview(
-        RecordJsonReader.hash(json, "msg_id"),
-        Address.parse(RecordJsonReader.text(json, "author")),
-        RecordJsonReader.number(json, "ts").longValue(),
-        Hlc.parse(RecordJsonReader.text(json, "hlc"), "hlc"),
-        RecordJsonReader.number(json, "msg_type").intValue(),
-        RecordJsonReader.text(json, "text"),
-        RecordJsonReader.control(json),
-        json.getBoolean("control_omitted", false));
   }
 
   static MemberPage members(JsonObject json, Hash chat) {
@@ -152,6 +151,18 @@ final class AnswerReader {
       throw new Malformed("address", "is another user's");
     }
     return identity;
+  }
+
+  static List<Identity> identities(JsonObject json, Set<Address> users) {
+    List<JsonObject> items = objects(json, "identities");
+    if (items.size() > users.size()) {
+      throw new Malformed("identities", "are more than were asked for");
+    }
+    List<Identity> identities = items.stream().map(RecordJsonReader::readIdentity).toList();
+    if (!identities.stream().map(Identity::author).allMatch(users::contains)) {
+      throw new Malformed("address", "is another user's");
+    }
+    return identities;
   }
 
   /**

@@ -4,12 +4,14 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadPosition;
 import java.util.List;
 
 /**
- * A page of conversations. Titles, previews, counts and positions are not signed, so they depend on
- * the node.
+ * A page of conversations. Each preview is from a message that its author signed for that chat.
+ * Counts and positions are the node's claims. So are the titles of groups and the membership of
+ * authors, unless the page is from {@code EncryptedClient}, which checks them against the ops.
  *
  * @param next the cursor of the next page, null at the end
  */
@@ -21,7 +23,8 @@ public record ConversationPage(List<Conversation> conversations, String next) {
    * @param peer the other user of a dialog, null otherwise
    * @param title of a group or channel, empty for a dialog
    * @param accepted whether the user has done something in it; otherwise it is a request
-   * @param last the newest message, null if there is none
+   * @param lastHlc the hlc of the newest message as the node reports it, 0 if there is none
+   * @param last the newest message; null if there is none, or if it was too long for the list
    * @param unreadCapped whether there are more unread messages than {@code unread}
    * @param readPosition the hlc up to which the user has read
    * @param peerRead how far the peer has read, null if unknown and in groups
@@ -32,6 +35,7 @@ public record ConversationPage(List<Conversation> conversations, String next) {
       Address peer,
       String title,
       boolean accepted,
+      long lastHlc,
       Preview last,
       int unread,
       boolean unreadCapped,
@@ -45,26 +49,60 @@ public record ConversationPage(List<Conversation> conversations, String next) {
 
     /** A copy with another preview. */
     public Conversation withLast(Preview preview) {
+      return with(title, preview);
+    }
+
+    /** A copy with another title and another preview, which may be null. */
+    public Conversation with(String newTitle, Preview preview) {
+      long hlc = preview == null ? lastHlc : preview.hlc();
       return new Conversation(
-          chat, kind, peer, title, accepted, preview, unread, unreadCapped, readPosition, peerRead);
+          chat,
+          kind,
+          peer,
+          newTitle,
+          accepted,
+          hlc,
+          preview,
+          unread,
+          unreadCapped,
+          readPosition,
+          peerRead);
     }
   }
 
   /**
    * The beginning of a conversation's newest message.
    *
-   * @param control empty if there is none, or if it was omitted
-   * @param controlOmitted whether there is a control that is too long for a preview
+   * @param text the first 140 characters
+   * @param control empty if there is none
    */
   public record Preview(
-      Hash id,
-      Address author,
-      long ts,
-      long hlc,
-      int type,
-      String text,
-      Bytes control,
-      boolean controlOmitted) {}
+      Hash id, Address author, long ts, long hlc, int type, String text, Bytes control) {
+
+    private static final int CHARACTERS = 140;
+
+    public Preview {
+      if (text.codePointCount(0, text.length()) > CHARACTERS) {
+        text = text.substring(0, text.offsetByCodePoints(0, CHARACTERS));
+      }
+    }
+
+    public static Preview of(Message message) {
+      return new Preview(
+          message.key(),
+          message.author(),
+          message.signed().originTs(),
+          message.hlc(),
+          message.type(),
+          message.text(),
+          message.control());
+    }
+
+    /** A copy with other content, such as the decrypted one. */
+    public Preview with(int newType, String newText, Bytes newControl) {
+      return new Preview(id, author, ts, hlc, newType, newText, newControl);
+    }
+  }
 
   public ConversationPage {
     conversations = List.copyOf(conversations);

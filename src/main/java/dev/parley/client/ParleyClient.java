@@ -13,10 +13,16 @@ import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.Signed;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.streams.ReadStream;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 
 /**
@@ -28,6 +34,9 @@ import java.util.concurrent.Callable;
  * was lost fails with {@link UnconfirmedException}.
  */
 public final class ParleyClient {
+
+  /** The most identities that a node returns for one request. */
+  public static final int IDENTITIES_PER_REQUEST = 256;
 
   /** Null for a blocking client. */
   private final Vertx vertx;
@@ -233,6 +242,35 @@ public final class ParleyClient {
                 isNotFound(failure)
                     ? Future.succeededFuture(Optional.empty())
                     : Future.failedFuture(failure));
+  }
+
+  /** Gets and verifies the identities of the users who have one, with a request for each 256. */
+  public Future<Map<Address, Identity>> identities(Collection<Address> users) {
+    List<Address> all = List.copyOf(new TreeSet<>(users));
+    Map<Address, Identity> found = new TreeMap<>();
+    Future<?> done = Future.succeededFuture();
+    for (int from = 0; from < all.size(); from += IDENTITIES_PER_REQUEST) {
+      List<Address> some = all.subList(from, Math.min(all.size(), from + IDENTITIES_PER_REQUEST));
+      done =
+          done.compose(before -> identityBatch(some))
+              .map(
+                  batch -> {
+                    batch.forEach(identity -> found.put(identity.author(), identity));
+                    return found;
+                  });
+    }
+    return done.map(found);
+  }
+
+  private Future<List<Identity>> identityBatch(List<Address> users) {
+    if (users.size() == 1) {
+      return identity(users.get(0)).map(one -> one.stream().toList());
+    }
+    JsonArray addresses = new JsonArray(users.stream().map(Address::toString).toList());
+    return requests.query(
+        "/identities",
+        new JsonObject().put("addresses", addresses),
+        json -> AnswerReader.identities(json, new TreeSet<>(users)));
   }
 
   /** The events that concern the user, from now on. */

@@ -88,6 +88,14 @@ final class SignedRequests {
     return new Outgoing(author.request("GET", path, nowMs(), NO_BODY), null);
   }
 
+  /** Sends a POST that only reads: its question is too long for a URL. */
+  <T> Future<T> query(String path, JsonObject body, Function<JsonObject, T> parser) {
+    byte[] bytes = utf8(body);
+    Function<Author, Outgoing> signing =
+        author -> new Outgoing(author.request("POST", path, nowMs(), bytes), bytes);
+    return send(new Attempts(), "POST", path, signing, parser);
+  }
+
   /** Opens a stream of events at one of the nodes. */
   Future<HttpClientResponse> open(int node, String path) {
     URI url = options.nodes().get(node);

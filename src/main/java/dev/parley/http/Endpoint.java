@@ -20,6 +20,7 @@ public enum Endpoint {
   MEMBERS(HttpMethod.GET, "/groups/{chat_id}/members", Access.REQUEST, "limit", "after"),
   PUBLISH_IDENTITY(HttpMethod.PUT, "/identity", Access.RECORD, "wait"),
   IDENTITY(HttpMethod.GET, "/identity/{address}", Access.REQUEST),
+  IDENTITIES(HttpMethod.POST, "/identities", Access.REQUEST),
   RECORD(HttpMethod.GET, "/records/{record_id}", Access.REQUEST),
   EVENTS(HttpMethod.GET, "/events", Access.REQUEST, "after"),
   SUBSCRIPTIONS(HttpMethod.GET, "/push", Access.REQUEST),

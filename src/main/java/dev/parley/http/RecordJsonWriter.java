@@ -44,7 +44,12 @@ final class RecordJsonWriter {
     proof(json, signed).end();
   }
 
-  static void conversation(JsonWriter json, Conversation conversation) {
+  /**
+   * A line of the inbox.
+   *
+   * @param withMessage false to leave out the newest message, as if it were too long
+   */
+  static void conversation(JsonWriter json, Conversation conversation, boolean withMessage) {
     json.object().field("chat_id", conversation.chat());
     json.field("kind", conversation.kind().toString());
     if (conversation.peer() != null) {
@@ -53,8 +58,12 @@ final class RecordJsonWriter {
       json.field("title", conversation.title());
     }
     json.field("accepted", conversation.accepted());
-    if (conversation.last() != null) {
-      preview(json.name("last"), conversation.last());
+    Preview last = conversation.last();
+    if (last != null) {
+      json.name("last_hlc").decimal(last.hlc());
+      if (withMessage && last.message() != null) {
+        message(json.name("last"), last.message());
+      }
     }
     json.field("unread", conversation.unread());
     json.field("unread_capped", conversation.unreadCapped());
@@ -139,15 +148,5 @@ final class RecordJsonWriter {
   private static JsonWriter proof(JsonWriter json, Signed signed) {
     json.field("origin", signed.origin().toString()).field("sig", signed.signature());
     return json.field("sig_version", signed.version());
-  }
-
-  private static void preview(JsonWriter json, Preview message) {
-    json.object().field("msg_id", message.id()).field("author", message.author());
-    json.field("ts", message.ts()).name("hlc").decimal(message.hlc());
-    json.field("msg_type", message.type()).field("text", message.text());
-    if (!message.control().isEmpty()) {
-      json.name("control").base64(message.control());
-    }
-    json.field("control_omitted", message.controlOmitted()).end();
   }
 }

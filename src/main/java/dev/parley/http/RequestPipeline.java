@@ -186,7 +186,8 @@ final class RequestPipeline {
           endpoint,
           ip,
           claimed.user(),
-          BODY_COPIES * bodies.expectedLength(request),
+          BODY_COPIES * bodies.expectedLength(request)
+              + (endpoint == Endpoint.IDENTITIES ? SHORT_RESPONSE_BYTES : 0),
           () ->
               bodies.read(
                   exchange,

@@ -10,16 +10,27 @@ import dev.parley.bus.Refusal;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.JsonWriter;
 import dev.parley.protocol.Limits;
+import dev.parley.protocol.SignedRecord;
 import io.vertx.core.Future;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Endpoints for the inbox and for identities. */
 final class UsersApi {
+
+  /** The most users in one request for identities: all readers of an encrypted group. */
+  static final int MAX_IDENTITIES = 256;
+
+  /** When a page of the inbox has this size, its remaining lines leave out their messages. */
+  static final int FULL_INBOX_BYTES = 640 * 1024;
 
   private final Authenticator authenticator;
   private final ReaderClient reader;
@@ -41,6 +52,7 @@ final class UsersApi {
     actions.put(Endpoint.CONVERSATIONS, this::conversations);
     actions.put(Endpoint.PUBLISH_IDENTITY, this::publish);
     actions.put(Endpoint.IDENTITY, this::identity);
+    actions.put(Endpoint.IDENTITIES, this::identities);
   }
 
   private void conversations(HttpCall call) {
@@ -56,7 +68,9 @@ final class UsersApi {
   private static JsonWriter json(ConversationsPage page) {
     JsonWriter json = new JsonWriter(expectedSize(page));
     json.object().name("conversations").array();
-    page.conversations().forEach(one -> RecordJsonWriter.conversation(json, one));
+    for (Conversation one : page.conversations()) {
+      RecordJsonWriter.conversation(json, one, json.size() < FULL_INBOX_BYTES);
+    }
     json.endArray().name("next");
     return (page.next() == null ? json.nothing() : json.hex(page.next())).end();
   }
@@ -65,9 +79,9 @@ final class UsersApi {
     int size = 64;
     for (Conversation conversation : page.conversations()) {
       Preview last = conversation.last();
-      size += 512 + (last == null ? 0 : 4 * last.control().length() / 3);
+      size += 512 + (last == null ? 0 : 512 + 4 * last.contentBytes() / 3);
     }
-    return size;
+    return Math.min(size, FULL_INBOX_BYTES);
   }
 
   private void publish(HttpCall call) {
@@ -102,6 +116,53 @@ final class UsersApi {
           RecordJsonWriter.identity(json, identity);
           call.answer(200, json);
         });
+  }
+
+  private void identities(HttpCall call) {
+    authenticator.requireRequest(call);
+    call.query();
+    List<Hash> keys = addresses(call.body()).stream().distinct().map(Ids::identity).toList();
+    call.then(
+        identitiesOf(keys),
+        found -> {
+          JsonWriter json = new JsonWriter(64 + 512 * found.size());
+          json.object().name("identities").array();
+          found.forEach(identity -> RecordJsonWriter.identity(json, (Identity) identity));
+          call.answer(200, json.endArray().end());
+        });
+  }
+
+  private static List<Address> addresses(byte[] body) {
+    List<Address> addresses = null;
+    try (JsonReader in = JsonReader.open(body)) {
+      for (String field = in.nextField(); field != null; field = in.nextField()) {
+        switch (field) {
+          case "addresses" -> addresses = in.strings(MAX_IDENTITIES, Address::parse);
+          default -> throw in.unknown();
+        }
+      }
+      return in.required(addresses, "addresses");
+    }
+  }
+
+  /** Asks the peers for those that are not here, in one query. */
+  private Future<List<SignedRecord>> identitiesOf(List<Hash> keys) {
+    return reader
+        .records(Domain.IDENTITY, keys)
+        .compose(
+            stored -> {
+              Set<Hash> here = stored.stream().map(SignedRecord::key).collect(Collectors.toSet());
+              List<Hash> missing = keys.stream().filter(key -> !here.contains(key)).toList();
+              return missing.isEmpty()
+                  ? Future.succeededFuture(stored)
+                  : network
+                      .fetch(Domain.IDENTITY, missing)
+                      .compose(
+                          fetched ->
+                              fetched
+                                  ? reader.records(Domain.IDENTITY, keys)
+                                  : Future.succeededFuture(stored));
+            });
   }
 
   /** Asks the peers if the identity is not here: the node may still be catching up. */

@@ -59,6 +59,6 @@ final class RecentMessagesCache {
   }
 
   private static int weight(Preview last) {
-    return ENTRY_BYTES + (last == null ? 0 : 2 * last.text().length() + last.control().length());
+    return ENTRY_BYTES + (last == null ? 0 : last.contentBytes());
   }
 }

@@ -118,7 +118,6 @@ class ParleyClientTest {
     Conversation conversation = await(bob.conversations(1, null)).conversations().get(0);
     assertThat(conversation.unread()).isEqualTo(1);
     assertThat(conversation.last().control()).isEqualTo(control);
-    assertThat(conversation.last().controlOmitted()).isFalse();
   }
 
   @Test

@@ -52,7 +52,8 @@ final class ApiDescription {
 
     /** Whether it creates a record. */
     boolean isWrite() {
-      boolean storesRecord = !path.startsWith("/operator") && !path.startsWith("/push");
+      boolean storesRecord =
+          !path.startsWith("/operator") && !path.startsWith("/push") && !path.equals("/identities");
       return isSigned() && !method.equals("get") && storesRecord;
     }
 

@@ -65,6 +65,18 @@ class CatchingUpTest {
   }
 
   @Test
+  void of_several_identities_the_missing_ones_are_asked_of_the_mesh() {
+    SigningKey bob = SigningKey.random();
+    FakeNetwork network =
+        node.network().says(BEHIND).answers(query -> store(identity(bob, "bob's")));
+    alice.publish(new byte[] {1});
+    Reply reply = alice.identities(List.of(alice.address(), bob.address()));
+    assertThat(reply.json().getJsonArray("identities")).hasSize(2);
+    assertThat(network.asked)
+        .containsExactly(new MeshQuery(Domain.IDENTITY, List.of(Ids.identity(bob.address()))));
+  }
+
+  @Test
   void an_identity_that_is_here_is_not_asked_for() {
     FakeNetwork network = node.network().says(BEHIND);
     alice.publish(new byte[] {1});

@@ -14,6 +14,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -287,25 +288,42 @@ class MessagesApiTest {
     assertThat(line.getString("peer")).isEqualTo(alice.address().toString());
     assertThat(line.getInteger("unread")).isEqualTo(1);
     assertThat(line.getBoolean("unread_capped")).isFalse();
-    assertThat(line.getJsonObject("last").getString("text")).isEqualTo("👋".repeat(140));
-    assertThat(line.getJsonObject("last").fieldNames())
-        .containsExactlyInAnyOrder(
-            "msg_id", "author", "ts", "hlc", "msg_type", "text", "control_omitted");
+    JsonObject message =
+        read(bob, alice.address(), "").json().getJsonArray("messages").getJsonObject(0);
+    assertThat(line.getJsonObject("last")).isEqualTo(message);
+    assertThat(line.getString("last_hlc")).isEqualTo(message.getString("hlc"));
     assertThat(conversation(alice).getInteger("unread")).isZero();
   }
 
   @Test
-  void a_preview_has_the_whole_control_or_says_that_it_is_longer() {
+  void the_inbox_has_the_whole_newest_message_or_only_its_hlc() {
     byte[] control = new byte[Preview.CONTROL_BYTES];
     alice.control(bob.address(), 1, control);
     JsonObject last = conversation(bob).getJsonObject("last");
     assertThat(last.getString("control")).isEqualTo(Base64.getEncoder().encodeToString(control));
-    assertThat(last.getBoolean("control_omitted")).isFalse();
 
     alice.control(bob.address(), 1, new byte[Preview.CONTROL_BYTES + 1]);
-    last = conversation(bob).getJsonObject("last");
-    assertThat(last.containsKey("control")).isFalse();
-    assertThat(last.getBoolean("control_omitted")).isTrue();
+    assertThat(conversation(bob).fieldNames()).contains("last_hlc").doesNotContain("last");
+
+    alice.send(bob.address(), "a".repeat(Preview.TEXT_BYTES + 1));
+    assertThat(conversation(bob).fieldNames()).contains("last_hlc").doesNotContain("last");
+  }
+
+  @Test
+  void a_full_page_of_the_inbox_leaves_out_the_remaining_messages() {
+    // JSON needs six bytes for each of these characters.
+    String text = "\1".repeat(Preview.TEXT_BYTES);
+    int dialogs = UsersApi.FULL_INBOX_BYTES / (6 * Preview.TEXT_BYTES) + 2;
+    for (int i = 0; i < dialogs; i++) {
+      alice.send(new TestUser(node).address(), text);
+    }
+
+    JsonArray lines = alice.get("/conversations?limit=500").json().getJsonArray("conversations");
+    assertThat(lines).hasSize(dialogs);
+    assertThat(lines.getJsonObject(0).fieldNames()).contains("last");
+    assertThat(lines.getJsonObject(dialogs - 1).fieldNames())
+        .contains("last_hlc")
+        .doesNotContain("last");
   }
 
   @Test
@@ -351,6 +369,27 @@ class MessagesApiTest {
     assertThat(identity.getString("address")).isEqualTo(alice.address().toString());
     assertThat(identity.fieldNames())
         .containsExactlyInAnyOrder("address", "blob", "ts", "hlc", "origin", "sig", "sig_version");
+  }
+
+  @Test
+  void one_request_gets_the_identities_of_those_who_have_one() {
+    alice.publish("one".getBytes());
+    bob.publish("two".getBytes());
+    Address nobody = new TestUser(node).address();
+
+    Reply reply = bob.identities(List.of(alice.address(), nobody, bob.address(), alice.address()));
+
+    assertThat(reply.json().getJsonArray("identities"))
+        .containsExactlyInAnyOrder(
+            bob.get("/identity/" + alice.address()).json(),
+            bob.get("/identity/" + bob.address()).json());
+  }
+
+  @Test
+  void a_request_for_identities_names_at_most_256_users() {
+    assertThat(bob.identities(Collections.nCopies(256, alice.address())).status()).isEqualTo(200);
+    assertThat(bob.identities(Collections.nCopies(257, alice.address())).code())
+        .isEqualTo("validation");
   }
 
   @Test

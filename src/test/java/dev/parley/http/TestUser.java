@@ -134,6 +134,12 @@ final class TestUser {
     return call("DELETE", path, null, headers(op));
   }
 
+  Reply identities(List<Address> users) {
+    JsonArray addresses = new JsonArray(users.stream().map(Address::toString).toList());
+    String body = new JsonObject().put("addresses", addresses).encode();
+    return post("/identities", body, requestHeaders("POST", "/identities", body, ++ts));
+  }
+
   Reply get(String path) {
     return call("GET", path, null, requestHeaders("GET", path, "", ++ts));
   }

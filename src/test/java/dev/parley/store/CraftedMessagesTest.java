@@ -133,7 +133,7 @@ class CraftedMessagesTest {
     assertThat(store.dialog(alice, bob)).extracting(Message::text).containsExactly("ours");
     assertThat(store.inbox(bob))
         .singleElement()
-        .returns("ours", conversation -> conversation.last().text())
+        .returns("ours", conversation -> conversation.last().message().text())
         .returns(1, conversation -> conversation.unread());
     assertThat(store.verify()).isEmpty();
   }
@@ -156,7 +156,7 @@ class CraftedMessagesTest {
     }
     assertThat(store.inbox(bob))
         .singleElement()
-        .returns("ours", conversation -> conversation.last().text());
+        .returns("ours", conversation -> conversation.last().message().text());
   }
 
   @Test

@@ -68,7 +68,7 @@ class FilePartsTest {
         .containsExactlyElementsOf(sent.stream().map(Message::key).toList());
     assertThat(store.inbox(bob))
         .singleElement()
-        .returns("before", line -> line.last().text())
+        .returns("before", line -> line.last().message().text())
         .returns(1, line -> line.unread());
   }
 

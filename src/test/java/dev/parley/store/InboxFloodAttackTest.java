@@ -157,9 +157,9 @@ class InboxFloodAttackTest {
   }
 
   @Test
-  void a_page_holds_only_the_beginning_of_long_messages() {
+  void a_page_does_not_hold_long_messages() {
     store.local(Records.dialog(mallory, alice, "ä".repeat(30_000), NOW));
-    assertThat(store.inbox(alice).get(0).last().text()).isEqualTo("ä".repeat(140));
+    assertThat(store.inbox(alice).get(0).last().message()).isNull();
   }
 
   @Test
@@ -176,8 +176,10 @@ class InboxFloodAttackTest {
     assertThat(store.inbox(alice))
         .singleElement()
         .returns(1, Conversation::unread)
-        .returns("hello", line -> line.last().text());
-    assertThat(store.inbox(bob)).singleElement().returns("hello", line -> line.last().text());
+        .returns("hello", line -> line.last().message().text());
+    assertThat(store.inbox(bob))
+        .singleElement()
+        .returns("hello", line -> line.last().message().text());
   }
 
   @Test

@@ -199,7 +199,7 @@ class InboxReadsTest {
         row.peer(),
         row.title(),
         row.accepted(),
-        last == null ? null : last.id(),
+        last == null ? null : last.message().key(),
         row.unread(),
         row.readPosition(),
         row.peerRead() == null ? 0 : row.peerRead().position());

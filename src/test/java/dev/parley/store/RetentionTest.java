@@ -97,7 +97,7 @@ class RetentionTest {
     pass(40);
     store.replica(at(alice, bob, "two", store.nowMs));
     store.writes.expire(EVERYTHING);
-    assertThat(store.inbox(bob)).singleElement().returns("two", row -> row.last().text());
+    assertThat(store.inbox(bob)).singleElement().returns("two", row -> row.last().message().text());
   }
 
   @Test
@@ -106,7 +106,9 @@ class RetentionTest {
     pass(40);
     store.writes.expire(EVERYTHING);
     store.local(Records.dialog(bob, alice, "again", store.nowMs));
-    assertThat(store.inbox(alice)).singleElement().returns("again", row -> row.last().text());
+    assertThat(store.inbox(alice))
+        .singleElement()
+        .returns("again", row -> row.last().message().text());
   }
 
   @Test

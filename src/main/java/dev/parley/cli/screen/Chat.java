@@ -9,6 +9,7 @@ import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.Role;
@@ -100,9 +101,8 @@ final class Chat {
     unreadCapped = line.unreadCapped();
     peerRead = line.peerRead();
     readUpTo = Math.max(readUpTo, line.readPosition());
-    if (line.last() != null) {
-      activity = Math.max(activity, line.last().ts());
-    }
+    long lastMs = line.last() == null ? Hlc.physicalMs(line.lastHlc()) : line.last().ts();
+    activity = Math.max(activity, lastMs);
   }
 
   /** Adds messages, replacing earlier copies, which may have been unreadable. */

@@ -5,6 +5,7 @@ import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MemberPage;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessageFilter;
+import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.Protection;
@@ -29,9 +30,6 @@ final class Loader {
   private static final int REQUESTS = 30;
   private static final int MESSAGES = 100;
   private static final int MEMBERS = 500;
-
-  /** The number of names that the client fetches at a time. */
-  private static final int NAMES = 8;
 
   /** A comparison of nodes skips the newest records, which may still be in transit. */
   private static final long NOT_COMPARED_MS = 10_000;
@@ -94,12 +92,12 @@ final class Loader {
       answers.use(
           client.plain().groups().members(group.chat(), MEMBERS, null),
           page -> members(chat, page));
+      answers.use(client.title(group.chat()), title -> chat.title = title);
     }
   }
 
   private void members(Chat chat, MemberPage page) {
     chat.kind = page.kind();
-    chat.title = page.title();
     chat.members = page.members().stream().collect(Collectors.toMap(Member::address, Member::role));
     learnNames(chat.members.keySet());
   }
@@ -219,7 +217,8 @@ final class Loader {
     if (unknown.isEmpty()) {
       return;
     }
-    List<Address> now = unknown.subList(0, Math.min(NAMES, unknown.size()));
+    List<Address> now =
+        unknown.subList(0, Math.min(ParleyClient.IDENTITIES_PER_REQUEST, unknown.size()));
     answers.use(
         client.names(now),
         found -> {

@@ -15,9 +15,6 @@ import java.util.TreeMap;
 /** Looks up the keys of other users, and remembers the newest ones. */
 final class Contacts {
 
-  /** The limit of names per call: each one costs a request and a signature check. */
-  private static final int MAX_NAMES = 8;
-
   private final ParleyClient client;
   private final Device device;
 
@@ -59,12 +56,13 @@ final class Contacts {
     if (found.isPresent() && Contact.isFromTheFuture(found.get(), client.nowMs())) {
       throw new UntrustedAnswerException("the identity of " + peer + " is dated in the future");
     }
-    return client.compute(() -> device.update(state -> learn(state, Map.of(peer, found))));
+    Map<Address, Identity> identities = found.map(it -> Map.of(peer, it)).orElse(Map.of());
+    return client.compute(() -> device.update(state -> learn(state, List.of(peer), identities)));
   }
 
   /**
-   * The names of the users who have one. Each call fetches a few of the names that are unknown or
-   * older than a week; the next call fetches more.
+   * The names of the users who have one. Each call makes at most one request, for the names that
+   * are unknown or older than a week; the next call fetches more.
    */
   Future<Map<Address, String>> names(Collection<Address> users) {
     return client
@@ -76,7 +74,7 @@ final class Contacts {
                       .filter(user -> !user.equals(client.address()))
                       .filter(user -> !state.contact(user).hasFreshName(client.nowMs()))
                       .distinct()
-                      .limit(MAX_NAMES)
+                      .limit(ParleyClient.IDENTITIES_PER_REQUEST)
                       .toList();
               return old.isEmpty() ? Future.succeededFuture(state) : fetch(old).otherwise(state);
             })
@@ -96,33 +94,26 @@ final class Contacts {
 
   /** Fetches the identities of these users, even if they are cached. */
   Future<DeviceState> fetch(List<Address> users) {
-    List<Future<Optional<Identity>>> answers = users.stream().map(client::identity).toList();
-    return Future.all(answers)
-        .compose(
-            all -> {
-              Map<Address, Optional<Identity>> found = new TreeMap<>();
-              for (int i = 0; i < users.size(); i++) {
-                found.put(users.get(i), answers.get(i).result());
-              }
-              return client.compute(() -> device.update(state -> learn(state, found)));
-            });
+    return client
+        .identities(users)
+        .compose(found -> client.compute(() -> device.update(state -> learn(state, users, found))));
   }
 
-  private DeviceState learn(DeviceState state, Map<Address, Optional<Identity>> found) {
+  private DeviceState learn(DeviceState state, List<Address> asked, Map<Address, Identity> found) {
     long nowMs = client.nowMs();
     DeviceState changed = state;
-    for (Map.Entry<Address, Optional<Identity>> one : found.entrySet()) {
-      Contact known = state.contact(one.getKey());
-      Contact now = one.getValue().map(identity -> known.learn(identity, nowMs)).orElse(known);
-      changed = changed.withContact(one.getKey(), now.checked(nowMs));
+    for (Address user : asked) {
+      Contact known = state.contact(user);
+      Contact now = found.containsKey(user) ? known.learn(found.get(user), nowMs) : known;
+      changed = changed.withContact(user, now.checked(nowMs));
     }
     return changed;
   }
 
   /** Stores an identity from a live event. */
   Future<DeviceState> learn(Identity identity) {
+    Address user = identity.author();
     return client.compute(
-        () ->
-            device.update(state -> learn(state, Map.of(identity.author(), Optional.of(identity)))));
+        () -> device.update(state -> learn(state, List.of(user), Map.of(user, identity))));
   }
 }

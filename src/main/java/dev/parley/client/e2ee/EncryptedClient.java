@@ -51,7 +51,7 @@ public final class EncryptedClient {
     Opener opener = new Opener(client.address(), device);
     reader = new MessageReader(client, device, keys, groups, opener);
     sender = new MessageSender(client, device, contacts, groups);
-    previews = new Previews(client, opener, reader);
+    previews = new Previews(client, groups, opener, reader);
     oldKeys = new OldKeys(client, opener, reader, sender);
     files = new FileClient(client, sender);
   }
@@ -168,7 +168,8 @@ public final class EncryptedClient {
 
   /**
    * Lists conversations as {@link ParleyClient#conversations} does, with decrypted previews. One
-   * that cannot be decrypted stays as it is: without text, and with control.
+   * that cannot be decrypted stays as it is: without text, and with control. A group's title is
+   * taken from its signed ops, and it has no preview by an author who may not write in it.
    */
   public Future<ConversationPage> conversations(InboxFilter only, int limit, String after) {
     return keys.status()
@@ -178,6 +179,11 @@ public final class EncryptedClient {
                 previews
                     .open(page.conversations())
                     .map(all -> new ConversationPage(all, page.next())));
+  }
+
+  /** The title of a group or channel, from its signed ops. */
+  public Future<String> title(Hash chat) {
+    return groups.find(chat).map(VerifiedGroup::title);
   }
 
   /**
@@ -206,8 +212,8 @@ public final class EncryptedClient {
   }
 
   /**
-   * The names of the users who have one. Some may be missing at first, since they are fetched a few
-   * at a time. A name proves nothing: show a part of the address with it.
+   * The names of the users who have one. A call fetches at most 256 unknown names, so more may be
+   * missing at first. A name proves nothing: show a part of the address with it.
    */
   public Future<Map<Address, String>> names(Collection<Address> users) {
     return contacts.names(users);

@@ -39,6 +39,10 @@ record VerifiedGroup(GroupState state, boolean isComplete) {
     return state.group().kind();
   }
 
+  String title() {
+    return state.group().title();
+  }
+
   /** Whether its messages are encrypted: it is not a channel, and not too large. */
   boolean isEncrypted() {
     return kind() == ChatKind.GROUP && members().size() <= EncryptedClient.MAX_MEMBERS;
@@ -80,9 +84,12 @@ record VerifiedGroup(GroupState state, boolean isComplete) {
    * one at the time of its stamp.
    */
   boolean allows(Message message) {
-    Membership author = state.membership(message.author());
-    return message.kind() == kind()
-        && (mayWrite(author.role()) || mayWrite(author.roleAt(message.hlc())));
+    return allows(message.kind(), message.author(), message.hlc());
+  }
+
+  boolean allows(ChatKind kind, Address author, long hlc) {
+    Membership membership = state.membership(author);
+    return kind == kind() && (mayWrite(membership.role()) || mayWrite(membership.roleAt(hlc)));
   }
 
   private boolean mayWrite(Role role) {

@@ -24,7 +24,6 @@ import java.util.Map;
 final class StoredChats {
 
   private static final int MAX_CHATS = 10_000;
-  private static final int MAX_TEXT = 140;
 
   private final DeviceStore store;
 
@@ -62,14 +61,10 @@ final class StoredChats {
   static List<Conversation> latestFirst(Collection<Conversation> conversations) {
     return conversations.stream()
         .sorted(
-            Comparator.comparingLong(StoredChats::activity)
+            Comparator.comparingLong(Conversation::lastHlc)
                 .reversed()
                 .thenComparing(Conversation::chat))
         .toList();
-  }
-
-  private static long activity(Conversation conversation) {
-    return conversation.last() == null ? 0 : conversation.last().hlc();
   }
 
   /**
@@ -78,31 +73,21 @@ final class StoredChats {
    * @param noted null if it was never listed
    */
   static Conversation with(Conversation noted, Recipient chat, Message message) {
-    if (noted != null && activity(noted) >= message.hlc()) {
+    if (noted != null && noted.last() != null && noted.last().hlc() >= message.hlc()) {
       return noted;
     }
-    Preview last =
-        new Preview(
-            message.key(),
-            message.author(),
-            message.signed().originTs(),
-            message.hlc(),
-            message.type(),
-            beginning(Attachment.summary(message.text(), message.control())),
-            Bytes.EMPTY,
-            !message.control().isEmpty());
+    Preview last = summary(Preview.of(message));
     if (noted != null) {
       return noted.withLast(last);
     }
     Address peer = chat instanceof Recipient.Peer user ? user.address() : null;
     return new Conversation(
-        message.chat(), message.kind(), peer, "", true, last, 0, false, 0, null);
+        message.chat(), message.kind(), peer, "", true, last.hlc(), last, 0, false, 0, null);
   }
 
-  private static String beginning(String text) {
-    return text.codePointCount(0, text.length()) <= MAX_TEXT
-        ? text
-        : text.substring(0, text.offsetByCodePoints(0, MAX_TEXT));
+  /** A preview without its control, which may be long and is never shown. */
+  private static Preview summary(Preview last) {
+    return last.with(last.type(), Attachment.summary(last.text(), last.control()), Bytes.EMPTY);
   }
 
   /** Encodes the conversations; returns {@code stored} itself if unchanged, to skip the write. */
@@ -124,13 +109,13 @@ final class StoredChats {
   }
 
   private static void write(CborWriter out, Conversation one) {
-    out.array(10).bytes(one.chat()).uint(one.kind().ordinal());
+    out.array(11).bytes(one.chat()).uint(one.kind().ordinal());
     out.bytes(one.peer() == null ? Bytes.EMPTY : one.peer()).text(one.title());
-    out.bool(one.accepted());
+    out.bool(one.accepted()).uint(one.lastHlc());
     if (one.last() == null) {
       out.nil();
     } else {
-      write(out, one.last());
+      write(out, summary(one.last()));
     }
     out.uint(one.unread()).bool(one.unreadCapped()).uint(one.readPosition());
     if (one.peerRead() == null) {
@@ -151,6 +136,7 @@ final class StoredChats {
         peer.length == 0 ? null : Address.of(peer),
         in.text(Limits.TITLE_BYTES),
         in.bool(),
+        in.uint(),
         in.nil() ? null : preview(in),
         in.uint(Integer.MAX_VALUE),
         in.bool(),
@@ -163,11 +149,9 @@ final class StoredChats {
     return new ReadPosition(in.uint(), in.uint());
   }
 
-  /** Writes a preview without its control, which may be long and is never shown. */
   private static void write(CborWriter out, Preview last) {
-    out.array(7).bytes(last.id()).bytes(last.author()).uint(last.ts()).uint(last.hlc());
-    out.uint(last.type()).text(beginning(Attachment.summary(last.text(), last.control())));
-    out.bool(last.controlOmitted() || !last.control().isEmpty());
+    out.array(6).bytes(last.id()).bytes(last.author()).uint(last.ts()).uint(last.hlc());
+    out.uint(last.type()).text(last.text());
   }
 
   private static Preview preview(CborReader in) {
@@ -179,7 +163,6 @@ final class StoredChats {
         in.uint(),
         in.uint(255),
         in.text(Limits.TEXT_BYTES),
-        Bytes.EMPTY,
-        in.bool());
+        Bytes.EMPTY);
   }
 }

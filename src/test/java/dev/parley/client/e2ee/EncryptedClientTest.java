@@ -127,14 +127,13 @@ class EncryptedClientTest {
   }
 
   @Test
-  void many_names_are_fetched_little_by_little() {
+  void many_names_are_fetched_at_once() {
     List<Address> users = new ArrayList<>();
     for (int i = 0; i < 10; i++) {
       TestDevice user = person();
       await(user.client().setName("user " + i));
       users.add(user.address());
     }
-    assertThat(await(bob.client().names(users))).hasSize(8);
     assertThat(await(bob.client().names(users))).hasSize(10);
   }
 
@@ -294,6 +293,15 @@ class EncryptedClientTest {
     assertThat(await(bob.client().conversations(InboxFilter.ALL, 10, null)).conversations())
         .extracting(conversation -> conversation.last().text())
         .containsExactlyInAnyOrder("two", "three");
+  }
+
+  @Test
+  void the_inbox_shows_the_beginning_of_a_message_that_is_too_long_for_the_list() {
+    alice.send(bob.recipient(), "ä".repeat(3_000));
+
+    assertThat(await(bob.client().conversations(InboxFilter.ALL, 10, null)).conversations())
+        .extracting(conversation -> conversation.last().text())
+        .containsExactly("ä".repeat(140));
   }
 
   @Test

@@ -11,8 +11,10 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 
 /** A node that changes the answers of an honest one. */
@@ -28,6 +30,8 @@ final class LyingNode implements AutoCloseable {
 
   private final Map<String, Boolean> hidden = new ConcurrentHashMap<>();
 
+  private final List<String> requests = new CopyOnWriteArrayList<>();
+
   LyingNode(TestNode honest) {
     this.honest = honest;
     server =
@@ -42,7 +46,7 @@ final class LyingNode implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.actualPort());
   }
 
-  /** Changes all answers to GET requests of a path. */
+  /** Changes all answers to the reads of a path. */
   void change(String path, UnaryOperator<JsonObject> lie) {
     lies.put(path, lie);
   }
@@ -52,12 +56,18 @@ final class LyingNode implements AutoCloseable {
     hidden.put(path, true);
   }
 
+  /** The paths of the requests so far; a test may clear the list. */
+  List<String> requests() {
+    return requests;
+  }
+
   void tellTheTruth() {
     lies.clear();
     hidden.clear();
   }
 
   private void pass(HttpServerRequest request, Buffer body) {
+    requests.add(request.path());
     if (hidden.containsKey(request.path())) {
       JsonObject notFound = new JsonObject().put("code", "not_found").put("detail", "nothing");
       request.response().setStatusCode(404).end(notFound.encode());
@@ -85,7 +95,9 @@ final class LyingNode implements AutoCloseable {
 
   private Buffer lie(HttpServerRequest request, Buffer content) {
     UnaryOperator<JsonObject> lie = lies.get(request.path());
-    boolean applies = lie != null && request.method().name().equals("GET");
+    boolean applies =
+        lie != null
+            && (request.method().name().equals("GET") || request.path().equals("/identities"));
     return applies ? lie.apply(new JsonObject(content)).toBuffer() : content;
   }
 

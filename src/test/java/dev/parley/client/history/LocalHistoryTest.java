@@ -177,7 +177,7 @@ class LocalHistoryTest {
   @Test
   void conversations_are_listed_with_their_titles_and_the_newest_message() {
     Conversation group =
-        new Conversation(GROUP, ChatKind.GROUP, null, "Friends", true, null, 3, false, 7, null);
+        new Conversation(GROUP, ChatKind.GROUP, null, "Friends", true, 0, null, 3, false, 7, null);
     history.addConversations(List.of(group));
     history.add(List.of(ann.from(bob, "hi", NOW), Chatter.inGroup(GROUP, bob, "welcome", NOW + 1)));
 

@@ -40,7 +40,7 @@ class StolenHistoryAttackTest {
     history.addConversations(
         List.of(
             new Conversation(
-                GROUP, ChatKind.GROUP, null, "Conspiracy", true, null, 3, false, 7, null)));
+                GROUP, ChatKind.GROUP, null, "Conspiracy", true, 0, null, 3, false, 7, null)));
     history.add(
         List.of(
             ann.from(bob, "meet me at the harbour", NOW),
