@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { hex, Malformed, unhex } from 'engine/bytes';
 import { encodePeriod, parsePeriod } from 'engine/e2ee/earlier';
-import { type InboxKey, inboxKey, isUsable, next, type UserSecret } from 'engine/e2ee/keys';
+import { agree, type InboxKey, inboxKey, isUsable, next, type UserSecret } from 'engine/e2ee/keys';
 import { safetyNumber } from 'engine/e2ee/safety';
 import {
   type Content, type Context, earlierSource, findKey, isSealed, keyId, type MessageKey, open, padded, pairKey, pairSource, parse, seal, slotSource,
@@ -111,4 +111,20 @@ test('nothing is encrypted to a key on which every secret agrees', () => {
   assert.ok(!isUsable(new Uint8Array(32)));
   assert.ok(!isUsable(Uint8Array.of(1, ...new Uint8Array(31))));
   assert.throws(() => pairKey(keys('alice'), keys('alice').public, new Uint8Array(32), context(examples.messages[0])), Malformed);
+});
+
+test('a key counts as usable exactly if a secret can be agreed with it', () => {
+  const [zeros, ones] = ['00'.repeat(31), 'ff'.repeat(30)];
+  const lowOrder = [
+    `00${zeros}`, `01${zeros}`, `ec${ones}7f`, `ed${ones}7f`, `ee${ones}7f`,
+    'e0eb7a7c3b41b8ae1656e3faf19fc46ada098deb9c32b1fd866205165f49b800',
+    '5f9c95bca3508c24b1d0b1559c83ef5b04445cc4581c8e86d8224eddd09f1157',
+  ].map(unhex);
+  const withTopBit = lowOrder.map(key => key.map((byte, i) => (i === 31 ? byte | 0x80 : byte)));
+  const others: Uint8Array[] = lowOrder.map(key => key.map((byte, i) => (i === 1 ? byte ^ 1 : byte)));
+
+  for (const key of [...lowOrder, ...withTopBit, ...others]) {
+    assert.equal(isUsable(key), others.includes(key));
+    assert.equal(agree(new Uint8Array(32), key) !== undefined, others.includes(key));
+  }
 });

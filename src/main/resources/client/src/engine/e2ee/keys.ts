@@ -2,7 +2,7 @@
 import { x25519 } from '@noble/curves/ed25519.js';
 import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha256 } from '@noble/hashes/sha2.js';
-import { concat, utf8 } from '../bytes';
+import { concat, hex, utf8 } from '../bytes';
 
 const EMPTY = new Uint8Array();
 
@@ -41,5 +41,18 @@ export function agree(privateKey: Uint8Array, publicKey: Uint8Array): Uint8Array
   }
 }
 
-/** Whether messages can be encrypted to a key. */
-export const isUsable = (publicKey: Uint8Array): boolean => agree(new Uint8Array(32), publicKey) !== undefined;
+const P = 2n ** 255n - 19n;
+/** All u-coordinates of the points of order 2, 4 and 8, on the curve and on its twist. */
+const LOW_ORDER = [
+  0n,
+  1n,
+  P - 1n,
+  325606250916557431795983626356110631294008115727848805560023387167927233504n,
+  39382357235489614581723060781553021112529911719440698176882885853963445705823n,
+];
+
+/** Whether messages can be encrypted to a key of 32 bytes: {@link agree} accepts it. This needs no multiplication. */
+export function isUsable(publicKey: Uint8Array): boolean {
+  const u = BigInt.asUintN(255, BigInt(`0x${hex(publicKey.slice().reverse())}`));
+  return !LOW_ORDER.includes(u % P);
+}
