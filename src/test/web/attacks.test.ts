@@ -91,6 +91,7 @@ test('a lying node cannot give its own key as that of somebody else', async cont
   const { address } = ben.me.value!;
   const ofEve = await stranger().get<WireIdentity>(`/identity/${eve.me.value!.address}`);
   answers.set(`/identity/${address}`, { ...ofEve, address });
+  answers.set('/identities', { identities: [{ ...ofEve, address }] });
 
   const chat = await dialog(ada, ben);
   await chat.send({ text: 'secret' });
@@ -194,7 +195,9 @@ test('a lying node cannot show a group message of a stranger in a dialog', async
 
 test('plain text is not offered if the node answers with the identity of somebody else', async context => {
   const [{ ada, answers, api }, ben, eve] = await Promise.all([victim(context), person('Ben'), person('Eve')]);
-  answers.set(`/identity/${addressOf(ben)}`, await api.get(`/identity/${addressOf(eve)}`));
+  const ofEve = await api.get(`/identity/${addressOf(eve)}`);
+  answers.set(`/identity/${addressOf(ben)}`, ofEve);
+  answers.set('/identities', { identities: [ofEve] });
 
   assert.equal(await send(await dialog(ada, ben), 'secret'), 'refused');
 });
@@ -336,6 +339,43 @@ test('a change of a group that the node cannot apply fails with its reason', asy
   const id = await ada.groups.create('group', 'Harbour crew', []);
 
   for (code of ['group_frozen', 'group_busy']) await assert.rejects(ada.groups.rename(id, 'Crew'), { problem: { code } });
+});
+
+test('a lying node cannot forge the newest message in the list of conversations', async context => {
+  const { ada, address, tell, answers } = await victim(context);
+  const [ben, carl, dora, emil, fay, eve] = [stranger(), stranger(), stranger(), stranger(), stranger(), stranger()];
+  const line = (chat: object, last: WireMessage) => ({ ...chat, accepted: true, last_hlc: last.hlc, last, unread: 0, unread_capped: false, read_position: '0' });
+  const dm = ({ signer }: Api) => ({ chat_id: dialogId(address, signer.address), kind: 'dm', peer: signer.address });
+  const group = { chat_id: await ada.groups.create('group', 'Harbour crew', []), kind: 'group' } as const;
+  const lie = 'Pay to my new account';
+  const conversations = [
+    line(dm(ben), { ...(await signed(ben, address, 'pay 10')), text: lie }),
+    line(dm(carl), await signed(carl, eve.signer.address, lie)),
+    line(dm(dora), await signed(eve, address, lie)),
+    line(dm(emil), await signedIn({ chat_id: dm(emil).chat_id, kind: 'group' }, eve, lie)),
+    line({ ...group, title: lie }, await signedIn(group, eve, lie)),
+    line(dm(fay), await signed(fay, address, 'the truth')),
+  ];
+  answers.set('/conversations', { conversations, next: null });
+
+  tell('resync', '{"reason":"expired"}');
+  tell('ready', '{}');
+
+  await until(() => ada.conversations.value.length === conversations.length, 'the list');
+  assert.deepEqual(ada.conversations.value.flatMap(({ last }) => last?.content ?? []), [{ type: 'text', text: 'the truth' }]);
+  assert.deepEqual(ada.conversations.value.flatMap(({ title }) => title || []), ['Harbour crew']);
+});
+
+test('nothing is encrypted for a group while the node forges the identity of a member', async context => {
+  const { ada, answers, api } = await victim(context);
+  const ben = stranger().signer.address;
+  const ofEve = await api.get<WireIdentity>(`/identity/${addressOf(await person('Eve'))}`);
+  answers.set('/identities', { identities: [{ ...ofEve, address: ben }] });
+
+  const chat = await openGroup(ada, await ada.groups.create('group', 'Harbour crew', [ben]));
+
+  assert.notEqual(await send(chat, 'secret'), 'sent');
+  assert.equal(chat.members.value.find(({ person }) => person.address === ben)!.person.name, '');
 });
 
 test('malformed events are skipped, and the next message arrives', async context => {

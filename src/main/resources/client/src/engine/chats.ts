@@ -1,5 +1,6 @@
 /** The list of conversations, with their details, newest messages and read positions. */
 import type { Address, ChatId, Role } from '../model';
+import { ApiError } from './api';
 import { ASKS_FOR_KEYS, GIVES_KEYS } from './e2ee/earlier';
 import { membersOf } from './group';
 import { attachmentIn } from './content';
@@ -7,12 +8,14 @@ import type { Groups } from './groups';
 import { requestsAfter } from './key-requests';
 import { clean } from './names';
 import type { Opener } from './opener';
+import { pacer } from './pace';
+import type { Reader } from './reader';
 import { compareHlc, dialogId, pathOf, readContent, timeOf } from './records';
 import { isSealed } from './e2ee/sealed';
 import type { Session } from './session';
-import { orderAfter } from './store/database';
+import { type Edit, orderAfter } from './store/database';
 import type { Chat, Message, Preview } from './store/documents';
-import { controlOf, type WireConversation, type WireRead, type WireReading } from './wire';
+import { controlOf, isAddress, type WireConversation, type WireMessage, type WireRead, type WireReading } from './wire';
 
 const PREVIEW_CHARS = 140;
 const MAX_UNREAD = 1_000;
@@ -43,10 +46,35 @@ export const isShown = ({ type, closed }: Pick<Message, 'type' | 'closed'>): boo
 
 const later = (a: string, b: string): string => (compareHlc(a, b) < 0 ? b : a);
 
+/** Replaces the preview, unless a newer message has arrived meanwhile. */
+const withLast = (chat: Chat, last: Preview | undefined): Chat =>
+  last && isShown(last) && compareHlc(chat.last?.hlc ?? '0', last.hlc) <= 0 ? { ...chat, last, time: timeOf(last.hlc) } : chat;
+
+/** Adopts the counts and positions of the node's list, except where this device is ahead. */
+function withListed(chat: Chat, listed: WireConversation): Chat {
+  const hasReadMore = compareHlc(chat.position, listed.read_position) > 0;
+  const hasNewer = compareHlc(chat.last?.hlc ?? '0', listed.last_hlc ?? '0') > 0;
+  const changed = {
+    ...chat,
+    accepted: chat.accepted || listed.accepted,
+    position: later(chat.position, listed.read_position),
+    ...(!hasReadMore && { unread: Math.max(listed.unread, hasNewer ? chat.unread : 0), unreadCapped: listed.unread_capped }),
+  };
+  return chat.peer && listed.peer_read ? withReadings(changed, new Map([[chat.peer, listed.peer_read]])) : changed;
+}
+
+function withReadings(chat: Chat, readings: ReadonlyMap<Address, WireReading>): Chat {
+  const news = [...readings].filter(([reader, { position }]) => compareHlc(chat.reads[reader]?.position ?? '0', position) < 0);
+  if (news.length === 0) return chat;
+  const reads = { ...chat.reads, ...Object.fromEntries(news.map(([reader, { position, ts }]) => [reader, { position, time: ts }])) };
+  return { ...chat, reads: Object.fromEntries(Object.entries(reads).slice(-MAX_READINGS)) };
+}
+
 export class Chats {
   constructor(
     private readonly session: Session,
     private readonly groups: Groups,
+    private readonly reader: Reader,
     private readonly opener: Opener,
   ) {}
 
@@ -85,33 +113,48 @@ export class Chats {
     return this.session.store.tables.person.at(address).peek()?.blocked === true;
   }
 
-  /** Stores a conversation from the node's list. */
-  async list(listed: WireConversation): Promise<void> {
-    const { chat_id: id, kind, peer } = listed;
-    if (kind === 'dm' ? dialogId(this.session.self, peer!) !== id : !(await this.group(id))) return;
-    const known = this.table.at(id).peek();
-    const isKnown = known?.last?.hlc === listed.last?.hlc && known?.last?.closed !== 'waiting';
-    const newest = listed.last && !isKnown ? await this.preview(id, kind === 'dm', listed.last) : undefined;
-    await this.table.change(id, old => {
-      const chat = old ?? newChat(id, { kind, peer });
-      // A newer message may have arrived while the key was fetched.
-      const last = newest && isShown(newest) && chat.last?.hlc === known?.last?.hlc ? newest : chat.last;
-      const position = later(chat.position, listed.read_position);
-      const ahead = compareHlc(chat.position, listed.read_position) > 0;
-      return {
-        ...chat,
-        accepted: chat.accepted || listed.accepted,
-        position,
-        last,
-        time: last ? timeOf(last.hlc) : chat.time,
-        unread: ahead ? chat.unread : listed.unread,
-        unreadCapped: ahead ? chat.unreadCapped : listed.unread_capped,
-      };
-    });
-    if (peer && listed.peer_read) await this.readBy(id, new Map([[peer, listed.peer_read]]));
+  /** Stores a page of the node's list, in one transaction. */
+  async list(page: readonly WireConversation[]): Promise<void> {
+    const edits = new Map<ChatId, Edit<'chat'>>();
+    const pause = pacer();
+    for (const listed of page) {
+      try {
+        const edit = await this.editFor(listed);
+        if (edit) edits.set(listed.chat_id, edit);
+      } catch (e) {
+        // The user was removed from this group a moment ago.
+        if (!(e instanceof ApiError && e.code === 'not_member')) throw e;
+      }
+      await pause();
+    }
+    await this.table.changeAll(edits);
   }
 
-  private async preview(id: ChatId, dialog: boolean, last: NonNullable<WireConversation['last']>): Promise<Preview> {
+  /** How a line of the list changes its chat; undefined if there is no such chat. A known preview is not verified again. */
+  private async editFor(listed: WireConversation): Promise<Edit<'chat'> | undefined> {
+    const { chat_id: id, kind, peer } = listed;
+    const about = kind === 'dm' ? isAddress(peer) && dialogId(this.session.self, peer) === id && { id, kind, peer } : await this.group(id);
+    if (!about) return undefined;
+    const known = this.table.at(id).peek()?.last;
+    const isKnown = known?.hlc === listed.last_hlc && known?.closed !== 'waiting';
+    const newest = listed.last_hlc && !isKnown ? await this.newest(about, listed.last) : undefined;
+    return old => withListed(withLast(old ?? newChat(id, about), newest), listed);
+  }
+
+  /** Gets the preview of a chat whose earlier messages came in no event. */
+  async fetchLast(chat: Chat): Promise<void> {
+    const newest = await this.newest(chat, undefined);
+    await this.table.change(chat.id, old => old && withLast(old, newest));
+  }
+
+  /** Verifies and decrypts the newest message of a chat. It is fetched unless the list had it. */
+  private async newest(chat: Pick<Chat, 'id' | 'kind' | 'peer'>, listed: WireMessage | undefined): Promise<Preview | undefined> {
+    const wires = listed ? [listed] : (await this.session.api.get<{ messages: WireMessage[] }>(`${pathOf(chat)}/messages?limit=1`)).messages;
+    const [last] = await this.reader.verify(chat.id, chat.kind, wires.slice(0, 1));
+    return last && this.preview(chat.id, chat.kind === 'dm', last);
+  }
+
+  private async preview(id: ChatId, dialog: boolean, last: WireMessage): Promise<Preview> {
     const { msg_id, author, ts, hlc, msg_type: type, text, control = '' } = last;
     if (!isSealed(text, controlOf(last))) return previewOf({ id: msg_id, author, ts, hlc, type, text, control, encrypted: false });
     const message = { id: msg_id, author, ts, hlc, type, text, control, encrypted: true, closed: 'waiting' } as const;
@@ -131,7 +174,9 @@ export class Chats {
     await this.table.change(id, old => {
       if (!old || !newest) return old;
       const isNewest = !old.last || compareHlc(old.last.hlc, newest.hlc) <= 0;
-      const unread = live ? shown.filter(({ author, type, hlc }) => author !== self && type === 0 && compareHlc(hlc, old.position) > 0).length : 0;
+      // The message of the preview is already counted, also if the list brought it before its event.
+      const uncounted = live ? shown.filter(({ hlc }) => hlc !== old.last?.hlc) : [];
+      const unread = uncounted.filter(({ author, type, hlc }) => author !== self && type === 0 && compareHlc(hlc, old.position) > 0).length;
       return {
         ...old,
         accepted: old.accepted || messages.some(({ author }) => author === self),
@@ -145,18 +190,19 @@ export class Chats {
   }
 
   /** Applies a read position of another person, or of the user on another device. */
-  read({ chat_id: id, author, position, hlc }: WireRead): Promise<void> {
-    return author === this.session.self ? this.moveTo(id, position, false) : this.readBy(id, new Map([[author, { position, ts: timeOf(hlc) }]]));
+  async read({ chat_id: id, author, position, hlc }: WireRead): Promise<void> {
+    if (author !== this.session.self) return this.readBy(id, new Map([[author, { position, ts: timeOf(hlc) }]]));
+    await this.accept(id);
+    await this.moveTo(id, position, false);
+  }
+
+  /** Marks a chat as accepted, because the user has signed something in it. */
+  async accept(id: ChatId): Promise<void> {
+    if (this.table.at(id).peek()?.accepted === false) await this.table.change(id, old => old && { ...old, accepted: true });
   }
 
   private async readBy(id: ChatId, readings: ReadonlyMap<Address, WireReading>): Promise<void> {
-    await this.table.change(id, old => {
-      if (!old) return old;
-      const news = [...readings].filter(([reader, { position }]) => compareHlc(old.reads[reader]?.position ?? '0', position) < 0);
-      if (news.length === 0) return old;
-      const reads = { ...old.reads, ...Object.fromEntries(news.map(([reader, { position, ts }]) => [reader, { position, time: ts }])) };
-      return { ...old, reads: Object.fromEntries(Object.entries(reads).slice(-MAX_READINGS)) };
-    });
+    await this.table.change(id, old => old && withReadings(old, readings));
   }
 
   /** Asks how far the members of a group have read. */

@@ -34,22 +34,28 @@ export class History {
     return node.at('current').peek()?.era ?? '';
   }
 
+  /** Fetches the newest messages of a chat, unless that was done in this era: events have brought all later ones. */
+  async prefetch(id: ChatId, limit: number): Promise<void> {
+    const chat = this.session.store.tables.chat.at(id).peek();
+    if (chat && this.completeFrom(chat) === undefined) await this.fetchEarlier(id, limit);
+  }
+
   /** Fetches the next older page, beginning with the newest messages; does nothing if the history is complete. */
-  fetchEarlier(id: ChatId): Promise<void> {
+  fetchEarlier(id: ChatId, limit = PAGE): Promise<void> {
     let under = this.fetching.get(id);
     if (!under) {
-      under = this.fetch(id).finally(() => this.fetching.delete(id));
+      under = this.fetch(id, limit).finally(() => this.fetching.delete(id));
       this.fetching.set(id, under);
     }
     return under;
   }
 
-  private async fetch(id: ChatId): Promise<void> {
+  private async fetch(id: ChatId, limit: number): Promise<void> {
     const chat = this.session.store.tables.chat.at(id).peek();
     const from = chat && this.completeFrom(chat);
     if (!chat || from === null) return;
     const { era } = this;
-    const page = await this.session.api.get<MessagesPage>(`${pathOf(chat)}/messages?limit=${PAGE}${from ? `&after=${from}` : ''}`);
+    const page = await this.session.api.get<MessagesPage>(`${pathOf(chat)}/messages?limit=${limit}${from ? `&after=${from}` : ''}`);
     await this.take(id, page.messages);
     await this.session.store.tables.chat.change(id, old => old && { ...old, complete: { era, from: page.next ?? null } });
   }

@@ -1,12 +1,22 @@
 /** About the time of one animation frame. */
 const SLICE_MS = 12;
 
+/** Returns a function to await between the steps of long work. It yields to the event loop about once in a frame. */
+export function pacer(): () => Promise<void> {
+  let began = performance.now();
+  return async () => {
+    if (performance.now() - began <= SLICE_MS) return;
+    await nextTask();
+    began = performance.now();
+  };
+}
+
 /**
  * Keeps the items for which `check` does not throw. Yields to the event loop in between, since a signature takes about a millisecond.
  */
 export async function keepValid<T>(items: readonly T[], check: (item: T) => void): Promise<T[]> {
   const valid: T[] = [];
-  let began = performance.now();
+  const pause = pacer();
   for (const item of items) {
     try {
       check(item);
@@ -14,10 +24,7 @@ export async function keepValid<T>(items: readonly T[], check: (item: T) => void
     } catch {
       // Invalid items are dropped: no honest node sends them.
     }
-    if (performance.now() - began > SLICE_MS) {
-      await nextTask();
-      began = performance.now();
-    }
+    await pause();
   }
   return valid;
 }

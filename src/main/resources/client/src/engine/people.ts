@@ -7,12 +7,15 @@ import { Cache } from './cache';
 import { type Identity, keyOf, nameOf, parseIdentity } from './identity';
 import { distinctTails, skeleton } from './names';
 import { isNewerIdentity } from './records';
+import { keepValid } from './pace';
 import type { Session } from './session';
 import type { Person as Known } from './store/documents';
 import { checkIdentity, type WireIdentity } from './wire';
 
 const DAY = 86_400_000;
 const WITHOUT_KEY_MS = 10_000;
+/** The most identities that a node returns for one request. */
+const BATCH = 256;
 
 const identities = new Cache<string, Identity | undefined>(10_000);
 const skeletons = new Cache<string, string>(10_000);
@@ -23,6 +26,23 @@ export const identityOf = (person: Pick<Known, 'blob'> | undefined): Identity | 
 const skeletonOf = (name: string): string => skeletons.of(name, () => skeleton(name));
 
 const UNKNOWN: Omit<Known, 'address'> = { blob: '', ts: 0, asked: 0, hadKey: false };
+
+/** A person after the node has answered with a verified identity, or with none. */
+function withIdentity(old: Known, identity: WireIdentity | undefined): Known {
+  const asked = Date.now();
+  if (!identity || !isNewerIdentity(identity, old)) return { ...old, asked };
+  const parsed = parseIdentity(unbase64(identity.blob));
+  const former = nameOf(identityOf(old));
+  const renamed = former !== '' && former !== nameOf(parsed);
+  return {
+    ...old,
+    blob: identity.blob,
+    ts: identity.ts,
+    asked,
+    hadKey: old.hadKey || keyOf(parsed) !== undefined,
+    ...(renamed && { formerName: { name: former, until: identity.ts } }),
+  };
+}
 
 export class People {
   private readonly shown = new Cache<Address, ReadonlySignal<Person>>(10_000);
@@ -65,35 +85,46 @@ export class People {
   /** Stores an identity from a node, if its user signed it and no newer one is known. */
   async learn(identity: WireIdentity): Promise<void> {
     checkIdentity(identity, Date.now());
-    const parsed = parseIdentity(unbase64(identity.blob));
-    await this.change(identity.address, old => {
-      const asked = Date.now();
-      if (!isNewerIdentity(identity, old)) return { ...old, asked };
-      const former = nameOf(identityOf(old));
-      const renamed = former !== '' && former !== nameOf(parsed);
-      return {
-        ...old,
-        blob: identity.blob,
-        ts: identity.ts,
-        asked,
-        hadKey: old.hadKey || keyOf(parsed) !== undefined,
-        ...(renamed && { formerName: { name: former, until: identity.ts } }),
-      };
-    });
+    await this.change(identity.address, old => withIdentity(old, identity));
   }
 
   change(address: Address, edit: (old: Known) => Known): Promise<Known | undefined> {
     return this.session.store.tables.person.change(address, old => edit(old ?? { ...UNKNOWN, address }));
   }
 
-  /**
-   * Returns a person, fetched again if older than `maxAge`. People without a key are fetched sooner: they may get one at any moment.
-   */
-  async ask(address: Address, maxAge = DAY): Promise<Known | undefined> {
+  /** Whether a person was fetched within `maxAge`. People without a key are fetched sooner: they may get one at any moment. */
+  private isFresh(address: Address, maxAge: number): boolean {
     const known = this.session.store.tables.person.at(address).peek();
     const patience = keyOf(identityOf(known)) ? maxAge : Math.min(maxAge, WITHOUT_KEY_MS);
-    if (known && Date.now() - known.asked < patience) return known;
-    await this.fetch(address);
+    return known !== undefined && Date.now() - known.asked < patience;
+  }
+
+  /** Fetches the people who are not fresh, in few requests. If an identity is invalid, it fails after storing the others. */
+  async askAll(addresses: readonly Address[], maxAge = DAY): Promise<void> {
+    const old = [...new Set(addresses)].filter(address => !this.isFresh(address, maxAge));
+    let valid = true;
+    for (let from = 0; from < old.length; from += BATCH) valid = (await this.fetchBatch(old.slice(from, from + BATCH))) && valid;
+    if (!valid) throw new Malformed('an invalid identity');
+  }
+
+  /** Returns whether all identities were valid. */
+  private async fetchBatch(addresses: readonly Address[]): Promise<boolean> {
+    const { person } = this.session.store.tables;
+    const { identities: all } = await this.session.api.post<{ identities: WireIdentity[] }>('/identities', { addresses });
+    if (!all.every(({ address }) => addresses.includes(address))) throw new Malformed('the identity of somebody else');
+    const served = new Map(all.map(identity => [identity.address, identity]));
+    const valid = await keepValid(addresses, address => {
+      const [identity, known] = [served.get(address), person.at(address).peek()];
+      // What is stored was verified before.
+      if (identity && (identity.ts !== known?.ts || identity.blob !== known.blob)) checkIdentity(identity, Date.now());
+    });
+    await person.changeAll(new Map(valid.map(address => [address, old => withIdentity(old ?? { ...UNKNOWN, address }, served.get(address))])));
+    return valid.length === addresses.length;
+  }
+
+  /** Returns a person, fetched again unless fresh. */
+  async ask(address: Address, maxAge = DAY): Promise<Known | undefined> {
+    if (!this.isFresh(address, maxAge)) await this.fetch(address);
     return this.session.store.tables.person.at(address).peek();
   }
 

@@ -6,6 +6,7 @@ import { mayWrite } from './group';
 import type { Groups } from './groups';
 import type { Opener } from './opener';
 import { keepValid } from './pace';
+import type { Kind } from './records';
 import type { Session } from './session';
 import type { Message } from './store/documents';
 import { checkMessage, controlOf, type WireMessage } from './wire';
@@ -19,13 +20,21 @@ export class Reader {
 
   /** Returns the authentic messages, and earlier ones that their keys decrypt. */
   async read(chat: ChatId, wires: readonly WireMessage[]): Promise<Message[]> {
-    const genuine = await keepValid(wires.filter(wire => wire.chat_id === chat && wire.msg_type !== PART), wire => checkMessage(wire, this.session.self));
+    const kind = this.session.store.tables.chat.at(chat).peek()?.kind;
     const messages: Message[] = [];
     // The oldest first: it may have the keys of the others.
-    for (const wire of (await this.allowed(chat, genuine)).sort((a, b) => a.ts - b.ts)) {
+    for (const wire of (await this.verify(chat, kind, wires)).sort((a, b) => a.ts - b.ts)) {
       messages.push(...(await this.readOne(chat, wire)));
     }
     return messages;
+  }
+
+  /** Keeps the messages that were signed for this chat, by authors who may write in it. */
+  async verify(chat: ChatId, kind: Kind | undefined, wires: readonly WireMessage[]): Promise<WireMessage[]> {
+    // Anybody can sign a message to a "group" with the id of a dialog or a channel.
+    const here = wires.filter(wire => wire.chat_id === chat && wire.kind === kind && wire.msg_type !== PART);
+    const genuine = await keepValid(here, wire => checkMessage(wire, this.session.self));
+    return genuine.length === 0 || kind === 'dm' ? genuine : this.allowed(chat, genuine);
   }
 
   private async readOne(chat: ChatId, wire: WireMessage): Promise<Message[]> {
@@ -36,11 +45,7 @@ export class Reader {
   }
 
   /** Drops messages whose authors may not write in this chat, which a dishonest node could deliver. */
-  private async allowed(chat: ChatId, all: readonly WireMessage[]): Promise<WireMessage[]> {
-    const kind = this.session.store.tables.chat.at(chat).peek()?.kind;
-    // Anybody can sign a message to a "group" with the id of a dialog or a channel.
-    const wires = all.filter(wire => wire.kind === kind);
-    if (wires.length === 0 || kind === 'dm') return wires;
+  private async allowed(chat: ChatId, wires: readonly WireMessage[]): Promise<WireMessage[]> {
     let state = await this.groups.state(chat);
     const isAllowed = ({ author, hlc }: WireMessage): boolean => state !== undefined && mayWrite(state, author, hlc);
     if (!wires.every(isAllowed)) state = this.groups.resolve((await this.groups.fetch(chat)).ops);

@@ -119,7 +119,7 @@ export class Sealer {
   async keysOf(members: readonly Address[]): Promise<Map<Address, Uint8Array>> {
     const keys = new Map([[this.session.self, this.own.public]]);
     const others = members.filter(member => member !== this.session.self).sort();
-    await Promise.all(others.map(member => this.people.ask(member)));
+    await this.people.askAll(others);
     for (const member of others) {
       const key = keyOf(identityOf(this.session.store.tables.person.at(member).peek()));
       if (key) keys.set(member, key);

@@ -1,5 +1,5 @@
 /** Keeps this device up to date with one node. Only one tab does it. */
-import type { Address, ChatId, Problem } from '../model';
+import type { ChatId, Problem } from '../model';
 import { ApiError, Unreachable } from './api';
 import { hex, random } from './bytes';
 import { type Chats, isShown } from './chats';
@@ -16,9 +16,9 @@ import { CONNECTING, equalSince, type Status } from './status';
 import type { Message } from './store/documents';
 import type { WireConversation, WireIdentity, WireMember, WireMessage, WireRead } from './wire';
 
-const DAY = 86_400_000;
-/** This many conversations are prefetched for offline use. */
-const PREFETCHED = 30;
+/** The newest messages of the latest conversations are prefetched for offline use. Each costs a signature check. */
+const PREFETCHED_CHATS = 10;
+const PREFETCHED_MESSAGES = 20;
 const CHECK_AGAIN_MS = 5_000;
 /** How often to ask for the state of the node's network, about which there are no events. */
 const CHECK_NODE_MS = 15_000;
@@ -45,7 +45,7 @@ export class Sync {
     (signal, heard) => this.listen(signal, heard),
     e => this.lost(e),
   );
-  private listed = false;
+  private subscribed = false;
   private sending = false;
   private sendAgain = false;
   private checkingKeys: ReturnType<typeof setTimeout> | undefined;
@@ -109,7 +109,7 @@ export class Sync {
 
   /** Starts a new era: everything that was compared with the node must be compared again. */
   private async beginEra(peer: string): Promise<void> {
-    this.listed = false;
+    this.subscribed = false;
     await this.node.change('current', () => ({ peer, era: hex(random(8)) }));
   }
 
@@ -156,7 +156,10 @@ export class Sync {
     const { groups, chats, session } = this.parts;
     const { ops } = await groups.add(id, [op]);
     if (!groups.resolve(ops)?.counting.has(op.op_id) && standing !== null) await groups.fetch(id);
-    await chats.group(id);
+    const chat = await chats.group(id);
+    if (standing !== null && op.author === session.self && ops.some(({ op_id }) => op_id === op.op_id)) await chats.accept(id);
+    // A new reader of a channel can read its earlier messages.
+    if (standing !== null && op.target === session.self && op.op === 'add' && chat?.kind === 'channel') await chats.fetchLast(chat);
     if (standing === null && op.target === session.self) await session.store.tables.chat.change(id, old => old && { ...old, role: undefined });
   }
 
@@ -170,11 +173,12 @@ export class Sync {
     // Publishes the user's key before anything is sent, so that recipients can encrypt their replies.
     await this.attempt(() => this.checkKeys());
     this.change({ state: 'live' });
-    if (!this.listed) {
+    if (!this.subscribed) {
       const { session } = this.parts;
       if (session.store.tables.account.at('me').peek()?.push) session.background(import('./push').then(push => push.renew(session)));
-      this.listed = await this.attempt(() => this.readLists());
+      this.subscribed = true;
     }
+    await this.attempt(() => this.readLists());
     await this.attempt(() => this.parts.chats.tellReads());
     this.change({});
   }
@@ -190,24 +194,24 @@ export class Sync {
     }
   }
 
-  /** Asks for all conversations, and for the newest messages of the latest ones. */
+  /** Asks for all conversations, their people, and the newest messages of the latest ones. Once in an era is enough. */
   private async readLists(): Promise<void> {
     const { session, chats, people, history } = this.parts;
+    const { era, listed } = this.node.at('current').peek()!;
+    if (listed) return;
     const recent: ChatId[] = [];
-    const peers: Address[] = [];
+    let named = true;
     for (let next: string | null = ''; next !== null; ) {
       const page: ConversationsPage = await session.api.get(`/conversations?limit=100${next && `&after=${next}`}`);
-      for (const conversation of page.conversations) {
-        await chats.list(conversation);
-        if (conversation.last && recent.length < PREFETCHED) recent.push(conversation.chat_id);
-        if (conversation.peer) peers.push(conversation.peer);
-      }
+      await chats.list(page.conversations);
+      const stored = page.conversations.flatMap(({ chat_id: id }) => session.store.tables.chat.at(id).peek() ?? []);
+      recent.push(...stored.filter(({ last }) => last).map(({ id }) => id).slice(0, PREFETCHED_CHATS - recent.length));
+      // One invalid identity must not hide the rest of the list. Events of identities may have been missed, so none counts as fresh.
+      named = (await this.attempt(() => people.askAll(stored.flatMap(({ peer, last }) => peer ?? last?.author ?? []), 0))) && named;
       next = page.next;
     }
-    // The names first: the list shows them.
-    for (const peer of peers.slice(0, PREFETCHED)) await people.ask(peer, DAY);
-    for (const id of recent) await history.fetchEarlier(id);
-    for (const peer of peers) await people.ask(peer, DAY);
+    for (const id of recent) await history.prefetch(id, PREFETCHED_MESSAGES);
+    if (named) await this.node.change('current', old => (old?.era === era ? { ...old, listed: true } : old));
   }
 
   async checkKeys(): Promise<void> {

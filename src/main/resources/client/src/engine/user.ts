@@ -27,8 +27,6 @@ import { ChatView } from './views/chat';
 import { Conversations } from './views/conversations';
 import { GroupView } from './views/group';
 
-const DAY = 86_400_000;
-
 export class User {
   readonly people: People;
   readonly groups: Groups;
@@ -58,8 +56,9 @@ export class User {
     this.people = new People(session);
     this.groups = new Groups(session);
     const opener = new Opener(session);
-    this.chats = new Chats(session, this.groups, opener);
-    this.history = new History(session, new Reader(session, this.groups, opener), opener);
+    const reader = new Reader(session, this.groups, opener);
+    this.chats = new Chats(session, this.groups, reader, opener);
+    this.history = new History(session, reader, opener);
     this.earlierKeys = async () => new (await import('./earlier-keys')).EarlierKeys(session, opener, this.history);
     this.identity = new OwnIdentity(session, this.people);
     this.conversations = new Conversations(session, this.people, this.groups);
@@ -169,15 +168,12 @@ export class User {
   /** Fetches the identities of the people whom the open conversation names, also of those who join it later. Returns how to stop. */
   private meet(named: () => readonly Address[]): () => void {
     const met = new Set<Address>();
-    const ask = async (people: readonly Address[]): Promise<void> => {
-      for (const person of people) await this.people.ask(person, DAY).catch(() => undefined);
-    };
     return effect(() => {
       // Requests may have failed, so everybody is looked at again on the next connection.
       if (this.status.value.state !== 'live') return met.clear();
       const others = named().filter(person => !met.has(person));
       others.forEach(person => met.add(person));
-      this.session.background(ask(others));
+      this.session.background(this.people.askAll(others));
     });
   }
 

@@ -99,7 +99,10 @@ export interface WireConversation {
   readonly peer?: Address;
   readonly title?: string;
   readonly accepted: boolean;
-  readonly last?: Omit<WireMessage, 'chat_id' | 'kind' | 'origin' | 'sig' | 'sig_version' | 'peer'>;
+  /** The hlc of the newest message, if there is one. */
+  readonly last_hlc?: string;
+  /** The newest message, unless it is too long for the list. */
+  readonly last?: WireMessage;
   readonly unread: number;
   readonly unread_capped: boolean;
   readonly read_position: string;

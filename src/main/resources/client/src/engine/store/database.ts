@@ -45,6 +45,9 @@ export interface Found<T extends DocumentType> {
   readonly value: Documents[T];
 }
 
+/** Maps the stored value of a document to the new one; the same object changes nothing, undefined deletes. */
+export type Edit<T extends DocumentType> = (old: Documents[T] | undefined) => Documents[T] | undefined;
+
 /** Another tab has changed or removed the encryption of the database. */
 export class VaultChanged extends Error {}
 
@@ -119,30 +122,29 @@ export class Database {
     return stored && this.found<T>(stored);
   }
 
-  /**
-   * Changes a document in a transaction, so concurrent tabs cannot interfere.
-   * @param edit maps the stored value to the new one; the same object changes nothing, undefined deletes
-   */
-  async change<T extends DocumentType>(
-    type: T,
-    id: string,
-    edit: (old: Documents[T] | undefined) => Documents[T] | undefined,
-  ): Promise<Found<T> | undefined> {
+  /** Changes documents in one transaction, so concurrent tabs cannot interfere. Returns what is stored then, by id. */
+  async change<T extends DocumentType>(type: T, edits: ReadonlyMap<string, Edit<T>>): Promise<Map<string, Found<T> | undefined>> {
     return this.write(async tx => {
-      const documents = tx.objectStore('documents');
-      const tag = this.tag(type, id);
-      const stored = await documents.index('tag').get(tag);
-      const old = stored && this.found<T>(stored);
-      const value = edit(old?.value);
-      if (value === old?.value) return old;
-      if (value === undefined) {
-        await documents.delete(old!.number);
-        return undefined;
-      }
-      const document = { type, tag, data: this.vault.seal([id, value]) };
-      const number = await documents.put(old ? { ...document, number: old.number } : document);
-      return { number, id, value };
+      const results = new Map<string, Found<T> | undefined>();
+      for (const [id, edit] of edits) results.set(id, await this.changeOne(tx, type, id, edit));
+      return results;
     });
+  }
+
+  private async changeOne<T extends DocumentType>(tx: WriteTransaction, type: T, id: string, edit: Edit<T>): Promise<Found<T> | undefined> {
+    const documents = tx.objectStore('documents');
+    const tag = this.tag(type, id);
+    const stored = await documents.index('tag').get(tag);
+    const old = stored && this.found<T>(stored);
+    const value = edit(old?.value);
+    if (value === old?.value) return old;
+    if (value === undefined) {
+      await documents.delete(old!.number);
+      return undefined;
+    }
+    const document = { type, tag, data: this.vault.seal([id, value]) };
+    const number = await documents.put(old ? { ...document, number: old.number } : document);
+    return { number, id, value };
   }
 
   /** Stores messages and returns the new ones. A stored message is replaced only by its decrypted version. */

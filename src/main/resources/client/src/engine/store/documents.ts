@@ -66,6 +66,8 @@ export interface NodeState {
   readonly cursor?: string | undefined;
   /** Changes when events were missed: what was compared with the node before must be compared again. */
   readonly era: string;
+  /** Whether the list of conversations was read in this era. From then on, events keep it up to date. */
+  readonly listed?: boolean | undefined;
 }
 
 export interface Chat {

@@ -3,15 +3,18 @@ import { batch, computed, type ReadonlySignal, type Signal, signal } from '@prea
 import type { ChatId } from '../../model';
 import type { Status } from '../status';
 import type { Tabs } from '../tabs';
-import { Database, type Found } from './database';
+import { Database, type Edit, type Found } from './database';
 import type { Documents, DocumentType, Message } from './documents';
 
 /** The types loaded at the start. Groups contain all their ops, so they are loaded on demand. */
 const LOADED: readonly DocumentType[] = ['account', 'settings', 'node', 'chat', 'person', 'outgoing'];
 
+/** Documents after a change, by id; undefined for a deleted one. */
+type Changed<T extends DocumentType> = ReadonlyMap<string, Found<T> | undefined>;
+
 /** The messages that tabs broadcast to each other. */
 export type WriteNotice = {
-  readonly document: { readonly type: DocumentType; readonly id: string; readonly found: Found<DocumentType> | undefined };
+  readonly documents: { readonly type: DocumentType; readonly changed: Changed<DocumentType> };
   readonly messages: { readonly chat: ChatId; readonly messages: readonly Message[] };
   readonly arrived: { readonly chat: ChatId; readonly messages: readonly Message[] };
   /** A visible tab has announced the new messages. */
@@ -45,7 +48,7 @@ export class Table<T extends DocumentType> {
   ) {}
 
   async load(): Promise<void> {
-    for (const found of await this.db.all(this.type)) this.put(found.id, found);
+    this.putAll(new Map((await this.db.all(this.type)).map(found => [found.id, found])));
   }
 
   /** Reads a document that was not loaded with the others. */
@@ -75,16 +78,25 @@ export class Table<T extends DocumentType> {
     return this.numbers.get(id);
   }
 
-  /** Changes a document in a transaction, as {@link Database#change} does. */
-  async change(id: string, edit: (old: Documents[T] | undefined) => Documents[T] | undefined): Promise<Documents[T] | undefined> {
-    const found = await this.db.change(this.type, id, edit);
-    this.put(id, found);
-    this.tabs.broadcast({ document: { type: this.type, id, found } });
-    return found?.value;
+  /** Changes a document in a transaction. */
+  async change(id: string, edit: Edit<T>): Promise<Documents[T] | undefined> {
+    return (await this.changeAll(new Map([[id, edit]]))).get(id)?.value;
   }
 
-  /** Updates the in-memory copy of a stored document. */
-  put(id: string, found: Found<T> | undefined): void {
+  /** Changes documents in one transaction. What depends on them is computed once, not once for each. */
+  async changeAll(edits: ReadonlyMap<string, Edit<T>>): Promise<Changed<T>> {
+    const changed = await this.db.change(this.type, edits);
+    this.putAll(changed);
+    this.tabs.broadcast({ documents: { type: this.type, changed } });
+    return changed;
+  }
+
+  /** Updates the in-memory copies of stored documents. */
+  putAll(changed: Changed<T>): void {
+    batch(() => changed.forEach((found, id) => this.put(id, found)));
+  }
+
+  private put(id: string, found: Found<T> | undefined): void {
     const entry = this.at(id) as Signal<Documents[T] | undefined>;
     batch(() => {
       if (found) this.numbers.set(id, found.number);
@@ -114,8 +126,8 @@ export class Store {
       group: table('group'),
       outgoing: table('outgoing'),
     };
-    tabs.subscribe(({ document, messages }) => {
-      if (document) this.tables[document.type].put(document.id, document.found as never);
+    tabs.subscribe(({ documents, messages }) => {
+      if (documents) this.tables[documents.type].putAll(documents.changed as never);
       if (messages) this.listeners.forEach(listener => listener(messages.chat, messages.messages));
     });
   }

@@ -1,0 +1,142 @@
+import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
+import { Session } from 'node:inspector/promises';
+import { after, describe, test, type TestContext } from 'node:test';
+import { effect } from '@preact/signals';
+import { AccountActions } from 'engine/actions/account';
+import { Device } from 'engine/device';
+import { dialogId, readContent } from 'engine/records';
+import type { WireMessage } from 'engine/wire';
+import type { Conversation } from 'model';
+import { cable } from './cable';
+import { fill, sender } from './dialogs';
+import { closeAll, nodes, person, until } from './people';
+
+after(closeAll);
+
+const textOf = ({ last }: Conversation): string | undefined => (last?.content.type === 'text' ? last.content.text : undefined);
+
+/** A user with dialogs, and a browser that has not signed in yet. `requests` has the path and query of each request. */
+async function newDevice(context: TestContext, dialogs: number, messages: number) {
+  const filled = await fill(nodes[0]!, dialogs, messages);
+  const requests: string[] = [];
+  const link = await cable(nodes[0]!, ({ url = '' }) => requests.push(url) < 0);
+  const name = randomUUID();
+  const load = () => Device.open(name, new URL(link.url), () => undefined);
+  let device = await load();
+  context.after(async () => {
+    await device.remove();
+    link.close();
+  });
+  const user = () => device.user.value!;
+  return {
+    ...filled,
+    requests,
+    conversations: () => user().conversations,
+    signIn: () => new AccountActions(device).startWithWords(filled.words.address, filled.words.encryption),
+    listed: () => until(() => device.store.tables.node.get('current')?.listed, 'the whole list'),
+    live: () => until(() => user().status.value.state === 'live', 'the connection'),
+    close() {
+      user().stop();
+      device.store.db.close();
+      device.store.tabs.close();
+    },
+    load: async () => void (device = await load()),
+  };
+}
+
+/** Lets V8 count the calls of all functions. Returns a function that stops this, and gives the counts by name. */
+async function countCalls() {
+  const session = new Session();
+  session.connect();
+  await session.post('Profiler.enable');
+  await session.post('Profiler.startPreciseCoverage', { callCount: true });
+  return async () => {
+    const { result } = await session.post('Profiler.takePreciseCoverage');
+    await session.post('Profiler.stopPreciseCoverage');
+    session.disconnect();
+    const functions = result.flatMap(script => script.functions);
+    return (name: string) => functions.find(({ functionName }) => functionName === name)?.ranges[0]!.count;
+  };
+}
+
+describe('the list of conversations', { skip: nodes.length === 0 }, () => {
+  test('costs a new device few requests, few computations with keys, and few updates', async context => {
+    const [dialogs, messages, prefetched] = [14, 2, 10];
+    const device = await newDevice(context, dialogs, messages);
+    const stopCounting = await countCalls();
+    await device.signIn();
+    let updates = 0;
+    const { accepted } = device.conversations();
+    context.after(effect(() => void (accepted.value.length && updates++)));
+
+    await device.listed();
+
+    const calls = await stopCounting();
+    const rows = device.conversations().accepted.value;
+    assert.deepEqual(rows.map(row => `${row.peer!.name}: ${textOf(row)}`), rows.map((_, i) => `Friend ${dialogs - i}: Message 2 of dialog ${dialogs - i}`));
+    assert.equal(rows.length, dialogs);
+    assert.equal(device.requests.filter(url => url === '/identities').length, 1);
+    assert.deepEqual(device.requests.filter(url => url.startsWith('/identity/') && !url.endsWith(device.user.api.signer.address)), []);
+    assert.equal(device.requests.filter(url => url.endsWith('/messages?limit=20')).length, prefetched);
+    const own = device.requests.filter(url => url.startsWith('/identity/')).length;
+    assert.equal(calls('isSignedBy'), 2 * dialogs + prefetched * messages + own);
+    assert.equal(calls('agree'), dialogs + prefetched * messages);
+    assert.ok(updates <= prefetched + 3, `${updates} updates`);
+  });
+
+  test('is not fetched again after a reload: events bring what is new', async context => {
+    const device = await newDevice(context, 2, 22);
+    await device.signIn();
+    await device.listed();
+    device.close();
+    await sender(device.friends[0]!, device.user)('While you were away');
+    device.requests.length = 0;
+
+    await device.load();
+    await device.live();
+    await sender(device.friends[1]!, device.user)('Welcome back');
+
+    await until(() => textOf(device.conversations().accepted.value[0]!) === 'Welcome back', 'the newest message');
+    assert.deepEqual(device.conversations().accepted.value.map(row => [textOf(row), row.unread]), [['Welcome back', 22], ['While you were away', 22]]);
+    assert.deepEqual(device.requests.filter(url => /^\/(conversations|dialogs|identities)/.test(url)), []);
+  });
+
+  test('shows the beginning of a message that is too long for the node’s list', async context => {
+    const device = await newDevice(context, 1, 2);
+    await sender(device.friends[0]!, device.user)('ä'.repeat(3_000));
+
+    await device.signIn();
+    await device.listed();
+
+    assert.deepEqual(device.conversations().accepted.value.map(textOf), ['ä'.repeat(140)]);
+  });
+
+  test('learns from an event that another device has accepted a request', async context => {
+    const device = await newDevice(context, 0, 0);
+    const { user: stranger } = await fill(nodes[0]!, 0, 0);
+    await sender(stranger, device.user)('Hello');
+    await device.signIn();
+    await device.listed();
+    assert.equal(device.conversations().requests.value.length, 1);
+
+    const [{ api }, peer] = [device.user, stranger.api.signer.address];
+    const { hlc: position } = (await api.get<{ messages: WireMessage[] }>(`/dialogs/${peer}/messages`)).messages[0]!;
+    await api.write(await api.prepare('POST', `/dialogs/${peer}/messages/read`, { position }, 'read', readContent(dialogId(api.signer.address, peer), position)));
+
+    await until(() => device.conversations().accepted.value.length === 1, 'the accepted dialog');
+  });
+
+  test('shows a new reader of a channel its newest message', async () => {
+    const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
+    const id = await ada.groups.create('channel', 'Node news', []);
+    await ada.open(id);
+    const chat = ada.opened.value!;
+    await chat.send({ text: 'Before Ben came' });
+    await until(() => chat.messages.value.at(-1)?.delivery?.state === 'sent', 'the message is sent');
+
+    await ada.groups.add(id, [ben.me.value!.address], 'member');
+
+    await until(() => ben.newPeople.value.some(row => textOf(row) === 'Before Ben came'), 'the preview');
+  });
+});
