@@ -29,6 +29,9 @@ final class UsersApi {
   /** The most users in one request for identities: all readers of an encrypted group. */
   static final int MAX_IDENTITIES = 256;
 
+  /** So many identities count as one request: unlike ops, they need no signature check here. */
+  private static final int IDENTITIES_A_TOKEN = 16;
+
   /** When a page of the inbox has this size, its remaining lines leave out their messages. */
   static final int FULL_INBOX_BYTES = 640 * 1024;
 
@@ -122,6 +125,7 @@ final class UsersApi {
     authenticator.requireRequest(call);
     call.query();
     List<Hash> keys = addresses(call.body()).stream().distinct().map(Ids::identity).toList();
+    authenticator.chargeBatch(call, keys.size() / IDENTITIES_A_TOKEN);
     call.then(
         identitiesOf(keys),
         found -> {

@@ -178,6 +178,19 @@ class OverloadTest {
   }
 
   @Test
+  void an_ip_address_pays_more_for_many_identities_than_for_one() {
+    HttpOptions options = TestNode.options().withRates(RateLimit.OFF, new RateLimit(1, 16));
+    try (TestNode node = TestNode.with(store, options)) {
+      List<String> addresses =
+          IntStream.range(0, UsersApi.MAX_IDENTITIES).mapToObj("0x%040x"::formatted).toList();
+      String body = new JsonObject().put("addresses", addresses).encode();
+
+      assertThat(new TestUser(node).signed("POST", "/identities", body).status()).isEqualTo(200);
+      limited(new TestUser(node).signed("POST", "/identities", body));
+    }
+  }
+
+  @Test
   void behind_a_trusted_proxy_its_entry_counts() {
     HttpOptions options =
         TestNode.options()
