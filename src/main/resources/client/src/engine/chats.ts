@@ -1,21 +1,16 @@
 /** The list of conversations, with their details, newest messages and read positions. */
 import type { Address, ChatId, Role } from '../model';
-import { ApiError } from './api';
 import { ASKS_FOR_KEYS, GIVES_KEYS } from './e2ee/earlier';
 import { membersOf } from './group';
 import { attachmentIn } from './content';
 import type { Groups } from './groups';
 import { requestsAfter } from './key-requests';
 import { clean } from './names';
-import type { Opener } from './opener';
-import { pacer } from './pace';
-import type { Reader } from './reader';
 import { compareHlc, dialogId, pathOf, readContent, timeOf } from './records';
-import { isSealed } from './e2ee/sealed';
 import type { Session } from './session';
-import { type Edit, orderAfter } from './store/database';
+import { orderAfter } from './store/database';
 import type { Chat, Message, Preview } from './store/documents';
-import { controlOf, isAddress, type WireConversation, type WireMessage, type WireRead, type WireReading } from './wire';
+import type { WireRead, WireReading } from './wire';
 
 const PREVIEW_CHARS = 140;
 const MAX_UNREAD = 1_000;
@@ -24,7 +19,7 @@ const MAX_READINGS = 256;
 /** The type of a message that says that a group continues as another one. */
 export const MOVED = 10;
 
-const newChat = (id: ChatId, about: Pick<Chat, 'kind' | 'peer'>): Chat => ({
+export const newChat = (id: ChatId, about: Pick<Chat, 'kind' | 'peer'>): Chat => ({
   id,
   ...about,
   title: '',
@@ -44,26 +39,7 @@ const SHOWN: readonly number[] = [0, MOVED, ASKS_FOR_KEYS, GIVES_KEYS];
 /** Whether a message is displayed. An undecryptable message that is not a text was meant for others. */
 export const isShown = ({ type, closed }: Pick<Message, 'type' | 'closed'>): boolean => (closed ? type === 0 : SHOWN.includes(type));
 
-const later = (a: string, b: string): string => (compareHlc(a, b) < 0 ? b : a);
-
-/** Replaces the preview, unless a newer message has arrived meanwhile. */
-const withLast = (chat: Chat, last: Preview | undefined): Chat =>
-  last && isShown(last) && compareHlc(chat.last?.hlc ?? '0', last.hlc) <= 0 ? { ...chat, last, time: timeOf(last.hlc) } : chat;
-
-/** Adopts the counts and positions of the node's list, except where this device is ahead. */
-function withListed(chat: Chat, listed: WireConversation): Chat {
-  const hasReadMore = compareHlc(chat.position, listed.read_position) > 0;
-  const hasNewer = compareHlc(chat.last?.hlc ?? '0', listed.last_hlc ?? '0') > 0;
-  const changed = {
-    ...chat,
-    accepted: chat.accepted || listed.accepted,
-    position: later(chat.position, listed.read_position),
-    ...(!hasReadMore && { unread: Math.max(listed.unread, hasNewer ? chat.unread : 0), unreadCapped: listed.unread_capped }),
-  };
-  return chat.peer && listed.peer_read ? withReadings(changed, new Map([[chat.peer, listed.peer_read]])) : changed;
-}
-
-function withReadings(chat: Chat, readings: ReadonlyMap<Address, WireReading>): Chat {
+export function withReadings(chat: Chat, readings: ReadonlyMap<Address, WireReading>): Chat {
   const news = [...readings].filter(([reader, { position }]) => compareHlc(chat.reads[reader]?.position ?? '0', position) < 0);
   if (news.length === 0) return chat;
   const reads = { ...chat.reads, ...Object.fromEntries(news.map(([reader, { position, ts }]) => [reader, { position, time: ts }])) };
@@ -74,8 +50,6 @@ export class Chats {
   constructor(
     private readonly session: Session,
     private readonly groups: Groups,
-    private readonly reader: Reader,
-    private readonly opener: Opener,
   ) {}
 
   private get table() {
@@ -111,59 +85,6 @@ export class Chats {
 
   private isBlocked(address: Address): boolean {
     return this.session.store.tables.person.at(address).peek()?.blocked === true;
-  }
-
-  /** Stores a page of the node's list, in one transaction. */
-  async list(page: readonly WireConversation[]): Promise<void> {
-    const edits = new Map<ChatId, Edit<'chat'>>();
-    const pause = pacer();
-    for (const listed of page) {
-      try {
-        const edit = await this.editFor(listed);
-        if (edit) edits.set(listed.chat_id, edit);
-      } catch (e) {
-        // The user was removed from this group a moment ago.
-        if (!(e instanceof ApiError && e.code === 'not_member')) throw e;
-      }
-      await pause();
-    }
-    await this.table.changeAll(edits);
-  }
-
-  /** How a line of the list changes its chat; undefined if there is no such chat. A known preview is not verified again. */
-  private async editFor(listed: WireConversation): Promise<Edit<'chat'> | undefined> {
-    const { chat_id: id, kind, peer } = listed;
-    const about = kind === 'dm' ? isAddress(peer) && dialogId(this.session.self, peer) === id && { id, kind, peer } : await this.group(id);
-    if (!about) return undefined;
-    const known = this.table.at(id).peek()?.last;
-    const isKnown = known?.hlc === listed.last_hlc && known?.closed !== 'waiting';
-    const newest = listed.last_hlc && !isKnown ? await this.newest(about, listed.last) : undefined;
-    return old => withListed(withLast(old ?? newChat(id, about), newest), listed);
-  }
-
-  /** Gets the preview of a chat whose earlier messages came in no event. */
-  async fetchLast(chat: Chat): Promise<void> {
-    const newest = await this.newest(chat, undefined);
-    await this.table.change(chat.id, old => old && withLast(old, newest));
-  }
-
-  /** Verifies and decrypts the newest message of a chat. It is fetched unless the list had it. */
-  private async newest(chat: Pick<Chat, 'id' | 'kind' | 'peer'>, listed: WireMessage | undefined): Promise<Preview | undefined> {
-    const wires = listed ? [listed] : (await this.session.api.get<{ messages: WireMessage[] }>(`${pathOf(chat)}/messages?limit=1`)).messages;
-    const [last] = await this.reader.verify(chat.id, chat.kind, wires.slice(0, 1));
-    return last && this.preview(chat.id, chat.kind === 'dm', last);
-  }
-
-  private async preview(id: ChatId, dialog: boolean, last: WireMessage): Promise<Preview> {
-    const { msg_id, author, ts, hlc, msg_type: type, text, control = '' } = last;
-    if (!isSealed(text, controlOf(last))) return previewOf({ id: msg_id, author, ts, hlc, type, text, control, encrypted: false });
-    const message = { id: msg_id, author, ts, hlc, type, text, control, encrypted: true, closed: 'waiting' } as const;
-    const context = { chat: id, author, dialog };
-    const opened = this.opener.preview(context, message);
-    if (opened.closed !== 'waiting') return previewOf(opened);
-    // The key is in an earlier message.
-    await this.opener.keyOf(context, controlOf(last)).catch(() => undefined);
-    return previewOf(this.opener.preview(context, message));
   }
 
   /** Updates a conversation after new messages were stored; `live` ones count as unread. */

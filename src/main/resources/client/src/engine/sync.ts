@@ -2,6 +2,7 @@
 import type { ChatId, Problem } from '../model';
 import { ApiError, Unreachable } from './api';
 import { hex, random } from './bytes';
+import type { ChatList } from './chat-list';
 import { type Chats, isShown } from './chats';
 import { Connection } from './connection';
 import { readEvents, type ServerEvent } from './events';
@@ -14,11 +15,8 @@ import type { People } from './people';
 import type { Session } from './session';
 import { CONNECTING, equalSince, type Status } from './status';
 import type { Message } from './store/documents';
-import type { WireConversation, WireIdentity, WireMember, WireMessage, WireRead } from './wire';
+import type { WireIdentity, WireMember, WireMessage, WireRead } from './wire';
 
-/** The newest messages of the latest conversations are prefetched for offline use. Each costs a signature check. */
-const PREFETCHED_CHATS = 10;
-const PREFETCHED_MESSAGES = 20;
 const CHECK_AGAIN_MS = 5_000;
 /** How often to ask for the state of the node's network, about which there are no events. */
 const CHECK_NODE_MS = 15_000;
@@ -29,13 +27,10 @@ export interface Parts {
   readonly groups: Groups;
   readonly chats: Chats;
   readonly history: History;
+  /** Loaded lazily, since most page loads only resume the event stream. */
+  readonly list: () => Promise<ChatList>;
   readonly outbox: Outbox;
   readonly identity: OwnIdentity;
-}
-
-interface ConversationsPage {
-  readonly conversations: readonly WireConversation[];
-  readonly next: string | null;
 }
 
 export class Sync {
@@ -159,7 +154,7 @@ export class Sync {
     const chat = await chats.group(id);
     if (standing !== null && op.author === session.self && ops.some(({ op_id }) => op_id === op.op_id)) await chats.accept(id);
     // A new reader of a channel can read its earlier messages.
-    if (standing !== null && op.target === session.self && op.op === 'add' && chat?.kind === 'channel') await chats.fetchLast(chat);
+    if (standing !== null && op.target === session.self && op.op === 'add' && chat?.kind === 'channel') await (await this.parts.list()).fetchLast(chat);
     if (standing === null && op.target === session.self) await session.store.tables.chat.change(id, old => old && { ...old, role: undefined });
   }
 
@@ -194,24 +189,12 @@ export class Sync {
     }
   }
 
-  /** Asks for all conversations, their people, and the newest messages of the latest ones. Once in an era is enough. */
+  /** Reads the list of conversations, once in an era. */
   private async readLists(): Promise<void> {
-    const { session, chats, people, history } = this.parts;
     const { era, listed } = this.node.at('current').peek()!;
     if (listed) return;
-    const recent: ChatId[] = [];
-    let named = true;
-    for (let next: string | null = ''; next !== null; ) {
-      const page: ConversationsPage = await session.api.get(`/conversations?limit=100${next && `&after=${next}`}`);
-      await chats.list(page.conversations);
-      const stored = page.conversations.flatMap(({ chat_id: id }) => session.store.tables.chat.at(id).peek() ?? []);
-      recent.push(...stored.filter(({ last }) => last).map(({ id }) => id).slice(0, PREFETCHED_CHATS - recent.length));
-      // One invalid identity must not hide the rest of the list. Events of identities may have been missed, so none counts as fresh.
-      named = (await this.attempt(() => people.askAll(stored.flatMap(({ peer, last }) => peer ?? last?.author ?? []), 0))) && named;
-      next = page.next;
-    }
-    for (const id of recent) await history.prefetch(id, PREFETCHED_MESSAGES);
-    if (named) await this.node.change('current', old => (old?.era === era ? { ...old, listed: true } : old));
+    await (await this.parts.list()).read();
+    await this.node.change('current', old => (old?.era === era ? { ...old, listed: true } : old));
   }
 
   async checkKeys(): Promise<void> {

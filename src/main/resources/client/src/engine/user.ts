@@ -57,15 +57,16 @@ export class User {
     this.groups = new Groups(session);
     const opener = new Opener(session);
     const reader = new Reader(session, this.groups, opener);
-    this.chats = new Chats(session, this.groups, reader, opener);
+    this.chats = new Chats(session, this.groups);
     this.history = new History(session, reader, opener);
     this.earlierKeys = async () => new (await import('./earlier-keys')).EarlierKeys(session, opener, this.history);
     this.identity = new OwnIdentity(session, this.people);
     this.conversations = new Conversations(session, this.people, this.groups);
     const outbox = new Outbox(session, new Sealer(session, this.people, this.groups), this.chats);
     const arrivals = new Arrivals(session.self, session.store.tabs, this.people, this.conversations, arrived);
+    const list = async () => new (await import('./chat-list')).ChatList(session, this.chats, this.people, this.history, reader, opener);
     this.sync = new Sync(
-      { session, people: this.people, groups: this.groups, chats: this.chats, history: this.history, outbox, identity: this.identity },
+      { session, people: this.people, groups: this.groups, chats: this.chats, history: this.history, list, outbox, identity: this.identity },
       status => this.tell(status),
       (chat, messages) => session.background(arrivals.announce(chat, messages)),
     );

@@ -1,0 +1,134 @@
+/** Reads the node's list of conversations. Previews are verified like all messages; the counts are the node's claims. */
+import type { ChatId } from '../model';
+import { ApiError } from './api';
+import { Malformed } from './bytes';
+import { type Chats, isShown, newChat, previewOf, withReadings } from './chats';
+import { isSealed } from './e2ee/sealed';
+import type { History } from './history';
+import type { Opener } from './opener';
+import { pacer } from './pace';
+import type { People } from './people';
+import type { Reader } from './reader';
+import { compareHlc, dialogId, pathOf, timeOf } from './records';
+import type { Session } from './session';
+import type { Edit } from './store/database';
+import type { Chat, Preview } from './store/documents';
+import { controlOf, isAddress, type WireConversation, type WireMessage } from './wire';
+
+/** The newest messages of the latest conversations are prefetched for offline use. Each costs a signature check. */
+const PREFETCHED_CHATS = 10;
+const PREFETCHED_MESSAGES = 20;
+
+interface ConversationsPage {
+  readonly conversations: readonly WireConversation[];
+  readonly next: string | null;
+}
+
+const later = (a: string, b: string): string => (compareHlc(a, b) < 0 ? b : a);
+
+/** Replaces the preview, unless a newer message has arrived meanwhile. */
+const withLast = (chat: Chat, last: Preview | undefined): Chat =>
+  last && isShown(last) && compareHlc(chat.last?.hlc ?? '0', last.hlc) <= 0 ? { ...chat, last, time: timeOf(last.hlc) } : chat;
+
+/** Adopts the counts and positions of the node's list, except where this device is ahead. */
+function withListed(chat: Chat, listed: WireConversation): Chat {
+  const hasReadMore = compareHlc(chat.position, listed.read_position) > 0;
+  const hasNewer = compareHlc(chat.last?.hlc ?? '0', listed.last_hlc ?? '0') > 0;
+  const changed = {
+    ...chat,
+    accepted: chat.accepted || listed.accepted,
+    position: later(chat.position, listed.read_position),
+    ...(!hasReadMore && { unread: Math.max(listed.unread, hasNewer ? chat.unread : 0), unreadCapped: listed.unread_capped }),
+  };
+  return chat.peer && listed.peer_read ? withReadings(changed, new Map([[chat.peer, listed.peer_read]])) : changed;
+}
+
+export class ChatList {
+  constructor(
+    private readonly session: Session,
+    private readonly chats: Chats,
+    private readonly people: People,
+    private readonly history: History,
+    private readonly reader: Reader,
+    private readonly opener: Opener,
+  ) {}
+
+  private get table() {
+    return this.session.store.tables.chat;
+  }
+
+  /** Fetches all conversations, their people, and the newest messages of the latest ones. An invalid identity fails it only at the end. */
+  async read(): Promise<void> {
+    const recent: ChatId[] = [];
+    let invalid: Malformed | undefined;
+    for (let next: string | null = ''; next !== null; ) {
+      const page: ConversationsPage = await this.session.api.get(`/conversations?limit=100${next && `&after=${next}`}`);
+      await this.store(page.conversations);
+      const stored = page.conversations.flatMap(({ chat_id: id }) => this.table.at(id).peek() ?? []);
+      recent.push(...stored.filter(({ last }) => last).map(({ id }) => id).slice(0, PREFETCHED_CHATS - recent.length));
+      try {
+        // Events of identities may have been missed, so none counts as fresh.
+        await this.people.askAll(stored.flatMap(({ peer, last }) => peer ?? last?.author ?? []), 0);
+      } catch (e) {
+        if (!(e instanceof Malformed)) throw e;
+        invalid = e;
+      }
+      next = page.next;
+    }
+    for (const id of recent) await this.history.prefetch(id, PREFETCHED_MESSAGES);
+    if (invalid) throw invalid;
+  }
+
+  /** Stores a page of the node's list, in one transaction. */
+  private async store(page: readonly WireConversation[]): Promise<void> {
+    const edits = new Map<ChatId, Edit<'chat'>>();
+    const pause = pacer();
+    for (const listed of page) {
+      try {
+        const edit = await this.editFor(listed);
+        if (edit) edits.set(listed.chat_id, edit);
+      } catch (e) {
+        // The user was removed from this group a moment ago.
+        if (!(e instanceof ApiError && e.code === 'not_member')) throw e;
+      }
+      await pause();
+    }
+    await this.table.changeAll(edits);
+  }
+
+  /** How a line of the list changes its chat; undefined if there is no such chat. A known preview is not verified again. */
+  private async editFor(listed: WireConversation): Promise<Edit<'chat'> | undefined> {
+    const { chat_id: id, kind, peer } = listed;
+    const about = kind === 'dm' ? isAddress(peer) && dialogId(this.session.self, peer) === id && { id, kind, peer } : await this.chats.group(id);
+    if (!about) return undefined;
+    const known = this.table.at(id).peek()?.last;
+    const isKnown = known?.hlc === listed.last_hlc && known?.closed !== 'waiting';
+    const newest = listed.last_hlc && !isKnown ? await this.newest(about, listed.last) : undefined;
+    return old => withListed(withLast(old ?? newChat(id, about), newest), listed);
+  }
+
+  /** Gets the preview of a chat whose earlier messages came in no event. */
+  async fetchLast(chat: Chat): Promise<void> {
+    const newest = await this.newest(chat, undefined);
+    await this.table.change(chat.id, old => old && withLast(old, newest));
+  }
+
+  /** Verifies and decrypts the newest message of a chat. It is fetched unless the list had it. */
+  private async newest(chat: Pick<Chat, 'id' | 'kind' | 'peer'>, listed: WireMessage | undefined): Promise<Preview | undefined> {
+    const wires = listed ? [listed] : (await this.session.api.get<{ messages: WireMessage[] }>(`${pathOf(chat)}/messages?limit=1`)).messages;
+    const [last] = await this.reader.verify(chat.id, chat.kind, wires.slice(0, 1));
+    return last && this.preview(chat.id, chat.kind === 'dm', last);
+  }
+
+  private async preview(id: ChatId, dialog: boolean, last: WireMessage): Promise<Preview> {
+    const { msg_id, author, ts, hlc, msg_type: type, text, control = '' } = last;
+    if (!isSealed(text, controlOf(last))) return previewOf({ id: msg_id, author, ts, hlc, type, text, control, encrypted: false });
+    const message = { id: msg_id, author, ts, hlc, type, text, control, encrypted: true, closed: 'waiting' } as const;
+    const context = { chat: id, author, dialog };
+    const opened = this.opener.preview(context, message);
+    if (opened.closed !== 'waiting') return previewOf(opened);
+    // The key is in an earlier message.
+    await this.opener.keyOf(context, controlOf(last)).catch(() => undefined);
+    return previewOf(this.opener.preview(context, message));
+  }
+}
