@@ -246,13 +246,23 @@ public final class ParleyClient {
 
   /** Gets and verifies the identities of the users who have one, with a request for each 256. */
   public Future<Map<Address, Identity>> identities(Collection<Address> users) {
+    return identities(users, Map.of());
+  }
+
+  /**
+   * The same, but the node may leave out the identities that the caller has.
+   *
+   * @param knownTs the signed times of those identities
+   */
+  public Future<Map<Address, Identity>> identities(
+      Collection<Address> users, Map<Address, Long> knownTs) {
     List<Address> all = List.copyOf(new TreeSet<>(users));
     Map<Address, Identity> found = new TreeMap<>();
     Future<?> done = Future.succeededFuture();
     for (int from = 0; from < all.size(); from += IDENTITIES_PER_REQUEST) {
       List<Address> some = all.subList(from, Math.min(all.size(), from + IDENTITIES_PER_REQUEST));
       done =
-          done.compose(before -> identityBatch(some))
+          done.compose(before -> identityBatch(some, knownTs))
               .map(
                   batch -> {
                     batch.forEach(identity -> found.put(identity.author(), identity));
@@ -262,14 +272,22 @@ public final class ParleyClient {
     return done.map(found);
   }
 
-  private Future<List<Identity>> identityBatch(List<Address> users) {
+  private Future<List<Identity>> identityBatch(List<Address> users, Map<Address, Long> knownTs) {
     if (users.size() == 1) {
       return identity(users.get(0)).map(one -> one.stream().toList());
     }
-    JsonArray addresses = new JsonArray(users.stream().map(Address::toString).toList());
+    JsonArray addresses = new JsonArray();
+    JsonArray known = new JsonArray();
+    for (Address user : users) {
+      if (knownTs.containsKey(user)) {
+        known.add(new JsonObject().put("address", user.toString()).put("ts", knownTs.get(user)));
+      } else {
+        addresses.add(user.toString());
+      }
+    }
     return requests.query(
         "/identities",
-        new JsonObject().put("addresses", addresses),
+        new JsonObject().put("addresses", addresses).put("known", known),
         json -> AnswerReader.identities(json, new TreeSet<>(users)));
   }
 

@@ -123,6 +123,15 @@ final class JsonReader implements AutoCloseable {
     return text();
   }
 
+  /** A string that {@code parser} accepts. */
+  <T> T parsed(Function<String, T> parser) {
+    try {
+      return parser.apply(string());
+    } catch (Malformed malformed) {
+      throw invalid(malformed.reason());
+    }
+  }
+
   private String text() {
     try {
       return parser.getText();

@@ -16,7 +16,6 @@ import dev.parley.protocol.SigningString;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.function.Function;
 
 /**
  * Reads {@code {ops: [{op, target, role?, kind, nonce?, title?, prev?, ts, sig, sig_version?}…],
@@ -81,14 +80,14 @@ final class OpsBody {
     for (String field = in.nextField(); field != null; field = in.nextField()) {
       switch (field) {
         case "op" -> type = oneOf(in, List.of(OpType.values()));
-        case "target" -> target = parsed(in, Address::parse);
+        case "target" -> target = in.parsed(Address::parse);
         case "role" -> role = oneOf(in, List.of(Role.values()));
         case "kind" -> kind = oneOf(in, GROUP_KINDS);
         case "nonce" -> nonce = nonce(in);
         case "title" -> title = in.string();
         case "prev" -> prev = in.strings(Limits.PREV_OPS, Hash::parse);
         case "ts" -> ts = in.number(0, Long.MAX_VALUE);
-        case "sig" -> signature = parsed(in, Signature::parse);
+        case "sig" -> signature = in.parsed(Signature::parse);
         case "sig_version" -> version = (int) in.number(1, 2);
         default -> throw in.unknown();
       }
@@ -119,15 +118,6 @@ final class OpsBody {
       }
     }
     throw in.invalid("must be one of " + allowed);
-  }
-
-  private static <T> T parsed(JsonReader in, Function<String, T> parser) {
-    String text = in.string();
-    try {
-      return parser.apply(text);
-    } catch (Malformed malformed) {
-      throw in.invalid(malformed.reason());
-    }
   }
 
   private static Bytes nonce(JsonReader in) {

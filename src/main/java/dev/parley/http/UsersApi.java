@@ -26,9 +26,6 @@ import java.util.stream.Collectors;
 /** Endpoints for the inbox and for identities. */
 final class UsersApi {
 
-  /** The most users in one request for identities: all readers of an encrypted group. */
-  static final int MAX_IDENTITIES = 256;
-
   /** So many identities count as one request: unlike ops, they need no signature check here. */
   private static final int IDENTITIES_A_TOKEN = 16;
 
@@ -124,29 +121,20 @@ final class UsersApi {
   private void identities(HttpCall call) {
     authenticator.requireRequest(call);
     call.query();
-    List<Hash> keys = addresses(call.body()).stream().distinct().map(Ids::identity).toList();
+    IdentitiesBody body = IdentitiesBody.read(call.body());
+    List<Hash> keys = body.keys();
     authenticator.chargeBatch(call, keys.size() / IDENTITIES_A_TOKEN);
     call.then(
         identitiesOf(keys),
         found -> {
           JsonWriter json = new JsonWriter(64 + 512 * found.size());
           json.object().name("identities").array();
-          found.forEach(identity -> RecordJsonWriter.identity(json, (Identity) identity));
+          found.stream()
+              .map(Identity.class::cast)
+              .filter(body::isNew)
+              .forEach(identity -> RecordJsonWriter.identity(json, identity));
           call.answer(200, json.endArray().end());
         });
-  }
-
-  private static List<Address> addresses(byte[] body) {
-    List<Address> addresses = null;
-    try (JsonReader in = JsonReader.open(body)) {
-      for (String field = in.nextField(); field != null; field = in.nextField()) {
-        switch (field) {
-          case "addresses" -> addresses = in.strings(MAX_IDENTITIES, Address::parse);
-          default -> throw in.unknown();
-        }
-      }
-      return in.required(addresses, "addresses");
-    }
   }
 
   /** Asks the peers for those that are not here, in one query. */

@@ -110,13 +110,14 @@ export class People {
   /** Returns whether all identities were valid. */
   private async fetchBatch(addresses: readonly Address[]): Promise<boolean> {
     const { person } = this.session.store.tables;
-    const { identities: all } = await this.session.api.post<{ identities: WireIdentity[] }>('/identities', { addresses });
+    const asked = addresses.map(address => ({ address, ts: person.at(address).peek()?.ts }));
+    const body = { addresses: asked.filter(({ ts }) => !ts).map(({ address }) => address), known: asked.filter(({ ts }) => ts) };
+    const { identities: all } = await this.session.api.post<{ identities: WireIdentity[] }>('/identities', body);
     if (!all.every(({ address }) => addresses.includes(address))) throw new Malformed('the identity of somebody else');
     const served = new Map(all.map(identity => [identity.address, identity]));
     const valid = await keepValid(addresses, address => {
-      const [identity, known] = [served.get(address), person.at(address).peek()];
-      // What is stored was verified before.
-      if (identity && (identity.ts !== known?.ts || identity.blob !== known.blob)) checkIdentity(identity, Date.now());
+      const identity = served.get(address);
+      if (identity) checkIdentity(identity, Date.now());
     });
     await person.changeAll(new Map(valid.map(address => [address, old => withIdentity(old ?? { ...UNKNOWN, address }, served.get(address))])));
     return valid.length === addresses.length;

@@ -71,7 +71,7 @@ class GroupDownloadTest {
     return cable.takeDownloaded();
   }
 
-  private static List<Object> others(String group) {
+  private static List<Object> withoutKey(String group) {
     return List.copyOf(
         new JsonObject(run("send", group, "hi")).getJsonArray("excluded").stream().toList());
   }
@@ -88,11 +88,25 @@ class GroupDownloadTest {
     assertThat(downloadOf("send", group, "second")).isLessThan(LITTLE);
     assertThat(downloadOf("read", group)).isLessThan(2 * LITTLE);
 
-    Object removed = others(group).get(0);
+    Object removed = withoutKey(group).get(0);
     run("group", "remove", group, removed.toString());
 
     assertThat(downloadOf("send", group, "third")).isLessThan(LITTLE);
-    assertThat(others(group)).hasSize(254).doesNotContain(removed);
+    assertThat(withoutKey(group)).hasSize(254).doesNotContain(removed);
+  }
+
+  @Test
+  void a_member_gets_the_next_message_after_publishing_a_key() {
+    String file = directory.resolve("late.json").toString();
+    String late = KeyFiles.create(file, "secret");
+    String group = group(2);
+    run("group", "add", group, late);
+    assertThat(withoutKey(group)).contains(late);
+
+    Shell shell = new Shell().environment("PARLEY_PASSPHRASE", "secret");
+    shell.run("chat", "--node", node.url().toString(), "--key", file, "inbox");
+
+    assertThat(withoutKey(group)).doesNotContain(late);
   }
 
   @Test
@@ -102,7 +116,7 @@ class GroupDownloadTest {
       Files.write(file, new byte[] {1, 2, 3});
     }
 
-    assertThat(others(group)).hasSize(19);
+    assertThat(withoutKey(group)).hasSize(19);
     assertThat(downloadOf("send", group, "again")).isLessThan(LITTLE);
   }
 

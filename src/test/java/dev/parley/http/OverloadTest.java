@@ -182,7 +182,7 @@ class OverloadTest {
     HttpOptions options = TestNode.options().withRates(RateLimit.OFF, new RateLimit(1, 16));
     try (TestNode node = TestNode.with(store, options)) {
       List<String> addresses =
-          IntStream.range(0, UsersApi.MAX_IDENTITIES).mapToObj("0x%040x"::formatted).toList();
+          IntStream.range(0, IdentitiesBody.MAX_USERS).mapToObj("0x%040x"::formatted).toList();
       String body = new JsonObject().put("addresses", addresses).encode();
 
       assertThat(new TestUser(node).signed("POST", "/identities", body).status()).isEqualTo(200);

@@ -32,8 +32,9 @@ record Contact(
     return hasKey ? IdentityBlob.parse(blob) : Optional.empty();
   }
 
+  /** A user without a key is never fresh: the key may be published at any moment. */
   boolean isFresh(long nowMs) {
-    return Math.abs(nowMs - checkedMs) < FRESH_MS;
+    return hasKey && Math.abs(nowMs - checkedMs) < FRESH_MS;
   }
 
   /** Whether the cached name is still fresh. Names are cached longer, as they change less often. */

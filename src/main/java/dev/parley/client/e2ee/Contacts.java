@@ -23,7 +23,7 @@ final class Contacts {
     this.device = device;
   }
 
-  /** Fetches the identities that are unknown or older than a day; returns the updated state. */
+  /** Fetches the identities that have no key or are older than a day; returns the updated state. */
   Future<DeviceState> refresh(Collection<Address> users) {
     return client
         .compute(device::state)
@@ -95,8 +95,16 @@ final class Contacts {
   /** Fetches the identities of these users, even if they are cached. */
   Future<DeviceState> fetch(List<Address> users) {
     return client
-        .identities(users)
+        .compute(() -> knownTs(device.state(), users))
+        .compose(known -> client.identities(users, known))
         .compose(found -> client.compute(() -> device.update(state -> learn(state, users, found))));
+  }
+
+  private static Map<Address, Long> knownTs(DeviceState state, List<Address> users) {
+    Map<Address, Long> known = new TreeMap<>();
+    users.forEach(user -> known.put(user, state.contact(user).ts()));
+    known.values().removeIf(ts -> ts == 0);
+    return known;
   }
 
   private DeviceState learn(DeviceState state, List<Address> asked, Map<Address, Identity> found) {

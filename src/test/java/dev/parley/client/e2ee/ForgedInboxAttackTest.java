@@ -25,8 +25,10 @@ import dev.parley.protocol.SigningString;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -139,6 +141,28 @@ class ForgedInboxAttackTest {
         .containsOnlyOnce("/identities")
         .doesNotContain("/identity/" + bob.address(), "/identity/" + mallory.address());
     assertThat(mallory.texts(new Recipient.Group(group))).containsExactly("hello");
+  }
+
+  @Test
+  void the_daily_check_of_identities_downloads_only_those_that_have_changed() {
+    mallory.check();
+    Hash group = group(alice);
+    await(alice.client().plain().groups().add(group, mallory.address(), Role.MEMBER));
+    alice.send(group, "today");
+    clock.advance(Duration.ofHours(25));
+    await(bob.client().setName("Bob"));
+    List<Object> downloaded = new CopyOnWriteArrayList<>();
+    node.change(
+        "/identities",
+        answer -> {
+          answer.getJsonArray("identities").forEach(downloaded::add);
+          return answer;
+        });
+
+    alice.send(group, "tomorrow");
+
+    assertThat(downloaded).singleElement().asString().contains(bob.address().toString());
+    assertThat(mallory.texts(group)).containsExactly("today", "tomorrow");
   }
 
   @Test
