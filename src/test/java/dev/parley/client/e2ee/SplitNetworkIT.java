@@ -3,6 +3,7 @@ package dev.parley.client.e2ee;
 import static dev.parley.client.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.client.ParleyClient;
 import dev.parley.client.TestNode;
 import dev.parley.http.HttpOptions;
 import dev.parley.libp2p.Multiaddr;
@@ -84,6 +85,10 @@ class SplitNetworkIT {
         await(alice.client().plain().groups().create(ChatKind.GROUP, "Tea", members)).chat();
     Parley there = node("there", here.peerAddresses());
     Awaitility.await().atMost(PATIENCE).until(() -> knows(at(there, bob), group));
+    // Identities are compared after the ops, and Bob needs the keys of the others.
+    List<Address> others = List.of(alice.address(), carol.address());
+    ParleyClient atThere = at(there, bob).client().plain();
+    Awaitility.await().atMost(PATIENCE).until(() -> await(atThere.identities(others)).size() == 2);
     await(there.close());
 
     Parley apart = node("there", List.of());
