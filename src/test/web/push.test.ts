@@ -81,7 +81,19 @@ after(() => Reflect.deleteProperty(globalThis, 'navigator'));
 
 /** Waits for what the node learns a moment later. */
 async function eventually(condition: () => boolean): Promise<void> {
-  while (!condition()) await new Promise(resolve => setTimeout(resolve, 10));
+  for (let tries = 0; !condition(); tries++) {
+    assert.ok(tries < 5_000, `never came: ${condition}`);
+    await new Promise(resolve => setTimeout(resolve, 10));
+  }
+}
+
+/** The first tab of a new user. It connects before it subscribes, since it would otherwise renew the subscription then. */
+async function subscribedTab(node: string, name: string) {
+  const tab = await browser(node, name);
+  await tab.account.start('Ada');
+  await until(() => tab.connection.value.state === 'live', 'the connection');
+  await tab.notifyClosed(true);
+  return tab;
 }
 
 describe('notifications while no page is open', { skip: nodes.length === 0, timeout: 60_000 }, () => {
@@ -114,9 +126,7 @@ describe('notifications while no page is open', { skip: nodes.length === 0, time
   test('go on with the new key of a node', async () => {
     const link = await cable(nodes[0]!, pushes.answers);
     const name = randomUUID();
-    const tab = await browser(link.url, name);
-    await tab.account.start('Ada');
-    await tab.notifyClosed(true);
+    await subscribedTab(link.url, name);
     pushes.key = Buffer.from([4, 1, 2, 3]);
     const next = await browser(link.url, name);
     await until(() => next.me.value?.push === '2', 'the new subscription');
@@ -146,9 +156,7 @@ describe('notifications while no page is open', { skip: nodes.length === 0, time
   test('stay off if they are switched off while another tab renews them', async () => {
     const link = await cable(nodes[0]!, pushes.answers);
     const name = randomUUID();
-    const tab = await browser(link.url, name);
-    await tab.account.start('Ada');
-    await tab.notifyClosed(true);
+    const tab = await subscribedTab(link.url, name);
     let tellKey = (): void => undefined;
     pushes.ready = new Promise(resolve => (tellKey = resolve));
     const next = await browser(link.url, name);
@@ -163,9 +171,7 @@ describe('notifications while no page is open', { skip: nodes.length === 0, time
   test('are begun anew by the next page if the push service failed for a moment', async () => {
     const link = await cable(nodes[0]!, pushes.answers);
     const name = randomUUID();
-    const tab = await browser(link.url, name);
-    await tab.account.start('Ada');
-    await tab.notifyClosed(true);
+    await subscribedTab(link.url, name);
     push.fails = new DOMException('no service', 'AbortError');
     pushes.key = Buffer.from([4, 1, 2, 3]);
     const next = await browser(link.url, name);
