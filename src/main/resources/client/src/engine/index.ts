@@ -2,7 +2,6 @@
 import { computed } from '@preact/signals';
 import type { Arrival, Connection, Parley, Settings } from '../model';
 import { AccountActions } from './actions/account';
-import { GroupActions } from './actions/groups';
 import { PeopleActions } from './actions/people';
 import { Search } from './actions/search';
 import { Device } from './device';
@@ -31,6 +30,8 @@ export async function openParley(page = new URL(location.href), name = 'parley')
   const { tables } = device.store;
   const user = () => device.user.value;
   const search = new Search(user);
+  // Loaded on first use, so that the first screen does not wait for it.
+  const groups = async () => new (await import('./actions/groups')).GroupActions(user);
   const status = computed(() => user()?.status.value ?? CONNECTING);
 
   return {
@@ -58,7 +59,16 @@ export async function openParley(page = new URL(location.href), name = 'parley')
     update: keepPage(computed(() => status.value.state === 'live')),
     account: new AccountActions(device),
     people: new PeopleActions(user, page),
-    groups: new GroupActions(user),
+    groups: {
+      create: async (...args) => (await groups()).create(...args),
+      add: async (...args) => (await groups()).add(...args),
+      setRole: async (...args) => (await groups()).setRole(...args),
+      remove: async (...args) => (await groups()).remove(...args),
+      undo: async (...args) => (await groups()).undo(...args),
+      rename: async (...args) => (await groups()).rename(...args),
+      leave: async (...args) => (await groups()).leave(...args),
+      moveOn: async (...args) => (await groups()).moveOn(...args),
+    },
     operate: async () => new (await import('./operator')).NodeOperator(user()!.session.api),
     open: async id => user()?.open(id),
     close: () => user()?.close(),
