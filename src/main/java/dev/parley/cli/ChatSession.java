@@ -202,7 +202,7 @@ final class ChatSession implements Callable<Integer> {
       case "leave" -> link.await(link.client().groups().leave(group()));
       case "members" ->
           format
-              .members(link.await(link.client().groups().members(group(), 500, null)).members())
+              .members(link.await(link.encrypted().members(group())).members())
               .forEach(this::say);
       default -> throw new Failure("unknown /group command; /help lists them");
     }

@@ -83,9 +83,6 @@ final class EncryptionFormat {
     if (!sent.excluded().isEmpty()) {
       remarks.add(list("Without a key, and so unable to read it: ", sent.excluded(), ""));
     }
-    if (!sent.isComplete()) {
-      remarks.add("The node withholds changes to this group: the member list may be wrong.");
-    }
     return remarks;
   }
 

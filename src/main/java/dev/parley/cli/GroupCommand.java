@@ -1,7 +1,6 @@
 package dev.parley.cli;
 
 import dev.parley.client.GroupClient.Undo;
-import dev.parley.client.MemberPage;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.Receipt;
 import dev.parley.client.e2ee.EncryptedClient;
@@ -9,7 +8,6 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +25,6 @@ final class GroupCommand extends Command {
           + EncryptedClient.MAX_MEMBERS
           + " members are not encrypted: every node could read what is written from then on."
           + " Do that?";
-  private static final int PAGE = 500;
 
   private final ChatCommand chat;
 
@@ -241,13 +238,6 @@ final class GroupCommand extends Command {
   }
 
   private static List<Member> members(BlockingClient link, Hash group) {
-    List<Member> members = new ArrayList<>();
-    String after = null;
-    do {
-      MemberPage page = link.await(link.client().groups().members(group, PAGE, after));
-      members.addAll(page.members());
-      after = page.next();
-    } while (after != null);
-    return members;
+    return link.await(link.encrypted().members(group)).members();
   }
 }

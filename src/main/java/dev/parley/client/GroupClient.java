@@ -17,8 +17,11 @@ import dev.parley.protocol.Signed;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,13 +67,38 @@ public final class GroupClient {
   /**
    * The ops of a group.
    *
-   * @param heads the heads that the node reports. If they differ from those of {@link
-   *     GroupState#of}, the node withholds some ops.
+   * @param heads the heads that the node reports
    * @param cursor where the node's list ended; empty if nothing was read
    */
   public record History(List<MemberOp> ops, List<Hash> heads, String cursor) {
 
     public static final History NONE = new History(List.of(), List.of(), "");
+
+    /**
+     * Whether the ops include the heads and all their ancestors. If not, the node withholds some.
+     */
+    public boolean isComplete() {
+      Map<Hash, List<Hash>> prev = new HashMap<>();
+      ops.forEach(op -> prev.put(op.key(), op.prev()));
+      for (Deque<Hash> needed = new ArrayDeque<>(heads); !needed.isEmpty(); ) {
+        // Each op is followed once.
+        List<Hash> more = prev.replace(needed.pop(), List.of());
+        if (more == null) {
+          return false;
+        }
+        needed.addAll(more);
+      }
+      return true;
+    }
+
+    /** Throws unless it is complete: a missing op may be a removal. */
+    public History requireComplete() {
+      if (!isComplete()) {
+        throw new UntrustedAnswerException(
+            "it withholds changes to the group, so the members are not known; try again later, or at another node");
+      }
+      return this;
+    }
   }
 
   private interface Content {
@@ -211,16 +239,19 @@ public final class GroupClient {
 
   /** All ops that decide who is in a group, each verified: {@link GroupState#of} resolves them. */
   public Future<List<MemberOp>> ops(Hash chat) {
-    return history(chat, History.NONE).map(History::ops);
+    return history(chat, History.NONE).map(history -> history.requireComplete().ops());
   }
 
   /**
    * All verified ops of a group, and the heads that the node reports.
    *
-   * @param known an earlier result, so that only newer ops are downloaded
+   * @param known an earlier result, so that only newer ops are downloaded. Its ops stay, even if
+   *     the node no longer lists them: no node can take back a removal.
    */
   public Future<History> history(Hash chat, History known) {
-    return history(chat, new ArrayList<>(known.ops()), known.cursor(), 0)
+    Map<Hash, MemberOp> read = new LinkedHashMap<>();
+    known.ops().forEach(op -> read.put(op.key(), op));
+    return history(chat, read, known.cursor(), 0)
         .onSuccess(
             history ->
                 history.ops().stream()
@@ -229,24 +260,21 @@ public final class GroupClient {
                     .ifPresent(create -> kinds.put(chat, create.kind())));
   }
 
-  private Future<History> history(Hash chat, List<MemberOp> read, String after, int pages) {
+  private Future<History> history(Hash chat, Map<Hash, MemberOp> read, String after, int pages) {
     return requests
         .get(
             "/groups/" + chat + "/ops" + SignedRequests.page(PAGE, after.isEmpty() ? null : after),
             json -> AnswerReader.ops(json, chat))
         .compose(
             page -> {
-              if (!page.ops().isEmpty() && page.ops().get(0).type() == OpType.CREATE) {
-                // The node did not know the cursor, and lists all ops again.
-                read.clear();
-              }
-              read.addAll(page.ops());
+              page.ops().forEach(op -> read.put(op.key(), op));
               if (read.size() > MAX_OPS || pages > MAX_OPS / PAGE) {
                 throw new UntrustedAnswerException("it has too many ops");
               }
               return page.hasMore()
                   ? history(chat, read, page.cursor(), pages + 1)
-                  : Future.succeededFuture(new History(read, page.heads(), page.cursor()));
+                  : Future.succeededFuture(
+                      new History(List.copyOf(read.values()), page.heads(), page.cursor()));
             });
   }
 

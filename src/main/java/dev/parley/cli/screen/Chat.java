@@ -37,7 +37,7 @@ final class Chat {
   /** Whether the newest message was encrypted, null before there is one. */
   Boolean encrypted;
 
-  /** The members of a group and their roles, as reported by the node. */
+  /** The members of a group and their roles. */
   Map<Address, Role> members = Map.of();
 
   /** The latest key request of each member. */

@@ -29,6 +29,8 @@ final class Loader {
   private static final int CONVERSATIONS = 200;
   private static final int REQUESTS = 30;
   private static final int MESSAGES = 100;
+
+  /** The most members of a group whose names are fetched when it is opened. */
   private static final int MEMBERS = 500;
 
   /** A comparison of nodes skips the newest records, which may still be in transit. */
@@ -89,9 +91,7 @@ final class Loader {
   /** Loads the members and the current title of a group. */
   void loadMembers(Chat chat) {
     if (chat.recipient instanceof Recipient.Group group) {
-      answers.use(
-          client.plain().groups().members(group.chat(), MEMBERS, null),
-          page -> members(chat, page));
+      answers.use(client.members(group.chat()), page -> members(chat, page));
       answers.use(client.title(group.chat()), title -> chat.title = title);
     }
   }
@@ -99,7 +99,7 @@ final class Loader {
   private void members(Chat chat, MemberPage page) {
     chat.kind = page.kind();
     chat.members = page.members().stream().collect(Collectors.toMap(Member::address, Member::role));
-    learnNames(chat.members.keySet());
+    learnNames(chat.members.keySet().stream().limit(MEMBERS).toList());
   }
 
   /** Loads the newest messages of a conversation, also after some may have been missed. */

@@ -4,19 +4,21 @@ import dev.parley.base.Malformed;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent;
+import dev.parley.client.MemberPage;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.Message;
+import dev.parley.protocol.ReadPosition;
 import io.vertx.core.Future;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -30,6 +32,8 @@ public final class EncryptedClient {
 
   /** Larger groups are not encrypted. Ask the user before a group grows beyond that. */
   public static final int MAX_MEMBERS = KeySource.Slots.MAX;
+
+  private static final int MEMBERS_PER_PAGE = 500;
 
   private final ParleyClient client;
   private final Device device;
@@ -79,10 +83,8 @@ public final class EncryptedClient {
    *
    * @param isEncrypted whether it was encrypted
    * @param excluded members who cannot read it, because they have no key
-   * @param isComplete false if the node withholds changes to the group
    */
-  public record Sent(
-      Receipt receipt, boolean isEncrypted, List<Address> excluded, boolean isComplete) {}
+  public record Sent(Receipt receipt, boolean isEncrypted, List<Address> excluded) {}
 
   /** The client that this one uses, for everything that is not encrypted. */
   public ParleyClient plain() {
@@ -94,16 +96,47 @@ public final class EncryptedClient {
     return keys;
   }
 
-  /** Whether adding a user takes a group above {@link #MAX_MEMBERS}, which ends its encryption. */
-  public Future<Boolean> wouldEndEncryption(Hash group, Address user) {
+  /**
+   * All members of a group, with its kind and title, as the signed ops prove them. Only the read
+   * positions are the node's claims.
+   */
+  public Future<MemberPage> members(Hash chat) {
+    return groups
+        .readComplete(chat)
+        .compose(
+            group ->
+                readPositions(chat, null, group.members().size(), new HashMap<>())
+                    .compose(reads -> client.compute(() -> group.members(reads)))
+                    .map(
+                        all ->
+                            new MemberPage(
+                                chat, group.kind(), group.title(), group.heads(), all, null)));
+  }
+
+  /** Reads the node's list of members, but no more pages than {@code left} members need. */
+  private Future<Map<Address, ReadPosition>> readPositions(
+      Hash chat, String after, int left, Map<Address, ReadPosition> reads) {
     return client
         .groups()
-        .members(group, MAX_MEMBERS + 1, null)
+        .members(chat, MEMBERS_PER_PAGE, after)
+        .compose(
+            page -> {
+              page.members().forEach(member -> reads.put(member.address(), member.read()));
+              return page.next() == null || left < 0
+                  ? Future.succeededFuture(reads)
+                  : readPositions(chat, page.next(), left - MEMBERS_PER_PAGE, reads);
+            });
+  }
+
+  /** Whether adding a user takes a group above {@link #MAX_MEMBERS}, which ends its encryption. */
+  public Future<Boolean> wouldEndEncryption(Hash group, Address user) {
+    return groups
+        .readComplete(group)
         .map(
-            page ->
-                page.kind() == ChatKind.GROUP
-                    && page.members().size() == MAX_MEMBERS
-                    && page.members().stream().noneMatch(member -> member.address().equals(user)));
+            it ->
+                it.isEncrypted()
+                    && it.members().size() == MAX_MEMBERS
+                    && !it.members().contains(user));
   }
 
   /**
@@ -149,10 +182,7 @@ public final class EncryptedClient {
             page ->
                 reader
                     .read(with, page.messages())
-                    .map(
-                        opened ->
-                            new ReadPage(
-                                page, opened.messages(), opened.strangers(), opened.isComplete())));
+                    .map(opened -> new ReadPage(page, opened.messages(), opened.strangers())));
   }
 
   /**

@@ -23,8 +23,8 @@ import java.util.List;
 
 /**
  * A cache of the verified ops of groups, in one encrypted file for each group. With it, a program
- * that starts again downloads and verifies only new ops. A file that is missing or damaged only
- * costs a download. The methods block on the disk.
+ * that starts again downloads and verifies only new ops. If a file is missing or damaged, the ops
+ * are downloaded again. The methods block on the disk.
  */
 public final class GroupCache {
 

@@ -48,14 +48,13 @@ final class MessageReader {
    * Decrypted messages.
    *
    * @param strangers see {@link ReadPage}
-   * @param isComplete see {@link ReadPage}
    */
-  record Opened(List<ReadMessage> messages, List<Rejected> strangers, boolean isComplete) {}
+  record Opened(List<ReadMessage> messages, List<Rejected> strangers) {}
 
   Future<Opened> read(Recipient with, List<Message> messages) {
     return with instanceof Recipient.Group group && !messages.isEmpty()
         ? groupOf(group.chat(), messages).compose(verified -> read(with, messages, verified))
-        : open(with, messages, null).map(all -> new Opened(all, List.of(), true));
+        : open(with, messages, null).map(all -> new Opened(all, List.of()));
   }
 
   private Future<Opened> read(Recipient with, List<Message> messages, VerifiedGroup group) {
@@ -65,7 +64,7 @@ final class MessageReader {
             .map(MessageReader::reject)
             .toList();
     List<Message> others = messages.stream().filter(group::allows).toList();
-    return open(with, others, group).map(all -> new Opened(all, strangers, group.isComplete()));
+    return open(with, others, group).map(all -> new Opened(all, strangers));
   }
 
   private static Rejected reject(Message message) {

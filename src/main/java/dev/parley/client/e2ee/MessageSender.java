@@ -45,19 +45,19 @@ final class MessageSender {
               encrypted ->
                   client
                       .send(to, encrypted.orElse(draft), concern)
-                      .map(receipt -> new Sent(receipt, encrypted.isPresent(), List.of(), true)));
+                      .map(receipt -> new Sent(receipt, encrypted.isPresent(), List.of())));
     }
     Hash chat = ((Recipient.Group) to).chat();
     // Asks before each message, since the event of a removal may be late or lost.
     return groups
-        .read(chat)
+        .readComplete(chat)
         .compose(
             group ->
                 group.isEncrypted()
                     ? contacts
                         .refresh(group.members())
                         .compose(state -> toMembers(chat, group, draft, concern, fallback))
-                    : sendPlain(to, group, draft, concern));
+                    : sendPlain(to, draft, concern));
   }
 
   /** Fails as {@link #send} does if the user has to agree to plain text first. */
@@ -103,11 +103,8 @@ final class MessageSender {
     return Optional.empty();
   }
 
-  private Future<Sent> sendPlain(
-      Recipient to, VerifiedGroup group, Draft draft, WriteConcern concern) {
-    return client
-        .send(to, draft, concern)
-        .map(receipt -> new Sent(receipt, false, List.of(), group.isComplete()));
+  private Future<Sent> sendPlain(Recipient to, Draft draft, WriteConcern concern) {
+    return client.send(to, draft, concern).map(receipt -> new Sent(receipt, false, List.of()));
   }
 
   private Future<Sent> toMembers(
@@ -121,8 +118,8 @@ final class MessageSender {
                   group.members().stream().filter(user -> !readers.containsKey(user)).toList();
               return excluded.isEmpty() || fallback == Fallback.NONE
                   ? send(chat, group, readers, draft, concern)
-                      .map(receipt -> new Sent(receipt, true, excluded, group.isComplete()))
-                  : sendPlain(to, group, draft, concern);
+                      .map(receipt -> new Sent(receipt, true, excluded))
+                  : sendPlain(to, draft, concern);
             });
   }
 
@@ -165,7 +162,7 @@ final class MessageSender {
   private Future<Void> requireInChat(Recipient chat, Address user) {
     Future<Boolean> isThere =
         chat instanceof Recipient.Group group
-            ? groups.read(group.chat()).map(found -> found.members().contains(user))
+            ? groups.readComplete(group.chat()).map(found -> found.members().contains(user))
             : Future.succeededFuture(chat.equals(new Recipient.Peer(user)));
     return isThere.compose(
         there ->

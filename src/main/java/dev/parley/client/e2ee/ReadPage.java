@@ -10,10 +10,8 @@ import java.util.stream.Stream;
  *
  * @param page as the node answered; its messages may be encrypted
  * @param strangers messages of a group whose authors may not write in it; do not show them to users
- * @param isComplete false if the node withholds changes to the group
  */
-public record ReadPage(
-    MessagePage page, List<ReadMessage> messages, List<Rejected> strangers, boolean isComplete) {
+public record ReadPage(MessagePage page, List<ReadMessage> messages, List<Rejected> strangers) {
 
   public ReadPage {
     messages = List.copyOf(messages);

@@ -1,38 +1,37 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.client.GroupClient.History;
+import dev.parley.client.MemberPage.Member;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Limits;
 import dev.parley.protocol.Membership;
 import dev.parley.protocol.Membership.Standing;
 import dev.parley.protocol.Message;
+import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.Role;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
  * The state of a group, computed from its signed ops without trusting the node.
  *
- * @param isComplete whether the node returned all ops that lead to the heads that it reports
+ * @param history the ops that it was computed from
  */
-record VerifiedGroup(GroupState state, boolean isComplete) {
+record VerifiedGroup(GroupState state, History history) {
 
   static VerifiedGroup of(History history) {
     GroupState state = GroupState.of(history.ops());
     if (state.group() == null) {
       throw new UntrustedAnswerException("it lacks the op that created the group");
     }
-    // If there are too many heads, a node reports only some of them.
-    boolean isComplete =
-        state.heads().size() > Limits.PREV_OPS
-            ? state.heads().containsAll(history.heads())
-            : state.heads().equals(history.heads());
-    return new VerifiedGroup(state, isComplete);
+    return new VerifiedGroup(state, history);
   }
 
   ChatKind kind() {
@@ -56,6 +55,29 @@ record VerifiedGroup(GroupState state, boolean isComplete) {
     SortedSet<Address> members = new TreeSet<>();
     state.users().forEach((user, membership) -> addIf(membership.isMember(), user, members));
     return members;
+  }
+
+  /**
+   * The members, ordered by address.
+   *
+   * @param reads how far members have read, which no op tells
+   */
+  List<Member> members(Map<Address, ReadPosition> reads) {
+    List<Address> admins =
+        members().stream()
+            .filter(user -> state.membership(user).isAdmin())
+            .sorted(Comparator.comparing(user -> state.membership(user).seniorGrant().place()))
+            .toList();
+    Map<Address, Integer> ranks = new HashMap<>();
+    admins.forEach(admin -> ranks.put(admin, ranks.size() + 1));
+    return members().stream()
+        .map(user -> member(user, ranks.getOrDefault(user, 0), reads.get(user)))
+        .toList();
+  }
+
+  private Member member(Address user, int rank, ReadPosition read) {
+    Membership its = state.membership(user);
+    return new Member(user, its.role(), its.since(), its.origin().by(), rank, read);
   }
 
   /** The members at the time of a stamp. */

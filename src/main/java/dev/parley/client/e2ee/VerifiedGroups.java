@@ -7,6 +7,7 @@ import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 
 /** A cache of {@link VerifiedGroup}s. After a minute, the node is asked for newer ops. */
@@ -20,10 +21,9 @@ final class VerifiedGroups {
   private final Map<Hash, Entry> memory = Collections.synchronizedMap(new BoundedMap<>(MAX));
 
   /**
-   * @param history what the next request continues
    * @param readMs when the node was asked; 0 if the group has changed since
    */
-  private record Entry(VerifiedGroup group, History history, long readMs) {}
+  private record Entry(VerifiedGroup group, long readMs) {}
 
   VerifiedGroups(ParleyClient client, GroupCache disk) {
     this.client = client;
@@ -44,38 +44,53 @@ final class VerifiedGroups {
     Future<History> known =
         before == null
             ? client.compute(() -> disk.read(chat))
-            : Future.succeededFuture(before.history);
+            : Future.succeededFuture(before.group.history());
     return known
-        .compose(history -> update(chat, history, nowMs))
-        .onSuccess(entry -> memory.put(chat, entry))
-        .map(Entry::group);
+        .compose(
+            old ->
+                download(chat, old).compose(now -> client.compute(() -> resolve(chat, old, now))))
+        .onSuccess(group -> memory.put(chat, new Entry(group, nowMs)));
   }
 
-  private Future<Entry> update(Hash chat, History known, long nowMs) {
+  /** Like {@link #read}, but fails if the node withholds ops. Use it to decide who gets a key. */
+  Future<VerifiedGroup> readComplete(Hash chat) {
+    return read(chat).compose(group -> client.compute(group.history()::requireComplete).map(group));
+  }
+
+  private Future<History> download(Hash chat, History known) {
     return client
         .groups()
         .history(chat, known)
-        .compose(history -> client.compute(() -> resolve(chat, known, history, nowMs)))
         .compose(
-            entry ->
-                // A cursor from a lying node may skip ops, so ask for all of them.
-                entry.group.isComplete() || known.ops().isEmpty()
-                    ? Future.succeededFuture(entry)
-                    : update(chat, History.NONE, nowMs));
+            history ->
+                client
+                    .compute(history::isComplete)
+                    .compose(
+                        isComplete ->
+                            isComplete
+                                ? Future.succeededFuture(history)
+                                : downloadAll(chat, history)));
   }
 
-  private Entry resolve(Hash chat, History known, History history, long nowMs) {
+  /** Starts without a cursor, since that of a lying node may have skipped ops. */
+  private Future<History> downloadAll(Hash chat, History known) {
+    return client.groups().history(chat, new History(known.ops(), List.of(), ""));
+  }
+
+  private VerifiedGroup resolve(Hash chat, History known, History history) {
     Entry before = memory.get(chat);
-    boolean isSame = before != null && before.history.equals(history);
-    VerifiedGroup group = isSame ? before.group : VerifiedGroup.of(history);
-    if (!history.cursor().equals(known.cursor())) {
+    if (before != null && before.group.history().equals(history)) {
+      return before.group;
+    }
+    VerifiedGroup group = VerifiedGroup.of(history);
+    if (!history.cursor().equals(known.cursor()) || history.ops().size() != known.ops().size()) {
       disk.write(chat, history);
     }
-    return new Entry(group, history, nowMs);
+    return group;
   }
 
   /** Makes the next {@link #find} ask the node. */
   void forget(Hash chat) {
-    memory.computeIfPresent(chat, (key, entry) -> new Entry(entry.group, entry.history, 0));
+    memory.computeIfPresent(chat, (key, entry) -> new Entry(entry.group, 0));
   }
 }

@@ -148,7 +148,6 @@ public final class HistoryClient {
     return new ReadPage(
         new MessagePage(records, listed.rejected(), next, listed.peerRead()),
         Stream.concat(page.messages().stream(), older.stream()).toList(),
-        page.strangers(),
-        page.isComplete());
+        page.strangers());
   }
 }

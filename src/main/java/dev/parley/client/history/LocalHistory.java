@@ -129,7 +129,7 @@ public final class LocalHistory {
             (in, text) -> in.equals(chat));
     List<Message> records = page.messages().stream().map(ReadMessage::record).toList();
     MessagePage listed = new MessagePage(records, List.of(), page.next(), null);
-    return new ReadPage(listed, page.messages(), List.of(), true);
+    return new ReadPage(listed, page.messages(), List.of());
   }
 
   /**

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.client.Author;
 import dev.parley.client.GroupClient;
+import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.RecordJsonReader;
@@ -13,6 +14,7 @@ import dev.parley.client.TestNode;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.client.e2ee.KeyStatus.Ready;
 import dev.parley.client.e2ee.KeyStatus.Unpublished;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -29,6 +31,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -125,7 +128,7 @@ class LyingNodeAttackTest {
   }
 
   @Test
-  void changes_that_the_node_withholds_are_noticed() {
+  void nothing_is_sent_or_renewed_while_the_node_withholds_a_change() {
     Hash group = group();
     await(alice.client().plain().groups().remove(group, bob.address()));
     node.change(
@@ -136,7 +139,38 @@ class LyingNodeAttackTest {
           return ops;
         });
 
-    assertThat(alice.send(group, "secret").isComplete()).isFalse();
+    assertThatThrownBy(() -> alice.send(group, "secret")).hasMessageContaining("withholds");
+    assertThatThrownBy(() -> await(alice.client().plain().groups().renew(group, Set.of())))
+        .hasMessageContaining("withholds");
+  }
+
+  @Test
+  void a_removal_that_the_device_has_seen_cannot_be_taken_back() {
+    Hash group = group();
+    await(alice.client().plain().groups().add(group, mallory.address(), Role.MEMBER));
+    AtomicReference<JsonObject> earlier = new AtomicReference<>();
+    node.change("/groups/" + group + "/ops", page -> earlier.updateAndGet(none -> page));
+    alice.send(group, "for all three");
+    node.tellTheTruth();
+    await(alice.client().plain().groups().remove(group, mallory.address()));
+    alice.send(group, "not for Mallory");
+
+    node.change("/groups/" + group + "/ops", page -> earlier.get());
+
+    assertThat(members(group)).containsExactlyInAnyOrder(alice.address(), bob.address());
+  }
+
+  @Test
+  void a_member_that_the_node_hides_is_listed() {
+    Hash group = group();
+    List<Member> real = await(alice.client().plain().groups().members(group, 50, null)).members();
+    node.change("/groups/" + group + "/members", page -> page.put("members", new JsonArray()));
+
+    assertThat(await(alice.client().members(group)).members()).hasSize(2).isEqualTo(real);
+  }
+
+  private List<Address> members(Hash group) {
+    return await(alice.client().members(group)).members().stream().map(Member::address).toList();
   }
 
   @Test
@@ -174,8 +208,9 @@ class LyingNodeAttackTest {
         });
     alice.send(group, "lost");
     node.tellTheTruth();
+    await(alice.client().plain().groups().setTitle(group, "Later"));
 
-    assertThat(alice.send(group, "secret").isComplete()).isTrue();
+    assertThat(members(group)).containsExactlyInAnyOrder(alice.address(), bob.address());
   }
 
   @Test
