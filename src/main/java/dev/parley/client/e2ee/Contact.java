@@ -22,6 +22,7 @@ record Contact(
   static final Contact UNKNOWN = new Contact(Bytes.EMPTY, 0, 0, false, false, false);
 
   private static final long FRESH_MS = Duration.ofDays(1).toMillis();
+  private static final long FRESH_KEY_MS = Duration.ofMinutes(1).toMillis();
   private static final long FRESH_NAME_MS = Duration.ofDays(7).toMillis();
 
   /** How far an identity may be in the future, since clocks differ. */
@@ -32,9 +33,17 @@ record Contact(
     return hasKey ? IdentityBlob.parse(blob) : Optional.empty();
   }
 
-  /** A user without a key is never fresh: the key may be published at any moment. */
+  /** Whether the user's own identity was checked recently enough. */
   boolean isFresh(long nowMs) {
-    return hasKey && Math.abs(nowMs - checkedMs) < FRESH_MS;
+    return Math.abs(nowMs - checkedMs) < FRESH_MS;
+  }
+
+  /**
+   * Whether to encrypt to the cached key without asking. It may have been reset after a theft, and
+   * a missing key may be published at any moment.
+   */
+  boolean hasFreshKey(long nowMs) {
+    return hasKey && Math.abs(nowMs - checkedMs) < FRESH_KEY_MS;
   }
 
   /** Whether the cached name is still fresh. Names are cached longer, as they change less often. */

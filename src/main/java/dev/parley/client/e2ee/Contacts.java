@@ -23,7 +23,9 @@ final class Contacts {
     this.device = device;
   }
 
-  /** Fetches the identities that have no key or are older than a day; returns the updated state. */
+  /**
+   * Fetches the identities that have no key or are older than a minute; returns the updated state.
+   */
   Future<DeviceState> refresh(Collection<Address> users) {
     return client
         .compute(device::state)
@@ -32,7 +34,7 @@ final class Contacts {
               List<Address> old =
                   users.stream()
                       .filter(user -> !user.equals(client.address()))
-                      .filter(user -> !state.contact(user).isFresh(client.nowMs()))
+                      .filter(user -> !state.contact(user).hasFreshKey(client.nowMs()))
                       .toList();
               return old.isEmpty() ? Future.succeededFuture(state) : fetch(old);
             });

@@ -174,6 +174,25 @@ class EncryptedClientTest {
   }
 
   @Test
+  void a_minute_after_a_key_reset_nobody_encrypts_to_the_old_key() {
+    Hash group = group(bob, carol);
+    alice.send(group, "before");
+    carol.send(bob.recipient(), "before");
+    DeviceStore stolen = DeviceStore.inMemory();
+    stolen.update(empty -> bob.store().read());
+    await(bob.client().keys().reset());
+    CLOCK.advance(java.time.Duration.ofSeconds(61));
+
+    alice.send(group, "after");
+    carol.send(bob.recipient(), "after");
+
+    TestDevice thief = TestDevice.of(node.url(), CLOCK, bob.key(), stolen);
+    assertThat(thief.texts(group)).contains("before").doesNotContain("after");
+    assertThat(thief.texts(carol.recipient())).contains("before").doesNotContain("after");
+    assertThat(bob.texts(group)).contains("after");
+  }
+
+  @Test
   void all_members_of_a_group_read_what_each_of_them_writes() {
     Hash group = group(bob, carol);
     alice.send(group, "tea?");

@@ -144,7 +144,7 @@ class ForgedInboxAttackTest {
   }
 
   @Test
-  void the_daily_check_of_identities_downloads_only_those_that_have_changed() {
+  void a_later_check_of_identities_downloads_only_those_that_have_changed() {
     mallory.check();
     Hash group = group(alice);
     await(alice.client().plain().groups().add(group, mallory.address(), Role.MEMBER));
