@@ -57,6 +57,10 @@ final class GroupPermissions {
     if (unseen == null) {
       return Refusal.STALE_PREV;
     }
+    if (op.type() == OpType.SET_TITLE && unseen.contains(group.titled().op())) {
+      // The present title could win against it.
+      return Refusal.STALE_PREV;
+    }
     return refusal(author, rows.member(chat, op.target()), unseen);
   }
 

@@ -12,6 +12,7 @@ import dev.parley.protocol.HybridClock;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.RecordCodec;
+import dev.parley.protocol.Seniority;
 import dev.parley.protocol.SignedRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -122,7 +123,7 @@ final class MemberWrites {
     batch.settle(chat);
     OpPlace place = groups.place(chat, op.key());
     if (place != null && place.listed() && !halfWritten.contains(chat)) {
-      return leavesTargetIn(op) ? Outcome.refused(op.key(), Refusal.STALE_PREV) : success;
+      return leavesTargetIn(op, place) ? Outcome.refused(op.key(), Refusal.STALE_PREV) : success;
     }
     if (frozen.contains(chat)) {
       return Outcome.refused(op.key(), Refusal.GROUP_FROZEN);
@@ -133,12 +134,17 @@ final class MemberWrites {
   }
 
   /** Whether the op is a removal whose target is still a member, though no later op added it. */
-  private boolean leavesTargetIn(MemberOp op) {
-    GroupRow group = groups.row(op.chat());
-    return op.type() == OpType.REMOVE
-        && group != null
-        && group.heads().contains(op.key())
-        && groups.member(op.chat(), op.target()).isMember();
+  private boolean leavesTargetIn(MemberOp op, OpPlace place) {
+    MemberRow target = groups.member(op.chat(), op.target());
+    if (op.type() != OpType.REMOVE || !target.isMember()) {
+      return false;
+    }
+    Seniority removal = place.seniority(op.key());
+    boolean hasOlderGrant =
+        target.membership() != null
+            && target.membership().grants().stream()
+                .anyMatch(grant -> grant.isOpen() && grant.place().isOlderThan(removal));
+    return hasOlderGrant || groups.row(op.chat()).heads().contains(op.key());
   }
 
   /** The final outcome of a record, after {@link #replayAll}. */

@@ -111,6 +111,18 @@ class FrozenGroupAttackTest {
   }
 
   @Test
+  void the_repeat_of_a_removal_that_was_undone_is_refused() {
+    MemberOp add = op(alice, OpType.ADD, mallory.address(), bobAdded);
+    alice.ops(chat, alice.json(add));
+    JsonObject removal = bob.json(op(bob, OpType.REMOVE, mallory.address(), add.key()));
+    assertThat(bob.ops(chat, removal).status()).isEqualTo(202);
+    JsonArray undo = JsonArray.of(alice.json(op(alice, OpType.REMOVE, bob.address(), add.key())));
+    alice.ops(chat, new JsonObject().put("ops", undo).put("undo", true).encode(), "");
+
+    assertThat(bob.ops(chat, removal).code()).isEqualTo("stale_prev");
+  }
+
+  @Test
   void an_op_that_needs_a_replay_is_answered_when_the_next_read_shows_it() {
     assertThat(alice.ops(chat, undoBob().encode(), "").status()).isEqualTo(202);
     assertThat(members()).hasSize(1);

@@ -210,6 +210,17 @@ class GroupsApiTest {
   }
 
   @Test
+  void a_title_that_would_lose_against_the_present_one_is_refused() {
+    makeGroup(GROUP);
+    Hash old = node.newestOps.get(chat);
+    alice.ops(chat, alice.title(chat, GROUP, "Second"));
+    alice.ops(chat, alice.title(chat, GROUP, "Third"));
+    node.newestOps.put(chat, old);
+
+    refused(alice.ops(chat, alice.title(chat, GROUP, "Lost")), 409, "stale_prev");
+  }
+
+  @Test
   void who_does_not_know_of_the_newest_ops_makes_no_admin() {
     makeGroup(GROUP);
     Hash old = node.newestOps.get(chat);
