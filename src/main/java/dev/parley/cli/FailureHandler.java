@@ -34,9 +34,14 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
 
   private static String unmatched(UnmatchedArgumentException failure) {
     List<String> meant = failure.getSuggestions();
-    return failure.getUnmatched().get(0)
-        + " is not known here"
-        + (meant.isEmpty() ? "" : "; did you mean " + meant.get(0) + "?");
+    String unknown = failure.getUnmatched().get(0) + " is not known here";
+    boolean takesText =
+        failure.getCommandLine().getCommandSpec().positionalParameters().stream()
+            .anyMatch(parameter -> parameter.paramLabel().equals("TEXT"));
+    if (takesText && failure.isUnknownOption() && !unknown.startsWith("--")) {
+      return unknown + "; put -- before a text that begins with a dash";
+    }
+    return unknown + (meant.isEmpty() ? "" : "; did you mean " + meant.get(0) + "?");
   }
 
   @Override

@@ -62,6 +62,8 @@ final class RootCommand extends Command {
     root.build(terminal, isNeeded);
     // Otherwise picocli replaces the text "@name" by the content of the file "name".
     line.setExpandAtFiles(false);
+    // Otherwise the text "-hi" would be -h and -i: it would print the help, and exit with 0.
+    line.setPosixClusteredShortOptionsAllowed(false);
     line.registerConverter(Address.class, new Converter<>(Address::parse));
     line.registerConverter(Hash.class, new Converter<>(Hash::parse));
     line.registerConverter(Recipient.class, new Converter<>(Recipient::parse));

@@ -71,4 +71,13 @@ class TextAsArgumentAttackTest {
 
     assertThat(lastText()).isEqualTo(text);
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-h ok", "-hi", "-very good"})
+  void a_text_that_looks_like_an_option_is_not_reported_as_sent(String text) {
+    Shell.Result result = new Shell().run("chat", "send", eve, text);
+
+    assertThat(result.code()).isEqualTo(2);
+    assertThat(result.err()).contains(text + " is not known here; put -- before a text");
+  }
 }
