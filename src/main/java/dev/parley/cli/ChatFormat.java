@@ -11,6 +11,7 @@ import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.e2ee.ReadPage;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadPosition;
@@ -96,9 +97,9 @@ final class ChatFormat {
         + EncryptionFormat.remark(read);
   }
 
-  private static String text(ReadMessage read) {
+  private String text(ReadMessage read) {
     if (KeyRequest.of(read).isPresent()) {
-      return "[asks for the keys of earlier messages: parley chat keys give]";
+      return keyRequest(read.message());
     }
     Message message = read.message();
     String text = Printable.of(message.text());
@@ -111,6 +112,18 @@ final class ChatFormat {
     }
     String extra = "[type " + message.type() + ", " + message.control().length() + " bytes]";
     return text.isEmpty() ? extra : text + ' ' + extra;
+  }
+
+  /** Describes a request for keys, with the whole command that grants it. */
+  private String keyRequest(Message request) {
+    if (request.author().equals(self)) {
+      return "[asked for the keys of earlier messages]";
+    }
+    String group = request.kind() == ChatKind.DM ? "" : request.chat() + " ";
+    return "[asks for the keys of earlier messages: parley chat keys give "
+        + group
+        + request.author()
+        + "]";
   }
 
   /**
@@ -175,8 +188,8 @@ final class ChatFormat {
       Map<Address, String> shown = line.peer() == null ? names : Map.of();
       text.append("  ").append(name(line.last().author(), shown)).append("> ");
       String said = Attachment.summary(line.last().text(), line.last().control());
-      boolean isEncrypted = line.last().type() == 0 && said.isEmpty();
-      text.append(isEncrypted ? "[encrypted]" : Printable.of(said));
+      String instead = line.last().type() == 0 ? "[encrypted]" : "[no text]";
+      text.append(said.isEmpty() ? instead : Printable.of(said));
     }
     return text.toString();
   }

@@ -174,7 +174,7 @@ final class ChatKeysCommand extends Command implements Callable<Integer> {
 
   private static Address personIn(Recipient chat, Address named) {
     if (named == null && chat instanceof Recipient.Group) {
-      throw new Failure("name somebody in the group");
+      throw new Failure("add the full address of a member; `parley chat group members` lists them");
     }
     return named == null ? ((Recipient.Peer) chat).address() : named;
   }

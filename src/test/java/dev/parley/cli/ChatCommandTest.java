@@ -319,6 +319,22 @@ class ChatCommandTest {
   }
 
   @Test
+  void a_request_for_keys_shows_the_command_that_grants_it() {
+    String carol = key("carol");
+    as("carol", "inbox");
+    String group = as("alice", "group", "create", "Tea", carol).out().strip();
+    as("alice", "send", group, "before Bob");
+    as("alice", "group", "add", group, bob);
+    as("bob", "keys", "ask", group, alice);
+
+    assertThat(as("alice", "read", group).lines().get(1))
+        .endsWith("parley chat keys give " + group + " " + bob + "]");
+    as("alice", "keys", "give", group, bob, "--yes");
+
+    assertThat(as("bob", "read", group).out()).contains("before Bob");
+  }
+
+  @Test
   void of_an_admin_who_was_added_again_only_what_he_did_since_is_taken_back() {
     String carol = key("carol");
     String dave = key("dave");

@@ -186,8 +186,11 @@ final class Opener {
       Set<Address> members = group.membersAt(message.hlc());
       outsiders.addAll(slots.readers());
       outsiders.removeAll(members);
-      excluded.addAll(members);
-      excluded.removeAll(slots.readers());
+      // A request for keys is meant for one member only.
+      if (content.type() != KeyRequest.TYPE) {
+        excluded.addAll(members);
+        excluded.removeAll(slots.readers());
+      }
     }
     return new Protection.Encrypted(outsiders, excluded, isToReplacedKey(message, sealed));
   }
