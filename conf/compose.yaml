@@ -22,12 +22,6 @@ services:
       # PARLEY_P2P_BOOTSTRAP: "/dns4/other.example.org/tcp/4001/p2p/16Uiu2HAm…"
     volumes:
       - node-data:/data
-    healthcheck:
-      # Health is served where metrics are.
-      test: ["CMD", "bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/9464 && printf 'GET /health/ready HTTP/1.0\\r\\n\\r\\n' >&3 && read -r line <&3 && [[ $$line == *' 200 '* ]]"]
-      interval: 10s
-      timeout: 3s
-      start_period: 15s
     read_only: true
     tmpfs:
       # Without exec, native libraries are unpacked in the data directory.

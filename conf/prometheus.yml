@@ -6,6 +6,5 @@ rule_files: [alerts.yml]
 scrape_configs:
   - job_name: parley
     static_configs:
-      # A node with metrics on their own listener, as in compose.yaml. The HTTP port serves them only to the
-      # node's own machine, and not at all behind a proxy.
+      # The address in the node's http.metrics_listen, as in compose.yaml. Without that setting a node serves no metrics.
       - targets: ["node:9464"]

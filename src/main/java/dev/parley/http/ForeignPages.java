@@ -25,10 +25,9 @@ final class ForeignPages {
     this.pageCode = pageCode;
   }
 
-  /** A copy of this check for the monitoring server. */
+  /** A copy of this check for the monitoring server, which is not behind the API's proxy. */
   ForeignPages forOperations(HttpOptions options) {
-    boolean local = options.listenOn(options.operations().host(), 0).isLocal();
-    return new ForeignPages(local, cors, pageCode);
+    return new ForeignPages(!options.exposesMetrics(), cors, pageCode);
   }
 
   /**

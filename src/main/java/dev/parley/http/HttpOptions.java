@@ -18,11 +18,9 @@ import java.util.List;
  *     only safe behind a proxy that appends it
  * @param corsOrigins origins whose pages may call the API, {@code *} for all; none: all, or only
  *     this machine's if the server {@linkplain #isLocal is local}
- * @param showPeers whether {@code GET /node} and the metrics show the peers' identities to
- *     everybody; off
+ * @param showPeers whether {@code GET /node} shows the peers' identities to everybody; off
  * @param push notifications of browsers whose page is closed
- * @param operations a separate port for health and metrics, null to serve them with the API, the
- *     metrics to this machine only
+ * @param operations a separate port for metrics and health; null to serve no metrics
  */
 public record HttpOptions(
     String host,
@@ -87,11 +85,6 @@ public record HttpOptions(
   /** Whether the metrics have a listener that other machines can reach. */
   boolean exposesMetrics() {
     return operations != null && !LocalMachine.isHost(operations.host());
-  }
-
-  /** Whether the metrics may show the peers' identities. */
-  boolean showPeersInMetrics() {
-    return showPeers || operations != null;
   }
 
   public HttpOptions listenOn(String host, int port) {

@@ -52,9 +52,9 @@ public final class HttpService {
     return verticles.get(0).port();
   }
 
-  /** The port of health and metrics, by default that of the API. */
+  /** The port of the metrics; -1 if they are not served. */
   public int operationsPort() {
-    return operations == null ? port() : operations.port();
+    return operations == null ? -1 : operations.port();
   }
 
   /** The one-time code that makes a user the operator; null if there already is an operator. */

@@ -31,7 +31,7 @@ record HttpShared(
     return new HttpShared(
         services,
         new HttpMetrics(services.meters(), options.limits().memoryBytes()),
-        new NetworkMetrics(services.meters(), services.clock(), options.showPeersInMetrics()),
+        new NetworkMetrics(services.meters(), services.clock()),
         streams,
         new StreamMetrics(services.meters(), streams),
         new RateLimiter("ip", options.perIp(), System::nanoTime),

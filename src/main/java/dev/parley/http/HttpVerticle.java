@@ -133,9 +133,7 @@ final class HttpVerticle extends VerticleBase {
     new OperatorPeersApi(vertx, services, access).addTo(actions);
     new PagesApi(vertx, shared.pages(), options.isLocal() && !options.host().equals("::1"))
         .addTo(actions);
-    if (options.operations() == null) {
-      new OperationsApi(vertx, shared, reader, network).addToPublicPort(actions);
-    }
+    new OperationsApi(vertx, shared, reader, network).addToPublicPort(actions);
     return actions;
   }
 

@@ -1,8 +1,5 @@
 package dev.parley.http;
 
-import io.netty.util.NetUtil;
-import io.vertx.core.http.HttpServerRequest;
-import java.net.InetAddress;
 import java.util.Set;
 
 /** The loopback host names and addresses. */
@@ -14,16 +11,6 @@ public final class LocalMachine {
 
   public static boolean isHost(String host) {
     return NAMES.contains(host);
-  }
-
-  /** Whether a request comes from loopback, and shows no sign of a proxy. */
-  static boolean isSender(HttpServerRequest request) {
-    String remote = request.connection().remoteAddress().hostAddress();
-    InetAddress ip = remote == null ? null : NetUtil.createInetAddressFromIpAddressString(remote);
-    return ip != null
-        && ip.isLoopbackAddress()
-        && !request.headers().contains("x-forwarded-for")
-        && !request.headers().contains("forwarded");
   }
 
   /** Whether a Host header names this machine, whatever the port. */

@@ -89,7 +89,7 @@ public final class MetricsSection implements GeneratedSection {
     HttpMetrics http = new HttpMetrics(registry, 0);
     http.answered(Endpoint.NODE, 200, 0);
     new StreamMetrics(registry, new StreamQuota(options.streams(), options.limits().connections()));
-    new NetworkMetrics(registry, InstantSource.system(), true).update(withOnePeer());
+    new NetworkMetrics(registry, InstantSource.system()).update(withOnePeer());
     new PushMetrics(registry, WebPush.load(PushOptions.DEFAULT).subscriptions());
     LoopDelay.register(0, registry);
     String scraped = registry.scrape();

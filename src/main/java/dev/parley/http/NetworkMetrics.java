@@ -3,19 +3,14 @@ package dev.parley.http;
 import dev.parley.bus.NetworkState;
 import dev.parley.bus.NetworkState.DomainState;
 import dev.parley.bus.NetworkState.Peer;
-import dev.parley.protocol.Blake3;
-import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
-import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
@@ -31,28 +26,16 @@ final class NetworkMetrics {
   static final int MAX_PEERS = 50;
 
   private static final double MICROS = 1e6;
-  private static final int ALIAS_BYTES = 32;
 
   private final MeterRegistry registry;
   private final InstantSource clock;
   private final MultiGauge ages;
 
-  /** The random key from which pseudonyms of peers are derived; null to show their real ids. */
-  private final byte[] alias;
-
   private volatile NetworkState state = NetworkState.ALONE;
 
-  /**
-   * @param named whether to show the peer ids; otherwise peers get pseudonyms that change with each
-   *     start
-   */
-  NetworkMetrics(MeterRegistry registry, InstantSource clock, boolean named) {
+  NetworkMetrics(MeterRegistry registry, InstantSource clock) {
     this.registry = registry;
     this.clock = clock;
-    this.alias = named ? null : new byte[ALIAS_BYTES];
-    if (!named) {
-      new SecureRandom().nextBytes(alias);
-    }
     this.ages =
         MultiGauge.builder("parley.sync.equal.age")
             .description("Time since a peer last had equal records, by domain")
@@ -78,19 +61,9 @@ final class NetworkMetrics {
     return rows;
   }
 
-  private String name(Peer peer) {
-    if (alias == null) {
-      return peer.id();
-    }
-    byte[] id = peer.id().getBytes(StandardCharsets.UTF_8);
-    byte[] keyed = Arrays.copyOf(alias, ALIAS_BYTES + id.length);
-    System.arraycopy(id, 0, keyed, ALIAS_BYTES, id.length);
-    return Bytes.of(Arrays.copyOf(Blake3.hash(keyed), 4)).toHex();
-  }
-
   private void age(List<MultiGauge.Row<?>> rows, Peer peer, DomainState known, long now) {
     if (known.equalAt() > 0) {
-      Tags tags = Tags.of("peer", name(peer), "domain", known.domain());
+      Tags tags = Tags.of("peer", peer.id(), "domain", known.domain());
       rows.add(MultiGauge.Row.of(tags, Math.max(0, now - known.equalAt()) / 1e3));
     }
   }

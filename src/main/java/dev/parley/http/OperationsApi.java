@@ -32,30 +32,30 @@ final class OperationsApi {
     this.network = network;
   }
 
+  /** Adds the endpoints to the listener that the operator has opened for monitoring. */
   void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
-    actions.put(Endpoint.LIVE, call -> call.answer(200, status(true).end()));
-    actions.put(Endpoint.READY, this::ready);
+    addProbes(actions, true);
     actions.put(Endpoint.METRICS, this::metrics);
   }
 
-  /** Adds the endpoints to the API's port, where the metrics are for this machine only. */
+  /** The API's port has no metrics: a node cannot tell whether a proxy publishes this port. */
   void addToPublicPort(Map<Endpoint, Consumer<HttpCall>> actions) {
-    addTo(actions);
-    actions.put(Endpoint.METRICS, this::localMetrics);
+    addProbes(actions, shared.services().options().showPeers());
+    actions.put(
+        Endpoint.METRICS,
+        call -> {
+          throw HttpError.because(
+              ErrorCode.NOT_FOUND, "metrics are served only at the address in http.metrics_listen");
+        });
   }
 
-  /** Behind a proxy everybody seems to come from this machine, so nobody gets the metrics. */
-  private void localMetrics(HttpCall call) {
-    if (shared.services().options().trustForwardedFor() || !LocalMachine.isSender(call.request())) {
-      throw HttpError.because(
-          ErrorCode.NOT_FOUND,
-          "metrics are not served to other machines or behind a proxy: set http.metrics_listen");
-    }
-    metrics(call);
+  private void addProbes(Map<Endpoint, Consumer<HttpCall>> actions, boolean withPeers) {
+    actions.put(Endpoint.LIVE, call -> call.answer(200, status(true).end()));
+    actions.put(Endpoint.READY, call -> ready(call, withPeers));
   }
 
   /** A node that is catching up is ready: it accepts writes, and serves the records that it has. */
-  private void ready(HttpCall call) {
+  private void ready(HttpCall call, boolean withPeers) {
     Future<NetworkState> networkState = network.state();
     reader
         .stats()
@@ -64,14 +64,15 @@ final class OperationsApi {
               boolean up = answer.succeeded() && answer.result().writable();
               List<Warning> warnings = answer.succeeded() ? answer.result().warnings() : List.of();
               call.then(
-                  networkState, state -> call.answer(up ? 200 : 503, ready(up, warnings, state)));
+                  networkState,
+                  state -> call.answer(up ? 200 : 503, ready(up, warnings, state, withPeers)));
             });
   }
 
-  private JsonWriter ready(boolean up, List<Warning> warnings, NetworkState state) {
+  private JsonWriter ready(
+      boolean up, List<Warning> warnings, NetworkState state, boolean withPeers) {
     JsonWriter ready = status(up).field("catching_up", state.catchingUp());
-    StoreWarnings.write(
-        ready.name("warnings"), warnings, state, shared.services().options().showPeersInMetrics());
+    StoreWarnings.write(ready.name("warnings"), warnings, state, withPeers);
     Map<String, Integer> listening = shared.services().listening();
     if (!listening.isEmpty()) {
       ready.name("listening").object();

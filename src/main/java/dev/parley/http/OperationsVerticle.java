@@ -9,9 +9,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/**
- * Serves health and metrics on a port of their own, for operators who want them apart from the API.
- */
+/** Serves the metrics and the probes on a port of their own. */
 final class OperationsVerticle extends VerticleBase {
 
   private static final int MAX_QUERIES = 100;

@@ -73,7 +73,7 @@ class DamageIT {
     HttpResponse<String> ready = get("/health/ready");
     assertThat(ready.statusCode()).isEqualTo(200);
     assertThat(ready.body()).contains("records_missing");
-    assertThat(get("/metrics").body()).contains("parley_warnings{code=\"records_missing\"} 1.0");
+    assertThat(network.node(0).metrics()).contains("parley_warnings{code=\"records_missing\"} 1.0");
     assertThat(lacksRecords()).isTrue();
     String missing = "acknowledged records are missing";
     assertThat(network.node(0).log()).contains(missing);

@@ -1,5 +1,6 @@
 package dev.parley.cli;
 
+import dev.parley.FreePort;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -25,11 +26,13 @@ final class JarNode implements AutoCloseable {
   private final Process process;
   private final Path out;
   private final Path err;
+  private final String metricsListen = "127.0.0.1:" + FreePort.next();
 
   /** Starts a node and waits until it is ready. */
   JarNode(ProcessBuilder starting) throws IOException {
     out = Files.createTempFile("node", ".out");
     err = Files.createTempFile("node", ".err");
+    starting.environment().put("PARLEY_HTTP_METRICS_LISTEN", metricsListen);
     process = starting.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
     try {
       awaitReady();
@@ -119,13 +122,14 @@ final class JarNode implements AutoCloseable {
     return process.pid();
   }
 
+  String metrics() throws IOException, InterruptedException {
+    URI uri = URI.create("http://" + metricsListen + "/metrics");
+    return HTTP.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString()).body();
+  }
+
   /** How many messages it holds, by its metrics. */
   long messages() throws IOException, InterruptedException {
-    String metrics =
-        HTTP.send(
-                HttpRequest.newBuilder(url().resolve("/metrics")).build(), BodyHandlers.ofString())
-            .body();
-    return metrics
+    return metrics()
         .lines()
         .filter(line -> line.startsWith("parley_store_records") && line.contains("\"message\""))
         .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))

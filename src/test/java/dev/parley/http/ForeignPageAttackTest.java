@@ -18,11 +18,13 @@ class ForeignPageAttackTest {
 
   @AutoClose
   private final TestNode node =
-      TestNode.with(new FaultyStore(), TestNode.options().withCorsOrigins(List.of("*")));
+      TestNode.with(new FaultyStore(), TestNode.optionsWithMetrics().withCorsOrigins(List.of("*")));
 
   @Test
   void pages_of_other_origins_do_not_read_metrics() {
-    Reply metrics = get("/metrics", "https://evil.example");
+    Reply metrics =
+        TestUser.exchange(
+            node.operations("/metrics").header("Origin", "https://evil.example").build());
 
     assertThat(metrics.header("access-control-allow-origin")).isNull();
     assertThat(metrics.header("cross-origin-resource-policy")).isEqualTo("same-origin");

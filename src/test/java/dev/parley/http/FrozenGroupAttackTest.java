@@ -148,7 +148,7 @@ class FrozenGroupAttackTest {
 
   private TestNode start(int maxOps) {
     StoreOptions store = StoreOptions.at(directory).withMaxReplayOps(maxOps);
-    return TestNode.withStore(store, TestNode.options(), OperatorOptions.NONE);
+    return TestNode.withStore(store, TestNode.optionsWithMetrics(), OperatorOptions.NONE);
   }
 
   private void restart(int maxOps) {
@@ -159,7 +159,7 @@ class FrozenGroupAttackTest {
 
   private void assertWarned() {
     assertThat(open("/health/ready").body()).contains("group_frozen").doesNotContain(chat.toHex());
-    assertThat(open("/metrics").body()).contains("parley_warnings{code=\"group_frozen\"} 1");
+    assertThat(node.metrics().body()).contains("parley_warnings{code=\"group_frozen\"} 1");
   }
 
   private Reply open(String path) {

@@ -44,7 +44,7 @@ class HttpServiceTest {
     HttpService second = open(TestNode.options());
 
     assertThat(first.port()).isPositive().isNotEqualTo(second.port());
-    assertThat(first.operationsPort()).isEqualTo(first.port());
+    assertThat(first.operationsPort()).isEqualTo(-1);
   }
 
   @Test

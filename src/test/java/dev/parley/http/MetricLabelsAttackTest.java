@@ -17,22 +17,22 @@ class MetricLabelsAttackTest {
 
   @Test
   void invented_paths_and_methods_make_no_series() {
-    try (TestNode node = TestNode.with(store, TestNode.options())) {
+    try (TestNode node = TestNode.with(store, TestNode.optionsWithMetrics())) {
       TestUser mallory = new TestUser(node);
       attack(node, mallory, 0);
-      metrics(mallory);
-      int before = series(mallory);
+      node.metrics();
+      int before = series(node);
       attack(node, mallory, 200);
 
-      assertThat(series(mallory)).isEqualTo(before);
-      assertThat(metrics(mallory)).doesNotContain("invented").doesNotContain("0xfeed");
+      assertThat(series(node)).isEqualTo(before);
+      assertThat(node.metrics().body()).doesNotContain("invented").doesNotContain("0xfeed");
     }
   }
 
   @Test
   void peers_that_come_and_go_leave_no_series() {
     try (TestNode node = TestNode.with(store, TestNode.options().withInstances(1))) {
-      NetworkMetrics metrics = new NetworkMetrics(node.meters, InstantSource.system(), true);
+      NetworkMetrics metrics = new NetworkMetrics(node.meters, InstantSource.system());
       metrics.update(state(false, peers(400, 0).toArray(Peer[]::new)));
       String before = node.meters.scrape();
       metrics.update(state(false, peers(400, 400).toArray(Peer[]::new)));
@@ -62,12 +62,8 @@ class MetricLabelsAttackTest {
     }
   }
 
-  private static int series(TestUser user) {
+  private static int series(TestNode node) {
     // The JVM adds series of its own, such as after its first garbage collection.
-    return (int) metrics(user).lines().filter(line -> line.startsWith("parley_")).count();
-  }
-
-  private static String metrics(TestUser user) {
-    return user.call("GET", "/metrics", null, Map.of()).body();
+    return (int) node.metrics().body().lines().filter(line -> line.startsWith("parley_")).count();
   }
 }

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,7 +38,7 @@ class MonitoringFilesTest {
     List<String> queries = new ArrayList<>(dashboard());
     assertThat(queries).hasSizeGreaterThan(30);
     rules().forEach(rule -> queries.add(rule.group(2)));
-    try (TestNode node = TestNode.withStore(directory)) {
+    try (TestNode node = TestNode.withStore(directory, TestNode.optionsWithMetrics())) {
       DomainState behind = new DomainState("message", 1_000, 7, 3);
       node.network().says(FakeNetwork.state(false, FakeNetwork.peer("a", true, List.of(), behind)));
       TestUser user = new TestUser(node);
@@ -49,7 +48,7 @@ class MonitoringFilesTest {
       await()
           .untilAsserted(
               () -> {
-                String metrics = user.call("GET", "/metrics", null, Map.of()).body();
+                String metrics = node.metrics().body();
                 assertThat(queries)
                     .allSatisfy(query -> assertThat(missing(query, metrics)).isEmpty());
               });

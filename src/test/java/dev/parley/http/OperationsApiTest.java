@@ -10,11 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.bus.NetworkState;
 import dev.parley.bus.NetworkState.DomainState;
 import dev.parley.bus.Warning;
-import dev.parley.http.HttpOptions.OperationsListener;
 import dev.parley.http.TestUser.Reply;
 import io.vertx.core.json.JsonObject;
-import java.net.URI;
-import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +25,7 @@ class OperationsApiTest {
 
   @Test
   void a_node_in_order_is_live_and_ready() {
-    try (TestNode node = TestNode.withStore(directory)) {
+    try (TestNode node = TestNode.withStore(directory, TestNode.optionsWithMetrics())) {
       assertThat(get(node, "/health/live").json().getString("status")).isEqualTo("UP");
       assertThat(get(node, "/health/ready").json().getString("status")).isEqualTo("UP");
     }
@@ -36,12 +33,12 @@ class OperationsApiTest {
 
   @Test
   void metrics_count_requests_refusals_and_records() {
-    try (TestNode node = TestNode.withStore(directory)) {
+    try (TestNode node = TestNode.withStore(directory, TestNode.optionsWithMetrics())) {
       TestUser alice = new TestUser(node);
       alice.send(new TestUser(node).address(), "hi");
       get(node, "/nothing");
 
-      Reply metrics = get(node, "/metrics");
+      Reply metrics = node.metrics();
       assertThat(metrics.header("content-type")).startsWith("text/plain; version=0.0.4");
       assertThat(metrics.body())
           .contains("parley_http_requests_seconds_count{endpoint=\"send_to_dialog\"} 1")
@@ -58,11 +55,11 @@ class OperationsApiTest {
 
   @Test
   void a_node_that_talks_to_nobody_is_ready_and_not_catching_up() {
-    try (TestNode node = TestNode.withStore(directory)) {
+    try (TestNode node = TestNode.withStore(directory, TestNode.optionsWithMetrics())) {
       Reply ready = get(node, "/health/ready");
       assertThat(ready.status()).isEqualTo(200);
       assertThat(ready.json().getBoolean("catching_up")).isFalse();
-      assertThat(get(node, "/metrics").body())
+      assertThat(node.metrics().body())
           .contains("parley_network_peers{direction=\"inbound\"} 0.0")
           .contains("parley_network_catching_up 0.0");
     }
@@ -72,14 +69,14 @@ class OperationsApiTest {
   void a_warning_of_the_store_is_shown_everywhere_and_the_node_stays_ready() {
     FaultyStore store = new FaultyStore();
     store.warns(new Warning(Warning.Code.RECORDS_MISSING, "run parley verify"));
-    try (TestNode node = TestNode.with(store, TestNode.options())) {
+    try (TestNode node = TestNode.with(store, TestNode.optionsWithMetrics())) {
       Reply ready = get(node, "/health/ready");
       assertThat(ready.status()).isEqualTo(200);
       JsonObject warning =
           new JsonObject().put("code", "records_missing").put("detail", "run parley verify");
       assertThat(ready.json().getJsonArray("warnings")).containsExactly(warning);
       assertThat(get(node, "/node").json().getJsonArray("warnings")).containsExactly(warning);
-      assertThat(get(node, "/metrics").body())
+      assertThat(node.metrics().body())
           .contains("parley_warnings{code=\"records_missing\"} 1.0")
           .contains("parley_warnings{code=\"clock_unconfirmed\"} 0.0");
     }
@@ -95,9 +92,9 @@ class OperationsApiTest {
             peer(id(1), true, List.of(COMMANDS), equalAt(minuteAgo)),
             peer(id(2), false, List.of(), behind),
             peer(id(3), false, List.of()));
-    try (TestNode node = TestNode.withStore(directory, TestNode.options().withShowPeers(true))) {
+    try (TestNode node = TestNode.withStore(directory, TestNode.optionsWithMetrics())) {
       node.network().says(state);
-      String metrics = get(node, "/metrics").body();
+      String metrics = node.metrics().body();
       assertThat(metrics)
           .contains("parley_network_peers{direction=\"outbound\"} 1.0")
           .contains("parley_network_peers{direction=\"inbound\"} 2.0")
@@ -129,12 +126,10 @@ class OperationsApiTest {
   }
 
   @Test
-  void operations_may_have_a_listener_of_their_own() {
-    HttpOptions options = TestNode.options().withOperations(new OperationsListener("127.0.0.1", 0));
-    try (TestNode node = TestNode.withStore(directory, options)) {
+  void the_listener_for_metrics_has_the_probes_too_and_no_api() {
+    try (TestNode node = TestNode.withStore(directory, TestNode.optionsWithMetrics())) {
       assertThat(node.operationsPort()).isNotEqualTo(node.port());
-      assertThat(get(node, "/metrics").status()).isEqualTo(404);
-      assertThat(get(node, "/health/ready").status()).isEqualTo(404);
+      assertThat(get(node, "/health/ready").status()).isEqualTo(200);
       assertThat(operations(node, "/metrics").status()).isEqualTo(200);
       assertThat(operations(node, "/health/ready").status()).isEqualTo(200);
       assertThat(operations(node, "/node").status()).isEqualTo(404);
@@ -146,7 +141,6 @@ class OperationsApiTest {
   }
 
   private static Reply operations(TestNode node, String path) {
-    URI uri = URI.create("http://127.0.0.1:" + node.operationsPort() + path);
-    return TestUser.exchange(HttpRequest.newBuilder(uri).build());
+    return TestUser.exchange(node.operations(path).build());
   }
 }

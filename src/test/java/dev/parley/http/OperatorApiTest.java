@@ -21,7 +21,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -92,8 +91,6 @@ class OperatorApiTest {
     JsonObject asStranger = firstPeer(new TestUser(node).get("/node"));
     assertThat(asStranger.fieldNames()).containsExactly("sync");
     assertThat(firstPeer(operator.get("/node")).getString("peer_id")).isEqualTo(id(1));
-    String metrics = operator.call("GET", "/metrics", null, Map.of()).body();
-    assertThat(metrics).contains("parley_sync_equal_age_seconds{").doesNotContain(id(1));
   }
 
   @Test

@@ -1,63 +1,70 @@
 package dev.parley.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.parley.bus.NetworkState;
+import dev.parley.bus.Warning;
 import dev.parley.http.TestUser.Reply;
-import java.net.Inet4Address;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
-import java.net.URI;
-import java.net.http.HttpRequest;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A stranger asks the API's port for the metrics. */
+/** A stranger asks for the metrics. Through a plain proxy, the request looks like a local one. */
 class PublicMetricsAttackTest {
 
   @Test
-  void a_node_behind_a_proxy_serves_its_probes_but_no_metrics() {
-    HttpOptions options = TestNode.options().withTrustForwardedFor(true);
-    try (TestNode node = TestNode.with(new FaultyStore(), options)) {
-      Reply metrics = get(node, "/metrics", Map.of());
+  void the_port_of_the_api_serves_the_probes_but_no_metrics() {
+    for (HttpOptions options : List.of(TestNode.options(), TestNode.optionsWithMetrics())) {
+      try (TestNode node = TestNode.with(new FaultyStore(), options)) {
+        Reply metrics = get(node, "/metrics");
 
-      assertThat(metrics.status()).isEqualTo(404);
-      assertThat(metrics.json().getString("detail")).contains("http.metrics_listen");
-      assertThat(get(node, "/health/ready", Map.of()).status()).isEqualTo(200);
+        assertThat(metrics.status()).isEqualTo(404);
+        assertThat(metrics.json().getString("detail")).contains("http.metrics_listen");
+        assertThat(get(node, "/health/live").status()).isEqualTo(200);
+        assertThat(get(node, "/health/ready").status()).isEqualTo(200);
+      }
     }
   }
 
   @Test
-  void a_proxy_that_the_node_does_not_know_of_gets_no_metrics() {
-    try (TestNode node = TestNode.with(new FaultyStore(), TestNode.options())) {
-      assertThat(get(node, "/metrics", Map.of("X-Forwarded-For", "203.0.113.9")).status())
-          .isEqualTo(404);
-      assertThat(get(node, "/metrics", Map.of()).status()).isEqualTo(200);
+  void only_the_probe_beside_the_metrics_names_peers() {
+    String peer = FakeNetwork.id(1);
+    List<Warning> warnings = List.of(new Warning(Warning.Code.WRONG_PEER, peer + " has changed"));
+    NetworkState state =
+        new NetworkState(
+            List.of(),
+            false,
+            List.of(),
+            NetworkState.Gossip.NONE,
+            NetworkState.Sync.NONE,
+            new NetworkState.Discovery(
+                0, 0, "off", "unknown", false, warnings, List.of(), List.of()));
+    try (TestNode node = TestNode.with(new FaultyStore(), TestNode.optionsWithMetrics())) {
+      node.network().says(state);
+
+      assertThat(get(node, "/health/ready").body()).contains("wrong_peer").doesNotContain(peer);
+      assertThat(TestUser.exchange(node.operations("/health/ready").build()).body()).contains(peer);
     }
   }
 
   @Test
-  void another_machine_gets_no_metrics() throws SocketException {
-    Optional<InetAddress> outside =
-        NetworkInterface.networkInterfaces()
-            .flatMap(NetworkInterface::inetAddresses)
-            .filter(ip -> ip instanceof Inet4Address && !ip.isLoopbackAddress())
-            .findFirst();
-    assumeTrue(outside.isPresent());
-    try (TestNode node =
-        TestNode.with(new FaultyStore(), TestNode.options().listenOn("0.0.0.0", 0))) {
-      URI uri = URI.create("http://" + outside.get().getHostAddress() + ":" + node.port());
+  void a_listener_on_loopback_refuses_dns_rebinding_also_if_the_api_is_behind_a_proxy()
+      throws IOException {
+    HttpOptions options = TestNode.optionsWithMetrics().withTrustForwardedFor(true);
+    try (TestNode node = TestNode.with(new FaultyStore(), options);
+        Socket socket = new Socket("127.0.0.1", node.operationsPort())) {
+      String request = "GET /metrics HTTP/1.0\r\nHost: evil.example\r\n\r\n";
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
 
-      assertThat(
-              TestUser.exchange(HttpRequest.newBuilder(uri.resolve("/metrics")).build()).status())
-          .isEqualTo(404);
-      assertThat(get(node, "/metrics", Map.of()).status()).isEqualTo(200);
+      assertThat(socket.getInputStream()).asString(StandardCharsets.UTF_8).contains("foreign_page");
+      assertThat(node.metrics().status()).isEqualTo(200);
     }
   }
 
-  private static Reply get(TestNode node, String path, Map<String, String> headers) {
-    return new TestUser(node).call("GET", path, null, headers);
+  private static Reply get(TestNode node, String path) {
+    return new TestUser(node).call("GET", path, null, Map.of());
   }
 }

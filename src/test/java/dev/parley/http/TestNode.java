@@ -24,6 +24,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
+import java.net.URI;
+import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -103,12 +105,26 @@ final class TestNode implements AutoCloseable {
         .withRates(RateLimit.OFF, RateLimit.OFF);
   }
 
+  /** The same, with a listener for the metrics. */
+  static HttpOptions optionsWithMetrics() {
+    return options().withOperations(new HttpOptions.OperationsListener("127.0.0.1", 0));
+  }
+
   int port() {
     return server.port();
   }
 
   int operationsPort() {
     return server.operationsPort();
+  }
+
+  /** A request to the listener for the metrics. */
+  HttpRequest.Builder operations(String path) {
+    return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + operationsPort() + path));
+  }
+
+  TestUser.Reply metrics() {
+    return TestUser.exchange(operations("/metrics").build());
   }
 
   String url(String pathAndQuery) {

@@ -2,12 +2,14 @@ package dev.parley.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.FreePort;
 import dev.parley.bridge.demos.SocketOptions;
 import dev.parley.bridge.demos.TestSocket;
 import dev.parley.bridge.demos.l2ps.L2psServerOptions;
 import dev.parley.bridge.demos.l2ps.L2psServerOptions.Network;
 import dev.parley.bridge.demos.signaling.SignalingServerOptions;
 import dev.parley.http.HttpOptions;
+import dev.parley.http.HttpOptions.OperationsListener;
 import dev.parley.libp2p.Multiaddr;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -62,8 +64,8 @@ class DemosServersTest {
     return node.demosPorts().get("demos-signaling");
   }
 
-  private static String get(Parley node, String path) throws IOException, InterruptedException {
-    URI uri = URI.create("http://127.0.0.1:" + node.httpPort() + path);
+  private static String get(int port, String path) throws IOException, InterruptedException {
+    URI uri = URI.create("http://127.0.0.1:" + port + path);
     return HttpClient.newHttpClient()
         .send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString())
         .body();
@@ -73,14 +75,17 @@ class DemosServersTest {
   void a_node_says_where_it_serves_them_and_counts_them() throws Exception {
     Set<NodeRole> roles = new HashSet<>(NodeRole.DEFAULT);
     roles.add(NodeRole.DEMOS_SIGNALING);
-    Parley node = Parley.create(vertx, options("a", roles)).await();
+    OperationsListener metrics = new OperationsListener("127.0.0.1", FreePort.next());
+    ParleyOptions options = options("a", roles);
+    Parley node =
+        Parley.create(vertx, options.withHttp(options.http().withOperations(metrics))).await();
 
     try (TestSocket client = TestSocket.connect(signaling(node))) {
       client.send(DISCOVER);
       assertThat(client.read()).contains("\"peers\":[]");
-      assertThat(get(node, "/health/ready"))
+      assertThat(get(node.httpPort(), "/health/ready"))
           .contains("\"listening\":{\"demos-signaling\":" + signaling(node) + "}");
-      assertThat(get(node, "/metrics"))
+      assertThat(get(metrics.port(), "/metrics"))
           .contains("parley_demos_sockets{server=\"signaling\"} 1.0")
           .contains("parley_demos_received_total{server=\"signaling\"} 1.0");
     }
