@@ -167,7 +167,7 @@ public record NetworkState(
    * @param mode the mode of this node in Kademlia
    * @param reachability whether peers could dial this node: {@code reachable}, {@code unreachable}
    *     or {@code unknown}
-   * @param openToStrangers whether nodes on other machines may connect, whatever their peer id
+   * @param openToStrangers whether nodes on other machines may become peers, whatever their peer id
    * @param warnings problems that an operator must solve, at most one for each code
    */
   public record Discovery(

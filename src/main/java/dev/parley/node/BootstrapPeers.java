@@ -198,6 +198,10 @@ final class BootstrapPeers implements PeerListener {
     return found;
   }
 
+  boolean contains(PeerId peer) {
+    return targets.containsKey(peer);
+  }
+
   int size() {
     return targets.size();
   }

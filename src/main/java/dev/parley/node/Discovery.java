@@ -18,6 +18,7 @@ import dev.parley.libp2p.mdns.Multicast;
 import dev.parley.libp2p.mdns.MulticastSockets;
 import dev.parley.libp2p.net.VertxLoop;
 import dev.parley.libp2p.peers.PeersFile;
+import dev.parley.libp2p.peers.Reach;
 import dev.parley.libp2p.peers.RememberOptions;
 import dev.parley.libp2p.peers.RememberedPeers;
 import io.vertx.core.Future;
@@ -178,6 +179,15 @@ final class Discovery implements PeerListener {
         kademlia == null ? 0 : kademlia.tableSize(),
         kademlia == null ? null : kademlia.mode(),
         foundByPeers());
+  }
+
+  /** Whether a peer on another machine is connected that no operator has named. */
+  boolean hasUnnamedPeer() {
+    return host.connections().stream()
+        .anyMatch(
+            connection ->
+                !Reach.isLoopback(connection.remoteAddress())
+                    && !bootstrap.contains(connection.remotePeer()));
   }
 
   /** Problems that an operator must solve. */

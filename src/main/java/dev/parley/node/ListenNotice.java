@@ -6,14 +6,32 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
-/** The line of the log that says, at the start, who can connect to a node as a peer. */
+/** The line of the log that says, at the start, who can become a peer of a node. */
 record ListenNotice(Level level, String text) {
 
   private static final String HOW_TO_OPEN =
       "set p2p.listen to [\"/ip4/0.0.0.0/tcp/4001\"] and list their peer ids in p2p.allow_peers;"
           + " see /docs/run/network";
 
+  private static final String RISK =
+      "can copy names, groups, channels and who writes to whom, fill the disk, and stop"
+          + " replication. List the peer ids of your nodes in p2p.allow_peers; see"
+          + " /docs/run/network#what-a-stranger-can-do";
+
   static ListenNotice of(NetworkOptions options) {
+    if (options.dialsStrangers() && options.listenBeyondLoopback().isEmpty()) {
+      return new ListenNotice(
+          Level.WARN,
+          "p2p.listen has no address for other machines, but this node dials any node that it finds"
+              + " through "
+              + (options.mdns() ? "p2p.mdns" : "p2p.bootstrap and Kademlia")
+              + ". That node "
+              + RISK);
+    }
+    return ofListening(options);
+  }
+
+  private static ListenNotice ofListening(NetworkOptions options) {
     List<Multiaddr> outside = options.listenBeyondLoopback();
     if (options.listen().isEmpty()) {
       return new ListenNotice(Level.INFO, "p2p.listen is empty: this node only dials other nodes");
@@ -40,12 +58,7 @@ record ListenNotice(Level level, String text) {
     String where = outside.stream().map(Multiaddr::toString).collect(Collectors.joining(", "));
     if (options.isOpenToStrangers()) {
       return new ListenNotice(
-          Level.WARN,
-          "any node that reaches "
-              + where
-              + " can join. It can copy names, groups, channels and who writes to whom, fill the"
-              + " disk, and stop replication. List the peer ids of your nodes in p2p.allow_peers;"
-              + " see /docs/run/network#what-a-stranger-can-do");
+          Level.WARN, "any node that reaches " + where + " can join. It " + RISK);
     }
     return new ListenNotice(
         Level.INFO,

@@ -128,11 +128,17 @@ public record NetworkOptions(
     return listen.stream().filter(address -> !Reach.isLoopback(address)).toList();
   }
 
-  /** Whether nodes on other machines can connect, whatever their peer id. */
+  /** Whether nodes on other machines can become peers, whatever their peer id. */
   boolean isOpenToStrangers() {
     boolean reachable =
         !listenBeyondLoopback().isEmpty() || !listen.isEmpty() && !announce.isEmpty();
-    return reachable && rules.allowedPeers().isEmpty();
+    return reachable && rules.allowedPeers().isEmpty() || dialsStrangers();
+  }
+
+  /** Whether this node looks for nodes on other machines and dials them, whatever their peer id. */
+  boolean dialsStrangers() {
+    boolean searches = mdns || kademlia && !bootstrap.stream().allMatch(Reach::isLoopback);
+    return searches && rules.allowedPeers().isEmpty();
   }
 
   /** The options of the libp2p host. */

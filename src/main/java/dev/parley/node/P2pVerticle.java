@@ -134,10 +134,17 @@ final class P2pVerticle extends VerticleBase {
         stats.tableSize(),
         mode,
         reachable,
-        options.network().isOpenToStrangers(),
+        isOpenToStrangers(),
         discovery.warnings(),
         discovery.bootstrap().states(),
         commands.blocked());
+  }
+
+  /** The settings don't show everything: remembered and added peers lead to strangers too. */
+  private boolean isOpenToStrangers() {
+    NetworkOptions network = options.network();
+    return network.isOpenToStrangers()
+        || network.rules().allowedPeers().isEmpty() && discovery.hasUnnamedPeer();
   }
 
   List<Multiaddr> reachable() {

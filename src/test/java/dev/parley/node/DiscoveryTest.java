@@ -121,6 +121,16 @@ class DiscoveryTest {
   }
 
   @Test
+  void a_peer_that_was_found_through_the_bootstrap_peer_counts_as_unnamed() {
+    start(2, options -> options);
+    cluster.run(MINUTE);
+    assertThat(discoveries.get(1).hasUnnamedPeer()).isFalse();
+
+    cluster.start(1);
+    cluster.until("it meets the third", MINUTE, () -> discoveries.get(1).hasUnnamedPeer());
+  }
+
+  @Test
   void the_first_node_of_a_network_misses_nobody() {
     start(1, options -> options);
     cluster.run(60 * MINUTE);

@@ -41,6 +41,24 @@ class ListenNoticeTest {
     assertThat(notice.text()).contains("reaches " + address + " can", "p2p.allow_peers");
   }
 
+  @ParameterizedTest
+  @CsvSource({"p2p.mdns, true", "p2p.bootstrap, /dns4/node.example.org/tcp/4001/p2p/" + PEER})
+  void a_node_on_loopback_that_dials_strangers_gets_a_warning(String name, String value) {
+    NetworkOptions options = options(Map.of(name, value));
+
+    assertThat(options.isOpenToStrangers()).isTrue();
+    assertThat(ListenNotice.of(options).level()).isEqualTo(Level.WARN);
+    assertThat(ListenNotice.of(options).text()).contains(name, "can copy", "p2p.allow_peers");
+    assertThat(options(Map.of(name, value, "p2p.allow_peers", PEER)).isOpenToStrangers()).isFalse();
+  }
+
+  @Test
+  void a_bootstrap_peer_on_this_machine_is_no_reason_for_a_warning() {
+    NetworkOptions options = options(Map.of("p2p.bootstrap", "/ip4/127.0.0.1/tcp/1/p2p/" + PEER));
+
+    assertThat(options.isOpenToStrangers()).isFalse();
+  }
+
   @Test
   void a_list_of_allowed_peers_ends_the_warning() {
     NetworkOptions options =

@@ -23,9 +23,9 @@ final class NetworkChecks {
       found.add(
           Finding.of(
               Code.OPEN_TO_STRANGERS,
-              "The node accepts peers from other machines, and p2p.allow_peers is empty. Anybody"
-                  + " who reaches its port can copy names, groups, channels and who writes to whom,"
-                  + " fill the disk, and stop replication."));
+              "The node accepts or dials peers on other machines, and p2p.allow_peers is empty. Any"
+                  + " such peer can copy names, groups, channels and who writes to whom, fill the"
+                  + " disk, and stop replication."));
     }
   }
 
