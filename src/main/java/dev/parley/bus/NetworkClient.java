@@ -56,17 +56,25 @@ public final class NetworkClient {
     if (known != null && nanoTime.getAsLong() - knownAt < FRESH_NANOS) {
       return Future.succeededFuture(known);
     }
+    // Set before the callback, which runs at once if the bus fails at once.
     asking =
-        this.<NetworkState>ask(addresses.network(), new NetworkQuery(), STATE_TIMEOUT_MS)
-            .otherwise(this::withoutAnswer)
-            .onSuccess(this::remember);
-    return asking;
+        currentState(STATE_TIMEOUT_MS)
+            .otherwise(busy -> known == null ? NetworkState.ALONE : known);
+    return asking.onSuccess(this::remember);
   }
 
-  private NetworkState withoutAnswer(Throwable failure) {
-    boolean noVerticle =
-        failure instanceof ReplyException reply && reply.failureType() == ReplyFailure.NO_HANDLERS;
-    return noVerticle || known == null ? NetworkState.ALONE : known;
+  /**
+   * The state of the network without the cache; {@link NetworkState#ALONE} if there is no such
+   * verticle. Fails if the verticle does not answer in time.
+   */
+  public Future<NetworkState> currentState(long timeoutMs) {
+    return this.<NetworkState>ask(addresses.network(), new NetworkQuery(), timeoutMs)
+        .recover(
+            failure ->
+                failure instanceof ReplyException reply
+                        && reply.failureType() == ReplyFailure.NO_HANDLERS
+                    ? Future.succeededFuture(NetworkState.ALONE)
+                    : Future.failedFuture(failure));
   }
 
   private void remember(NetworkState state) {

@@ -90,11 +90,15 @@ final class HealthVerticle extends VerticleBase {
     return fresh ? Future.succeededFuture(monitor) : refresh();
   }
 
+  private NetworkState lastNetwork() {
+    return monitor.now() == null ? NetworkState.ALONE : monitor.now().network();
+  }
+
   private Future<HealthMonitor> refresh() {
     if (!refreshing.isComplete()) {
       return refreshing;
     }
-    Future<NetworkState> peers = network.state();
+    Future<NetworkState> peers = network.currentState(TIMEOUT_MS).otherwise((NetworkState) null);
     Future<StoreStats> stats =
         reader.stats().timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS).otherwise((StoreStats) null);
     Future<StoreCondition> condition =
@@ -111,7 +115,8 @@ final class HealthVerticle extends VerticleBase {
                           shared.services().clock().millis(),
                           stats.result(),
                           condition.result(),
-                          peers.result(),
+                          peers.result() == null ? lastNetwork() : peers.result(),
+                          peers.result() != null,
                           shared.metrics().incidents()));
                   return monitor;
                 });

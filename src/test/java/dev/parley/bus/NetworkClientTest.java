@@ -52,6 +52,14 @@ class NetworkClientTest {
   }
 
   @Test
+  void a_network_that_starts_later_is_noticed() {
+    await(client::state);
+    answer();
+    nanos.addAndGet(SECOND);
+    assertThat(await(client::state)).isEqualTo(state);
+  }
+
+  @Test
   void what_is_known_holds_for_a_second() {
     answer();
     assertThat(await(client::state)).isEqualTo(state);

@@ -38,6 +38,7 @@ final class FakeNetwork {
     return network;
   }
 
+  /** With null it does not answer. */
   FakeNetwork says(NetworkState newState) {
     state = newState;
     return this;
@@ -51,7 +52,9 @@ final class FakeNetwork {
   private void answer(Message<Object> message) {
     if (message.body() instanceof NetworkQuery) {
       statesAsked.incrementAndGet();
-      message.reply(state);
+      if (state != null) {
+        message.reply(state);
+      }
     } else if (message.body() instanceof MeshQuery query) {
       asked.add(query);
       mesh.apply(query).onSuccess(message::reply);

@@ -86,6 +86,14 @@ class OperatorApiTest {
   }
 
   @Test
+  void does_not_say_that_there_are_no_peers_when_the_network_has_not_answered() {
+    node.network().says(null);
+    JsonObject seen = operator.get("/operator").json();
+    assertThat(seen.getString("state")).isEqualTo("attention");
+    assertThat(seen.encode()).contains("p2p_silent").doesNotContain("No other nodes");
+  }
+
+  @Test
   void tells_everybody_else_in_get_node_only_what_the_peers_hold() {
     node.network().says(state(false, peer(id(1), true, List.of(), equalAt(1))));
     JsonObject asStranger = firstPeer(new TestUser(node).get("/node"));

@@ -51,6 +51,9 @@ public final class HealthMonitor {
     }
     StoreChecks.warnings(now.network().discovery().warnings(), found);
     StoreChecks.load(now, counts, found);
+    if (!now.networkAnswers()) {
+      found.add(Finding.of(Code.P2P_SILENT, "So it is unknown which other nodes are connected."));
+    }
     NetworkChecks.reachability(now.network(), found);
     NetworkChecks.strangers(now.network(), found);
     NetworkChecks.peers(now, peers(), found);
@@ -114,7 +117,8 @@ public final class HealthMonitor {
     String problem = problems.isEmpty() ? "" : problems().get(0).code().title() + ". ";
     long free = now.condition().freeBytes();
     String space = free == 0 ? "" : " " + HumanFormat.bytes(free) + " free.";
-    return first + problem + peersInWords() + space;
+    String others = now.networkAnswers() ? " " + peersInWords() : "";
+    return (first + problem).strip() + others + space;
   }
 
   private String peersInWords() {

@@ -4,12 +4,17 @@ import dev.parley.bus.NetworkState;
 import dev.parley.bus.StoreCondition;
 import dev.parley.bus.StoreStats;
 
-/** The state of a node at one time. */
+/**
+ * The state of a node at one time.
+ *
+ * @param networkAnswers if false, {@code network} is only the last known state
+ */
 public record Observation(
     long nowMs,
     StoreStats store,
     StoreCondition condition,
     NetworkState network,
+    boolean networkAnswers,
     Incidents incidents) {
 
   /**

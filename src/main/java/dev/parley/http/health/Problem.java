@@ -33,6 +33,12 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
 
   /** The kinds of problems, the worst first. Their texts are the same for each occurrence. */
   public enum Code {
+    STORE_SILENT(
+        Level.ERROR,
+        "The store does not answer",
+        "In a cluster, start the process with the role store. If it runs, or if the node is a single"
+            + " process, see its log. The node resumes by itself when the store answers.",
+        "run/problems#a-node-lags-behind"),
     NOT_WRITABLE(
         Level.ERROR,
         "This node takes no messages",
@@ -67,6 +73,12 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "Enlarge the disk, or keep messages for fewer days (store.retention_days, the same on all"
             + " nodes).",
         "run/problems"),
+    P2P_SILENT(
+        Level.WARNING,
+        "The peer-to-peer part does not answer",
+        "It may only be busy: ask again. If it stays so, see the log. In a cluster, check that the"
+            + " process with the role p2p runs.",
+        "run/problems#a-node-lags-behind"),
     NO_PEERS(
         Level.WARNING,
         "This node has lost its network",

@@ -25,6 +25,10 @@ final class StoreChecks {
 
   static void disk(Observation now, Long fullInMs, List<Finding> found) {
     StoreCondition condition = now.condition();
+    if (condition.equals(StoreCondition.UNKNOWN)) {
+      found.add(Finding.of(Code.STORE_SILENT, "The node can neither read nor write messages."));
+      return;
+    }
     long free = condition.freeBytes();
     long min = condition.minFreeBytes();
     if (!condition.refusal().isEmpty()) {

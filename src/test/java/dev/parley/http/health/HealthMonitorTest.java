@@ -77,6 +77,15 @@ class HealthMonitorTest {
   }
 
   @Test
+  void a_store_that_does_not_answer_is_not_blamed_on_the_disk() {
+    monitor.observe(
+        new Observation(now, null, StoreCondition.UNKNOWN, NetworkState.ALONE, true, incidents));
+    assertThat(codes()).containsExactly(Code.STORE_SILENT);
+    assertThat(monitor.state()).isEqualTo("failing");
+    assertThat(Code.STORE_SILENT.remedy()).contains("start the process").doesNotContain("disk");
+  }
+
+  @Test
   void a_node_with_a_full_disk_does_not_blame_its_peers() {
     refusal = "the disk is nearly full: 95 MiB free, 238 MiB needed";
     free = GB / 10;
@@ -267,6 +276,7 @@ class HealthMonitorTest {
                     List.of(),
                     List.of(),
                     List.of())),
+            true,
             incidents));
   }
 
