@@ -55,7 +55,12 @@ public record ConnectionRules(
   }
 
   public boolean allows(PeerId peer) {
-    return !deniedPeers.contains(peer) && (allowedPeers.isEmpty() || allowedPeers.contains(peer));
+    return !deniedPeers.contains(peer) && !isUnlisted(peer);
+  }
+
+  /** Whether there is a list of allowed peers, and this peer is not in it. */
+  public boolean isUnlisted(PeerId peer) {
+    return !allowedPeers.isEmpty() && !allowedPeers.contains(peer);
   }
 
   private static boolean isIn(List<IpNetwork> networks, IpNetwork ip) {

@@ -9,6 +9,9 @@ public interface PeerListener {
   /** A peer reported its protocols and addresses, or changed them. */
   default void identified(Connection connection, PeerInfo info) {}
 
+  /** A peer dialled this host and proved its id, but the rules or a ban keep it out. */
+  default void refused(PeerId peer) {}
+
   /** The last connection to a peer was closed. */
   default void disconnected(PeerId peer) {}
 }

@@ -3,12 +3,14 @@ package dev.parley.node;
 import dev.parley.bus.NetworkState;
 import dev.parley.libp2p.AddressProtocol;
 import dev.parley.libp2p.Connection;
+import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.PeerListener;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -43,7 +45,11 @@ final class BootstrapPeers implements PeerListener {
   /** A peer that closes a connection sooner than this probably has too many connections. */
   private static final long STABLE_MILLIS = 600_000;
 
+  /** A peer that closes a connection sooner than this, without identify, has refused it. */
+  private static final long REFUSAL_MILLIS = 5_000;
+
   private final Host host;
+  private final ConnectionRules rules;
   private final Map<PeerId, Target> targets = new LinkedHashMap<>();
   private Loop.Timer timer;
   private boolean closed;
@@ -75,6 +81,12 @@ final class BootstrapPeers implements PeerListener {
 
     private boolean dialling;
 
+    /** Whether it has answered identify on the last connection. */
+    private boolean identified;
+
+    /** Whether it closed the last connection at once. Its refusal comes after the handshake. */
+    private boolean refuses;
+
     /** Why the last dial failed; null if it did not. */
     private Throwable failure;
 
@@ -103,12 +115,13 @@ final class BootstrapPeers implements PeerListener {
     }
   }
 
-  private BootstrapPeers(Host host) {
+  private BootstrapPeers(Host host, ConnectionRules rules) {
     this.host = host;
+    this.rules = rules;
   }
 
-  static BootstrapPeers start(Host host, List<Multiaddr> addresses) {
-    BootstrapPeers peers = new BootstrapPeers(host);
+  static BootstrapPeers start(Host host, List<Multiaddr> addresses, ConnectionRules rules) {
+    BootstrapPeers peers = new BootstrapPeers(host, rules);
     // All nodes of a network may have the same list, with themselves in it.
     addresses.stream()
         .filter(address -> !address.peer().equals(host.peerId()))
@@ -198,6 +211,16 @@ final class BootstrapPeers implements PeerListener {
     return found;
   }
 
+  /** Whether one of them closes its connections at once. */
+  boolean anyRefuses() {
+    return targets.values().stream().anyMatch(target -> target.refuses);
+  }
+
+  /** Whether one of them is missing in this node's list of allowed peers. */
+  boolean anyUnlisted() {
+    return targets.keySet().stream().anyMatch(rules::isUnlisted);
+  }
+
   boolean contains(PeerId peer) {
     return targets.containsKey(peer);
   }
@@ -226,6 +249,16 @@ final class BootstrapPeers implements PeerListener {
       target.connectedAt = host.loop().now();
       target.failures = 0;
       target.otherPeer = null;
+      target.identified = false;
+    }
+  }
+
+  @Override
+  public void identified(Connection connection, PeerInfo info) {
+    Target target = targets.get(connection.remotePeer());
+    if (target != null && !target.identified) {
+      target.identified = true;
+      target.refuses = false;
       LOG.info("the bootstrap peer {} is connected", connection.remotePeer());
     }
   }
@@ -239,7 +272,18 @@ final class BootstrapPeers implements PeerListener {
     target.waitFromNow(host.loop());
     boolean stable = target.waitingSince - target.connectedAt >= STABLE_MILLIS;
     target.closings = stable ? 0 : Math.min(MAX_DOUBLINGS, target.closings + 1);
-    LOG.info("the bootstrap peer {} is disconnected", peer);
+    boolean refuses =
+        !target.identified && target.waitingSince - target.connectedAt < REFUSAL_MILLIS;
+    if (!refuses) {
+      LOG.info("the bootstrap peer {} is disconnected", peer);
+    } else if (!target.refuses) {
+      LOG.warn(
+          "the connection to the bootstrap peer {} ended at once and is tried again: check that"
+              + " its p2p.allow_peers lists {}",
+          peer,
+          host.peerId());
+    }
+    target.refuses = refuses;
   }
 
   private void dialDue() {
@@ -271,13 +315,17 @@ final class BootstrapPeers implements PeerListener {
       return;
     }
     target.failure = dials.get(0).cause();
+    target.refuses = false;
     target.otherPeer =
         dials.stream()
             .map(BootstrapPeers::answered)
             .filter(Objects::nonNull)
             .findFirst()
             .orElse(null);
-    String reason = FailureText.of(dials.get(0).cause());
+    String reason =
+        rules.isUnlisted(peer)
+            ? "p2p.allow_peers of this node does not list it"
+            : FailureText.of(target.failure);
     if (target.failures == 0) {
       LOG.warn("the bootstrap peer {} cannot be reached and is tried again: {}", peer, reason);
     } else {

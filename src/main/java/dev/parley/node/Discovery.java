@@ -80,7 +80,7 @@ final class Discovery implements PeerListener {
             : null;
     finder = kademlia == null ? null : PeerFinder.start(host, kademlia);
     host.addListener(this);
-    bootstrap = BootstrapPeers.start(host, options.bootstrap());
+    bootstrap = BootstrapPeers.start(host, options.bootstrap(), options.rules());
     isolation = IsolationWarning.watch(host, bootstrap, IsolationWarning.DELAY_MILLIS);
   }
 

@@ -7,6 +7,7 @@ import dev.parley.libp2p.Host;
 import dev.parley.libp2p.HostStats.Refusal;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.PeerListener;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns when a node has lost its network: no bootstrap peer can be reached, or peers connect and
- * leave at once, because they expect another peer id at its address.
+ * Warns when a node has lost its network: no bootstrap peer can be reached or accepts it, or peers
+ * connect and leave at once, because they expect another peer id at its address.
  */
 final class IsolationWarning implements PeerListener {
 
@@ -33,6 +34,7 @@ final class IsolationWarning implements PeerListener {
   private final long delayMillis;
   private final Loop.Timer timer;
   private long aloneSince;
+  private boolean hadPeer;
 
   /** The number of peers that had expected another peer id when the node lost its last peer. */
   private long visitorsBefore;
@@ -63,22 +65,35 @@ final class IsolationWarning implements PeerListener {
   }
 
   @Override
-  public void connected(Connection connection) {
+  public void identified(Connection connection, PeerInfo info) {
     check();
   }
 
   @Override
   public void disconnected(PeerId peer) {
-    if (host.connections().isEmpty()) {
+    updatePeers();
+  }
+
+  private void updatePeers() {
+    boolean hasPeer = hasPeer();
+    if (hadPeer && !hasPeer) {
       aloneSince = host.loop().now();
       visitorsBefore = visitors();
     }
+    hadPeer = hasPeer;
+  }
+
+  /** A peer that refuses this node is connected for a moment too, but never answers identify. */
+  private boolean hasPeer() {
+    long settled = host.loop().now() - delayMillis / 6;
+    return host.connections().stream()
+        .anyMatch(connection -> connection.info() != null || connection.openedAt() <= settled);
   }
 
   private void check() {
     List<Warning> found = new ArrayList<>(2);
-    boolean alone = host.connections().isEmpty();
-    if (alone && host.loop().now() - aloneSince >= delayMillis) {
+    updatePeers();
+    if (!hadPeer && host.loop().now() - aloneSince >= delayMillis) {
       if (visitors() - visitorsBefore >= MIN_VISITORS) {
         found.add(new Warning(Code.NO_PEERS, unexpected()));
       } else if (bootstrap.size() > 0) {
@@ -115,7 +130,16 @@ final class IsolationWarning implements PeerListener {
         + " operators the new address for p2p.bootstrap";
   }
 
-  private static String unreached() {
+  private String unreached() {
+    if (bootstrap.anyUnlisted()) {
+      return "no peer is connected: a bootstrap peer is missing in p2p.allow_peers of this node;"
+          + " add its peer id there";
+    }
+    if (bootstrap.anyRefuses()) {
+      return "no peer is connected: a bootstrap peer closes each connection at once; ask its"
+          + " operator whether its p2p.allow_peers lists "
+          + host.peerId();
+    }
     return "no peer is connected: none of those in p2p.bootstrap can be reached; check their"
         + " addresses, and the network and firewall on both sides";
   }

@@ -85,6 +85,8 @@ final class P2pVerticle extends VerticleBase {
   }
 
   private void prepare(Host starting) {
+    starting.addListener(
+        new RefusedPeersLog(starting.loop(), options.network().rules(), LOG::info));
     BusStore store = new BusStore(vertx, addresses, options.clock());
     RecordVerifier verifier = new RecordVerifier(store, new Signatures(Secp256k1.load()), workers);
     peers =

@@ -71,7 +71,10 @@ class DiscoveryOnTcpTest {
 
   private static IsolationWarning watch(Host host, List<Multiaddr> bootstrap) throws Exception {
     return on(
-        host, () -> IsolationWarning.watch(host, BootstrapPeers.start(host, bootstrap), 1_200));
+        host,
+        () ->
+            IsolationWarning.watch(
+                host, BootstrapPeers.start(host, bootstrap, LOCAL.rules()), 1_200));
   }
 
   private static void awaitWarning(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Warning;
 import dev.parley.bus.Warning.Code;
+import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.autonat.AutoNat.Reachability;
@@ -12,6 +13,7 @@ import dev.parley.libp2p.mdns.TestLan;
 import dev.parley.libp2p.sim.Cluster;
 import io.vertx.core.Future;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -128,6 +130,42 @@ class DiscoveryTest {
 
     cluster.start(1);
     cluster.until("it meets the third", MINUTE, () -> discoveries.get(1).hasUnnamedPeer());
+  }
+
+  @Test
+  void a_node_that_its_bootstrap_peer_refuses_warns_and_that_peer_logs_it_once() {
+    start(1, options -> options);
+    ConnectionRules onlyItself = ConnectionRules.NONE.withAllowedPeers(List.of(peer(0)));
+    List<String> lines = new ArrayList<>();
+    cluster.host(0).rules(onlyItself);
+    cluster
+        .host(0)
+        .addListener(new RefusedPeersLog(cluster.host(0).loop(), onlyItself, lines::add));
+    cluster.start(1).run(3 * MINUTE);
+
+    assertThat(warnings(1)).containsExactly(Code.NO_PEERS);
+    assertThat(discoveries.get(1).warnings().get(0).detail())
+        .contains("p2p.allow_peers lists " + peer(1));
+    assertThat(lines).singleElement().asString().contains(peer(1).toString(), "p2p.allow_peers");
+
+    cluster.host(0).rules(ConnectionRules.NONE);
+    cluster.until("it is accepted", MINUTE, () -> warnings(1).isEmpty());
+  }
+
+  @Test
+  void a_bootstrap_peer_that_is_missing_in_the_own_list_is_named_as_the_reason() {
+    start(1, options -> options);
+    cluster.onStart(
+        node -> {
+          ConnectionRules rules = ConnectionRules.NONE.withAllowedPeers(List.of(node.peerId()));
+          node.host().rules(rules);
+          discover(node, throughTheFirst(node).withRules(rules));
+        });
+    cluster.start(1).run(3 * MINUTE);
+
+    assertThat(discoveries.get(1).warnings())
+        .singleElement()
+        .satisfies(warning -> assertThat(warning.detail()).contains("missing in p2p.allow_peers"));
   }
 
   @Test

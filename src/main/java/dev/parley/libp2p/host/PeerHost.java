@@ -71,7 +71,8 @@ public final class PeerHost implements Host, Connections.Watcher {
     gater = new ConnectionGater(loop, options.rules(), options.limits(), counters);
     connections = new Connections(peerId(), surroundings, this);
     Upgrader upgrader = new Upgrader(loop, security, yamux(), this::refusal);
-    inbound = new InboundConnections(transport, gater, upgrader, connections, surroundings);
+    Upgrader accepting = new Upgrader(loop, security, yamux(), this::inboundRefusal);
+    inbound = new InboundConnections(transport, gater, accepting, connections, surroundings);
     dialer =
         new Dialer(transport, gater, upgrader, connections, surroundings, book, options.dialling());
     identify =
@@ -134,6 +135,14 @@ public final class PeerHost implements Host, Connections.Watcher {
     return peer.equals(peerId())
         ? new Libp2pException(Reason.IDENTITY, "the host reached itself")
         : gater.refusal(peer);
+  }
+
+  private Libp2pException inboundRefusal(PeerId peer) {
+    Libp2pException refusal = refusal(peer);
+    if (refusal != null && refusal.reason() == Reason.DENIED) {
+      notifyListeners(listener -> listener.refused(peer));
+    }
+    return refusal;
   }
 
   private void sweep() {
