@@ -14,6 +14,7 @@ final class OperatorKeyFile {
 
   private final Command command;
   private final Argument<Path> data;
+  private final Argument<Path> nodeKey;
   private final Argument<Path> key;
   private final Argument<Path> passphraseFile;
 
@@ -25,6 +26,12 @@ final class OperatorKeyFile {
             "DIR",
             Path.class,
             "The node's data directory (default: ./data). Its key gives operator access.");
+    nodeKey =
+        command.option(
+            "--node-key",
+            "FILE",
+            Path.class,
+            "The node's own key, if its setting node.key_file names one.");
     key =
         command.option(
             "--key",
@@ -53,12 +60,19 @@ final class OperatorKeyFile {
     if (key.get() != null) {
       return Optional.of(new UserKeyFile(command, key, passphraseFile).unlock());
     }
-    Path file = (data.get() == null ? Path.of("data") : data.get()).resolve("node.key");
+    Path directory = data.get() == null ? Path.of("data") : data.get();
+    Path file = nodeKey.get() == null ? directory.resolve("node.key") : nodeKey.get();
     if (!Files.isReadable(file)) {
-      if (data.get() != null) {
-        throw new Failure("cannot read " + file + ": run this as the user of the node");
+      if (data.get() == null && nodeKey.get() == null) {
+        return Optional.empty();
       }
-      return Optional.empty();
+      throw new Failure(
+          Files.notExists(file)
+              ? "there is no "
+                  + file
+                  + ": if the node has the setting node.key_file, name that file with"
+                  + " --node-key"
+              : "cannot read " + file + ": run this as the user of the node");
     }
     try {
       return Optional.of(OperatorKey.of(HostKeyFile.load(file)));

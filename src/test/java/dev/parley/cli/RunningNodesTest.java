@@ -97,6 +97,16 @@ class RunningNodesTest {
   }
 
   @Test
+  void doctor_asks_for_a_key_that_is_not_in_the_data_directory() {
+    String data = directory.toString();
+    Result missing = new Shell().run("doctor", "--node", url(ann), "--data", data);
+    assertThat(missing.err()).contains("there is no", "--node-key").doesNotContain("as the user");
+    String key = directory.resolve("ann/node.key").toString();
+    Result named = new Shell().run("doctor", "--node", url(ann), "--data", data, "--node-key", key);
+    assertThat(named.code()).as(named.err()).isZero();
+  }
+
+  @Test
   void doctor_tells_others_nothing() {
     String data = directory.resolve("bob").toString();
     Result result = new Shell().run("doctor", "--node", url(ann), "--data", data);
