@@ -6,6 +6,7 @@ import dev.parley.node.HostPort;
 import dev.parley.node.NodeConfig;
 import dev.parley.node.NodeRole;
 import dev.parley.node.Parley;
+import dev.parley.node.UrlFile;
 import dev.parley.node.cluster.Cluster;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -124,7 +125,7 @@ final class NodeCommand extends Command implements Callable<Integer> {
               // The browser keeps the key for one origin, so it must be the one that people use.
               settings.options().http().trustForwardedFor()
                   ? "https://YOUR-DOMAIN"
-                  : url(settings, node),
+                  : UrlFile.localUrl(settings.options().http().host(), node.httpPort()),
               node.operatorCode());
     }
   }

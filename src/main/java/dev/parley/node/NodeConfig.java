@@ -88,12 +88,21 @@ public record NodeConfig(
       flatten("", new TomlMapper().readTree(text), file.toString(), settings);
     } catch (JsonProcessingException e) {
       int line = e.getLocation() == null ? 0 : e.getLocation().getLineNr();
+      String problem = e.getOriginalMessage().lines().findFirst().orElse("");
       throw new InvalidSetting(
-          "%s, line %d: %s; put strings in quotes, lists in brackets"
-              .formatted(file, line, e.getOriginalMessage().lines().findFirst().orElse("")));
+          "%s, line %d: %s; %s".formatted(file, line, problem, advice(problem)));
     } catch (IOException e) {
       throw new InvalidSetting("cannot read " + file + ": " + FailureText.of(e));
     }
+  }
+
+  private static String advice(String problem) {
+    if (problem.startsWith("Table redefined")) {
+      return "a line such as [http] may appear only once: put the settings below the first one";
+    }
+    return problem.startsWith("Duplicate key")
+        ? "a setting may appear only once: change the first one"
+        : "put strings in quotes, lists in brackets";
   }
 
   private static void flatten(String prefix, JsonNode node, String source, Settings settings) {

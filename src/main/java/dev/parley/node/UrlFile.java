@@ -23,14 +23,18 @@ public final class UrlFile {
 
   private UrlFile() {}
 
+  /** The URL at which this machine reaches a listener. A browser cannot open a wildcard address. */
+  public static String localUrl(String host, int port) {
+    return "http://" + (WILDCARDS.contains(host) ? "127.0.0.1" : HostPort.inUrl(host)) + ":" + port;
+  }
+
   /** A failure is only logged: a node with a full disk must still start. */
   static void write(Path data, String host, int port) {
     if (!Files.isDirectory(data)) {
       return;
     }
-    String reachable = WILDCARDS.contains(host) ? "127.0.0.1" : HostPort.inUrl(host);
     try {
-      Files.writeString(data.resolve(NAME), "http://" + reachable + ":" + port + "\n");
+      Files.writeString(data.resolve(NAME), localUrl(host, port) + "\n");
     } catch (IOException e) {
       LOG.warn(
           "cannot write {}, so parley doctor needs --node: {}",

@@ -40,4 +40,10 @@ class HostPortTest {
     assertThat(HostPort.inUrl("::1")).isEqualTo("[::1]");
     assertThat(HostPort.inUrl("localhost")).isEqualTo("localhost");
   }
+
+  @Test
+  void people_are_sent_to_loopback_instead_of_a_wildcard_address() {
+    assertThat(UrlFile.localUrl("0.0.0.0", 3000)).isEqualTo("http://127.0.0.1:3000");
+    assertThat(UrlFile.localUrl("::1", 3000)).isEqualTo("http://[::1]:3000");
+  }
 }

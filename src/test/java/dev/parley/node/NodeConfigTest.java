@@ -493,6 +493,8 @@ class NodeConfigTest {
     "'[htp]\nport = 1', did you mean http.port?",
     "'[http]\nprot = 1', did you mean http.port?",
     "'http = 3000', but a table: put its settings below a line [http]",
+    "'[http]\nport = 1\n[log]\n[http]\nport = 2', put the settings below the first one",
+    "'[http]\nport = 1\nport = 2', change the first one",
     "'[http]\nhost = 127.0.0.1', put strings in quotes"
   })
   void a_mistake_is_answered_with_what_was_probably_meant(String toml, String hint) {
