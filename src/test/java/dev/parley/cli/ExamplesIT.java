@@ -8,10 +8,15 @@ import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.NewMessage;
 import dev.parley.client.LiveEvent.Ready;
+import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.e2ee.EncryptedClient.Fallback;
+import dev.parley.client.e2ee.EncryptedFile;
+import dev.parley.client.e2ee.Protection;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import io.vertx.core.Vertx;
@@ -98,6 +103,42 @@ class ExamplesIT {
                 return events.stream().anyMatch(ExamplesIT::isEcho);
               });
       assertThat(log).isEmptyFile();
+    } finally {
+      running.destroyForcibly().waitFor();
+    }
+  }
+
+  @Test
+  void the_encrypted_bot_answers_with_an_encrypted_text() throws Exception {
+    Path home = Files.createDirectory(directory.resolve("secret"));
+    Address address = Address.parse(Shell.newKey(home.resolve("bot.json"), PASSPHRASE));
+    Recipient secret = new Recipient.Peer(address);
+    Files.writeString(home.resolve("SecretBot.java"), example("build/bots.md", "class SecretBot"));
+    SigningKey key = SigningKey.random();
+    EncryptedClient bob =
+        EncryptedClient.of(
+            ParleyClient.create(vertx, ClientOptions.of(node.url(), key)),
+            new EncryptedFile(home.resolve("bob.e2ee"), key));
+    await(bob.keys().publish());
+
+    Process running =
+        Jar.source(home, "SecretBot.java", node.url().toString())
+            .redirectError(Redirect.INHERIT)
+            .start();
+    try {
+      Awaitility.await()
+          .atMost(Duration.ofSeconds(60))
+          .pollInterval(Duration.ofSeconds(1))
+          // Sending fails until the bot has published its key.
+          .ignoreExceptions()
+          .until(
+              () -> {
+                await(bob.send(secret, Draft.text("psst"), WriteConcern.ACCEPTED, Fallback.NONE));
+                return await(bob.messages(secret, MessageFilter.latest(50))).messages().stream()
+                    .filter(read -> read.protection() instanceof Protection.Encrypted)
+                    .filter(read -> read.message().author().equals(address))
+                    .anyMatch(read -> read.message().text().equals("psst"));
+              });
     } finally {
       running.destroyForcibly().waitFor();
     }
