@@ -1,7 +1,7 @@
 /** Fills a node with the encrypted dialogs of one user, without a browser. */
 import { Api } from 'engine/api';
 import { base64, random } from 'engine/bytes';
-import { inboxKey, type InboxKey } from 'engine/e2ee/keys';
+import { inboxKey, type InboxKey, type UserSecret } from 'engine/e2ee/keys';
 import { pairKey, pairSource, seal } from 'engine/e2ee/sealed';
 import { encodeIdentity, withName } from 'engine/identity';
 import { signingKey, wordsOf } from 'engine/keys/words';
@@ -13,10 +13,12 @@ export interface Writer {
   readonly inbox: InboxKey;
 }
 
-async function publish(node: string, key: Uint8Array, secret: Uint8Array, name: string): Promise<Writer> {
-  const api = new Api(node, keySigner(key));
-  const inbox = inboxKey({ epoch: 1, secret });
-  const blob = encodeIdentity(withName({ epoch: 1, key: inbox.public, items: [] }, name));
+const publish = (node: string, key: Uint8Array, secret: Uint8Array, name: string) => announce(new Api(node, keySigner(key)), { epoch: 1, secret }, name);
+
+/** Publishes an identity with the key of this secret. */
+export async function announce(api: Api, secret: UserSecret, name: string): Promise<Writer> {
+  const inbox = inboxKey(secret);
+  const blob = encodeIdentity(withName({ epoch: secret.epoch, key: inbox.public, items: [] }, name));
   await api.write(await api.prepare('PUT', '/identity', { blob: base64(blob) }, 'identity', identityContent(blob)));
   return { api, inbox };
 }

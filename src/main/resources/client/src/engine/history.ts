@@ -1,6 +1,6 @@
 /** The message history of a chat on this device; missing messages are fetched from the node. */
 import type { ChatId } from '../model';
-import { previewOf } from './chats';
+import { type Chats, previewOf } from './chats';
 import type { Opener } from './opener';
 import type { Reader } from './reader';
 import { pathOf } from './records';
@@ -22,6 +22,7 @@ export class History {
     private readonly session: Session,
     private readonly reader: Reader,
     private readonly opener: Opener,
+    private readonly chats: Chats,
   ) {}
 
   /** How far back the local history is complete: a cursor, null if it is all here, undefined if nothing was fetched yet. */
@@ -60,12 +61,20 @@ export class History {
     await this.session.store.tables.chat.change(id, old => old && { ...old, complete: { era, from: page.next ?? null } });
   }
 
-  /** Retries the undecrypted messages after the user's keys have changed. */
+  /** Retries the undecrypted messages if the user's keys have changed: a message can arrive before the identity with its key. */
   async openAgain(): Promise<void> {
-    const { chat } = this.session.store.tables;
+    const { account, chat } = this.session.store.tables;
+    const triedKeys = this.opener.ownKeys;
+    if (account.at('me').peek()?.triedKeys === triedKeys) return;
     for (const id of chat.ids.peek()) {
-      await this.store(id, await this.opener.openStored(id, chat.at(id).peek()!.kind === 'dm'));
+      const opened = await this.openChatAgain(id);
+      if (opened.length > 0) await this.chats.received(id, opened, false);
     }
+    await account.change('me', old => old && { ...old, triedKeys });
+  }
+
+  private async openChatAgain(id: ChatId): Promise<Message[]> {
+    return this.store(id, await this.opener.openAgain(id, this.session.store.tables.chat.at(id).peek()?.kind === 'dm'));
   }
 
   /** Verifies and stores messages. Returns the new ones. */
@@ -76,8 +85,12 @@ export class History {
       const signed = outgoing.at(local).peek()?.signed;
       if (signed) own.set(signed.id, local);
     }
+    const { ownKeys } = this.opener;
     const messages = await this.reader.read(id, wires);
-    return this.store(id, messages.map(message => (own.has(message.id) ? { ...message, local: own.get(message.id) } : message)));
+    const added = await this.store(id, messages.map(message => (own.has(message.id) ? { ...message, local: own.get(message.id) } : message)));
+    // If a key has come meanwhile, `openAgain` may have missed these messages.
+    if (ownKeys !== this.opener.ownKeys) await this.openChatAgain(id);
+    return added;
   }
 
   /** Stores messages and returns the new ones. A preview in the list that could not be decrypted is replaced by its message. */

@@ -30,11 +30,18 @@ export class Opener {
   private readonly foreign = new Cache<string, true>(10_000);
   /** For whom the user has sealed a key, by key id. */
   private readonly sealedFor = new Cache<string, readonly Address[]>(1_000);
+  /** The `ownKeys` for which `asked` and `foreign` hold. */
+  private triedKeys = '';
 
   constructor(private readonly session: Session) {}
 
   private get account(): Account {
     return this.session.store.tables.account.at('me').peek()!;
+  }
+
+  /** A text that changes whenever this device gets another key of the user. */
+  get ownKeys(): string {
+    return this.account.secrets.map(({ latest }) => latest).join();
   }
 
   /** Decrypts a message, and those that waited for its key. If that fails, `closed` has the reason. */
@@ -103,6 +110,11 @@ export class Opener {
 
   private find(sealed: Sealed, context: Context): MessageKey | undefined {
     this.noteSlots(sealed, context);
+    if (this.triedKeys !== this.ownKeys) {
+      this.triedKeys = this.ownKeys;
+      this.asked.clear();
+      this.foreign.clear();
+    }
     return (
       this.known.get(`${context.chat} ${sealed.keyId}`) ??
       this.given(context.chat, sealed.keyId) ??
@@ -127,8 +139,21 @@ export class Opener {
     return this.openStored(context.chat, context.dialog, id => given.has(id));
   }
 
+  /** Retries the stored undecrypted messages of a chat after the user's keys have changed. */
+  async openAgain(chat: ChatId, dialog: boolean): Promise<Message[]> {
+    const opened = await this.openStored(chat, dialog);
+    for (const { author, control } of opened.filter(({ type }) => type === GIVES_KEYS)) {
+      try {
+        opened.push(...(await this.take({ chat, author, dialog }, splitKeys(unbase64(control)))));
+      } catch (e) {
+        if (!(e instanceof Malformed)) throw e;
+      }
+    }
+    return opened;
+  }
+
   /** Retries the stored undecrypted messages with the known keys. */
-  async openStored(chat: ChatId, dialog: boolean, mayOpen: (keyId: string) => boolean = () => true): Promise<Message[]> {
+  private async openStored(chat: ChatId, dialog: boolean, mayOpen: (keyId: string) => boolean = () => true): Promise<Message[]> {
     const closed = (await this.session.store.closedMessages(chat)).filter(isClosed).filter(one => one.closed === 'no_key' || one.closed === 'waiting');
     return closed.flatMap(message => {
       const context = { chat, author: message.author, dialog };

@@ -211,6 +211,7 @@ export class Sync {
       this.keyRefusals.add(problem.code);
       this.checkKeysIn(e.retryAfterMs);
     }
+    await this.parts.history.openAgain();
     this.change({});
   }
 

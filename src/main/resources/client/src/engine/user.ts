@@ -58,7 +58,7 @@ export class User {
     const opener = new Opener(session);
     const reader = new Reader(session, this.groups, opener);
     this.chats = new Chats(session, this.groups);
-    this.history = new History(session, reader, opener);
+    this.history = new History(session, reader, opener, this.chats);
     this.earlierKeys = async () => new (await import('./earlier-keys')).EarlierKeys(session, opener, this.history);
     this.identity = new OwnIdentity(session, this.people);
     this.conversations = new Conversations(session, this.people, this.groups);

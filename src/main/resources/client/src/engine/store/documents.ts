@@ -38,6 +38,8 @@ export interface Account {
   readonly madeHere: boolean;
   /** The secrets for encryption, the current one last. */
   readonly secrets: readonly SecretLine[];
+  /** The `Opener.ownKeys` with which all stored undecrypted messages were tried. */
+  readonly triedKeys?: string | undefined;
   /** The signed time of the newest identity that this device has seen or published. */
   readonly identityTs: Time;
   /** The name that the user has chosen, until it is published. */
