@@ -1,9 +1,13 @@
+import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
+import { Api } from 'engine/api';
+import { random } from 'engine/bytes';
 import { next } from 'engine/e2ee/keys';
 import { secretOf } from 'engine/keys/words';
+import { keySigner, newPrivateKey } from 'engine/signing';
 import { cable } from './cable';
 import { announce, fill, sender } from './dialogs';
-import { browser, closeAll, nodes, texts, until } from './people';
+import { browser, closeAll, nodes, person, texts, until } from './people';
 
 after(closeAll);
 
@@ -25,5 +29,20 @@ describe('after an absence', { skip: nodes.length === 0 }, () => {
     link.set(true);
 
     await until(() => texts(ada.opened.value!).slice(2).join() === 'After one week,After two weeks', 'both messages');
+  });
+
+  test('a message to somebody who had no key is sent encrypted as soon as there is one', async context => {
+    context.mock.timers.enable({ apis: ['setInterval'] });
+    const [ada, ben] = [await person('Ada'), new Api(nodes[0]!, keySigner(newPrivateKey()))];
+    await ada.open(await ada.people.dialog(ben.signer.address));
+    const chat = ada.opened.value!;
+    await chat.send({ text: 'Welcome' });
+    await until(() => chat.messages.value[0]!.delivery?.state === 'failed', 'that Ben has no key');
+
+    await announce(ben, { epoch: 1, secret: random(32) }, 'Ben');
+    context.mock.timers.tick(15_000);
+
+    await until(() => chat.messages.value[0]!.delivery?.state === 'sent', 'that it is sent');
+    assert.ok(chat.messages.value[0]!.encrypted);
   });
 });

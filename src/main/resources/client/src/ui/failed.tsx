@@ -5,12 +5,13 @@ import { describeProblem } from './words';
 
 /** Shows why the user's message was not sent, with buttons to retry or delete it. */
 export function Failed({ chat, message, problem }: { chat: Chat; message: Message; problem: Problem }): JSX.Element {
-  const plain = problem.code === 'no_key' || problem.code === 'too_many';
+  const plain = (problem.code === 'no_key' || problem.code === 'too_many') && chat.conversation.value.encryption.state !== 'encrypted';
   return (
     <span class="failed">
       <span class="alarm">
         {t('delivery.failed')} {describeProblem(problem)}
       </span>{' '}
+      {problem.code === 'no_key' && `${t('sendLater')} `}
       <button type="button" class="link" onClick={() => void chat.retry(message.id, plain)}>
         {t(plain ? 'sendPlain' : 'retry')}
       </button>
