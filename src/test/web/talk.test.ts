@@ -25,3 +25,19 @@ test('two people talk, encrypted and live', async () => {
   answer.markRead(answer.messages.value[0]!.id);
   await until(() => chat.messages.value[0]!.delivery?.state === 'read', 'that Ben has read it');
 });
+
+test('a read time is shown only for the newest message that was read, and own messages do not change it', async () => {
+  const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
+  const [atAda, atBen] = [await dialog(ada, ben), await dialog(ben, ada)];
+  await atAda.send({ text: 'one' });
+  await atAda.send({ text: 'two' });
+  await until(() => texts(atBen).includes('two'), 'both messages');
+  await atBen.send({ text: 'answer' });
+  await until(() => atBen.messages.value[2]?.delivery?.state === 'sent', 'that the answer is sent');
+
+  atBen.markRead(atBen.messages.value[2]!.id);
+
+  await until(() => atAda.messages.value[1]!.delivery?.state === 'read', 'that Ben has read both');
+  const hasTime = atAda.messages.value.slice(0, 2).map(({ delivery }) => delivery?.state === 'read' && delivery.time !== undefined);
+  assert.deepEqual(hasTime, [false, true]);
+});

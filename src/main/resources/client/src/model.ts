@@ -302,7 +302,8 @@ export type Delivery =
   | { readonly state: 'sending'; readonly parts: number; readonly of: number }
   | { readonly state: 'sent' }
   | { readonly state: 'on_nodes'; readonly nodes: number }
-  | { readonly state: 'read'; readonly time: Time; readonly by: readonly Person[] }
+  /** `time` is when the last of them read it; it is known only while they have read nothing newer. */
+  | { readonly state: 'read'; readonly time?: Time; readonly by: readonly Person[] }
   | { readonly state: 'failed'; readonly problem: Problem };
 
 export type Warning =

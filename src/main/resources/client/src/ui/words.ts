@@ -45,10 +45,10 @@ export function delivery(state: Delivery, inGroup: boolean): string {
       return t('delivery.sent');
     case 'on_nodes':
       return t('delivery.onNodes', { count: state.nodes });
-    case 'read':
-      return inGroup
-        ? t('delivery.readBy', { count: state.by.length, time: when(state.time) })
-        : t('delivery.read', { time: when(state.time) });
+    case 'read': {
+      const read = inGroup ? t('delivery.readBy', { count: state.by.length }) : t('delivery.read');
+      return state.time === undefined ? read : `${read}${inGroup ? ',' : ''} ${when(state.time)}`;
+    }
     case 'failed':
       return t('delivery.failed');
   }

@@ -90,10 +90,11 @@ export class ChatView implements Chat {
   async start(): Promise<void> {
     const { session } = this.parts;
     const chat = this.chats.at(this.id).peek()!;
-    if (chat.unread > 0 && chat.position !== '0') {
+    if (chat.unread > 0) {
       const after = await session.store.db.messagesAfter(this.chats.numberOf(this.id)!, orderAfter(chat.position), 100);
       const first = after.find(message => isShown(message) && message.author !== session.self);
-      if (first) this.firstUnread = idOf(first);
+      // No line above the very first message.
+      if (first && (chat.position !== '0' || after[0]!.author === session.self)) this.firstUnread = idOf(first);
     }
     await this.window.showNewest();
   }
@@ -178,8 +179,10 @@ export class ChatView implements Chat {
     const canRead = (reader: Address): boolean => !encrypted || !this.parts.group || sealedFor?.includes(reader) === true;
     const reads = Object.entries(this.chats.get(this.id)!.reads).filter(([reader, { position }]) => compareHlc(position, hlc) >= 0 && canRead(reader));
     if (reads.length > 0) {
-      const time = Math.min(...reads.map(([, read]) => read.time));
-      return { state: 'read', time, by: reads.map(([reader]) => this.parts.people.at(reader).value) };
+      const by = reads.map(([reader]) => this.parts.people.at(reader).value);
+      // The time of a position says only when the message at that position was read.
+      const isTimeKnown = reads.every(([, { position }]) => position === hlc);
+      return { state: 'read', by, ...(isTimeKnown && { time: Math.max(...reads.map(([, read]) => read.time)) }) };
     }
     const nodes = 1 + this.parts.status.value.equal.filter(time => time >= timeOf(hlc)).length;
     return nodes > 1 ? { state: 'on_nodes', nodes } : { state: 'sent' };
@@ -258,8 +261,14 @@ export class ChatView implements Chat {
   }
 
   markRead(id: MessageId): void {
-    const message = this.window.messages.peek().find(one => idOf(one) === id);
-    if (message) this.parts.session.background(this.parts.chats.moveTo(this.id, message.hlc, this.parts.tellsReads()).then(this.parts.tellReads));
+    const { session, chats, tellsReads, tellReads } = this.parts;
+    const { position, unread } = this.chats.at(this.id).peek()!;
+    const messages = this.window.messages.peek();
+    const seen = messages.slice(0, messages.findIndex(one => idOf(one) === id) + 1);
+    // The user's own messages are nothing new to read. The position passes them only if the count includes messages that are not shown.
+    const news = seen.filter(one => one.author !== session.self && isShown(one) && compareHlc(one.hlc, position) > 0);
+    const message = news.at(-1) ?? (unread > 0 ? seen.at(-1) : undefined);
+    if (seen.length > 0) session.background(chats.moveTo(this.id, message?.hlc ?? position, tellsReads()).then(tellReads));
   }
 
   async askForKeys(of: Address): Promise<void> {
