@@ -124,6 +124,22 @@ test('offline, a message waits and the page says so', async () => {
   });
 });
 
+test('on a touch screen Send leaves the focus in the text field, and there is no setting for Enter', async () => {
+  await visit('', { phone: true }, async page => {
+    await chat('Ada')(page);
+    await page.locator('#composer').fill('On my way');
+    await page.locator('#composer').evaluate(field => field.addEventListener('blur', () => (window.blurred = true)));
+    await page.getByRole('button', { name: 'Send' }).tap();
+    await page.locator('.own', { hasText: 'On my way' }).waitFor();
+    assert.deepEqual(await page.evaluate(() => [document.activeElement.id, window.blurred]), ['composer', undefined]);
+
+    await page.goBack();
+    await page.getByRole('button', { name: 'Settings' }).click();
+    await page.getByRole('checkbox', { name: 'Tell others what I have read' }).waitFor();
+    assert.equal(await page.getByRole('checkbox', { name: 'Enter sends' }).count(), 0);
+  });
+});
+
 test('notifications while Parley is closed begin when the browser allows them', async () => {
   const closed = page => page.getByRole('checkbox', { name: 'Also when Parley is closed' });
   await visit('', { phone: true, permissions: ['notifications'] }, async page => {

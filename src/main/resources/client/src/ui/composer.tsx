@@ -80,6 +80,8 @@ function Field({ chat, conversation }: { chat: Chat; conversation: Conversation 
       class="composer"
       onSubmit={(event) => {
         event.preventDefault();
+        // The button is about to be disabled, and would lose the focus.
+        if (event.submitter === document.activeElement) focusComposer();
         send();
       }}
     >
@@ -126,7 +128,8 @@ function Field({ chat, conversation }: { chat: Chat; conversation: Conversation 
           files.add(pasted);
         }}
       />
-      <button class="main" disabled={isEmpty || excess > 0}>
+      {/* A tap must not take the focus: a phone would close its keyboard. */}
+      <button class="main" disabled={isEmpty || excess > 0} onMouseDown={(event) => event.preventDefault()}>
         {t('send')}
       </button>
       {excess > 0 && (

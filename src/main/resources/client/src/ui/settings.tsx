@@ -5,6 +5,7 @@ import { ErrorMessage, useAction } from './action';
 import { useParley } from './context';
 import { CopyButton } from './copy-button';
 import { FlagOf, FlagRow } from './flag';
+import { hasMouse } from './focus';
 import { Keys } from './keys';
 import { Page } from './page';
 import { Name } from './person';
@@ -146,7 +147,7 @@ function Preferences(): JSX.Element {
           </select>
         </label>
       </div>
-      <Switches of={['tellReads', 'enterSends', 'singleKeys']} />
+      <Switches of={hasMouse ? ['tellReads', 'enterSends', 'singleKeys'] : ['tellReads', 'singleKeys']} />
     </section>
   );
 }
