@@ -6,7 +6,7 @@ import { secretOf, signingKey } from 'engine/keys/words';
 import { keySigner } from 'engine/signing';
 import type { Chat, Parley } from 'model';
 import { cable } from './cable';
-import { browser, closeAll, nodes, person, texts, until } from './people';
+import { browser, closeAll, dialog, nodes, person, texts, until } from './people';
 
 after(closeAll);
 
@@ -108,6 +108,24 @@ test('a new device shows the last message of a group in the list, also if its ke
   await until(() => isDeepStrictEqual(row(third), { type: 'closed', reason: 'no_key' }), 'that the key is missing');
   await third.account.useWords(encryption.join(' '));
   await until(() => isReadable(third), 'the text after the key has come');
+});
+
+test('a new device accepts the groups to which a contact added the user, whether it learns of them before or after the contact', async () => {
+  const [ada, tom, eve] = await Promise.all([person('Ada'), person('Tom'), person('Eve')]);
+  const group = async (by: Parley, title: string) => sent(await openGroup(by, await by.groups.create('group', title, [addressOf(ada)])));
+  const sent = async (chat: Chat) => {
+    await chat.send({ text: 'Hello' });
+    await until(() => chat.messages.value.at(-1)!.delivery?.state === 'sent', 'that the message is sent');
+  };
+  await group(tom, 'Before');
+  await sent(await dialog(ada, tom));
+  await group(tom, 'After');
+  await group(eve, 'Of a stranger');
+
+  for (const device of [ada, await restored(ada)]) {
+    await until(() => device.conversations.value.length === 3 && device.newPeople.value.length === 1, 'three accepted chats');
+    assert.equal(device.newPeople.value[0]!.title, 'Of a stranger');
+  }
 });
 
 test('what an admin did can be taken back', async () => {

@@ -1,4 +1,5 @@
 /** The list of conversations, with their details, newest messages and read positions. */
+import { effect } from '@preact/signals';
 import type { Address, ChatId, Role } from '../model';
 import { ASKS_FOR_KEYS, GIVES_KEYS } from './e2ee/earlier';
 import { membersOf } from './group';
@@ -74,6 +75,16 @@ export class Chats {
       const chat = old ?? newChat(id, { kind: state.create.kind });
       const next = { ...chat, title, role, addedBy, accepted: chat.accepted || byFriend };
       return old && JSON.stringify(next) === JSON.stringify(chat) ? old : next;
+    });
+  }
+
+  /** Accepts the groups to which a friend added the user, also if the group was known before the friend. Returns how to stop. */
+  acceptGroupsOfFriends(): () => void {
+    return effect(() => {
+      const all = this.table.ids.value.map(id => this.table.get(id)!);
+      const peers = new Set(all.map(({ accepted, peer }) => accepted && peer));
+      const groups = all.filter(({ accepted, addedBy }) => !accepted && addedBy && peers.has(addedBy) && !this.isBlocked(addedBy));
+      if (groups.length > 0) this.session.background(this.table.changeAll(new Map(groups.map(({ id }) => [id, old => old && { ...old, accepted: true }]))));
     });
   }
 

@@ -133,6 +133,7 @@ export class User {
       if (waits && this.status.value.state === 'live') queueMicrotask(() => this.session.background(this.sync.send()));
     });
     this.end.signal.addEventListener('abort', stop);
+    this.end.signal.addEventListener('abort', this.chats.acceptGroupsOfFriends());
     this.sendWhenKeysCome();
     globalThis.addEventListener?.('online', () => this.sync.retry());
     await this.sync.run(this.end.signal);
