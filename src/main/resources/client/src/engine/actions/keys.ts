@@ -1,0 +1,109 @@
+import type { Copy, DeviceOffer } from '../../model';
+import { Refusal } from '../../model';
+import { unhex } from '../bytes';
+import type { Device } from '../device';
+import { readCopy, writeCopy } from '../keys/copy';
+import { join, Offer, parseCode } from '../keys/link';
+import { askWallet } from '../keys/wallet';
+import { newPassphrase, secretOf, signingKey, wordsOf } from '../keys/words';
+import { clean } from '../names';
+import { originOf } from '../place';
+import { addressOf } from '../signing';
+import type { Account as Stored } from '../store/documents';
+import type { AccountActions, Keys } from './account';
+
+/** Imports and exports the user's keys. */
+export class KeyActions {
+  constructor(
+    private readonly device: Device,
+    private readonly account: AccountActions,
+  ) {}
+
+  private get stored(): Stored {
+    return this.device.store.tables.account.at('me').peek()!;
+  }
+
+  /** Begins with the keys of a backup. If it has both keys, the user needs no reminder to make one. */
+  private restore(keys: Keys): Promise<void> {
+    return this.account.begin(keys, keys.secret ? { copied: Date.now() } : {});
+  }
+
+  /** Refuses plain HTTP from another machine: others in the network could steal the secrets entered here. */
+  private requireSafePage(): void {
+    if (originOf(this.device.page) === 'exposed') throw new Refusal({ code: 'exposed' });
+  }
+
+  async startWithWallet(name: string): Promise<void> {
+    this.requireSafePage();
+    const { entropy, secret } = await askWallet();
+    const key = await signingKey(entropy);
+    await this.account.begin({ key, entropy, secret: { epoch: 1, secret } }, { wallet: true, madeHere: true });
+    const { identity, me, people, session } = this.device.user.peek()!;
+    // A returning user already has a name.
+    await people.ask(session.self, 0).catch(() => undefined);
+    if (!me.peek().name) await identity.rename(clean(name)).catch(() => undefined);
+  }
+
+  async readCopy(file: string, passphrase: string): Promise<Copy> {
+    this.requireSafePage();
+    const keys = await readCopy(file, passphrase);
+    const address = addressOf(keys.key);
+    const present = this.device.store.tables.account.at('me').peek();
+    return { address, replaces: present !== undefined && present.address !== address, use: () => this.restore(keys) };
+  }
+
+  async saveCopy(passphrase: string): Promise<Blob> {
+    const { key, secrets } = this.stored;
+    const line = secrets.at(-1);
+    const secret = line && { epoch: line.epoch, secret: unhex(line.secret) };
+    const file = await writeCopy({ key: unhex(key), secret }, passphrase);
+    await this.copied();
+    return new Blob([file], { type: 'application/json' });
+  }
+
+  private copied(): Promise<unknown> {
+    return this.device.store.tables.account.change('me', old => old && { ...old, copied: Date.now() });
+  }
+
+  async proposePassphrase(): Promise<string> {
+    return newPassphrase();
+  }
+
+  async words(): Promise<{ address: readonly string[]; encryption: readonly string[] }> {
+    const { entropy, secrets } = this.stored;
+    const line = secrets.at(-1);
+    return { address: entropy ? wordsOf(unhex(entropy)) : [], encryption: line ? wordsOf(unhex(line.secret)) : [] };
+  }
+
+  async startWithWords(address: string, encryption: string): Promise<void> {
+    this.requireSafePage();
+    const entropy = secretOf(address);
+    const secret = encryption.trim() ? { epoch: 1, secret: encryptionSecret(secretOf(encryption)) } : undefined;
+    await this.restore({ key: await signingKey(entropy), entropy, secret });
+  }
+
+  async useWords(encryption: string): Promise<void> {
+    this.requireSafePage();
+    const user = this.device.user.peek()!;
+    await user.identity.use(encryptionSecret(secretOf(encryption)));
+    user.checkKeys();
+    await user.history.openAgain();
+  }
+
+  async offerDevice(): Promise<DeviceOffer> {
+    this.requireSafePage();
+    const { key, entropy, secrets, copied } = this.stored;
+    return Offer.start(this.device.page, JSON.stringify({ key, entropy, line: secrets.at(-1), copied }));
+  }
+
+  async joinDevice(code: string, show: (digits: string) => void): Promise<void> {
+    this.requireSafePage();
+    const { key, entropy, line, copied } = JSON.parse(await join(this.device.page.origin, parseCode(code), show));
+    await this.account.begin({ key: unhex(key), ...(entropy && { entropy: unhex(entropy) }) }, { secrets: line ? [line] : [], copied });
+  }
+}
+
+function encryptionSecret(secret: Uint8Array): Uint8Array {
+  if (secret.length !== 32) throw new Refusal({ code: 'wrong_words' });
+  return secret;
+}
