@@ -96,7 +96,7 @@ export class People {
   private isFresh(address: Address, maxAge: number): boolean {
     const known = this.session.store.tables.person.at(address).peek();
     const patience = keyOf(identityOf(known)) ? maxAge : Math.min(maxAge, WITHOUT_KEY_MS);
-    return known !== undefined && Date.now() - known.asked < patience;
+    return known !== undefined && Math.abs(Date.now() - known.asked) < patience;
   }
 
   /** Fetches the people who are not fresh, in few requests. If an identity is invalid, it fails after storing the others. */

@@ -13,6 +13,8 @@ import type { Chat } from './store/documents';
 
 const DAY = 86_400_000;
 const MINUTE = 60_000;
+/** A reader's identity is fetched again if it is older, so that messages stop going to a key soon after it was reset. */
+const MAX_KEY_AGE = MINUTE;
 const MAX_USES = 200;
 
 /** A key that the members of a group have from an earlier message. */
@@ -59,7 +61,8 @@ export class Sealer {
   }
 
   private async sealForPeer(chat: Chat, context: Context, content: Content, plain: boolean): Promise<Encrypted | undefined> {
-    const peer = await this.people.ask(chat.peer!);
+    await this.people.askAll([chat.peer!], MAX_KEY_AGE);
+    const peer = this.session.store.tables.person.at(chat.peer!).peek();
     const agreed = plain || (chat.plain && !peer?.hadKey);
     const to = keyOf(identityOf(peer)) ?? (agreed ? undefined : await this.requireKey(chat.peer!));
     if (!to) return undefined;
@@ -119,7 +122,7 @@ export class Sealer {
   async keysOf(members: readonly Address[]): Promise<Map<Address, Uint8Array>> {
     const keys = new Map([[this.session.self, this.own.public]]);
     const others = members.filter(member => member !== this.session.self).sort();
-    await this.people.askAll(others);
+    await this.people.askAll(others, MAX_KEY_AGE);
     for (const member of others) {
       const key = keyOf(identityOf(this.session.store.tables.person.at(member).peek()));
       if (key) keys.set(member, key);
