@@ -62,8 +62,10 @@ export class OwnIdentity {
     if (!followed) return { code: 'keys_replaced', time: known.ts };
     await this.change(old => ({ ...old, secrets: replaceLast(old.secrets, followed), identityTs: known.ts }));
     const isServedOlder = served !== undefined && this.replacedTs > 0 && isNewerIdentity(known, served);
-    this.isPostponed = isServedOlder && (await this.session.api.node(true)).network.catching_up;
+    this.isPostponed = (!served || isServedOlder) && (await this.session.api.node(true)).network.catching_up;
     if (this.isPostponed) return undefined;
+    // The node may hide a newer key, so the user decides whether this one is published again.
+    if (!served) return { code: 'keys_unknown' };
     if (Date.now() - known.ts > RENEW_AFTER) {
       await this.publish(identity!, renewed(followed, Date.now()));
     } else if (isServedOlder || this.account.name !== undefined) {
@@ -118,9 +120,12 @@ export class OwnIdentity {
 
   /** Replaces the announced key with a new one; if none is announced, announces this device's key. Old messages stay readable here. */
   async resetEncryptionKey(): Promise<void> {
-    const identity = identityOf(await this.people.ask(this.session.self, 0)) ?? NO_IDENTITY;
+    const served = await this.people.fetch(this.session.self);
+    const { known } = this;
+    const identity = identityOf(known) ?? NO_IDENTITY;
     const own = this.account.secrets.at(-1);
-    if (own && !keyOf(identity)) return this.publish(identity, own);
+    const kept = keyOf(identity) ? own && !served && follow(own, identity, known!.ts) : own;
+    if (kept) return this.publish(identity, kept);
     const line = newLine(identity.epoch + 1);
     const now = Date.now();
     // No backup has the new secret.
