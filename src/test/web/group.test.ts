@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { hex } from 'engine/bytes';
-import { type GroupState, memberSince, type Op, resolve, roleOf } from 'engine/group';
+import { type GroupState, MAX_OPS, memberSince, type Op, resolve, roleOf } from 'engine/group';
 import { groupId, KINDS, opContent, opId, OPS, ROLES, signingString } from 'engine/records';
 import { isSignedBy } from 'engine/signing';
 import { vectors } from './vectors';
@@ -48,6 +48,26 @@ for (const group of examples.groups) {
     });
   });
 }
+
+/** A group whose ops form one chain, after the create of `creator`. */
+function chain(length: number, fields: (i: number) => Partial<Op>): Op[] {
+  const create: Op = { op_id: '0', op: 'create', author: 'creator', target: 'creator', role: 'admin', kind: 'group', ts: 0, hlc: '0' };
+  return [create, ...Array.from({ length }, (_, i): Op => ({ ...create, op_id: `${i + 1}`, op: 'add', prev: [`${i}`], ...fields(i) }))];
+}
+
+for (const [what, fields, admins] of [
+  ['the creator adds all admins', (i: number) => ({ target: `user ${i}` }), MAX_OPS],
+  ['each admin adds the next', (i: number) => ({ author: i > 0 ? `user ${i - 1}` : 'creator', target: `user ${i}` }), MAX_OPS],
+  ['each admin leaves', (i: number) => (i % 2 ? { op: 'remove' as const, author: `user ${i - 1}`, target: `user ${i - 1}` } : { target: `user ${i}` }), 2],
+] as const) {
+  test(`the longest history in which ${what} is resolved within the limit of work`, () => {
+    assert.equal(resolve(chain(MAX_OPS - 1, fields))!.admins.length, admins);
+  });
+}
+
+test('a history that needs too much work is given up', () => {
+  assert.equal(resolve(chain(6_000, i => ({ op: i % 2 ? 'remove' : 'add', target: 'user' }))), undefined);
+});
 
 test('a group without its create is unknown', () => {
   assert.equal(resolve(examples.groups[0].ops.slice(1).map(op)), undefined);

@@ -24,6 +24,8 @@ export interface GroupState {
   /** The ids of the newest ops, sorted; the next op has them as its `prev`. */
   readonly heads: readonly string[];
   readonly memberships: readonly Membership[];
+  /** The same memberships, by user. */
+  readonly byUser: ReadonlyMap<Address, readonly Membership[]>;
   /** The admins whose rights are in effect, the most senior one first. */
   readonly admins: readonly Address[];
   /** The ids of the ops that count. */
@@ -36,6 +38,8 @@ export interface GroupState {
 export const MAX_HEADS = 16;
 /** Resolving more ops would block the page for seconds. */
 export const MAX_OPS = 20_000;
+/** The most checks of ancestry for one group. Only a crafted history needs more than a few for each op. */
+const MAX_CHECKS = 5_000_000;
 
 const NOTHING = 0;
 const AS_MEMBER = 1;
@@ -63,39 +67,56 @@ class Bits {
   }
 
   has(place: number): boolean {
-    return ((this.words[place >>> 5]! >>> (place & 31)) & 1) === 1;
+    return (((this.words[place >>> 5] ?? 0) >>> (place & 31)) & 1) === 1;
   }
 
-  addAll(other: Bits): void {
-    other.words.forEach((word, i) => (this.words[i]! |= word));
-  }
-
-  meets(other: Bits): boolean {
-    return other.words.some((word, i) => (word & this.words[i]!) !== 0);
+  addAll({ words }: Bits): void {
+    for (let i = 0; i < words.length; i++) this.words[i]! |= words[i]!;
   }
 }
 
-/** Resolves the ops of one group; undefined if the create op is missing or there are too many ops. */
+class TooComplex extends Error {}
+
+/** Whether an op has another one as an ancestor. Throws {@link TooComplex} when it is called too often. */
+type IsAfter = (op: number, ancestor: number) => boolean;
+
+/** Resolves the ops of one group; undefined if the create op is missing, or if that would take too long. */
 export function resolve(ops: readonly Op[]): GroupState | undefined {
   const placed = ops.length > MAX_OPS ? [] : place(ops);
-  const create = placed[0];
-  if (!create) return undefined;
-  const { countsBy, ended } = countOps(placed);
+  if (placed.length === 0) return undefined;
+  let checks = 0;
+  try {
+    return stateOf(placed, (op, ancestor) => {
+      if (++checks > MAX_CHECKS) throw new TooComplex();
+      return placed[op]!.past.has(ancestor);
+    });
+  } catch (e) {
+    if (e instanceof TooComplex) return undefined;
+    throw e;
+  }
+}
+
+function stateOf(placed: readonly Placed[], isAfter: IsAfter): GroupState {
+  const countsBy = countOps(placed, isAfter);
   const counting = placed.flatMap((_, i) => (countsBy[i] === undefined ? [] : [i]));
   const covered = new Bits(placed.length);
   counting.forEach(i => covered.addAll(placed[i]!.past));
   const adds = counting.filter(i => (placed[i]!.gives ?? NOTHING) > NOTHING);
-  const ends = endsOfAdds(placed, adds, countsBy);
+  const ends = endsOfAdds(placed, adds, countsBy, isAfter);
   const titles = counting.map(i => placed[i]!.op).filter(({ op }) => op === 'create' || op === 'set_title');
-  const powerful = adds.filter((add, i) => placed[add]!.gives === AS_ADMIN && ends[i] === undefined && !ended.has(add));
+  const powerful = adds.filter((add, i) => placed[add]!.gives === AS_ADMIN && ends[i] === undefined);
+  const memberships = adds.map((add, i): Membership => {
+    const { op, time, gives } = placed[add]!;
+    return { user: op.target, role: gives === AS_ADMIN ? 'admin' : 'member', addedBy: op.author, from: time, until: ends[i] };
+  });
+  const byUser = new Map<Address, Membership[]>();
+  memberships.forEach(one => append(byUser, one.user, one));
   return {
-    create: create.op,
+    create: placed[0]!.op,
     title: titles[titles.length - 1]!.title ?? '',
     heads: counting.filter(i => !covered.has(i)).map(i => placed[i]!.op.op_id).sort(),
-    memberships: adds.map((add, i) => {
-      const { op, time, gives } = placed[add]!;
-      return { user: op.target, role: gives === AS_ADMIN ? 'admin' : 'member', addedBy: op.author, from: time, until: ends[i] };
-    }),
+    memberships,
+    byUser,
     admins: [...new Set(powerful.map(add => placed[add]!.op.target))],
     counting: new Set(counting.map(i => placed[i]!.op.op_id)),
     complete: new Set(placed.map(({ op }) => op.op_id)),
@@ -142,7 +163,7 @@ function pastsOf(order: readonly Op[]): Bits[] {
   const places = new Map(order.map((op, i) => [op.op_id, i]));
   const pasts: Bits[] = [];
   order.forEach((op, i) => {
-    const past = new Bits(order.length);
+    const past = new Bits(i);
     if (i > 0) past.add(0);
     // Skips the create ops that were dropped.
     for (const named of (op.prev ?? []).map(id => places.get(id)).filter(at => at !== undefined)) {
@@ -166,32 +187,44 @@ const lowers = ({ gives }: Placed): boolean => gives === NOTHING || gives === AS
 const stepsDown = (placed: Placed): boolean => placed.op.author === placed.op.target && lowers(placed);
 
 /**
- * Finds for each op the oldest add of its author by which it counts. That depends only on older adds, so one pass is enough.
- * @returns also the admin adds that a more senior admin has ended
+ * Finds for each op the oldest add of its author by which it counts. That depends only on older adds, so one pass is enough. For each add
+ * it looks only at the ops by and about that admin, unless an op is concurrent with the admin's own resignation.
  */
-function countOps(placed: readonly Placed[]): { countsBy: (number | undefined)[]; ended: Set<number> } {
+function countOps(placed: readonly Placed[], isAfter: IsAfter): (number | undefined)[] {
   const countsBy: (number | undefined)[] = placed.map((_, i) => (i === 0 ? -1 : undefined));
-  const ended = new Set<number>();
-  placed.forEach(({ op: { target }, gives }, add) => {
-    if (gives !== AS_ADMIN || countsBy[add] === undefined) return;
-    const after = placed.flatMap((one, i) => (one.past.has(add) ? [i] : []));
-    const resignations = new Bits(placed.length);
-    after.filter(i => placed[i]!.op.target === target && stepsDown(placed[i]!)).forEach(i => resignations.add(i));
-    const ends = after.filter(i => {
-      const end = placed[i]!;
-      return countsBy[i] !== undefined && ((end.op.target === target && lowers(end)) || end.past.meets(resignations));
-    });
-    if (ends.length > 0) ended.add(add);
-    for (const i of after) {
-      const { op, past } = placed[i]!;
-      if (op.author === target && !past.meets(resignations) && ends.every(end => placed[end]!.past.has(i))) countsBy[i] ??= add;
-    }
+  /** The ops that don't count yet, by author. */
+  const undecided = new Map<Address, number[]>();
+  const lowering = new Map<Address, number[]>();
+  placed.forEach((one, i) => {
+    if (i > 0) append(undecided, one.op.author, i);
+    if (lowers(one)) append(lowering, one.op.target, i);
   });
-  return { countsBy, ended };
+  placed.forEach(({ op: { target }, gives }, add) => {
+    const own = undecided.get(target);
+    if (gives !== AS_ADMIN || countsBy[add] === undefined || !own?.length) return;
+    const countsByOlder = (i: number): boolean => (countsBy[i] ?? add) < add;
+    const about = (lowering.get(target) ?? []).filter(i => isAfter(i, add));
+    const removals = about.filter(countsByOlder);
+    const resignations = about.filter(i => stepsDown(placed[i]!));
+    /** Whether all ends that follow a resignation are after an op. */
+    const precedesEnds = (i: number, resignation: number): boolean =>
+      i === resignation || isAfter(resignation, i) || placed.every((_, end) => !isAfter(end, resignation) || !countsByOlder(end) || isAfter(end, i));
+    for (const i of own) {
+      const hasPower = isAfter(i, add) && removals.every(end => isAfter(end, i)) && !resignations.some(one => isAfter(i, one));
+      if (hasPower && resignations.every(one => precedesEnds(i, one))) countsBy[i] = add;
+    }
+    undecided.set(target, own.filter(i => countsBy[i] === undefined));
+  });
+  return countsBy;
 }
 
 /** When each of `adds` was revoked; undefined if it is still in effect. */
-function endsOfAdds(placed: readonly Placed[], adds: readonly number[], countsBy: readonly (number | undefined)[]): (bigint | undefined)[] {
+function endsOfAdds(
+  placed: readonly Placed[],
+  adds: readonly number[],
+  countsBy: readonly (number | undefined)[],
+  isAfter: IsAfter,
+): (bigint | undefined)[] {
   const takers = new Map<Address, number[]>();
   placed.forEach((one, i) => {
     if (lowers(one) && (countsBy[i] !== undefined || stepsDown(one))) append(takers, one.op.target, i);
@@ -201,7 +234,7 @@ function endsOfAdds(placed: readonly Placed[], adds: readonly number[], countsBy
     let until: bigint | undefined;
     for (const i of takers.get(op.target) ?? []) {
       const taker = placed[i]!;
-      if (!taker.past.has(add) || taker.gives! >= gives!) continue;
+      if (!isAfter(i, add) || taker.gives! >= gives!) continue;
       const power = countsBy[i];
       const allowed = stepsDown(taker) || (power !== undefined && (gives === AS_MEMBER || power < add));
       if (allowed && (until === undefined || taker.time < until)) until = taker.time;
@@ -210,10 +243,12 @@ function endsOfAdds(placed: readonly Placed[], adds: readonly number[], countsBy
   });
 }
 
+export const membershipsOf = (state: GroupState, user: Address): readonly Membership[] => state.byUser.get(user) ?? [];
+
 /** A user's role at a time, or now; undefined if the user was not a member. */
 export function roleOf(state: GroupState, user: Address, at?: bigint): Role | undefined {
-  const held = state.memberships.filter(
-    one => one.user === user && (at === undefined ? one.until === undefined : one.from <= at && (one.until === undefined || at < one.until)),
+  const held = membershipsOf(state, user).filter(
+    one => (at === undefined ? one.until === undefined : one.from <= at && (one.until === undefined || at < one.until)),
   );
   if (held.length === 0) return undefined;
   return held.some(one => one.role === 'admin') ? 'admin' : 'member';
@@ -236,7 +271,7 @@ export function membersOf(state: GroupState): Map<Address, Role> {
 
 /** When the uninterrupted membership of a current member began. */
 export function memberSince(state: GroupState, user: Address): bigint {
-  const own = state.memberships.filter(one => one.user === user).sort((a, b) => (a.from > b.from ? -1 : 1));
+  const own = [...membershipsOf(state, user)].sort((a, b) => (a.from > b.from ? -1 : 1));
   let since = own.find(one => one.until === undefined)!.from;
   for (const { from, until } of own) {
     if (from < since && (until === undefined || until >= since)) since = from;
