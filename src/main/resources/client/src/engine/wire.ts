@@ -1,9 +1,10 @@
 /** Records as a node sends them, and their verification. */
 import type { Address, ChatId, MessageId } from '../model';
 import { Malformed, unbase64 } from './bytes';
-import type { Op } from './group';
+import { MAX_HEADS, type Op } from './group';
 import {
-  dialogId, groupId, identityContent, type Kind, messageContent, messageId, opContent, opId, type RecordKind, signingString, timeOf,
+  dialogId, groupId, identityContent, type Kind, KINDS, messageContent, messageId, opContent, opId, OPS, type RecordKind, ROLES, signingString,
+  timeOf,
 } from './records';
 import { isSignedBy, type Signature } from './signing';
 
@@ -36,45 +37,60 @@ export interface WireIdentity extends WireRecord {
 const MAX_STAMP_ERROR_MS = 40_000;
 const MINUTE = 60_000;
 
-const ADDRESS = /^0x[0-9a-f]{40}$/;
-const HASH = /^[0-9a-f]{64}$/;
-const HLC = /^(0|[1-9][0-9]{0,18})$/;
+const matches = (form: RegExp) => (value: unknown): value is string => typeof value === 'string' && form.test(value);
 
-export const isAddress = (value: unknown): value is Address => typeof value === 'string' && ADDRESS.test(value);
-export const isHash = (value: unknown): value is string => typeof value === 'string' && HASH.test(value);
-export const isHlc = (value: unknown): value is string => typeof value === 'string' && HLC.test(value);
+export const isAddress = matches(/^0x[0-9a-f]{40}$/);
+export const isHash = matches(/^[0-9a-f]{64}$/);
+export const isHlc = matches(/^(0|[1-9][0-9]{0,18})$/);
+const isNonce = matches(/^[0-9a-f]{32}$/);
+const isPeerId = matches(/^[0-9A-Za-z]{53}$/);
+const isBase64 = matches(/^[0-9A-Za-z+/]*={0,2}$/);
+/** Half a surrogate pair has the same UTF-8 as U+FFFD, so the signature would fit both. */
+const isText = matches(/^\P{Cs}*$/u);
 
 export const controlOf = ({ control }: { readonly control?: string }): Uint8Array => unbase64(control ?? '');
 
-function require(condition: boolean, what: string): asserts condition {
+export function require(condition: boolean, what: string): asserts condition {
   if (!condition) throw new Malformed(what);
 }
 
+/** Callers must check the form of all fields first: otherwise a node could move bytes from one field to the next, and the signature would hold. */
 function checkSignature(record: WireRecord, author: Address, kind: RecordKind, content: Uint8Array): void {
-  require(Number.isSafeInteger(record.ts) && isHlc(record.hlc), 'times');
-  const text = signingString({ record: kind, content }, author, record.ts, record.origin);
+  const { ts, hlc, origin, sig_version: version } = record;
+  require(Number.isSafeInteger(ts) && isHlc(hlc) && isPeerId(origin) && (version === 1 || version === 2), 'fields');
+  require(Math.abs(timeOf(hlc) - ts) <= MAX_STAMP_ERROR_MS, 'stamped at another time than signed');
+  const text = signingString({ record: kind, content }, author, ts, origin);
   require(isSignedBy(author, text, record), 'the signature is not the author’s');
 }
 
 /** Throws {@link Malformed} unless the author wrote this message in this chat, at about this time. */
 export function checkMessage(message: WireMessage, self: Address): void {
-  const { msg_id: id, chat_id: chat, kind, author, peer } = message;
+  const { msg_id: id, chat_id: chat, kind, author, peer, msg_type: type, text, control = '' } = message;
   require(isHash(id) && isHash(chat) && isAddress(author), 'ids');
+  require(KINDS.includes(kind) && type === (type & 255) && isText(text) && isBase64(control), 'fields');
   if (kind === 'dm') {
     require(isAddress(peer) && dialogId(author, peer) === chat, 'the chat id does not derive from its users');
     require(author === self || peer === self, 'a dialog of others');
+  } else {
+    require(peer === undefined, 'fields');
   }
   const content = messageContent({ ...message, control: controlOf(message) });
   require(messageId(author, message.ts, content) === id, 'the id does not derive from the content');
   checkSignature(message, author, 'message', content);
-  require(Math.abs(timeOf(message.hlc) - message.ts) <= MAX_STAMP_ERROR_MS, 'stamped at another time than signed');
 }
 
 /** Throws {@link Malformed} unless the author signed this op of this group. */
 export function checkOp(op: WireOp, chat: ChatId): void {
-  require(isHash(op.op_id) && isAddress(op.author) && isAddress(op.target), 'ids');
+  const { nonce, title = '', prev = [] } = op;
+  require(isHash(chat) && isHash(op.op_id) && isAddress(op.author) && isAddress(op.target), 'ids');
+  require(OPS.includes(op.op) && ROLES.includes(op.role) && (op.kind === 'group' || op.kind === 'channel') && isText(title), 'fields');
+  require(title === '' || op.op === 'create' || op.op === 'set_title', 'fields');
+  require(Array.isArray(prev) && prev.length <= MAX_HEADS && prev.every((id, i) => isHash(id) && id > (prev[i - 1] ?? '')), 'prev');
   if (op.op === 'create') {
-    require(op.target === op.author && groupId(op.author, op.kind, op.nonce ?? '') === chat, 'the chat id does not derive from its creator');
+    require(isNonce(nonce) && prev.length === 0, 'fields');
+    require(op.target === op.author && groupId(op.author, op.kind, nonce) === chat, 'the chat id does not derive from its creator');
+  } else {
+    require(nonce === undefined && prev.length > 0, 'fields');
   }
   const content = opContent(chat, op);
   require(opId(op.author, op.ts, content) === op.op_id, 'the id does not derive from the content');
@@ -83,7 +99,7 @@ export function checkOp(op: WireOp, chat: ChatId): void {
 
 /** Throws {@link Malformed} unless the user published this identity, in the past. */
 export function checkIdentity(identity: WireIdentity, now: number): void {
-  require(isAddress(identity.address), 'address');
+  require(isAddress(identity.address) && isBase64(identity.blob), 'fields');
   checkSignature(identity, identity.address, 'identity', identityContent(unbase64(identity.blob)));
   require(identity.ts <= now + MINUTE, 'an identity of the future');
 }
