@@ -5,6 +5,8 @@ import { after, describe, test, type TestContext } from 'node:test';
 import { effect } from '@preact/signals';
 import { AccountActions } from 'engine/actions/account';
 import { Device } from 'engine/device';
+import { MAX_OPS, type Op } from 'engine/group';
+import { GroupWriter } from 'engine/group-writer';
 import { dialogId, readContent } from 'engine/records';
 import type { WireMessage } from 'engine/wire';
 import type { Conversation } from 'model';
@@ -32,6 +34,8 @@ async function newDevice(context: TestContext, dialogs: number, messages: number
   return {
     ...filled,
     requests,
+    engine: user,
+    tables: () => device.store.tables,
     conversations: () => user().conversations,
     signIn: () => new AccountActions(device).startWithWords(filled.words.address, filled.words.encryption),
     listed: () => until(() => device.store.tables.node.get('current')?.listed, 'the whole list'),
@@ -125,6 +129,30 @@ describe('the list of conversations', { skip: nodes.length === 0 }, () => {
     await api.write(await api.prepare('POST', `/dialogs/${peer}/messages/read`, { position }, 'read', readContent(dialogId(api.signer.address, peer), position)));
 
     await until(() => device.conversations().accepted.value.length === 1, 'the accepted dialog');
+  });
+
+  test('has a group that is too large to resolve, which fails alone and can be left', async context => {
+    const device = await newDevice(context, 1, 1);
+    const eve = await person('Eve');
+    const id = await eve.groups.create('group', 'Harbour crew', [device.user.api.signer.address]);
+    await eve.open(id);
+    await eve.opened.value!.send({ text: 'Hello' });
+    await until(() => eve.opened.value!.messages.value.at(-1)?.delivery?.state === 'sent', 'the message is sent');
+    // Stored directly, since signing and verifying so many ops would take a minute.
+    const { ops: [create] } = await device.user.api.get<{ ops: Op[] }>(`/groups/${id}/ops`);
+    const ops = Array.from({ length: MAX_OPS }, (_, i): Op => ({ ...create!, op: 'set_title', op_id: `${i}`, prev: [create!.op_id] }));
+    await device.tables().group.change(id, () => ({ ops: [create!, ...ops], cursor: '', withheld: false }));
+
+    await device.signIn();
+    await device.listed();
+
+    assert.deepEqual(device.conversations().accepted.value.map(textOf), ['Message 1 of dialog 1']);
+    assert.deepEqual(device.conversations().requests.value.map(({ title }) => title), ['Harbour crew']);
+    await device.engine().open(id);
+    assert.ok(device.engine().opened.value!.isTooLarge);
+    await assert.rejects(device.engine().groups.current(id), { problem: { code: 'group_too_large' } });
+    await new GroupWriter(device.engine().session, device.engine().groups).leave(id);
+    await until(() => eve.opened.value!.members.value.length === 1, 'that the user has left');
   });
 
   test('shows a new reader of a channel its newest message', async () => {

@@ -81,6 +81,8 @@ export type Problem =
   | { readonly code: 'keys_replaced'; readonly time: Time }
   /** The node has no encryption key of the user, or hides it. `account.resetEncryptionKey` announces this device's key. */
   | { readonly code: 'keys_unknown' }
+  /** This group has more ops than the page can resolve, or they are too complex. */
+  | { readonly code: 'group_too_large' }
   /** The node withholds some ops of this group. */
   | { readonly code: 'node_withholds'; readonly chat: ChatId }
   /** Secrets can be entered only over HTTPS or on this machine. */
@@ -92,7 +94,7 @@ export type Problem =
    */
   | { readonly code: 'push_forbidden' | 'push_failed' | 'push_unknown' | 'push_full' }
   | { readonly code: 'wrong_passphrase' | 'wrong_words' | 'not_a_copy' | 'storage_failed' }
-  /** Linking a device failed. `code_used_twice`: two devices asked with one code. `code_declined`: the old device gave no keys. */
+  /** Linking a device failed. `code_used_twice`: a second request or another message came. `code_declined`: the old device gave no keys. */
   | { readonly code: 'not_a_code' | 'code_expired' | 'code_used_twice' | 'code_declined' }
   /** A key file or another device has the key of a different user than this browser. */
   | { readonly code: 'other_user'; readonly address: Address }

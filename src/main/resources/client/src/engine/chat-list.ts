@@ -1,11 +1,10 @@
 /** Reads the node's list of conversations. Previews are verified like all messages; the counts are the node's claims. */
 import type { ChatId } from '../model';
-import { ApiError } from './api';
-import { Malformed } from './bytes';
 import { type Chats, isShown, newChat, previewOf, withReadings } from './chats';
 import { isSealed } from './e2ee/sealed';
 import type { History } from './history';
 import type { Opener } from './opener';
+import { isTemporary } from './outbox';
 import { pacer } from './pace';
 import type { People } from './people';
 import type { Reader } from './reader';
@@ -13,7 +12,7 @@ import { compareHlc, dialogId, pathOf, timeOf } from './records';
 import type { Session } from './session';
 import type { Edit } from './store/database';
 import type { Chat, Preview } from './store/documents';
-import { controlOf, isAddress, type WireConversation, type WireMessage } from './wire';
+import { controlOf, isAddress, isHlc, require, type WireConversation, type WireMessage } from './wire';
 
 /** The newest messages of the latest conversations are prefetched for offline use. Each costs a signature check. */
 const PREFETCHED_CHATS = 10;
@@ -23,6 +22,9 @@ interface ConversationsPage {
   readonly conversations: readonly WireConversation[];
   readonly next: string | null;
 }
+
+/** Handles the failure of one chat. */
+type Skip = (e: unknown) => undefined;
 
 const later = (a: string, b: string): string => (compareHlc(a, b) < 0 ? b : a);
 
@@ -57,53 +59,58 @@ export class ChatList {
     return this.session.store.tables.chat;
   }
 
-  /** Fetches all conversations, their people, and the newest messages of the latest ones. An invalid identity fails it only at the end. */
+  /**
+   * Fetches all conversations, their people, and the newest messages of the latest ones. A failure in one chat stops no other. The read
+   * fails at the end if an identity was invalid, or if something may succeed on a retry.
+   */
   async read(): Promise<void> {
-    const recent: ChatId[] = [];
-    let invalid: Malformed | undefined;
+    const recent: WireConversation[] = [];
+    let failure: unknown;
+    const skip = (e: unknown): undefined => {
+      if (e instanceof DOMException) throw e; // The device's storage has failed.
+      if (isTemporary(e)) failure = e;
+    };
     for (let next: string | null = ''; next !== null; ) {
       const page: ConversationsPage = await this.session.api.get(`/conversations?limit=100${next && `&after=${next}`}`);
-      await this.store(page.conversations);
+      await this.store(page.conversations, skip);
       const stored = page.conversations.flatMap(({ chat_id: id }) => this.table.at(id).peek() ?? []);
-      recent.push(...stored.filter(({ last }) => last).map(({ id }) => id).slice(0, PREFETCHED_CHATS - recent.length));
-      try {
-        // Events of identities may have been missed, so none counts as fresh.
-        await this.people.askAll(stored.flatMap(({ peer, last }) => peer ?? last?.author ?? []), 0);
-      } catch (e) {
-        if (!(e instanceof Malformed)) throw e;
-        invalid = e;
-      }
+      recent.push(...page.conversations.filter(({ chat_id: id }) => this.table.at(id).peek()?.last).slice(0, PREFETCHED_CHATS - recent.length));
+      // Events of identities may have been missed, so none counts as fresh.
+      await this.people.askAll(stored.flatMap(({ peer, last }) => peer ?? last?.author ?? []), 0).catch(e => skip(e) ?? (failure ??= e));
       next = page.next;
     }
-    for (const id of recent) await this.history.prefetch(id, PREFETCHED_MESSAGES);
-    if (invalid) throw invalid;
+    for (const listed of recent) await this.prefetch(listed).catch(skip);
+    if (failure) throw failure;
+  }
+
+  private async prefetch({ chat_id: id, last_hlc: last = '0' }: WireConversation): Promise<void> {
+    const added = await this.history.prefetch(id, PREFETCHED_MESSAGES);
+    // These were sent after the list was read. Their events will find them stored already, and will change nothing.
+    const newer = added.filter(({ hlc }) => compareHlc(hlc, last) > 0);
+    if (newer.length > 0) await this.chats.received(id, newer, true);
   }
 
   /** Stores a page of the node's list, in one transaction. */
-  private async store(page: readonly WireConversation[]): Promise<void> {
+  private async store(page: readonly WireConversation[], skip: Skip): Promise<void> {
     const edits = new Map<ChatId, Edit<'chat'>>();
     const pause = pacer();
     for (const listed of page) {
-      try {
-        const edit = await this.editFor(listed);
-        if (edit) edits.set(listed.chat_id, edit);
-      } catch (e) {
-        // The user was removed from this group a moment ago.
-        if (!(e instanceof ApiError && e.code === 'not_member')) throw e;
-      }
+      const edit = await this.editFor(listed, skip).catch(skip);
+      if (edit) edits.set(listed.chat_id, edit);
       await pause();
     }
     await this.table.changeAll(edits);
   }
 
   /** How a line of the list changes its chat; undefined if there is no such chat. A known preview is not verified again. */
-  private async editFor(listed: WireConversation): Promise<Edit<'chat'> | undefined> {
+  private async editFor(listed: WireConversation, skip: Skip): Promise<Edit<'chat'> | undefined> {
     const { chat_id: id, kind, peer } = listed;
+    require(isHlc(listed.read_position) && isHlc(listed.last_hlc ?? '0') && Number.isSafeInteger(listed.unread), 'fields');
     const about = kind === 'dm' ? isAddress(peer) && dialogId(this.session.self, peer) === id && { id, kind, peer } : await this.chats.group(id);
     if (!about) return undefined;
     const known = this.table.at(id).peek()?.last;
     const isKnown = known?.hlc === listed.last_hlc && known?.closed !== 'waiting';
-    const newest = listed.last_hlc && !isKnown ? await this.newest(about, listed.last) : undefined;
+    const newest = listed.last_hlc && !isKnown ? await this.newest(about, listed.last).catch(skip) : undefined;
     return old => withListed(withLast(old ?? newChat(id, about), newest), listed);
   }
 

@@ -11,7 +11,7 @@ import { compareHlc, dialogId, pathOf, readContent, timeOf } from './records';
 import type { Session } from './session';
 import { orderAfter } from './store/database';
 import type { Chat, Message, Preview } from './store/documents';
-import type { WireRead, WireReading } from './wire';
+import { isAddress, isHash, isHlc, require, type WireRead, type WireReading } from './wire';
 
 const PREVIEW_CHARS = 140;
 const MAX_UNREAD = 1_000;
@@ -41,7 +41,10 @@ const SHOWN: readonly number[] = [0, MOVED, ASKS_FOR_KEYS, GIVES_KEYS];
 export const isShown = ({ type, closed }: Pick<Message, 'type' | 'closed'>): boolean => (closed ? type === 0 : SHOWN.includes(type));
 
 export function withReadings(chat: Chat, readings: ReadonlyMap<Address, WireReading>): Chat {
-  const news = [...readings].filter(([reader, { position }]) => compareHlc(chat.reads[reader]?.position ?? '0', position) < 0);
+  const news = [...readings].filter(
+    ([reader, { position, ts }]) =>
+      isAddress(reader) && isHlc(position) && Number.isSafeInteger(ts) && compareHlc(chat.reads[reader]?.position ?? '0', position) < 0,
+  );
   if (news.length === 0) return chat;
   const reads = { ...chat.reads, ...Object.fromEntries(news.map(([reader, { position, ts }]) => [reader, { position, time: ts }])) };
   return { ...chat, reads: Object.fromEntries(Object.entries(reads).slice(-MAX_READINGS)) };
@@ -59,14 +62,16 @@ export class Chats {
 
   /** Returns the dialog with a person, and creates it if necessary. */
   async dialog(peer: Address): Promise<Chat> {
+    require(isAddress(peer), 'address');
     const id = dialogId(this.session.self, peer);
     return (await this.table.change(id, old => old ?? newChat(id, { kind: 'dm', peer })))!;
   }
 
   /** Updates a group from its ops; undefined if the group is unknown and has no ops. */
   async group(id: ChatId): Promise<Chat | undefined> {
+    require(isHash(id), 'ids');
     const state = await this.groups.state(id);
-    if (!state) return this.table.at(id).peek();
+    if (!state) return this.table.at(id).peek() ?? this.tooLarge(id);
     const role: Role | undefined = membersOf(state).get(this.session.self);
     const title = clean(state.title);
     const addedBy = state.memberships.filter(({ user, until }) => user === this.session.self && until === undefined).at(-1)?.addedBy;
@@ -86,6 +91,12 @@ export class Chats {
       const groups = all.filter(({ accepted, addedBy }) => !accepted && addedBy && peers.has(addedBy) && !this.isBlocked(addedBy));
       if (groups.length > 0) this.session.background(this.table.changeAll(new Map(groups.map(({ id }) => [id, old => old && { ...old, accepted: true }]))));
     });
+  }
+
+  /** Lists a group that is too large to resolve, so that the user can learn why it shows nothing, and can leave it. */
+  private async tooLarge(id: ChatId): Promise<Chat | undefined> {
+    const create = (await this.session.store.tables.group.read(id))?.ops.find(({ op }) => op === 'create');
+    return create && this.table.change(id, old => old ?? { ...newChat(id, { kind: create.kind }), title: clean(create.title ?? ''), role: 'member' });
   }
 
   /** Whether the address is the user's own, or belongs to an unblocked person with an accepted dialog. */
@@ -123,6 +134,7 @@ export class Chats {
 
   /** Applies a read position of another person, or of the user on another device. */
   async read({ chat_id: id, author, position, hlc }: WireRead): Promise<void> {
+    require(isHash(id) && isHlc(position) && isHlc(hlc), 'fields');
     if (author !== this.session.self) return this.readBy(id, new Map([[author, { position, ts: timeOf(hlc) }]]));
     await this.accept(id);
     await this.moveTo(id, position, false);

@@ -1,5 +1,5 @@
 /** Signs changes of groups, and sends them until the node has answered. */
-import type { ChatId } from '../model';
+import { type ChatId, Refusal } from '../model';
 import { ApiError, type OpResult, Unreachable } from './api';
 import { type GroupState, MAX_HEADS, type Op } from './group';
 import type { Groups } from './groups';
@@ -31,14 +31,25 @@ export class GroupWriter {
   async change(chat: ChatId, changesOf: (state: GroupState) => readonly Change[]): Promise<void> {
     for (let attempt = 0; ; attempt++) {
       const { ops } = await this.groups.refresh(chat);
-      const state = this.groups.resolve(ops);
-      if (!state) throw new Unreachable('the node gives no ops of the group');
+      const state = this.groups.require(chat, ops);
       try {
         return await this.send(chat, changesOf(state), this.seen(state, ops));
       } catch (e) {
         // Retries once if somebody else changed the group in the meantime.
         if (!(e instanceof ApiError && e.code === 'stale_prev') || attempt > 0) throw e;
       }
+    }
+  }
+
+  /** Leaves a group. If it is too large to resolve, the op names the heads that the node reports. */
+  async leave(chat: ChatId): Promise<void> {
+    const leave = (kind: Change['kind']): Change[] => [{ op: 'remove', target: this.session.self, role: 'member', kind }];
+    try {
+      await this.change(chat, ({ create }) => leave(create.kind));
+    } catch (e) {
+      if (!(e instanceof Refusal && e.problem.code === 'group_too_large')) throw e;
+      const { heads, kind } = await this.session.api.get<{ heads: string[]; kind: Change['kind'] }>(`/groups/${chat}/members?limit=1`);
+      await this.send(chat, leave(kind), heads.slice(0, MAX_HEADS).sort());
     }
   }
 
@@ -65,7 +76,10 @@ export class GroupWriter {
       }
       await this.post(chat, { ops, ...(undo && { undo }) });
     }
-    await this.groups.refresh(chat);
+    await this.groups.refresh(chat).catch(e => {
+      // A user who has just left may not read the ops any more.
+      if (!(e instanceof ApiError && e.code === 'not_member')) throw e;
+    });
   }
 
   /** Sends ops, and retries with the same signed ops. Newly signed ones would have other ids, and both sets might be stored. */

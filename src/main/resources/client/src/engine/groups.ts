@@ -1,6 +1,6 @@
 /** The state of groups, computed from their signed ops. The node's member lists are not trusted. */
 import { type ChatId, Refusal } from '../model';
-import { type GroupState, type Op, resolve } from './group';
+import { type GroupState, MAX_OPS, type Op, resolve } from './group';
 import { keepValid } from './pace';
 import type { Session } from './session';
 import type { Group } from './store/documents';
@@ -23,7 +23,7 @@ export class Groups {
   constructor(private readonly session: Session) {}
 
   /**
-   * The state computed from the ops on this device; undefined if there are none or too many. It may be outdated, so it must not decide
+   * The state computed from the ops on this device; undefined if there are none, or the group is too large. It may be outdated, so it must not decide
    * who gets a key: use `current` for that.
    */
   async state(chat: ChatId): Promise<GroupState | undefined> {
@@ -36,9 +36,20 @@ export class Groups {
   /** Asks the node for the present state. Fails if the node does not answer, or withholds ops that it names. */
   async current(chat: ChatId): Promise<GroupState> {
     const { ops, withheld } = await this.refresh(chat);
-    const state = this.resolve(ops);
-    if (!state || withheld) throw new Refusal({ code: 'node_withholds', chat });
+    const state = this.require(chat, ops);
+    if (withheld) throw new Refusal({ code: 'node_withholds', chat });
     return state;
+  }
+
+  /** Like `resolve`, but fails with the reason if there is no state. */
+  require(chat: ChatId, ops: readonly Op[]): GroupState {
+    const state = this.resolve(ops);
+    if (!state) throw new Refusal(this.isTooLarge(ops) ? { code: 'group_too_large' } : { code: 'node_withholds', chat });
+    return state;
+  }
+
+  isTooLarge(ops: readonly Op[]): boolean {
+    return !this.resolve(ops) && ops.some(({ op }) => op === 'create');
   }
 
   private get era(): string | undefined {
@@ -94,11 +105,14 @@ export class Groups {
   /** Stores the ops with valid signatures, and drops the others. */
   async add(chat: ChatId, ops: readonly WireOp[], edit: (group: Group) => Group = group => group): Promise<Group> {
     const known = new Set((await this.session.store.tables.group.read(chat))?.ops.map(op => op.op_id));
-    const proven = (await keepValid(ops.filter(op => !known.has(op.op_id)), op => checkOp(op, chat))).map(opOf);
+    // More ops cannot be resolved anyway.
+    const news = known.size > MAX_OPS ? [] : ops.filter(op => !known.has(op.op_id));
+    const proven = (await keepValid(news, op => checkOp(op, chat))).map(opOf);
     const changed = await this.session.store.tables.group.change(chat, old => {
       const group = old ?? NOTHING;
       const ids = new Set(group.ops.map(op => op.op_id));
-      const added = proven.filter(op => !ids.has(op.op_id));
+      // A node may list an op twice.
+      const added = proven.filter(op => !ids.has(op.op_id) && ids.add(op.op_id));
       return edit(added.length > 0 ? { ...group, ops: [...group.ops, ...added] } : group);
     });
     return changed!;

@@ -16,7 +16,7 @@ interface MessagesPage {
 }
 
 export class History {
-  private readonly fetching = new Map<ChatId, Promise<void>>();
+  private readonly fetching = new Map<ChatId, Promise<Message[]>>();
 
   constructor(
     private readonly session: Session,
@@ -35,14 +35,14 @@ export class History {
     return node.at('current').peek()?.era ?? '';
   }
 
-  /** Fetches the newest messages of a chat, unless that was done in this era: events have brought all later ones. */
-  async prefetch(id: ChatId, limit: number): Promise<void> {
+  /** Fetches the newest messages of a chat, unless that was done in this era: events have brought all later ones. Returns the new ones. */
+  async prefetch(id: ChatId, limit: number): Promise<Message[]> {
     const chat = this.session.store.tables.chat.at(id).peek();
-    if (chat && this.completeFrom(chat) === undefined) await this.fetchEarlier(id, limit);
+    return chat && this.completeFrom(chat) === undefined ? this.fetchEarlier(id, limit) : [];
   }
 
   /** Fetches the next older page, beginning with the newest messages; does nothing if the history is complete. */
-  fetchEarlier(id: ChatId, limit = PAGE): Promise<void> {
+  fetchEarlier(id: ChatId, limit = PAGE): Promise<Message[]> {
     let under = this.fetching.get(id);
     if (!under) {
       under = this.fetch(id, limit).finally(() => this.fetching.delete(id));
@@ -51,14 +51,15 @@ export class History {
     return under;
   }
 
-  private async fetch(id: ChatId, limit: number): Promise<void> {
+  private async fetch(id: ChatId, limit: number): Promise<Message[]> {
     const chat = this.session.store.tables.chat.at(id).peek();
     const from = chat && this.completeFrom(chat);
-    if (!chat || from === null) return;
+    if (!chat || from === null) return [];
     const { era } = this;
     const page = await this.session.api.get<MessagesPage>(`${pathOf(chat)}/messages?limit=${limit}${from ? `&after=${from}` : ''}`);
-    await this.take(id, page.messages);
+    const added = await this.take(id, page.messages);
     await this.session.store.tables.chat.change(id, old => old && { ...old, complete: { era, from: page.next ?? null } });
+    return added;
   }
 
   /** Retries the undecrypted messages if the user's keys have changed: a message can arrive before the identity with its key. */

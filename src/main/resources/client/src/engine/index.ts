@@ -55,7 +55,11 @@ export async function openParley(page = new URL(location.href), name = 'parley')
     opened: computed(() => user()?.opened.value),
     found: search.found,
     settings: computed(() => ({ ...DEFAULTS, ...tables.settings.get('settings') })),
-    problems: computed(() => (user()?.stores.value === false ? [...status.value.problems, { code: 'storage_failed' }] : status.value.problems)),
+    problems: computed(() => [
+      ...status.value.problems,
+      ...(user()?.stores.value === false ? [{ code: 'storage_failed' } as const] : []),
+      ...(user()?.opened.value?.isTooLarge ? [{ code: 'group_too_large' } as const] : []),
+    ]),
     update: keepPage(computed(() => status.value.state === 'live')),
     account: new AccountActions(device),
     people: new PeopleActions(user, page),

@@ -140,6 +140,8 @@ const isOutdated = ({ code }: ApiError): boolean => code === 'stale_timestamp' |
 /** Whether the same request can succeed later. */
 export const isRetryable = (e: ApiError): boolean => isOutdated(e) || ['rate_limited', 'overloaded', 'unavailable', 'store_timeout', 'internal'].includes(e.code);
 
+export const isTemporary = (e: unknown): boolean => e instanceof Unreachable || (e instanceof ApiError && isRetryable(e));
+
 /** Converts an error to a problem that the page can show. */
 export function problemOf(e: unknown): Problem {
   if (e instanceof Refusal) return e.problem;

@@ -1,5 +1,5 @@
 /** Verifies and decrypts message records. Only authentic messages from allowed authors pass. */
-import { type ChatId, Refusal } from '../model';
+import type { ChatId } from '../model';
 import { PART } from './content';
 import { isSealed } from './e2ee/sealed';
 import { mayWrite } from './group';
@@ -48,8 +48,7 @@ export class Reader {
   private async allowed(chat: ChatId, wires: readonly WireMessage[]): Promise<WireMessage[]> {
     let state = await this.groups.state(chat);
     const isAllowed = ({ author, hlc }: WireMessage): boolean => state !== undefined && mayWrite(state, author, hlc);
-    if (!wires.every(isAllowed)) state = this.groups.resolve((await this.groups.fetch(chat)).ops);
-    if (!state) throw new Refusal({ code: 'node_withholds', chat });
+    if (!wires.every(isAllowed)) state = this.groups.require(chat, (await this.groups.fetch(chat)).ops);
     return wires.filter(isAllowed);
   }
 }

@@ -9,17 +9,19 @@ import { readEvents, type ServerEvent } from './events';
 import { GIVES_KEYS } from './e2ee/earlier';
 import type { Groups } from './groups';
 import type { History } from './history';
-import { isRetryable, type Outbox, problemOf } from './outbox';
+import { isRetryable, isTemporary, type Outbox, problemOf } from './outbox';
 import type { OwnIdentity } from './own-identity';
 import type { People } from './people';
 import type { Session } from './session';
 import { CONNECTING, equalSince, type Status } from './status';
 import type { Message } from './store/documents';
-import type { WireIdentity, WireMember, WireMessage, WireRead } from './wire';
+import type { WireIdentity, WireMember, WireMessage } from './wire';
 
 const CHECK_AGAIN_MS = 5_000;
 /** How often to ask for the state of the node's network, about which there are no events. */
 const CHECK_NODE_MS = 15_000;
+const FIRST_LIST_PAUSE_MS = 1_000;
+const LONGEST_LIST_PAUSE_MS = 120_000;
 
 export interface Parts {
   readonly session: Session;
@@ -46,6 +48,14 @@ export class Sync {
   private checkingKeys: ReturnType<typeof setTimeout> | undefined;
   /** The problems that were reported because the node refused a check of the user's key. */
   private readonly keyRefusals = new Set<Problem['code']>();
+  private listing = false;
+  private listingAgain: ReturnType<typeof setTimeout> | undefined;
+  private listPauseMs = FIRST_LIST_PAUSE_MS;
+  /** The problem that was reported because the list could not be read. */
+  private listProblem: Problem['code'][] = [];
+  /** The chats whose latest event has failed temporarily. */
+  private readonly failing = new Set<ChatId | undefined>();
+  private end: AbortSignal | undefined;
 
   constructor(
     private readonly parts: Parts,
@@ -59,11 +69,15 @@ export class Sync {
 
   /** Stays connected until `end`. */
   async run(end: AbortSignal): Promise<void> {
+    this.end = end;
     const checking = setInterval(() => {
       // The event stream decides whether the node is reachable.
       if (this.status.state === 'live') this.checkNode().catch(() => undefined);
     }, CHECK_NODE_MS);
-    end.addEventListener('abort', () => clearInterval(checking));
+    end.addEventListener('abort', () => {
+      clearInterval(checking);
+      clearTimeout(this.listingAgain);
+    });
     await this.connection.run(end);
   }
 
@@ -109,27 +123,29 @@ export class Sync {
   }
 
   private async take({ type, data }: ServerEvent, peer: string): Promise<void> {
-    const { session } = this.parts;
     if (!data) return;
+    if (type === 'ready') return this.parts.session.background(this.ready());
+    if (type === 'resync') return this.beginEra(peer);
+    let chat: ChatId | undefined;
     try {
-      switch (type) {
-        case 'ready':
-          return session.background(this.ready());
-        case 'resync':
-          return await this.beginEra(peer);
-        case 'message':
-          return await this.takeMessage(JSON.parse(data) as WireMessage);
-        case 'member':
-          return await this.takeMember(JSON.parse(data) as WireMember);
-        case 'read':
-          return await this.parts.chats.read(JSON.parse(data) as WireRead);
-        case 'identity':
-          return await this.takeIdentity(JSON.parse(data) as WireIdentity);
-      }
+      const record = JSON.parse(data);
+      chat = record.chat_id;
+      if (type === 'message') await this.takeMessage(record);
+      if (type === 'member') await this.takeMember(record);
+      if (type === 'read') await this.parts.chats.read(record);
+      if (type === 'identity') await this.takeIdentity(record);
+      this.failing.delete(chat);
     } catch (e) {
-      // Invalid events of a hostile node must not end the stream. Temporary failures do end it, so that the next stream repeats the
-      // event.
-      if (e instanceof Unreachable || (e instanceof ApiError && isRetryable(e))) throw e;
+      // Invalid events of a hostile node must not end the stream.
+      if (!isTemporary(e)) return;
+      // A temporary failure ends it, so that the next stream repeats the event.
+      if (!this.failing.has(chat)) {
+        this.failing.add(chat);
+        throw e;
+      }
+      // A chat that keeps failing must not hold up the others. The event is skipped, and the list brings it later.
+      await this.beginEra(peer);
+      this.readListLater();
     }
   }
 
@@ -173,7 +189,7 @@ export class Sync {
       if (session.store.tables.account.at('me').peek()?.push) session.background(import('./push').then(push => push.renew(session)));
       this.subscribed = true;
     }
-    await this.attempt(() => this.readLists());
+    await this.readList();
     await this.attempt(() => this.parts.chats.tellReads());
     this.change({});
   }
@@ -189,12 +205,35 @@ export class Sync {
     }
   }
 
-  /** Reads the list of conversations, once in an era. */
-  private async readLists(): Promise<void> {
+  /** Reads the list of conversations, once in an era. Retries with backoff until all of it is here. */
+  private async readList(): Promise<void> {
     const { era, listed } = this.node.at('current').peek()!;
-    if (listed) return;
-    await (await this.parts.list()).read();
-    await this.node.change('current', old => (old?.era === era ? { ...old, listed: true } : old));
+    if (listed || this.listing) return;
+    this.listing = true;
+    try {
+      await (await this.parts.list()).read();
+      await this.node.change('current', old => (old?.era === era ? { ...old, listed: true } : old));
+      this.report(undefined, ...this.listProblem.splice(0));
+      this.listPauseMs = FIRST_LIST_PAUSE_MS;
+    } catch (e) {
+      const problem = e instanceof Unreachable ? undefined : problemOf(e);
+      this.report(problem, ...this.listProblem);
+      this.listProblem = problem ? [problem.code] : [];
+      this.listPauseMs = Math.min(LONGEST_LIST_PAUSE_MS, Math.max(2 * this.listPauseMs, e instanceof ApiError ? e.retryAfterMs : 0));
+    }
+    this.listing = false;
+    this.change({});
+    // A new era may also have begun meanwhile.
+    if (!this.node.at('current').peek()?.listed) this.readListLater();
+  }
+
+  private readListLater(): void {
+    if (this.end?.aborted) return;
+    this.listingAgain ??= setTimeout(() => {
+      this.listingAgain = undefined;
+      // Otherwise the next connection reads it.
+      if (this.status.state === 'live') this.parts.session.background(this.readList());
+    }, this.listPauseMs * (0.5 + Math.random() / 2));
   }
 
   async checkKeys(): Promise<void> {

@@ -66,7 +66,7 @@ export class GroupActions implements Groups {
   }
 
   async leave(chat: ChatId): Promise<void> {
-    await this.remove(chat, this.present.session.self);
+    await this.write(chat, () => this.writer.leave(chat));
     await this.present.session.store.tables.chat.change(chat, old => old && { ...old, role: undefined });
   }
 

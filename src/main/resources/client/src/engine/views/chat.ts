@@ -50,6 +50,10 @@ export class ChatView implements Chat {
   private readonly files = new Cache<MessageId, Signal<FileState>>(50);
   private readonly quotes = signal<ReadonlyMap<MessageId, Stored>>(new Map());
 
+  get isTooLarge(): boolean {
+    return this.parts.group?.isTooLarge.value ?? false;
+  }
+
   readonly messages = computed<readonly Message[]>(() => {
     const { outgoing } = this.parts.session.store.tables;
     const { person } = this.parts.session.store.tables;

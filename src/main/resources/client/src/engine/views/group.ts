@@ -2,7 +2,7 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Address, ChatId, Content, Member, Message } from '../../model';
 import { MAX_READERS } from '../e2ee/sealed';
-import { type GroupState, memberSince, membersOf, type Op, roleOf } from '../group';
+import { type GroupState, memberSince, membershipsOf, membersOf, type Op, roleOf } from '../group';
 import type { Groups } from '../groups';
 import { keyOf } from '../identity';
 import { clean } from '../names';
@@ -17,15 +17,18 @@ export class GroupView {
   private readonly ops = computed(() => this.session.store.tables.group.get(this.chat)?.ops ?? []);
   private readonly state = computed(() => this.groups.resolve(this.ops.value));
 
+  readonly isTooLarge = computed(() => this.groups.isTooLarge(this.ops.value));
+
   readonly members: ReadonlySignal<readonly Member[]> = computed(() => {
     const state = this.state.value;
     if (!state) return [];
-    const rank = (user: Address): number => state.admins.indexOf(user) + 1 || NO_RANK;
+    const ranks = new Map(state.admins.map((admin, i) => [admin, i + 1]));
+    const rank = (user: Address): number => ranks.get(user) ?? NO_RANK;
     const own = rank(this.session.self);
     return [...membersOf(state)]
       .map(([user, role]): Member => {
         const power = own !== NO_RANK && user !== this.session.self && own < rank(user);
-        const added = state.memberships.filter(one => one.user === user && one.until === undefined).at(-1)!;
+        const added = membershipsOf(state, user).filter(one => one.until === undefined).at(-1)!;
         return {
           person: this.people.at(user).value,
           role,
@@ -63,7 +66,7 @@ export class GroupView {
       const known = person.get(user);
       return keyOf(identityOf(known)) !== undefined && known!.ts < timeOf(hlc) - DAY;
     };
-    const members = new Set(state.memberships.map(({ user }) => user).filter(user => roleOf(state, user, BigInt(hlc))));
+    const members = new Set([...state.byUser.keys()].filter(user => roleOf(state, user, BigInt(hlc))));
     return {
       more: readers.filter(reader => !members.has(reader) && !roleOf(state, reader)),
       fewer: [...members].filter(member => !readers.includes(member) && had(member)),
@@ -92,7 +95,8 @@ export class GroupView {
     const himself = author === target;
     const whom = himself ? {} : { whom: this.people.at(target).value };
     if (op === 'remove') return { type: 'member', change: himself ? 'left' : 'removed', ...whom };
-    const wasMember = state.memberships.some(one => one.user === target && one.from < BigInt(hlc) && (one.until === undefined || one.until >= BigInt(hlc)));
+    const time = BigInt(hlc);
+    const wasMember = membershipsOf(state, target).some(one => one.from < time && (one.until === undefined || one.until >= time));
     if (!wasMember) return { type: 'member', change: 'added', ...whom };
     return { type: 'member', change: role === 'admin' ? 'made_admin' : 'made_member', ...whom };
   }
