@@ -8,11 +8,11 @@ import { x25519 } from '@noble/curves/ed25519.js';
 import { signal } from '@preact/signals';
 import type { Address, DeviceOffer, OfferState, Problem } from '../../model';
 import { Refusal } from '../../model';
-import { Api, ApiError, Unreachable } from '../api';
+import { Api } from '../api';
 import { base64, concat, equal, hex, unbase64, unhex, utf8 } from '../bytes';
 import { agree, derive, isUsable } from '../e2ee/keys';
 import { digitGroups } from '../e2ee/safety';
-import { isRetryable, problemOf } from '../outbox';
+import { isTemporary, problemOf } from '../outbox';
 import { originOf } from '../place';
 import { dialogId, messageContent } from '../records';
 import { addressOf, keySigner, newPrivateKey } from '../signing';
@@ -69,20 +69,21 @@ class TemporaryUser {
     await this.api.write(await this.api.prepare('POST', `/dialogs/${to}/messages`, body, 'message', messageContent(message)));
   }
 
-  async callers(): Promise<Address[]> {
-    const { conversations } = await this.api.get<{ conversations: WireConversation[] }>(`/conversations?limit=${PAGE}`);
-    return conversations.slice(0, PAGE).flatMap(({ peer }) => peer ?? []);
+  /** The other user of each conversation, undefined for a group. `more` tells whether this is only a part of the list. */
+  async callers(): Promise<{ peers: (Address | undefined)[]; more: boolean }> {
+    const { conversations, next } = await this.api.get<{ conversations: WireConversation[]; next?: string | null }>(`/conversations?limit=${PAGE}`);
+    return { peers: conversations.slice(0, PAGE).map(({ peer }) => peer), more: Boolean(next) };
   }
 
-  /** The `control` of the newest messages that somebody has sent. */
-  async from(peer: Address): Promise<Uint8Array[]> {
-    const { messages } = await this.api.get<{ messages: WireMessage[] }>(`/dialogs/${peer}/messages?limit=${PAGE}`);
-    return messages.slice(0, PAGE).filter(({ author }) => author === peer).map(({ control = '' }) => unbase64(control));
+  /** The `control` of the newest messages that somebody has sent. `more` tells whether the dialog has any other messages. */
+  async from(peer: Address): Promise<{ controls: Uint8Array[]; more: boolean }> {
+    const { messages, next } = await this.api.get<{ messages: WireMessage[]; next?: string | null }>(`/dialogs/${peer}/messages?limit=${PAGE}`);
+    const controls = messages.slice(0, PAGE).filter(({ author }) => author === peer).map(({ control = '' }) => unbase64(control));
+    return { controls, more: Boolean(next) || controls.length < messages.length };
   }
 }
 
 const pause = (): Promise<void> => new Promise(resolve => setTimeout(resolve, POLL_MS));
-const isTemporary = (e: unknown): boolean => e instanceof Unreachable || (e instanceof ApiError && isRetryable(e));
 
 function refuse(e: unknown): never {
   throw new Refusal(problemOf(e));
@@ -99,8 +100,9 @@ export class Offer implements DeviceOffer {
   private readonly own = x25519.keygen();
   private readonly secret = codeOf(this.own.publicKey);
   private readonly rendezvous: TemporaryUser;
-  /** All devices that have asked so far, by their keys. */
-  private readonly askers = new Map<string, Asker>();
+  /** All addresses that have had a dialog with the rendezvous address so far. */
+  private readonly callers = new Set<Address>();
+  private asker: Asker | undefined;
   /** Whether the keys may have left this device. From then on, the screen must not say that nobody got them. */
   private answered = false;
 
@@ -137,31 +139,41 @@ export class Offer implements DeviceOffer {
     }
   }
 
+  /**
+   * Accepts one dialog with one valid request, and ends the offer on anything else. Whoever has seen the code can write as the
+   * rendezvous address, and could bury the request of the real device under other messages or conversations.
+   */
   private async look(): Promise<void> {
     if (Date.now() >= this.expires) return this.end('code_expired');
-    for (const address of await this.rendezvous.callers()) {
-      for (const control of await this.rendezvous.from(address)) {
-        const key = control.subarray(0, KEY_BYTES);
-        if (equal(proof(this.secret, key, address), control.subarray(KEY_BYTES)) && isUsable(key)) this.askers.set(hex(key), { address, key });
-      }
-    }
-    const [first, second] = this.askers.values();
-    if (second) this.end('code_used_twice');
-    else if (first && this.isOpen) this.state.value = { step: 'asking', digits: digitsOf(this.secret, first.key) };
+    const { peers, more } = await this.rendezvous.callers();
+    for (const peer of peers) if (peer) this.callers.add(peer);
+    if (peers.length === 0 && !more) return;
+    const [address] = peers;
+    const key = address && !more && peers.length === 1 && this.callers.size === 1 && (await this.requestedBy(address));
+    if (!key || !equal(key, (this.asker ??= { address, key }).key)) return this.end('code_used_twice');
+    if (this.isOpen) this.state.value = { step: 'asking', digits: digitsOf(this.secret, key) };
+  }
+
+  /** The key in a request; undefined unless the request is valid and the only message of its dialog. */
+  private async requestedBy(address: Address): Promise<Uint8Array | undefined> {
+    const { controls: [control, second], more } = await this.rendezvous.from(address);
+    if (!control || second || more) return undefined;
+    const key = control.subarray(0, KEY_BYTES);
+    return equal(proof(this.secret, key, address), control.subarray(KEY_BYTES)) && isUsable(key) ? key : undefined;
   }
 
   private end(code: 'code_expired' | 'code_used_twice' | 'code_declined'): void {
     if (!this.isOpen) return;
     this.state.value = { step: 'ended', problem: { code } };
     // If this message is lost, the new device waits until the code has expired.
-    for (const { address } of this.askers.values()) this.rendezvous.send(address, DECLINED).catch(() => undefined);
+    for (const address of this.callers) this.rendezvous.send(address, DECLINED).catch(() => undefined);
   }
 
   async confirm(): Promise<void> {
     if (this.state.peek().step !== 'asking') return;
     if (!this.answered) await this.look().catch(refuse);
     if (this.state.peek().step !== 'asking') return;
-    const { address, key } = [...this.askers.values()][0]!;
+    const { address, key } = this.asker!;
     const box = boxCipher(this.secret, agree(this.own.secretKey, key)!, this.own.publicKey, key).encrypt(utf8(this.keys));
     this.answered = true;
     this.problem.value = null;
@@ -182,7 +194,7 @@ export async function join(origin: string, code: Uint8Array, show: (digits: stri
   await self.send(rendezvous, concat(own.publicKey, proof(code, own.publicKey, self.address))).catch(refuse);
   show(digitsOf(code, own.publicKey));
   for (const expires = Date.now() + LIFETIME_MS; Date.now() < expires; await pause()) {
-    const answers = await self.from(rendezvous).catch(e => (isTemporary(e) ? [] : refuse(e)));
+    const answers = await self.from(rendezvous).then(({ controls }) => controls, e => (isTemporary(e) ? [] : refuse(e)));
     const keys = answers.map(answer => keysIn(answer, code, own)).find(found => found !== undefined);
     if (keys !== undefined) return keys;
     if (answers.some(answer => equal(answer, DECLINED))) throw new Refusal({ code: 'code_declined' });
