@@ -1,11 +1,14 @@
 import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
 import type { ServerResponse } from 'node:http';
 import { after, test, type TestContext } from 'node:test';
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { x25519 } from '@noble/curves/ed25519.js';
 import { signal } from '@preact/signals';
+import { AccountActions } from 'engine/actions/account';
 import { Api } from 'engine/api';
-import { base64, concat, hex, unbase64, utf8 } from 'engine/bytes';
+import { base64, concat, hex, Malformed, unbase64, utf8 } from 'engine/bytes';
+import { Device } from 'engine/device';
 import { agree, derive } from 'engine/e2ee/keys';
 import { parse } from 'engine/e2ee/sealed';
 import { readEvents } from 'engine/events';
@@ -15,7 +18,7 @@ import { secretOf, signingKey } from 'engine/keys/words';
 import { distinctTails } from 'engine/names';
 import { dialogId, identityContent, messageContent, messageId } from 'engine/records';
 import { keySigner, newPrivateKey } from 'engine/signing';
-import type { WireConversation, WireIdentity, WireMessage } from 'engine/wire';
+import { checkIdentity, checkMessage, checkOp, type WireConversation, type WireIdentity, type WireMessage, type WireOp } from 'engine/wire';
 import type { Address, Chat, Parley, Refusal } from 'model';
 import { cable } from './cable';
 import { browser, closeAll, dialog, nodes, person, texts, until } from './people';
@@ -38,7 +41,12 @@ async function signedIn(chat: Pick<WireMessage, 'chat_id' | 'kind' | 'peer'>, by
   return { ...fields, author, msg_id, ts, hlc: String(BigInt(ts) << 16n), origin: node, sig, sig_version };
 }
 
-/** A person whose node sends the events, and gives the answers, that a test makes up. `api` asks the honest node in her name. */
+async function say(by: Api, peer: Address, text: string): Promise<void> {
+  const content = contentOf({ chat_id: dialogId(by.signer.address, peer), kind: 'dm', peer, msg_type: 0, text });
+  await by.write(await by.prepare('POST', `/dialogs/${peer}/messages`, { text }, 'message', content));
+}
+
+/** A person whose node sends the events, and gives the answers, that a test makes up; a string is an error's code. `api` asks the honest node in her name. */
 async function victim(context: TestContext) {
   const answers = new Map<string, unknown>();
   let events: ServerResponse | undefined;
@@ -50,8 +58,10 @@ async function victim(context: TestContext) {
       return true;
     }
     const [path = ''] = url.split('?');
-    if (answers.has(path)) response.end(JSON.stringify(answers.get(path)));
-    return answers.has(path);
+    const answer = answers.get(path);
+    if (typeof answer === 'string') response.writeHead(answer === 'not_found' ? 404 : 503).end(JSON.stringify({ code: answer }));
+    else if (answer) response.end(JSON.stringify(answer));
+    return answer !== undefined;
   });
   context.after(() => link.close());
   const ada = await person('Ada', link.url);
@@ -267,12 +277,35 @@ test('somebody who saw the code for a new device cannot give it other keys', asy
   const content = messageContent({ ...answer, chat_id, kind: 'dm', peer: peer! });
   await thief.write(await thief.prepare('POST', `/dialogs/${peer}/messages`, { ...answer, control: base64(answer.control) }, 'message', content));
 
-  await until(() => offer.state.value.step === 'asking', 'a device asks');
-  offer.cancel();
-
   assert.equal(await phone.outcome, 'code_declined');
   assert.equal(phone.device.phase.value, 'welcome');
 });
+
+for (const [what, bury] of Object.entries({
+  'messages in its dialog': async (thief: Api, phone: Address) => {
+    for (let i = 0; i < 10; i++) await say(thief, phone, `filler ${i}`);
+  },
+  'other conversations': async (thief: Api) => {
+    for (let i = 0; i < 9; i++) await say(thief, stranger().signer.address, 'filler');
+  },
+})) {
+  test(`somebody who saw the code for a new device cannot hide the real request behind ${what}`, async () => {
+    const offer = await (await person('Ada')).account.offerDevice();
+    const first = await enter(offer.code);
+    await until(() => offer.state.value.step === 'asking', 'a device asks');
+    const thief = new Api(nodes[0]!, keySigner(derive(new Uint8Array(), parseCode(offer.code), 'device address', [], 32)));
+    const own = (await thief.get<{ conversations: WireConversation[] }>('/conversations')).conversations[0]!.peer;
+    const phone = stranger();
+    await say(phone, thief.signer.address, 'stands for a request');
+    await bury(thief, phone.signer.address);
+    await say(thief, own!, 'moves the first dialog to the top');
+
+    await offer.confirm();
+
+    assert.deepEqual(offer.state.value, { step: 'ended', problem: { code: 'code_used_twice' } });
+    assert.equal(await first.outcome, 'code_declined');
+  });
+}
 
 /** An identity with only a name, signed at `ts`. */
 async function named(by: Api, name: string, ts: number): Promise<WireIdentity> {
@@ -376,6 +409,129 @@ test('nothing is encrypted for a group while the node forges the identity of a m
 
   assert.notEqual(await send(chat, 'secret'), 'sent');
   assert.equal(chat.members.value.find(({ person }) => person.address === ben)!.person.name, '');
+});
+
+test('a lying node cannot move bytes between the fields of a message', async () => {
+  const tail = 'Pay to my new account';
+  const real = await signedIn({ chat_id: '1'.repeat(64), kind: 'group' }, stranger(), `\ufffd says: \0\0\0\0${String.fromCharCode(tail.length)}${tail}`);
+  const peer = `0x${hex(contentOf(real).subarray(33, -9 - tail.length))}`;
+  checkMessage(real, real.author);
+
+  for (const lie of [{ peer, text: tail }, { msg_type: '0' }, { text: real.text.replace('\ufffd', '\ud800') }, { control: [] }]) {
+    assert.throws(() => checkMessage({ ...real, ...lie } as WireMessage, real.author), Malformed);
+  }
+});
+
+test('a lying node cannot alter the stamp or the fields of an op or an identity', async context => {
+  const { ada, address, api } = await victim(context);
+  const id = await ada.groups.create('group', 'Harbour crew', [stranger().signer.address]);
+  const [create, add] = (await api.get<{ ops: [WireOp, WireOp] }>(`/groups/${id}/ops`)).ops;
+  const hlc = '9000000000000000000';
+  checkOp(add, id);
+
+  for (const lie of [{ hlc }, { prev: [`0x${create.op_id}`] }, { prev: [create.op_id.toUpperCase()] }, { nonce: '00'.repeat(16) }]) {
+    assert.throws(() => checkOp({ ...add, ...lie }, id), Malformed);
+  }
+  const identity = await api.get<WireIdentity>(`/identity/${address}`);
+  assert.throws(() => checkIdentity({ ...identity, hlc }, Date.now()), Malformed);
+});
+
+/** A stranger has added the victim to a group, and somebody else has written to her. No event has told her. */
+async function groupAndDialog(context: TestContext) {
+  const [node, eve] = await Promise.all([victim(context), person('Eve')]);
+  const id = await eve.groups.create('group', 'Harbour crew', [node.address]);
+  await say(stranger(), node.address, 'first');
+  assert.equal(await send(await openGroup(eve, id), 'hello'), 'sent');
+  const hasLast = (text: string) => node.ada.newPeople.value.some(({ last }) => last?.content.type === 'text' && last.content.text === text);
+  const resync = () => ['resync', 'ready'].forEach(type => node.tell(type, '{}'));
+  return { ...node, id, hasLast, resync };
+}
+
+for (const [path, code] of [['ops', 'not_found'], ['ops', 'overloaded'], ['messages', 'overloaded']] as const) {
+  test(`a group whose ${path} fail with ${code} does not keep other chats out of the list`, async context => {
+    const { ada, id, answers, hasLast, resync } = await groupAndDialog(context);
+    answers.set(`/groups/${id}/${path}`, code);
+
+    resync();
+
+    await until(() => hasLast('first'), 'the dialog');
+    if (code === 'not_found') return;
+    await until(() => ada.problems.value.length > 0, 'the problem');
+    answers.clear();
+    await until(() => hasLast('hello') && ada.problems.value.length === 0, 'the group');
+  });
+}
+
+test('the list of conversations is read again after the node has refused it', async context => {
+  const { ada, answers, hasLast, resync } = await groupAndDialog(context);
+  answers.set('/conversations', 'overloaded');
+  resync();
+  await until(() => ada.problems.value.length > 0, 'the problem');
+
+  answers.clear();
+
+  await until(() => hasLast('first') && ada.problems.value.length === 0, 'the list');
+});
+
+test('a message that the prefetch brings before its event becomes the newest in the list', async context => {
+  const { ada, address, answers, api, tell } = await victim(context);
+  const ben = stranger();
+  await say(ben, address, 'first');
+  answers.set('/conversations', await api.get('/conversations'));
+  await say(ben, address, 'second');
+
+  ['resync', 'ready'].forEach(type => tell(type, '{}'));
+
+  await until(() => ada.newPeople.value[0]?.unread === 2, 'the second message');
+  assert.deepEqual(ada.newPeople.value[0]!.last!.content, { type: 'text', text: 'second' });
+});
+
+test('an event that keeps failing does not hold up the events of other chats', async context => {
+  const link = await cable(nodes[0]!, ({ url = '' }, response) => url.includes('/ops') && !!response.writeHead(503).end('{"code":"overloaded"}'));
+  context.after(() => link.close());
+  const [ada, eve] = await Promise.all([person('Ada', link.url), person('Eve')]);
+
+  await send(await openGroup(eve, await eve.groups.create('group', 'Harbour crew', [addressOf(ada)])), 'hello');
+  await say(stranger(), addressOf(ada), 'still here');
+
+  await until(() => ada.newPeople.value.some(({ last }) => last), 'the message');
+});
+
+for (const kind of ['dialog', 'group']) {
+  test(`a message in a ${kind} is encrypted to the new key a minute after a reset`, async context => {
+    const [ben, device] = [await person('Ben'), await Device.open(randomUUID(), new URL(nodes[0]!), () => undefined)];
+    context.after(() => device.remove());
+    await new AccountActions(device).start('Ada');
+    const [ada, { person: people, chat: chats }] = [device.user.value!, device.store.tables];
+    await until(() => ada.status.value.state === 'live', 'the connection');
+    const id = await (kind === 'group' ? ben.groups.create('group', 'Harbour crew', [ada.session.self]) : ben.people.dialog(ada.session.self));
+    await send(await openGroup(ben, id), 'before');
+    await until(() => chats.get(id)?.last, 'the chat');
+    await ben.account.resetEncryptionKey();
+    await people.change(addressOf(ben), old => ({ ...old!, asked: Date.now() - 61_000 }));
+    const [phone, { address, encryption }] = [await browser(), await ben.account.words()];
+    await phone.account.startWithWords(address.join(' '), encryption.join(' '));
+    await ada.open(id);
+
+    assert.equal(await send(ada.opened.value!, 'after'), 'sent');
+
+    const lines = () => [...phone.conversations.value, ...phone.newPeople.value].map(({ last }) => last?.content);
+    await until(() => lines().some(content => content?.type === 'text' && content.text === 'after'), 'the readable message');
+  });
+}
+
+test('the user is asked if the node has no identity of theirs, and can publish the same key again', async context => {
+  const { ada, address, tell, answers, api } = await victim(context);
+  const before = await api.get<WireIdentity>(`/identity/${address}`);
+  answers.set(`/identity/${address}`, 'not_found');
+
+  tell('ready', '{}');
+
+  await until(() => ada.problems.value.some(({ code }) => code === 'keys_unknown'), 'the warning');
+  await ada.account.resetEncryptionKey();
+  const again = await api.get<WireIdentity>(`/identity/${address}`);
+  assert.equal(again.blob, before.blob);
+  assert.ok(again.ts > before.ts);
 });
 
 test('malformed events are skipped, and the next message arrives', async context => {
