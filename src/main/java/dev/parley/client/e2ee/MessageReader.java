@@ -85,9 +85,22 @@ final class MessageReader {
 
   private Future<List<ReadMessage>> open(
       Recipient with, List<Message> messages, VerifiedGroup group) {
+    // The user's keys are checked last: a lookup may show that one of them is missing.
+    return decrypt(with, messages, group)
+        .compose(
+            all ->
+                mayLackOwnKey(all)
+                    .compose(
+                        lacks ->
+                            lacks
+                                ? keys.check().compose(status -> decrypt(with, messages, group))
+                                : Future.succeededFuture(all)));
+  }
+
+  private Future<List<ReadMessage>> decrypt(
+      Recipient with, List<Message> messages, VerifiedGroup group) {
     return openAll(messages, group)
         .compose(all -> useGivenKeys(all, group))
-        .compose(all -> renewOwnKeys(all, group))
         .compose(all -> lookUpKeys(with, all, group, USUAL_DELAY_MS))
         .compose(all -> lookUpKeys(with, all, group, Limits.MAX_STAMP_DISTANCE_MS));
   }
@@ -116,17 +129,15 @@ final class MessageReader {
     return isUseful ? openAgain(all, group) : Future.succeededFuture(all);
   }
 
-  /** Checks the user's keys and retries: another device may have renewed them meanwhile. */
-  private Future<List<ReadMessage>> renewOwnKeys(List<ReadMessage> all, VerifiedGroup group) {
+  /** Whether a message may be for a key that another device has renewed since the last check. */
+  private Future<Boolean> mayLackOwnKey(List<ReadMessage> all) {
     return client
         .compute(() -> device.state().own().checkedMs())
-        .compose(
+        .map(
             checkedMs ->
                 all.stream()
-                        .filter(read -> read.isUnreadable(Reason.NO_KEY))
-                        .anyMatch(read -> read.record().signed().originTs() > checkedMs)
-                    ? keys.check().compose(status -> openAgain(all, group))
-                    : Future.succeededFuture(all));
+                    .filter(read -> read.isUnreadable(Reason.NO_KEY))
+                    .anyMatch(read -> read.record().signed().originTs() > checkedMs));
   }
 
   /**

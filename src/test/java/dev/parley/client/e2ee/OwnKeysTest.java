@@ -6,18 +6,25 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.IdentityBlob;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.Recipient;
 import dev.parley.client.TestNode;
 import dev.parley.client.e2ee.KeyStatus.Elsewhere;
 import dev.parley.client.e2ee.KeyStatus.Ready;
 import dev.parley.client.e2ee.KeyStatus.Unpublished;
 import dev.parley.crypto.Mnemonic;
 import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -141,6 +148,29 @@ class OwnKeysTest {
 
     assertThat(announced(alice).epoch()).isEqualTo(4);
     assertThat(phone.texts(bob.recipient())).containsExactly("a month later");
+  }
+
+  @Test
+  void a_renewed_key_is_followed_when_only_an_earlier_message_names_it() {
+    alice.check();
+    TestDevice phone = second(alice);
+    await(phone.client().keys().enterWords(words(alice)));
+    clock.advance(Duration.ofDays(7).minusHours(1));
+    phone.check();
+    clock.advance(Duration.ofHours(2));
+    alice.check();
+    Map<Address, Role> members = Map.of(alice.address(), Role.MEMBER);
+    Hash group = await(bob.client().plain().groups().create(ChatKind.GROUP, "Tea", members)).chat();
+    bob.send(group, "with the key");
+    clock.advance(Duration.ofSeconds(1));
+    bob.send(group, "without the key");
+
+    ReadPage page =
+        await(phone.client().messages(new Recipient.Group(group), MessageFilter.latest(1)));
+
+    assertThat(page.messages())
+        .extracting(read -> read.message().text())
+        .containsExactly("without the key");
   }
 
   @Test
