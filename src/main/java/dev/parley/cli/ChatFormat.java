@@ -70,7 +70,9 @@ final class ChatFormat {
       if (isLastOwn && message.author().equals(self)) {
         isLastOwn = false;
         if (peerRead != null && peerRead.position() >= message.hlc()) {
-          lines.add("Read " + time(form, peerRead.ts()));
+          // The time of a position says only when the message at that position was read.
+          boolean isTimeKnown = peerRead.position() == message.hlc();
+          lines.add(isTimeKnown ? "Read " + time(form, peerRead.ts()) : "Read");
         }
       }
       if (!read.isSilent()) {

@@ -13,6 +13,7 @@ import dev.parley.client.e2ee.FileUpload;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
+import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.e2ee.ReadPage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -184,8 +185,13 @@ final class ChatSession implements Callable<Integer> {
     current = recipient;
     remarks = List.of();
     format.timed(page).forEach(this::say);
-    if (marksRead && !page.messages().isEmpty()) {
-      link.await(link.client().markRead(recipient, page.messages().get(0).record().hlc()));
+    if (marksRead) {
+      // The user's own messages are nothing new to read.
+      page.messages().stream()
+          .map(ReadMessage::record)
+          .filter(message -> !message.author().equals(link.client().address()))
+          .findFirst()
+          .ifPresent(newest -> link.await(link.client().markRead(recipient, newest.hlc())));
     }
   }
 

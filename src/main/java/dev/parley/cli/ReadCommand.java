@@ -31,7 +31,7 @@ final class ReadCommand extends Command implements Runnable {
       if (chat.json()) {
         ChatJson.page(page).forEach(line -> out().println(line.encode()));
       } else {
-        // The peer's read time is known only for the last read message, not for earlier pages.
+        // Only the user's last message has a status, so earlier pages show none.
         ReadPosition peerRead = paging.after() == null ? page.page().peerRead() : null;
         new ChatFormat(link).dated(page, peerRead).forEach(out()::println);
       }

@@ -38,8 +38,9 @@ public sealed interface LiveEvent {
    * Somebody has read a chat, perhaps the user on another device.
    *
    * @param position the hlc of the last message read
+   * @param timeMs when a node received this position, in Unix milliseconds
    */
-  record ReadPosition(String cursor, Recipient chat, Address reader, long position)
+  record ReadPosition(String cursor, Recipient chat, Address reader, long position, long timeMs)
       implements LiveEvent {}
 
   /** A new identity of the user, or of somebody with whom the user chats. */

@@ -109,6 +109,7 @@ final class LiveEventReader {
       throw new Malformed("chat_id", "does not derive from the two users");
     }
     long position = Hlc.parse(RecordJsonReader.text(data, "position"), "position");
-    return new ReadPosition(cursor, chat, reader, position);
+    long hlc = Hlc.parse(RecordJsonReader.text(data, "hlc"), "hlc");
+    return new ReadPosition(cursor, chat, reader, position, Hlc.physicalMs(hlc));
   }
 }

@@ -253,10 +253,14 @@ class ChatCommandTest {
     List<String> lines = as("alice", "read", bob).lines();
     assertThat(lines).hasSize(4);
     assertThat(lines.get(1)).endsWith("you> two");
-    assertThat(lines.get(2)).matches("Read [0-9]{4}-[0-9]{2}-[0-9]{2} [0-9]{2}:[0-9]{2}");
+    assertThat(lines.get(2)).as("the time is that of a later message").isEqualTo("Read");
 
     as("alice", "send", bob, "four");
-    assertThat(as("alice", "read", bob).out()).doesNotContain("Read ");
+    assertThat(as("alice", "read", bob).out()).doesNotContain("Read");
+
+    as("bob", "mark", alice);
+    assertThat(as("alice", "read", bob).lines().get(4))
+        .matches("Read [0-9]{4}-[0-9]{2}-[0-9]{2} [0-9]{2}:[0-9]{2}");
   }
 
   @Test

@@ -268,10 +268,11 @@ class EventStreamTest {
             .put("kind", "dm")
             .put("peer", alice.address().toString())
             .put("author", bob.address().toString())
-            .put("position", "77");
+            .put("position", "77")
+            .put("hlc", Long.toString(5L << 16));
     open.event("3", "read", read);
     assertThat(events.next())
-        .isEqualTo(new ReadPosition("3", new Recipient.Peer(bob.address()), bob.address(), 77));
+        .isEqualTo(new ReadPosition("3", new Recipient.Peer(bob.address()), bob.address(), 77, 5));
 
     open.event("4", "identity", RecordJsonReader.identity(node.identity(bob, 1)));
     assertThat(events.next(NewIdentity.class).identity().author()).isEqualTo(bob.address());

@@ -17,7 +17,7 @@ class ProgressTest {
 
   private void tell(int events) {
     for (int i = 0; i < events; i++) {
-      assertThat(progress.isNew(new ReadPosition("c", CHAT, BOB, ++position))).isTrue();
+      assertThat(progress.isNew(new ReadPosition("c", CHAT, BOB, ++position, 0))).isTrue();
     }
   }
 
@@ -52,6 +52,6 @@ class ProgressTest {
   @Test
   void an_older_read_position_is_no_news() {
     tell(3);
-    assertThat(progress.isNew(new ReadPosition("c", CHAT, BOB, 2))).isFalse();
+    assertThat(progress.isNew(new ReadPosition("c", CHAT, BOB, 2, 0))).isFalse();
   }
 }

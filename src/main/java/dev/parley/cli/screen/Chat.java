@@ -223,6 +223,15 @@ final class Chat {
         .findFirst();
   }
 
+  /** The hlc of the newest message that somebody else wrote, 0 if there is none. */
+  long newestReceived(Address self) {
+    return entries.descendingSet().stream()
+        .filter(entry -> !entry.author().equals(self))
+        .mapToLong(Entry::hlc)
+        .findFirst()
+        .orElse(0);
+  }
+
   /** The hlc of the newest message that a node has stored, 0 if there is none. */
   long newest() {
     return entries.descendingSet().stream()

@@ -148,7 +148,10 @@ final class HistoryView {
   /** The delivery status of the user's last message. */
   private String state(Entry entry) {
     if (chat.peerRead != null && chat.peerRead.position() >= entry.hlc()) {
-      return "Read " + TIME.format(Entry.time(chat.peerRead.ts(), zone));
+      // The time of a position says only when the message at that position was read.
+      return chat.peerRead.position() == entry.hlc()
+          ? "Read " + TIME.format(Entry.time(chat.peerRead.ts(), zone))
+          : "Read";
     }
     long others =
         model.equalSince.stream().filter(since -> since > Hlc.physicalMs(entry.hlc())).count();

@@ -156,11 +156,11 @@ final class LiveFeed {
   private void show(Chat chat, LiveEvent.ReadPosition read) {
     if (read.reader().equals(model.self)) {
       chat.readUpTo = Math.max(chat.readUpTo, read.position());
-      if (chat.loaded && chat.newest() <= read.position()) {
+      if (chat.loaded && chat.newestReceived(model.self) <= read.position()) {
         chat.unread = 0;
       }
     } else if (chat.recipient instanceof Recipient.Peer) {
-      chat.peerRead = new ReadPosition(read.position(), client.plain().nowMs());
+      chat.peerRead = new ReadPosition(read.position(), read.timeMs());
     }
   }
 

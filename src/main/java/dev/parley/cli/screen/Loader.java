@@ -202,7 +202,10 @@ final class Loader {
   /** Marks all loaded messages as read. */
   void markAllRead(Chat chat) {
     long before = chat.readUpTo;
-    chat.readUpTo = Math.max(before, chat.newest());
+    long received = chat.newestReceived(model.self);
+    // The position passes the user's own messages only if the count includes some that are hidden.
+    chat.readUpTo =
+        Math.max(before, received <= before && chat.unread > 0 ? chat.newest() : received);
     chat.unread = 0;
     if (marksRead && chat.readUpTo > before) {
       answers.use(client.plain().markRead(chat.recipient, chat.readUpTo), receipt -> {});

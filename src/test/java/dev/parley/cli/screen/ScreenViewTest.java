@@ -49,6 +49,8 @@ class ScreenViewTest {
     assertThat(drawn.screen(80, 12)).contains("On 2 nodes");
     ada.peerRead = new ReadPosition(last.hlc(), Drawn.NOON + 60_000);
     assertThat(drawn.screen(80, 12)).contains("Read 12:01");
+    ada.peerRead = new ReadPosition(last.hlc() + 1, Drawn.NOON + 60_000);
+    assertThat(drawn.lines(80, 12)).filteredOn(line -> line.endsWith("Read")).hasSize(1);
   }
 
   @Test
