@@ -1,9 +1,8 @@
 /** The user's own identity (name and encryption key), maintained by all of the user's devices. */
 import type { Problem } from '../model';
-import { Refusal } from '../model';
 import { base64 } from './bytes';
 import { encodeIdentity, type Identity, keyOf, NO_IDENTITY, withName } from './identity';
-import { follow, forgetOld, lineOf, newLine, presentKey, RENEW_AFTER, renewed } from './keyring';
+import { follow, forgetOld, newLine, presentKey, RENEW_AFTER, renewed } from './keyring';
 import { identityOf, type People } from './people';
 import { hlcAt, identityContent, isNewerIdentity } from './records';
 import type { Session } from './session';
@@ -41,7 +40,7 @@ export class OwnIdentity {
     return ts > Date.now() + MAX_AHEAD_MS ? 0 : ts;
   }
 
-  private change(edit: (old: Account) => Account): Promise<Account | undefined> {
+  change(edit: (old: Account) => Account): Promise<Account | undefined> {
     return this.table.change(ME, old => old && edit(old));
   }
 
@@ -88,7 +87,7 @@ export class OwnIdentity {
   }
 
   /** Announces the newest key of a line, and the name that the user has chosen. */
-  private async publish(identity: Identity, line: SecretLine): Promise<void> {
+  async publish(identity: Identity, line: SecretLine): Promise<void> {
     const { name } = this.account;
     const next = { ...identity, epoch: line.latest, key: presentKey(line).public };
     const blob = encodeIdentity(name === undefined ? next : withName(next, name));
@@ -108,31 +107,6 @@ export class OwnIdentity {
     await this.change(old => ({ ...old, name }));
     await this.check();
   }
-
-  /** Imports the secret that another device uses now. */
-  async use(secret: Uint8Array): Promise<void> {
-    const known = await this.people.ask(this.session.self, 0);
-    const identity = identityOf(known);
-    const line = identity && follow(lineOf({ epoch: 1, secret }), identity, known!.ts);
-    if (!line) throw new Refusal({ code: 'wrong_words' });
-    await this.change(old => ({ ...old, secrets: [...retired(old.secrets, known!.ts), line], identityTs: known!.ts }));
-  }
-
-  /** Replaces the announced key with a new one; if none is announced, announces this device's key. Old messages stay readable here. */
-  async resetEncryptionKey(): Promise<void> {
-    const served = await this.people.fetch(this.session.self);
-    const { known } = this;
-    const identity = identityOf(known) ?? NO_IDENTITY;
-    const own = this.account.secrets.at(-1);
-    const kept = keyOf(identity) ? own && !served && follow(own, identity, known!.ts) : own;
-    if (kept) return this.publish(identity, kept);
-    const line = newLine(identity.epoch + 1);
-    const now = Date.now();
-    // No backup has the new secret.
-    await this.change(old => ({ ...old, secrets: [...retired(old.secrets, now), line], copied: undefined }));
-    await this.publish(identity, line);
-  }
 }
 
 const replaceLast = (lines: readonly SecretLine[], line: SecretLine): SecretLine[] => [...lines.slice(0, -1), line];
-const retired = (lines: readonly SecretLine[], replaced: number): SecretLine[] => lines.map(line => ({ replaced, ...line }));

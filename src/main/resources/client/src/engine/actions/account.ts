@@ -28,6 +28,7 @@ export class AccountActions implements Account {
   readonly words: Account['words'] = async (...args) => (await this.keys()).words(...args);
   readonly startWithWords: Account['startWithWords'] = async (...args) => (await this.keys()).startWithWords(...args);
   readonly useWords: Account['useWords'] = async (...args) => (await this.keys()).useWords(...args);
+  readonly resetEncryptionKey = async () => (await this.keys()).resetEncryptionKey();
   readonly offerDevice: Account['offerDevice'] = async (...args) => (await this.keys()).offerDevice(...args);
   readonly joinDevice: Account['joinDevice'] = async (...args) => (await this.keys()).joinDevice(...args);
 
@@ -62,10 +63,6 @@ export class AccountActions implements Account {
 
   async rename(name: string): Promise<void> {
     await this.device.user.peek()!.identity.rename(clean(name));
-  }
-
-  resetEncryptionKey(): Promise<void> {
-    return this.device.user.peek()!.identity.resetEncryptionKey();
   }
 
   lock(passphrase: string): Promise<void> {

@@ -2,17 +2,20 @@ import type { Copy, DeviceOffer } from '../../model';
 import { Refusal } from '../../model';
 import { unhex } from '../bytes';
 import type { Device } from '../device';
+import { keyOf, NO_IDENTITY } from '../identity';
+import { follow, lineOf, newLine } from '../keyring';
 import { readCopy, writeCopy } from '../keys/copy';
 import { join, Offer, parseCode } from '../keys/link';
 import { askWallet } from '../keys/wallet';
 import { newPassphrase, secretOf, signingKey, wordsOf } from '../keys/words';
 import { clean } from '../names';
+import { identityOf } from '../people';
 import { originOf } from '../place';
 import { addressOf } from '../signing';
-import type { Account as Stored } from '../store/documents';
+import type { Account as Stored, SecretLine } from '../store/documents';
 import type { AccountActions, Keys } from './account';
 
-/** Imports and exports the user's keys. */
+/** Imports, exports and resets the user's keys. */
 export class KeyActions {
   constructor(
     private readonly device: Device,
@@ -85,9 +88,35 @@ export class KeyActions {
   async useWords(encryption: string): Promise<void> {
     this.requireSafePage();
     const user = this.device.user.peek()!;
-    await user.identity.use(encryptionSecret(secretOf(encryption)));
+    await this.use(encryptionSecret(secretOf(encryption)));
     user.checkKeys();
     await user.history.openAgain();
+  }
+
+  /** Imports the secret that another device uses now. */
+  private async use(secret: Uint8Array): Promise<void> {
+    const { people, session, identity: own } = this.device.user.peek()!;
+    const known = await people.ask(session.self, 0);
+    const identity = identityOf(known);
+    const line = identity && follow(lineOf({ epoch: 1, secret }), identity, known!.ts);
+    if (!line) throw new Refusal({ code: 'wrong_words' });
+    await own.change(old => ({ ...old, secrets: [...retired(old.secrets, known!.ts), line], identityTs: known!.ts }));
+  }
+
+  /** Replaces the announced key with a new one; if none is announced, announces this device's key. Old messages stay readable here. */
+  async resetEncryptionKey(): Promise<void> {
+    const { people, session, identity: own } = this.device.user.peek()!;
+    const served = await people.fetch(session.self);
+    const known = session.store.tables.person.at(session.self).peek();
+    const identity = identityOf(known) ?? NO_IDENTITY;
+    const last = this.stored.secrets.at(-1);
+    const kept = keyOf(identity) ? last && !served && follow(last, identity, known!.ts) : last;
+    if (kept) return own.publish(identity, kept);
+    const line = newLine(identity.epoch + 1);
+    const now = Date.now();
+    // No backup has the new secret.
+    await own.change(old => ({ ...old, secrets: [...retired(old.secrets, now), line], copied: undefined }));
+    await own.publish(identity, line);
   }
 
   async offerDevice(): Promise<DeviceOffer> {
@@ -102,6 +131,8 @@ export class KeyActions {
     await this.account.begin({ key: unhex(key), ...(entropy && { entropy: unhex(entropy) }) }, { secrets: line ? [line] : [], copied });
   }
 }
+
+const retired = (lines: readonly SecretLine[], replaced: number): SecretLine[] => lines.map(line => ({ replaced, ...line }));
 
 function encryptionSecret(secret: Uint8Array): Uint8Array {
   if (secret.length !== 32) throw new Refusal({ code: 'wrong_words' });
