@@ -1,5 +1,5 @@
 /** The outbox: sends the user's messages, even much later, and never twice. */
-import type { Address, Problem } from '../model';
+import type { Problem } from '../model';
 import { Refusal } from '../model';
 import { ApiError, Unreachable } from './api';
 import { base64, concat, unbase64 } from './bytes';
@@ -55,15 +55,6 @@ export class Outbox {
       }
     }
     return 'done';
-  }
-
-  /** The messages that failed because their reader has no key, with that reader. Reads signals. */
-  withoutKey(): { id: string; peer: Address }[] {
-    return this.table.ids.value.flatMap(id => {
-      const { problem, chat } = this.table.get(id)!;
-      const peer = problem?.code === 'no_key' && this.session.store.tables.chat.get(chat)?.peer;
-      return peer ? { id, peer } : [];
-    });
   }
 
   private async sendOne(outgoing: Outgoing): Promise<void> {

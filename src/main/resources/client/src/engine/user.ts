@@ -9,7 +9,7 @@ import { Chats } from './chats';
 import type { EarlierKeys } from './earlier-keys';
 import { Groups } from './groups';
 import { History } from './history';
-import { keyOf, nameOf } from './identity';
+import { nameOf } from './identity';
 import { Opener } from './opener';
 import { Outbox } from './outbox';
 import { OwnIdentity } from './own-identity';
@@ -26,8 +26,6 @@ import { Sync } from './sync';
 import { ChatView } from './views/chat';
 import { Conversations } from './views/conversations';
 import { GroupView } from './views/group';
-
-const ASK_FOR_KEY_MS = 15_000;
 
 export class User {
   readonly people: People;
@@ -47,7 +45,6 @@ export class User {
   private readonly persists: Signal<boolean> = signal(true);
   private readonly end = new AbortController();
   private readonly sync: Sync;
-  private readonly outbox: Outbox;
   private leads = false;
   private stopMeeting = (): void => undefined;
 
@@ -65,11 +62,11 @@ export class User {
     this.earlierKeys = async () => new (await import('./earlier-keys')).EarlierKeys(session, opener, this.history);
     this.identity = new OwnIdentity(session, this.people);
     this.conversations = new Conversations(session, this.people, this.groups);
-    this.outbox = new Outbox(session, new Sealer(session, this.people, this.groups), this.chats);
+    const outbox = new Outbox(session, new Sealer(session, this.people, this.groups), this.chats);
     const arrivals = new Arrivals(session.self, session.store.tabs, this.people, this.conversations, arrived);
     const list = async () => new (await import('./chat-list')).ChatList(session, this.chats, this.people, this.history, reader, opener);
     this.sync = new Sync(
-      { session, people: this.people, groups: this.groups, chats: this.chats, history: this.history, list, outbox: this.outbox, identity: this.identity },
+      { session, people: this.people, groups: this.groups, chats: this.chats, history: this.history, list, outbox, identity: this.identity },
       status => this.tell(status),
       (chat, messages) => session.background(arrivals.announce(chat, messages)),
     );
@@ -128,32 +125,19 @@ export class User {
     tabs.broadcast({ ask: true });
     await tabs.lead(this.end.signal);
     this.leads = true;
+    let awaitsKeys = false;
     const stop = effect(() => {
+      if (!awaitsKeys && tables.outgoing.ids.value.some(id => tables.outgoing.get(id)!.problem?.code === 'no_key')) {
+        awaitsKeys = true;
+        this.session.background(import('./awaited-keys').then(({ sendWhenKeysCome }) => sendWhenKeysCome(this, this.end.signal)));
+      }
       const waits = tables.outgoing.ids.value.some(id => !tables.outgoing.get(id)!.problem);
       if (waits && this.status.value.state === 'live') queueMicrotask(() => this.session.background(this.sync.send()));
     });
     this.end.signal.addEventListener('abort', stop);
     this.end.signal.addEventListener('abort', this.chats.acceptGroupsOfFriends());
-    this.sendWhenKeysCome();
     globalThis.addEventListener?.('online', () => this.sync.retry());
     await this.sync.run(this.end.signal);
-  }
-
-  /** Sends the messages whose reader had no key as soon as there is one. */
-  private sendWhenKeysCome(): void {
-    const { store: { tables }, background } = this.session;
-    const stop = effect(() => {
-      const ready = this.outbox.withoutKey().filter(({ peer }) => keyOf(identityOf(tables.person.get(peer))));
-      if (ready.length > 0) background(tables.outgoing.changeAll(new Map(ready.map(({ id }) => [id, old => old && { ...old, problem: undefined }]))));
-    });
-    // The node has no such dialog yet, so it sends no event about the reader's identity.
-    const asking = setInterval(() => {
-      if (this.status.value.state === 'live') background(this.people.askAll(this.outbox.withoutKey().map(({ peer }) => peer), 0));
-    }, ASK_FOR_KEY_MS);
-    this.end.signal.addEventListener('abort', () => {
-      stop();
-      clearInterval(asking);
-    });
   }
 
   /** Compares the keys of this device with those announced, after the user has changed them. */
