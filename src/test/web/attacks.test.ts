@@ -490,11 +490,14 @@ test('an event that keeps failing does not hold up the events of other chats', a
   const link = await cable(nodes[0]!, ({ url = '' }, response) => url.includes('/ops') && !!response.writeHead(503).end('{"code":"overloaded"}'));
   context.after(() => link.close());
   const [ada, eve] = await Promise.all([person('Ada', link.url), person('Eve')]);
+  // After its first event, a device resumes the stream instead of reading the list again.
+  await say(stranger(), addressOf(ada), 'first');
+  await until(() => ada.newPeople.value[0]?.last, 'the first message');
 
   await send(await openGroup(eve, await eve.groups.create('group', 'Harbour crew', [addressOf(ada)])), 'hello');
   await say(stranger(), addressOf(ada), 'still here');
 
-  await until(() => ada.newPeople.value.some(({ last }) => last), 'the message');
+  await until(() => ada.newPeople.value.filter(({ last }) => last).length === 2, 'the second message');
 });
 
 for (const kind of ['dialog', 'group']) {
