@@ -487,17 +487,25 @@ test('a message that the prefetch brings before its event becomes the newest in 
 });
 
 test('an event that keeps failing does not hold up the events of other chats', async context => {
-  const link = await cable(nodes[0]!, ({ url = '' }, response) => url.includes('/ops') && !!response.writeHead(503).end('{"code":"overloaded"}'));
+  const chat = { chat_id: '1'.repeat(64), kind: 'group' } as const;
+  let events: WireMessage[] = [];
+  let stream: ServerResponse | undefined;
+  const link = await cable(nodes[0]!, ({ url = '' }, response) => {
+    if (url.includes('/ops')) return !!response.writeHead(503).end('{"code":"overloaded"}');
+    if (!url.startsWith('/events')) return false;
+    stream = response.writeHead(200, { 'Content-Type': 'text/event-stream' });
+    for (const message of events) stream.write(`event: message\ndata: ${JSON.stringify(message)}\n\n`);
+    stream.write('event: ready\ndata: {}\n\n');
+    return true;
+  });
   context.after(() => link.close());
-  const [ada, eve] = await Promise.all([person('Ada', link.url), person('Eve')]);
-  // After its first event, a device resumes the stream instead of reading the list again.
-  await say(stranger(), addressOf(ada), 'first');
-  await until(() => ada.newPeople.value[0]?.last, 'the first message');
+  const ada = await person('Ada', link.url);
 
-  await send(await openGroup(eve, await eve.groups.create('group', 'Harbour crew', [addressOf(ada)])), 'hello');
-  await say(stranger(), addressOf(ada), 'still here');
+  // Every new stream repeats both events.
+  events = [await signedIn(chat, stranger(), 'fails'), await signed(stranger(), addressOf(ada), 'still here')];
+  stream!.end();
 
-  await until(() => ada.newPeople.value.filter(({ last }) => last).length === 2, 'the second message');
+  await until(() => ada.newPeople.value.some(({ last }) => last), 'the second message');
 });
 
 for (const kind of ['dialog', 'group']) {
