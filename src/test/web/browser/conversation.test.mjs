@@ -156,6 +156,8 @@ test('a copy opens in another browser, and a code lets in a third one', async ()
   const digits = await third.locator('.number').textContent();
   assert.match(digits, /^\d{20}$/);
   assert.equal(await second.locator('dialog .number').textContent(), digits);
+  await second.setViewportSize({ width: 320, height: 640 });
+  assert.ok(await second.locator('dialog[open]').evaluate(dialog => dialog.scrollWidth <= dialog.clientWidth), 'a phone shows all digits');
   await second.getByRole('button', { name: 'Yes, let it in' }).click();
   await third.getByRole('button', { name: 'Settings' }).click();
   assert.equal(await third.locator('.content code').textContent(), address);
