@@ -3,6 +3,7 @@ package peers
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -114,13 +115,14 @@ func TestProvidersAreFoundThroughANodeThatStoresNone(t *testing.T) {
 // Hosts with many transports have many addresses, so that a response with twenty of them is longer than 64 KiB.
 func TestANodeFindsThePeersInALongResponse(t *testing.T) {
 	entry, table := kademlia(t, dht.ModeServer)
-	var last host.Host
+	var others []host.Host
 	for range 19 {
-		last, _ = kademlia(t, dht.ModeServer)
-		connect(t, entry, *host.InfoFromHost(last))
+		other, _ := kademlia(t, dht.ModeServer)
+		others = append(others, other)
+		connect(t, entry, *host.InfoFromHost(other))
 		for port := range 30 {
 			address := fmt.Sprintf("/dns4/%slocalhost/udp/%d/quic-v1", strings.Repeat("long.", 36), 4000+port)
-			entry.Peerstore().AddAddr(last.ID(), multiaddr.StringCast(address), peerstore.PermanentAddrTTL)
+			entry.Peerstore().AddAddr(other.ID(), multiaddr.StringCast(address), peerstore.PermanentAddrTTL)
 		}
 	}
 	eventually(t, "all are in go's table", func() bool { return table.RoutingTable().Size() == 19 })
@@ -128,8 +130,11 @@ func TestANodeFindsThePeersInALongResponse(t *testing.T) {
 
 	node := startNode(t)
 
+	// A lookup ends when the closest peers have answered, so it does not ask each one.
 	eventually(t, "the node asks a peer of the response", func() bool {
-		return last.Network().Connectedness(node.ID) == network.Connected
+		return slices.ContainsFunc(others, func(other host.Host) bool {
+			return other.Network().Connectedness(node.ID) == network.Connected
+		})
 	})
 }
 
