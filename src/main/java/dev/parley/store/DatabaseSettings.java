@@ -11,6 +11,7 @@ import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
+import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.RocksDB;
@@ -33,6 +34,18 @@ final class DatabaseSettings implements AutoCloseable {
   /** This share of a memtable gives 10 bits to each row of 64 bytes. */
   private static final double MEMTABLE_BLOOM_RATIO = 0.02;
 
+  /** The share of the cache in which rows don't displace indexes and filters. */
+  private static final double INDEX_CACHE_RATIO = 0.5;
+
+  /** Lets RocksDB choose the number of the cache's shards. */
+  private static final int DEFAULT_SHARDS = -1;
+
+  /** A start replays the manifest, which by default grows to a gigabyte before it is rewritten. */
+  private static final long MANIFEST_BYTES = 1 << 20;
+
+  /** Limits the time and the temporary disk space of one compaction. */
+  private static final long COMPACTION_BYTES = 256 << 20;
+
   /** A number of level-0 tables that is never reached, so writes never wait for compaction. */
   private static final int NEVER = 1 << 30;
 
@@ -42,7 +55,7 @@ final class DatabaseSettings implements AutoCloseable {
 
   DatabaseSettings(StoreOptions options) {
     this.options = options;
-    cache = own(new LRUCache(options.cacheBytes()));
+    cache = own(new LRUCache(options.cacheBytes(), DEFAULT_SHARDS, false, INDEX_CACHE_RATIO));
   }
 
   LRUCache cache() {
@@ -66,9 +79,12 @@ final class DatabaseSettings implements AutoCloseable {
             .setWriteBufferManager(own(new WriteBufferManager(options.writeBufferBytes(), cache)))
             .setMaxTotalWalSize(64 << 20)
             .setMaxOpenFiles(OpenFiles.ofDatabase(OpenFiles.limit()))
-            .setMaxBackgroundJobs(2)
+            // One flush and one compaction; a second compaction runs only if writes would stall.
+            .setMaxBackgroundJobs(3)
             // The default starts 15 threads for each column family, also if it has no files.
             .setMaxFileOpeningThreads(1)
+            .setSkipStatsUpdateOnDbOpen(true)
+            .setMaxManifestFileSize(MANIFEST_BYTES)
             .setBytesPerSync(1 << 20)
             .setKeepLogFileNum(4)
             .setMaxLogFileSize(4 << 20)
@@ -105,6 +121,10 @@ final class DatabaseSettings implements AutoCloseable {
             .setBlockCache(cache)
             .setBlockSize(BLOCK_BYTES)
             .setFormatVersion(6)
+            // A cache miss then reads 4 KiB of a table's index or filter, not all of it.
+            .setIndexType(IndexType.kTwoLevelIndexSearch)
+            .setPartitionFilters(true)
+            .setPinTopLevelIndexAndFilter(true)
             .setCacheIndexAndFilterBlocks(true)
             .setCacheIndexAndFilterBlocksWithHighPriority(true)
             .setPinL0FilterAndIndexBlocksInCache(true)
@@ -116,6 +136,7 @@ final class DatabaseSettings implements AutoCloseable {
             .setWriteBufferSize(Math.min(LARGEST_MEMTABLE, options.writeBufferBytes() / 2))
             .setLevelCompactionDynamicLevelBytes(true)
             .setTargetFileSizeBase(32 << 20)
+            .setMaxCompactionBytes(COMPACTION_BYTES)
             .setCompressionType(CompressionType.LZ4_COMPRESSION)
             .setBottommostCompressionType(CompressionType.ZSTD_COMPRESSION);
     if (prefixLength > 0) {
