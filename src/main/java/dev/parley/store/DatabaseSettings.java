@@ -142,7 +142,9 @@ final class DatabaseSettings implements AutoCloseable {
     if (prefixLength > 0) {
       column
           .useFixedLengthPrefixExtractor(prefixLength)
-          .setMemtablePrefixBloomSizeRatio(MEMTABLE_BLOOM_RATIO);
+          .setMemtablePrefixBloomSizeRatio(MEMTABLE_BLOOM_RATIO)
+          // A full memtable has nearly all prefixes of two bytes.
+          .setMemtableWholeKeyFiltering(true);
     }
     return own(column);
   }

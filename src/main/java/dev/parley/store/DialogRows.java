@@ -78,6 +78,34 @@ final class DialogRows {
     moveRows(message, Math.max(left.hlc(), message.hlc()), left.hlc());
   }
 
+  /** Removes the rows of a dialog if its oldest message, at {@code key}, is also its latest. */
+  void expired(byte[] key) throws RocksDBException {
+    Hash chat = MessageKeys.chatOf(key);
+    Latest known = latest.get(chat);
+    if (known != null && known.hlc() > MessageKeys.hlcOf(key)) {
+      return;
+    }
+    try (RocksIterator rows = database.within(Column.MESSAGES)) {
+      if (!seekLatest(rows, chat)) {
+        return;
+      }
+      Latest found = Latest.of(rows.key(), rows.value());
+      if (Arrays.equals(rows.key(), key)) {
+        deleteRows(found.author(), chat, found.hlc());
+        deleteRows(found.peer(), chat, found.hlc());
+        latest.remove(chat);
+      } else {
+        latest.put(chat, found);
+      }
+    }
+  }
+
+  /** Deletes from both lists, which is cheaper than reading which one has the row. */
+  private void deleteRows(Address user, Hash chat, long hlc) throws RocksDBException {
+    batch.delete(Column.USER_INBOX, InboxKeys.row(user, InboxKeys.DIALOGS, hlc, chat));
+    batch.delete(Column.USER_INBOX, InboxKeys.row(user, InboxKeys.REQUESTS, hlc, chat));
+  }
+
   /** Clears the cache after a failed write. */
   void forget() {
     latest.clear();

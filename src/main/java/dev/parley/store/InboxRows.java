@@ -76,6 +76,13 @@ final class InboxRows {
     dialogs.removed(message, key);
   }
 
+  /** Updates the rows for the expiry of the message at {@code key}, the oldest of its chat. */
+  void expired(byte[] key) throws RocksDBException {
+    if (MessageKeys.isDialog(key)) {
+      dialogs.expired(key);
+    }
+  }
+
   /**
    * Adds, moves or removes the row of a group in the inbox of a member.
    *

@@ -49,8 +49,8 @@ final class MessageKeys {
     return parts;
   }
 
-  static boolean isDialog(byte[] place) {
-    return place[0] == DIALOG;
+  static boolean isDialog(byte[] keyOrPlace) {
+    return keyOrPlace[0] == DIALOG;
   }
 
   private static byte[] place(byte kind, Hash chat) {

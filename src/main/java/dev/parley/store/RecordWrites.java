@@ -61,7 +61,11 @@ final class RecordWrites implements AutoCloseable {
       return Outcome.refused(record.key(), Refusal.STALE);
     }
     if (record instanceof Message message) {
-      return messages.apply(message, source);
+      Outcome outcome = messages.apply(message, source);
+      if (outcome.status() == Outcome.Status.STORED) {
+        retention.stored(outcome.hlc());
+      }
+      return outcome;
     } else if (record instanceof MemberOp op) {
       return members.apply(op, source);
     } else if (record instanceof Identity identity) {
@@ -99,16 +103,13 @@ final class RecordWrites implements AutoCloseable {
     return members;
   }
 
-  /** Deletes a chunk of aged messages; returns how many. */
-  int expire(int chunk) throws RocksDBException {
-    int deleted = retention.expire(batch, chunk);
+  /** Deletes at most {@code limit} expired messages; returns how many. */
+  int expire(int limit) throws RocksDBException {
+    Retention.Expired expired = retention.expire(batch, inbox, limit);
     batch.write();
+    expired.chats().forEach(tails::forget);
     retention.storeTime();
-    if (deleted > 0) {
-      tails.forgetAll();
-      inbox.forget();
-    }
-    return deleted;
+    return expired.count();
   }
 
   /** Discards a failed batch. Returns the records that were written before the failure. */
@@ -116,6 +117,7 @@ final class RecordWrites implements AutoCloseable {
     batch.clear();
     inbox.forget();
     members.forget();
+    retention.rewind();
     return batch.takeCommitted();
   }
 

@@ -1,26 +1,49 @@
 package dev.parley.store;
 
-import dev.parley.protocol.Address;
 import dev.parley.protocol.Admission;
-import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Message;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/** Deletes messages that are older than the retention period. */
+/**
+ * Deletes messages that are older than the retention period, oldest first. Any thread may ask for
+ * the cutoff; the rest is for the writer's thread.
+ */
 final class Retention {
+
+  /**
+   * One in this many deletions also writes range tombstones, so that reads jump over long runs of
+   * deleted rows. More of them would slow down all reads until the next flush.
+   */
+  private static final int RANGE_EVERY = 1_024;
+
+  /** One in this many deleted messages is read, to estimate the size of all. */
+  private static final int SAMPLE_EVERY = 16;
+
+  /** The size of a message's key and of its rows in the indexes. */
+  private static final int INDEX_BYTES = 200;
 
   private final Database database;
   private final Duration window;
   private final ExpiryClock time;
+
+  /** Chooses the samples. A counter would always miss the same one of two alternating chats. */
+  private final SplittableRandom random = new SplittableRandom(0);
+
+  /** The last key of the timeline that was deleted; no message is before it. Null if unknown. */
+  private byte[] cursor;
+
+  /** The messages that one call deletes, and their chats. */
+  record Expired(int count, Set<Hash> chats) {}
 
   Retention(Database database, Duration window, ExpiryClock time) {
     this.database = database;
@@ -52,94 +75,84 @@ final class Retention {
     }
   }
 
-  /** Adds the deletion of at most {@code limit} expired messages to the batch; returns how many. */
-  int expire(Batch batch, int limit) throws RocksDBException {
-    long cutoff = Hlc.of(cutoffMs(), 0);
-    Map<Bytes, Long> places = new LinkedHashMap<>();
-    byte[] first = Keys.timelineAt(Domain.MESSAGES, 0);
-    int count = 0;
-    byte[] last = null;
-    try (RocksIterator rows = database.scanOnce(Column.TIMELINE)) {
-      for (rows.seek(first); rows.isValid() && count < limit; rows.next()) {
-        byte[] key = rows.key();
-        long hlc = Keys.longAt(key, 1);
-        if (key[0] != Domain.MESSAGES.ordinal() || hlc >= cutoff) {
+  /** Adds the deletion of at most {@code limit} expired messages to an empty batch. */
+  Expired expire(Batch batch, InboxRows inbox, int limit) throws RocksDBException {
+    List<byte[]> rows = nextExpired(limit);
+    List<byte[]> entries =
+        database.getAll(Column.SEEN_MSG, rows.stream().map(row -> idOf(row).view()).toList());
+    Set<Hash> chats = new HashSet<>();
+    long bytes = 0;
+    for (int i = 0; i < rows.size(); i++) {
+      cursor = rows.get(i);
+      batch.delete(Column.TIMELINE, cursor);
+      // An index row without a message is damage, which `parley verify` reports. It must not stop
+      // the expiry.
+      if (entries.get(i) != null) {
+        byte[] key = delete(batch, cursor, IndexEntry.of(entries.get(i)));
+        inbox.expired(key);
+        chats.add(MessageKeys.chatOf(key));
+        bytes += estimateBytes(key);
+      }
+    }
+    // Before the batch is written: after a crash the waste is rather too high than too low.
+    Waste.add(database, bytes);
+    return new Expired(rows.size(), chats);
+  }
+
+  /** The oldest keys of the timeline that are before the cutoff. */
+  private List<byte[]> nextExpired(int limit) {
+    byte[] end = Keys.timelineAt(Domain.MESSAGES, Hlc.of(cutoffMs(), 0));
+    List<byte[]> found = new ArrayList<>();
+    try (RocksIterator rows = database.scan(Column.TIMELINE)) {
+      rows.seek(cursor == null ? oldest() : cursor);
+      for (; rows.isValid() && found.size() < limit; rows.next()) {
+        byte[] row = rows.key();
+        if (Arrays.compareUnsigned(row, end) >= 0) {
           break;
         }
-        Hash id = Keys.hash(key, 1 + Keys.HLC);
-        byte[] seen = database.get(Column.SEEN_MSG, id.view());
-        batch.delete(Column.TIMELINE, key);
-        // An index row without a message is damage, which `parley verify` reports. It must not stop
-        // the expiry.
-        if (seen != null) {
-          places.put(Bytes.of(IndexEntry.of(seen).place()), hlc);
-          batch.delete(Column.SEEN_MSG, id.view());
-          batch.forget(Domain.MESSAGES, id.view(), hlc, Keys.longAt(rows.value(), 0));
-        }
-        last = key;
-        count++;
+        found.add(row);
       }
     }
-    if (last != null) {
-      deleteMessages(batch, places, Keys.longAt(last, 1), last);
-    }
-    return count;
+    return found;
   }
 
-  private void deleteMessages(Batch batch, Map<Bytes, Long> places, long lastHlc, byte[] last)
-      throws RocksDBException {
-    for (Map.Entry<Bytes, Long> entry : places.entrySet()) {
-      byte[] place = entry.getKey().view();
-      long hlc = entry.getValue();
-      if (hlc < lastHlc) {
-        dropDialog(batch, place, hlc);
-        batch.deleteRange(
-            Column.MESSAGES, MessageKeys.at(place, 0), MessageKeys.at(place, hlc + 1));
-      } else {
-        deleteUpTo(batch, place, lastHlc, last);
-      }
+  /** Deletes the message of a row of the timeline, and returns its key. */
+  private byte[] delete(Batch batch, byte[] row, IndexEntry seen) throws RocksDBException {
+    Hash id = idOf(row);
+    byte[] key = MessageWrites.keyOf(id, seen);
+    batch.delete(Column.MESSAGES, key);
+    batch.delete(Column.SEEN_MSG, id.view());
+    batch.forget(Domain.MESSAGES, id.view(), seen.hlc(), seen.fingerprint());
+    if (random.nextInt(RANGE_EVERY) == 0) {
+      batch.deleteRange(Column.MESSAGES, MessageKeys.at(seen.place(), 0), key);
+      batch.deleteRange(Column.TIMELINE, oldest(), row);
     }
+    return key;
   }
 
-  /** Deletes messages with the last timestamp one by one, since others belong to the next chunk. */
-  private void deleteUpTo(Batch batch, byte[] place, long lastHlc, byte[] last)
-      throws RocksDBException {
-    batch.deleteRange(Column.MESSAGES, MessageKeys.at(place, 0), MessageKeys.at(place, lastHlc));
-    boolean complete = true;
-    try (RocksIterator rows = database.within(Column.MESSAGES)) {
-      for (rows.seek(MessageKeys.at(place, lastHlc)); rows.isValid(); rows.next()) {
-        if (!Keys.startsWith(rows.key(), place) || MessageKeys.hlcOf(rows.key()) != lastHlc) {
-          break;
-        }
-        byte[] time = Keys.timeline(Domain.MESSAGES, lastHlc, MessageKeys.idOf(rows.key()));
-        if (Arrays.compareUnsigned(time, last) <= 0) {
-          batch.delete(Column.MESSAGES, rows.key());
-        } else {
-          complete = false;
-        }
-      }
-    }
-    if (complete) {
-      dropDialog(batch, place, lastHlc);
+  /** A size that is right on average. */
+  private long estimateBytes(byte[] key) {
+    byte[] sample = random.nextInt(SAMPLE_EVERY) == 0 ? database.get(Column.MESSAGES, key) : null;
+    return INDEX_BYTES + (sample == null ? 0 : (long) SAMPLE_EVERY * sample.length);
+  }
+
+  /** Notes a new message. It can be older than deleted ones if the clock was set back. */
+  void stored(long hlc) {
+    if (cursor != null && hlc <= Keys.longAt(cursor, 1)) {
+      rewind();
     }
   }
 
-  /** Removes a dialog from its users' inboxes if its latest message is not after {@code hlc}. */
-  private void dropDialog(Batch batch, byte[] place, long hlc) throws RocksDBException {
-    if (!MessageKeys.isDialog(place)) {
-      return;
-    }
-    Hash chat = MessageKeys.chatOf(place);
-    try (RocksIterator rows = database.within(Column.MESSAGES)) {
-      if (!DialogRows.seekLatest(rows, chat) || MessageKeys.hlcOf(rows.key()) > hlc) {
-        return;
-      }
-      Message message = MessageValue.decode(rows.key(), rows.value());
-      long latest = message.hlc();
-      for (Address user : List.of(message.author(), message.peer())) {
-        batch.delete(Column.USER_INBOX, InboxKeys.row(user, InboxKeys.DIALOGS, latest, chat));
-        batch.delete(Column.USER_INBOX, InboxKeys.row(user, InboxKeys.REQUESTS, latest, chat));
-      }
-    }
+  /** Lets the next deletion search from the beginning, as it must after a failed write. */
+  void rewind() {
+    cursor = null;
+  }
+
+  private static byte[] oldest() {
+    return Keys.timelineAt(Domain.MESSAGES, 0);
+  }
+
+  private static Hash idOf(byte[] row) {
+    return Keys.hash(row, 1 + Keys.HLC);
   }
 }

@@ -29,11 +29,6 @@ final class WriterVerticle extends VerticleBase {
 
   private static final DeliveryOptions LOCAL = new DeliveryOptions().setLocalOnly(true);
 
-  private static final long EXPIRY_MS = 3_600_000;
-  private static final long EXPIRY_AGAIN_MS = 60_000;
-  private static final int EXPIRY_CHUNK = 1_000;
-  private static final int EXPIRY_LIMIT = 100_000;
-
   /** The most bytes that may wait, since the largest records would need gigabytes. */
   private static final long MAX_QUEUED_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
@@ -47,6 +42,7 @@ final class WriterVerticle extends VerticleBase {
   private MessageConsumer<Submission> consumer;
   private WriteQueue<Submission> queue;
   private GroupReplayQueue replays;
+  private Expiry expiry;
 
   WriterVerticle(
       StoreOptions options,
@@ -76,7 +72,8 @@ final class WriterVerticle extends VerticleBase {
             health.warnings(),
             this::wakeEventFeed);
     replays.schedulePending();
-    vertx.setTimer(EXPIRY_AGAIN_MS, timer -> expire(0));
+    expiry = new Expiry(vertx, addresses.writer(), database, writes);
+    expiry.schedule(Expiry.FIRST_RUN_MS);
     queue = new WriteQueue<>(context, bounds(), queued, disk, health, this::commit);
     consumer = vertx.eventBus().<Submission>consumer(addresses.writer()).handler(queue::add);
     return consumer.completion();
@@ -88,8 +85,14 @@ final class WriterVerticle extends VerticleBase {
         .unregister()
         .onComplete(silent -> queue.stop())
         .eventually(replays::stop)
+        .eventually(expiry::stop)
         .onComplete(silent -> writes.close())
         .compose(closed -> Store.afterQueuedTasks(context));
+  }
+
+  /** Starts the next expiry now, instead of at its time. */
+  void expireNow() {
+    context.runOnContext(turn -> expiry.schedule(1));
   }
 
   private WriteQueue.Bounds<Submission> bounds() {
@@ -123,6 +126,7 @@ final class WriterVerticle extends VerticleBase {
     }
     reply(taken, outcomes, true);
     health.stored(messages);
+    expiry.stored(messages);
     replays.schedulePending();
   }
 
@@ -164,28 +168,5 @@ final class WriterVerticle extends VerticleBase {
     announce(writes.reset());
     disk.failed("the store cannot write: " + e.getMessage());
     queue.refuseAll(taken);
-  }
-
-  /** Deletes one chunk, so that writes can run before the next. */
-  private void expire(int alreadyDeleted) {
-    if (queue.isStopped()) {
-      return;
-    }
-    try {
-      int deleted = writes.expire(EXPIRY_CHUNK);
-      int total = alreadyDeleted + deleted;
-      if (deleted == EXPIRY_CHUNK && total < EXPIRY_LIMIT) {
-        context.runOnContext(turn -> expire(total));
-        return;
-      }
-      if (total > 0) {
-        LOG.info("deleted {} expired messages", total);
-      }
-      vertx.setTimer(total >= EXPIRY_LIMIT ? EXPIRY_AGAIN_MS : EXPIRY_MS, timer -> expire(0));
-    } catch (RocksDBException | RuntimeException e) {
-      LOG.error("cannot expire messages: {}", e.getMessage());
-      writes.reset();
-      vertx.setTimer(EXPIRY_MS, timer -> expire(0));
-    }
   }
 }

@@ -27,6 +27,7 @@ public final class RunningStore {
   final Addresses addresses;
   final Queue<SignedRecord> committed = new ConcurrentLinkedQueue<>();
   final AtomicInteger queued = new AtomicInteger();
+  private final WriterVerticle verticle;
   private String writer;
 
   RunningStore(Vertx vertx, TestStore store, StoreOptions options, int node) {
@@ -38,12 +39,8 @@ public final class RunningStore {
         .<Committed>consumer(addresses.committed())
         .handler(message -> committed.addAll(message.body().records()));
     StoreHealth health = new StoreHealth();
-    writer =
-        await(
-            vertx.deployVerticle(
-                new WriterVerticle(
-                    options, addresses, store.database, store.writes, queued, health),
-                worker(addresses.writer())));
+    verticle = new WriterVerticle(options, addresses, store.database, store.writes, queued, health);
+    writer = await(vertx.deployVerticle(verticle, worker(addresses.writer())));
     StoreReads reads = new StoreReads(store.database, store.trees, store.tails, queued, health);
     ReaderVerticle reader = new ReaderVerticle(addresses, reads, store.sync);
     await(vertx.deployVerticle(reader, worker(addresses.reader())));
@@ -85,6 +82,10 @@ public final class RunningStore {
             });
     held.await();
     return release;
+  }
+
+  void expireNow() {
+    verticle.expireNow();
   }
 
   Future<Void> undeployWriter() {
