@@ -9,8 +9,10 @@ import java.util.List;
  *
  * @param number counts the messages to this listener in its session from 1, including dropped ones.
  *     A gap means that some are missing: then the listener must read all its streams again
+ * @param evicted the streams that the feed has closed, because their users are in too many groups
+ *     for its memory
  */
-public record LiveEvents(long number, List<Delivery> deliveries) {
+public record LiveEvents(long number, List<Delivery> deliveries, List<Long> evicted) {
 
   /** One event and the streams that get it. */
   public record Delivery(Event event, List<Long> streams) {
@@ -22,5 +24,10 @@ public record LiveEvents(long number, List<Delivery> deliveries) {
 
   public LiveEvents {
     deliveries = List.copyOf(deliveries);
+    evicted = List.copyOf(evicted);
+  }
+
+  public LiveEvents(long number, List<Delivery> deliveries) {
+    this(number, deliveries, List.of());
   }
 }

@@ -229,6 +229,12 @@ final class EventStreams {
       readAllAgain();
     }
     received = events.number();
+    for (long number : events.evicted()) {
+      EventStream stream = open.get(number);
+      if (stream != null) {
+        stream.end(End.LIMIT);
+      }
+    }
     fanOut.write(events, onWritten);
   }
 

@@ -6,8 +6,10 @@ import dev.parley.bus.EventPage;
 import dev.parley.bus.EventPage.Resync;
 import dev.parley.bus.EventQuery;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.Role;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -58,15 +60,21 @@ final class EventFeed {
    * Reads all arrivals that are kept, which takes about a second for a million.
    *
    * @param clock a monotonic clock, in milliseconds
+   * @param maxMemberships see {@link SubscriberRegistry#MAX_MEMBERSHIPS}
    */
-  EventFeed(Database database, Listener.Wire wire, Random random, LongSupplier clock) {
+  EventFeed(
+      Database database,
+      Listener.Wire wire,
+      Random random,
+      LongSupplier clock,
+      long maxMemberships) {
     this.database = database;
     this.clock = clock;
     partners = new TokenBucket(PARTNERS_PER_SECOND, PARTNERS_PER_SECOND, clock.getAsLong());
     reads = new EventReads(database);
     chats = new InboxChats(database);
     index = new ArrivalIndex(random.nextLong());
-    registry = new SubscriberRegistry(wire, random);
+    registry = new SubscriberRegistry(wire, random, maxMemberships);
     missed = new MissedEvents(database, index, reads, registry);
     newest = ArrivalLog.last(database);
     try {
@@ -182,6 +190,12 @@ final class EventFeed {
     if (event.record() instanceof MemberOp op) {
       for (Subscriber subscriber : List.copyOf(registry.find(arrival.tag()))) {
         registry.member(subscriber, op.chat(), reads.standing(event, subscriber) != null);
+      }
+    } else if (event.record() instanceof ReadMark mark && event.kind() != ChatKind.DM) {
+      // The author is a member. If strangers sent many requests, this group may have been left out.
+      Subscriber reader = registry.user(mark.author());
+      if (reader != null) {
+        registry.member(reader, mark.chat(), true);
       }
     }
   }

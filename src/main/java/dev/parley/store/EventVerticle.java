@@ -88,7 +88,13 @@ final class EventVerticle extends VerticleBase {
 
   private EventFeed feed() {
     if (feed == null) {
-      feed = new EventFeed(database, this::send, new SecureRandom(), EventVerticle::nowMs);
+      feed =
+          new EventFeed(
+              database,
+              this::send,
+              new SecureRandom(),
+              EventVerticle::nowMs,
+              SubscriberRegistry.MAX_MEMBERSHIPS);
     }
     return feed;
   }

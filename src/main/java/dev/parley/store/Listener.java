@@ -84,6 +84,12 @@ final class Listener {
     }
   }
 
+  /** Tells the listener that the feed has closed one of its streams. */
+  void evicted(long stream) {
+    send();
+    wire.send(address, new LiveEvents(++sent, List.of(), List.of(stream)));
+  }
+
   /** The approximate memory of an event. */
   static long bytes(Event event) {
     return event.record() instanceof Message message

@@ -8,6 +8,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.store.Subscriber.Stream;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +18,11 @@ import java.util.Set;
 /** The registry of live streams, indexed by listener, by user and by tag. */
 final class SubscriberRegistry {
 
-  /** The limit on (user, tag) pairs of all users together. It bounds the memory. */
-  private static final int MAX_MEMBERSHIPS = 1_000_000;
+  /**
+   * The limit on the groups of all subscribers together: one per 1 000 bytes of heap. Above it, the
+   * subscriber with the most groups is evicted, so that a few users cannot lock out all others.
+   */
+  static final long MAX_MEMBERSHIPS = Runtime.getRuntime().maxMemory() / 1_000;
 
   /**
    * Read positions are sent only in groups with at most this many subscribers. In larger groups
@@ -28,17 +32,19 @@ final class SubscriberRegistry {
 
   private final Listener.Wire wire;
   private final Random random;
+  private final long maxMemberships;
   private final Map<String, Listener> listeners = new HashMap<>();
   private final Map<Address, Subscriber> users = new HashMap<>();
 
   /** Subscribers with a reference count, since several groups of a user may have the same tag. */
   private final Map<Long, Map<Subscriber, Integer>> byTag = new HashMap<>();
 
-  private int memberships;
+  private long memberships;
 
-  SubscriberRegistry(Listener.Wire wire, Random random) {
+  SubscriberRegistry(Listener.Wire wire, Random random, long maxMemberships) {
     this.wire = wire;
     this.random = random;
+    this.maxMemberships = maxMemberships;
   }
 
   /** Returns the listener that sent a request, creating it if necessary, and marks it as alive. */
@@ -81,9 +87,8 @@ final class SubscriberRegistry {
   void open(Listener listener, long number, Subscriber subscriber) {
     Subscriber known = users.get(subscriber.user());
     if (known == null) {
-      if (memberships + subscriber.groups().size() > MAX_MEMBERSHIPS) {
-        throw new RefusedQuery(Refusal.OVERLOADED, "too many users listen");
-      }
+      makeRoom(subscriber.groups().size());
+      memberships += subscriber.groups().size();
       known = subscriber;
       users.put(known.user(), known);
       add(Tag.user(known.user()), known);
@@ -91,6 +96,24 @@ final class SubscriberRegistry {
     }
     listener.streams().put(number, known);
     known.streams().add(new Stream(listener, number));
+  }
+
+  /** Evicts subscribers with more groups than a new one has. Throws if that is not enough. */
+  private void makeRoom(int groups) {
+    while (memberships + groups > maxMemberships) {
+      Subscriber largest =
+          users.values().stream()
+              .max(Comparator.comparingInt(one -> one.groups().size()))
+              .filter(one -> one.groups().size() > groups)
+              .orElseThrow(
+                  () ->
+                      new RefusedQuery(
+                          Refusal.OVERLOADED, "the listening users are in too many groups"));
+      for (Stream stream : List.copyOf(largest.streams())) {
+        close(stream.listener(), stream.number());
+        stream.listener().evicted(stream.number());
+      }
+    }
   }
 
   /** Removes a live stream if there is one with this number. */
@@ -102,6 +125,7 @@ final class SubscriberRegistry {
     subscriber.streams().remove(new Stream(listener, number));
     if (subscriber.streams().isEmpty()) {
       users.remove(subscriber.user());
+      memberships -= subscriber.groups().size();
       remove(Tag.user(subscriber.user()), subscriber);
       subscriber.groups().forEach(chat -> remove(Tag.group(chat), subscriber));
     }
@@ -114,21 +138,21 @@ final class SubscriberRegistry {
   /** Sets whether a user is a member of a group. */
   void member(Subscriber subscriber, Hash chat, boolean isMember) {
     if (isMember && subscriber.groups().add(chat)) {
+      memberships++;
       add(Tag.group(chat), subscriber);
     } else if (!isMember && subscriber.groups().remove(chat)) {
+      memberships--;
       remove(Tag.group(chat), subscriber);
     }
   }
 
   private void add(long tag, Subscriber subscriber) {
     byTag.computeIfAbsent(tag, absent -> new HashMap<>()).merge(subscriber, 1, Integer::sum);
-    memberships++;
   }
 
   private void remove(long tag, Subscriber subscriber) {
     Map<Subscriber, Integer> found = byTag.get(tag);
     found.compute(subscriber, (same, count) -> count == 1 ? null : count - 1);
-    memberships--;
     if (found.isEmpty()) {
       byTag.remove(tag);
     }
@@ -149,6 +173,8 @@ final class SubscriberRegistry {
 
   /** Sends the collected events to their listeners. */
   void send() {
+    // Subscribers may have joined groups.
+    makeRoom(0);
     for (Listener listener : listeners.values()) {
       listener.send();
       if (listener.isOverloaded()) {

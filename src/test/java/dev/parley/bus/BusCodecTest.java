@@ -118,7 +118,8 @@ class BusCodecTest {
             List.of(
                 new LiveEvents.Delivery(
                     new Event("1.a", random.message(), ChatKind.DM, random.address(), null),
-                    List.of(1L, 1L << 40)))),
+                    List.of(1L, 1L << 40))),
+            List.of(3L)),
         new OptionalAnswer.Kind(ChatKind.CHANNEL),
         new OptionalAnswer.Kind(null),
         new OptionalAnswer.Profile(random.identity()),

@@ -107,6 +107,17 @@ class EventsApiTest {
   }
 
   @Test
+  void a_stream_that_the_feed_evicts_is_ended() {
+    try (TestStream stream = live()) {
+      feed.evicts();
+
+      Block end = stream.next();
+      assertThat(end.kind()).isEqualTo("end");
+      assertThat(end.data().getString("reason")).isEqualTo("limit");
+    }
+  }
+
+  @Test
   void every_kind_of_event_has_the_form_that_is_described() {
     ApiDescription api = new ApiDescription();
     JsonObject forms =

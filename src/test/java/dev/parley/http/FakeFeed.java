@@ -72,6 +72,20 @@ final class FakeFeed {
         });
   }
 
+  /** Closes all live streams, as if their users were in too many groups. */
+  FakeFeed evicts() {
+    return run(
+        () ->
+            listeners.forEach(
+                (address, listener) -> {
+                  List<Long> streams = List.copyOf(listener.live);
+                  listener.live.clear();
+                  vertx
+                      .eventBus()
+                      .send(address, new LiveEvents(++listener.sent, List.of(), streams));
+                }));
+  }
+
   /** Forgets all listeners, as a new process would. */
   FakeFeed restart() {
     return run(listeners::clear);

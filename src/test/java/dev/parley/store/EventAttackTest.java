@@ -3,8 +3,10 @@ package dev.parley.store;
 import static dev.parley.store.Records.NOW;
 import static dev.parley.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.bus.EventPage.Resync;
+import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -16,6 +18,7 @@ import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.Role;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -125,5 +128,66 @@ class EventAttackTest {
     feed.advance();
     assertThat(stream.events).isEmpty();
     assertThat(feed.open(alice, ArrivalLog.at(store.database, 2).cursor()).events).isEmpty();
+  }
+
+  @Test
+  void a_group_behind_a_flood_of_requests_has_events_once_it_is_read() {
+    Hash group = Records.group(alice, 1);
+    store.local(Records.create(alice, 1, ChatKind.GROUP, "title", NOW));
+    store.local(Records.op(alice, group, OpType.ADD, bob, Role.MEMBER, ChatKind.GROUP, NOW + 1));
+    store.jump(600_000);
+    long later = NOW + 600_000;
+    store.apply(
+        IntStream.range(0, InboxChats.MAX_DIALOGS)
+            .mapToObj(
+                i -> Records.dialog(user(1_000 + i), bob, "spam", later).stamped(Hlc.of(later, i)))
+            .toList(),
+        Source.REPLICA);
+    TestStream stream = feed.open(bob);
+
+    store.replica(ReadMark.of(group, 1, Records.signed(bob, NOW)).stamped(Hlc.of(NOW, 0)));
+    Message welcome = Records.toGroup(alice, group, ChatKind.GROUP, "welcome", later);
+    store.local(welcome);
+    feed.advance();
+
+    assertThat(stream.keys()).contains(welcome.key());
+  }
+
+  private void createGroups(Address creator, int from, int to) {
+    for (int i = from; i < to; i++) {
+      store.local(Records.create(creator, i, ChatKind.GROUP, "title", NOW + i));
+    }
+  }
+
+  @Test
+  void a_user_with_many_groups_cannot_keep_others_from_listening() {
+    feed = new TestFeed(store, 10);
+    createGroups(mallory, 0, 10);
+    createGroups(alice, 0, 2);
+    TestStream greedy = feed.open(mallory);
+
+    TestStream honest = feed.open(alice);
+
+    assertThat(greedy.live).isFalse();
+    assertThatThrownBy(() -> feed.open(mallory)).isInstanceOf(RefusedQuery.class);
+    Message message =
+        Records.toGroup(alice, Records.group(alice, 1), ChatKind.GROUP, "hi", NOW + 20);
+    store.local(message);
+    feed.advance();
+    assertThat(honest.keys()).containsExactly(message.key());
+  }
+
+  @Test
+  void a_listener_who_joins_groups_without_end_is_evicted() {
+    feed = new TestFeed(store, 10);
+    createGroups(alice, 0, 2);
+    TestStream honest = feed.open(alice);
+    TestStream greedy = feed.open(mallory);
+
+    createGroups(mallory, 0, 9);
+    feed.advance();
+
+    assertThat(greedy.live).isFalse();
+    assertThat(honest.live).isTrue();
   }
 }

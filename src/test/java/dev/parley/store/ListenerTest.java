@@ -24,7 +24,8 @@ class ListenerTest {
   private final Address alice = Records.user(1);
   private final Queue<LiveEvents> sent = new ArrayDeque<>();
   private final ArrayDeque<Promise<Void>> unanswered = new ArrayDeque<>();
-  private final SubscriberRegistry audience = new SubscriberRegistry(this::send, new Random(1));
+  private final SubscriberRegistry audience =
+      new SubscriberRegistry(this::send, new Random(1), SubscriberRegistry.MAX_MEMBERSHIPS);
   private final Listener listener = audience.touchListener("listener", 0);
   private final Event large =
       new Event(

@@ -19,7 +19,10 @@ class TagCollisionAttackTest {
   private final Subscriber member =
       new Subscriber(Records.user(1), new HashSet<>(Set.of(first, second)));
   private final SubscriberRegistry registry =
-      new SubscriberRegistry((address, events) -> Future.succeededFuture(), new Random(1));
+      new SubscriberRegistry(
+          (address, events) -> Future.succeededFuture(),
+          new Random(1),
+          SubscriberRegistry.MAX_MEMBERSHIPS);
   private final Listener listener = registry.touchListener("listener", 0);
 
   private static Hash id(int lastByte) {

@@ -25,7 +25,11 @@ final class TestFeed {
   long nowMs;
 
   TestFeed(TestStore store) {
-    feed = new EventFeed(store.database, this::take, new Random(1), () -> nowMs);
+    this(store, SubscriberRegistry.MAX_MEMBERSHIPS);
+  }
+
+  TestFeed(TestStore store, long maxMemberships) {
+    feed = new EventFeed(store.database, this::take, new Random(1), () -> nowMs, maxMemberships);
   }
 
   private Future<?> take(String listener, LiveEvents told) {

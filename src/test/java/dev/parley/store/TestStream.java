@@ -51,6 +51,7 @@ final class TestStream {
         cursor = delivery.event().cursor();
       }
     }
+    live &= !told.evicted().contains(number);
   }
 
   /** The records that it was told of, by their keys. */

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
@@ -148,6 +149,10 @@ final class PushFeed {
         }
       }
     }
+    events.evicted().stream()
+        .map(numbers::get)
+        .filter(Objects::nonNull)
+        .forEach(this::readFromCursor);
     onWritten.run();
   }
 
