@@ -28,8 +28,8 @@ final class BlockingClient implements AutoCloseable {
 
   private BlockingClient(Vertx vertx, ParleyClient client, DeviceStore store, GroupCache groups) {
     this.vertx = vertx;
-    this.client = client;
     this.encrypted = EncryptedClient.of(client, store, groups);
+    this.client = encrypted.plain();
   }
 
   /** A client without a user, for requests without a signature. */

@@ -50,6 +50,9 @@ public final class GroupClient {
 
   private final SignedRequests requests;
 
+  /** Null if the device keeps no ops. */
+  private final OpStore store;
+
   /** A cache of chat kinds: a kind never changes, and is signed in every message to the group. */
   private final Map<Hash, ChatKind> kinds = Collections.synchronizedMap(new BoundedMap<>(CACHED));
 
@@ -91,6 +94,14 @@ public final class GroupClient {
       return true;
     }
 
+    /** A copy with more ops. They replace those with the same id. */
+    public History with(List<MemberOp> more) {
+      Map<Hash, MemberOp> all = new LinkedHashMap<>();
+      ops.forEach(op -> all.put(op.key(), op));
+      more.forEach(op -> all.put(op.key(), op));
+      return new History(List.copyOf(all.values()), heads, cursor);
+    }
+
     /** Throws unless it is complete: a missing op may be a removal. */
     public History requireComplete() {
       if (!isComplete()) {
@@ -101,12 +112,23 @@ public final class GroupClient {
     }
   }
 
+  /** The ops that a device keeps, so that no node can take back a removal. */
+  public interface OpStore {
+
+    /** The kept ops of a group, and the newer ones of the node. Fails if it withholds some. */
+    Future<History> read(Hash chat);
+
+    /** Keeps an op of the user. Its ancestors have been read. */
+    Future<Void> keep(MemberOp op);
+  }
+
   private interface Content {
     MemberOp of(ChatKind kind, List<Hash> prev, Signed signed);
   }
 
-  GroupClient(SignedRequests requests) {
+  GroupClient(SignedRequests requests, OpStore store) {
     this.requests = requests;
+    this.store = store;
   }
 
   /** Creates a group or channel, with the user as its admin. The receipt has its chat id. */
@@ -170,7 +192,7 @@ public final class GroupClient {
 
   private Future<Receipt> change(Hash chat, Content content, int attempts) {
     return sign(chat, content)
-        .compose(op -> post(chat, List.of(op), false))
+        .compose(op -> post(op, false))
         .recover(failure -> again(failure, attempts, () -> change(chat, content, attempts - 1)));
   }
 
@@ -200,6 +222,20 @@ public final class GroupClient {
       prev.add(own);
     }
     return List.copyOf(prev);
+  }
+
+  /** Sends one op. The removal of another user is kept, since the node could hide it later. */
+  private Future<Receipt> post(MemberOp op, boolean undo) {
+    Hash chat = op.chat();
+    if (store == null || op.type() != OpType.REMOVE || op.target().equals(op.author())) {
+      return post(chat, List.of(op), undo);
+    }
+    return store
+        .read(chat)
+        // Without its ancestors, the kept op would have no effect.
+        .map(known -> new History(known.ops(), op.prev(), "").requireComplete())
+        .compose(complete -> post(chat, List.of(op), undo))
+        .compose(receipt -> store.keep(op.stamped(receipt.hlc())).map(receipt));
   }
 
   private Future<Receipt> post(Hash chat, List<MemberOp> ops, boolean undo) {
@@ -239,7 +275,9 @@ public final class GroupClient {
 
   /** All ops that decide who is in a group, each verified: {@link GroupState#of} resolves them. */
   public Future<List<MemberOp>> ops(Hash chat) {
-    return history(chat, History.NONE).map(history -> history.requireComplete().ops());
+    return store == null
+        ? history(chat, History.NONE).map(history -> history.requireComplete().ops())
+        : store.read(chat).map(History::ops);
   }
 
   /**
@@ -288,7 +326,7 @@ public final class GroupClient {
 
   /** Sends a prepared undo. */
   public Future<Receipt> send(Undo undo) {
-    return post(undo.removal().chat(), List.of(undo.removal()), true);
+    return post(undo.removal(), true);
   }
 
   /**

@@ -45,9 +45,13 @@ public final class ParleyClient {
   private final GroupClient groups;
 
   private ParleyClient(Vertx vertx, SignedRequests requests) {
+    this(vertx, requests, null);
+  }
+
+  private ParleyClient(Vertx vertx, SignedRequests requests, GroupClient.OpStore ops) {
     this.vertx = vertx;
     this.requests = requests;
-    this.groups = new GroupClient(requests);
+    this.groups = new GroupClient(requests, ops);
   }
 
   /** Creates a client. It connects with the first request. */
@@ -195,6 +199,11 @@ public final class ParleyClient {
   /** The groups and channels of the user. */
   public GroupClient groups() {
     return groups;
+  }
+
+  /** A client on the same connections whose {@link #groups} use the ops that a device keeps. */
+  public ParleyClient keeping(GroupClient.OpStore ops) {
+    return new ParleyClient(vertx, requests, ops);
   }
 
   /**

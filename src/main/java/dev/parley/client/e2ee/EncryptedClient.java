@@ -46,12 +46,12 @@ public final class EncryptedClient {
   private final OldKeys oldKeys;
   private final FileClient files;
 
-  private EncryptedClient(ParleyClient client, DeviceStore store, GroupCache groupCache) {
-    this.client = client;
+  private EncryptedClient(ParleyClient given, DeviceStore store, GroupCache groupCache) {
+    groups = new VerifiedGroups(given, groupCache);
+    client = groups.client();
     device = new Device(store);
     keys = new OwnKeys(client, device);
     contacts = new Contacts(client, device);
-    groups = new VerifiedGroups(client, groupCache);
     Opener opener = new Opener(client.address(), device);
     reader = new MessageReader(client, device, keys, groups, opener);
     sender = new MessageSender(client, device, contacts, groups);
@@ -86,7 +86,10 @@ public final class EncryptedClient {
    */
   public record Sent(Receipt receipt, boolean isEncrypted, List<Address> excluded) {}
 
-  /** The client that this one uses, for everything that is not encrypted. */
+  /**
+   * The client for everything that is not encrypted. Change groups with this one: it keeps the
+   * user's removals, and uses the ops that this device has seen.
+   */
   public ParleyClient plain() {
     return client;
   }

@@ -2,8 +2,10 @@ package dev.parley.client.e2ee;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.client.GroupClient.History;
+import dev.parley.client.GroupClient.OpStore;
 import dev.parley.client.ParleyClient;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Collections;
@@ -26,8 +28,28 @@ final class VerifiedGroups {
   private record Entry(VerifiedGroup group, long readMs) {}
 
   VerifiedGroups(ParleyClient client, GroupCache disk) {
-    this.client = client;
+    this.client = client.keeping(new Kept());
     this.disk = disk;
+  }
+
+  private final class Kept implements OpStore {
+
+    @Override
+    public Future<History> read(Hash chat) {
+      return readComplete(chat).map(VerifiedGroup::history);
+    }
+
+    @Override
+    public Future<Void> keep(MemberOp op) {
+      return known(op.chat())
+          .compose(old -> client.compute(() -> resolve(op.chat(), old, old.with(List.of(op)), 0)))
+          .mapEmpty();
+    }
+  }
+
+  /** The client whose changes of groups use this cache. */
+  ParleyClient client() {
+    return client;
   }
 
   Future<VerifiedGroup> find(Hash chat) {
@@ -40,16 +62,18 @@ final class VerifiedGroups {
   /** Asks the node for the ops that this device lacks. */
   Future<VerifiedGroup> read(Hash chat) {
     long nowMs = client.nowMs();
-    Entry before = memory.get(chat);
-    Future<History> known =
-        before == null
-            ? client.compute(() -> disk.read(chat))
-            : Future.succeededFuture(before.group.history());
-    return known
+    return known(chat)
         .compose(
             old ->
-                download(chat, old).compose(now -> client.compute(() -> resolve(chat, old, now))))
-        .onSuccess(group -> memory.put(chat, new Entry(group, nowMs)));
+                download(chat, old)
+                    .compose(now -> client.compute(() -> resolve(chat, old, now, nowMs))));
+  }
+
+  private Future<History> known(Hash chat) {
+    Entry entry = memory.get(chat);
+    return entry == null
+        ? client.compute(() -> disk.read(chat))
+        : Future.succeededFuture(entry.group.history());
   }
 
   /** Like {@link #read}, but fails if the node withholds ops. Use it to decide who gets a key. */
@@ -77,12 +101,16 @@ final class VerifiedGroups {
     return client.groups().history(chat, new History(known.ops(), List.of(), ""));
   }
 
-  private VerifiedGroup resolve(Hash chat, History known, History history) {
+  private VerifiedGroup resolve(Hash chat, History known, History read, long readMs) {
     Entry before = memory.get(chat);
-    if (before != null && before.group.history().equals(history)) {
-      return before.group;
-    }
-    VerifiedGroup group = VerifiedGroup.of(history);
+    // An op that was kept during the download stays, since a node can delay its answer.
+    List<MemberOp> kept = before == null ? List.of() : before.group.history().ops();
+    History history = new History(kept, read.heads(), read.cursor()).with(read.ops());
+    VerifiedGroup group =
+        before != null && before.group.history().equals(history)
+            ? before.group
+            : VerifiedGroup.of(history);
+    memory.put(chat, new Entry(group, readMs));
     if (!history.cursor().equals(known.cursor()) || history.ops().size() != known.ops().size()) {
       disk.write(chat, history);
     }

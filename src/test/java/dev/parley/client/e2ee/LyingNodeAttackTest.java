@@ -8,6 +8,7 @@ import dev.parley.client.Author;
 import dev.parley.client.GroupClient;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessageFilter;
+import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.RecordJsonReader;
 import dev.parley.client.TestNode;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -127,16 +129,21 @@ class LyingNodeAttackTest {
     assertThat(alice.send(group, "secret").isEncrypted()).isTrue();
   }
 
+  private Hash removeOnAnotherDevice(Hash group, TestDevice member) {
+    TestDevice phone = TestDevice.of(honest.url(), clock, alice.key(), alice.store());
+    return await(phone.client().plain().groups().remove(group, member.address())).key();
+  }
+
   @Test
   void nothing_is_sent_or_renewed_while_the_node_withholds_a_change() {
     Hash group = group();
-    await(alice.client().plain().groups().remove(group, bob.address()));
+    Hash removal = removeOnAnotherDevice(group, bob);
     node.change(
         "/groups/" + group + "/ops",
         ops -> {
-          JsonArray all = ops.getJsonArray("ops");
-          all.remove(all.size() - 1);
-          return ops;
+          Stream<JsonObject> all = ops.getJsonArray("ops").stream().map(JsonObject.class::cast);
+          return ops.put(
+              "ops", all.filter(op -> !op.getString("op_id").equals(removal.toString())).toList());
         });
 
     assertThatThrownBy(() -> alice.send(group, "secret")).hasMessageContaining("withholds");
@@ -158,6 +165,64 @@ class LyingNodeAttackTest {
     node.change("/groups/" + group + "/ops", page -> earlier.get());
 
     assertThat(members(group)).containsExactlyInAnyOrder(alice.address(), bob.address());
+  }
+
+  /** A group from which Alice has removed Mallory. Her node then shows it as it was before. */
+  private Hash groupWithHiddenRemoval() {
+    GroupClient groups = alice.client().plain().groups();
+    Map<Address, Role> others = Map.of(bob.address(), Role.ADMIN, mallory.address(), Role.MEMBER);
+    Hash group = await(groups.create(ChatKind.GROUP, "Tea", others)).chat();
+    AtomicReference<JsonObject> earlier = new AtomicReference<>();
+    node.change("/groups/" + group + "/ops", page -> earlier.updateAndGet(none -> page));
+    await(groups.history(group, GroupClient.History.NONE));
+    node.change("/groups/" + group + "/ops", page -> earlier.get());
+    await(groups.remove(group, mallory.address()));
+    return group;
+  }
+
+  @Test
+  void the_users_own_removal_cannot_be_taken_back_after_a_restart() {
+    GroupCache cache = GroupCache.in(data.resolve("groups"), alice.key());
+    ParleyClient plain = alice.client().plain();
+    alice =
+        new TestDevice(alice.key(), alice.store(), EncryptedClient.of(plain, alice.store(), cache));
+    Hash group = groupWithHiddenRemoval();
+
+    alice =
+        new TestDevice(alice.key(), alice.store(), EncryptedClient.of(plain, alice.store(), cache));
+
+    assertThat(members(group)).containsExactlyInAnyOrder(alice.address(), bob.address());
+  }
+
+  @Test
+  void a_renewed_group_lacks_a_member_whose_removal_the_node_hides() {
+    Hash group = groupWithHiddenRemoval();
+
+    Hash renewed = await(alice.client().plain().renewGroup(group, Set.of())).chat();
+
+    assertThat(members(renewed)).containsExactlyInAnyOrder(alice.address(), bob.address());
+  }
+
+  @Test
+  void an_undo_keeps_a_removal_that_the_node_hides_and_is_kept_itself() {
+    Hash group = groupWithHiddenRemoval();
+    GroupClient groups = alice.client().plain().groups();
+
+    GroupClient.Undo undo = await(groups.prepareUndo(group, bob.address()));
+    await(groups.send(undo));
+
+    assertThat(undo.after().membership(mallory.address()).isMember()).isFalse();
+    assertThat(members(group)).containsExactly(alice.address());
+  }
+
+  @Test
+  void a_removal_is_not_sent_after_a_head_that_the_node_made_up() {
+    Hash group = group();
+    JsonArray heads = new JsonArray().add(Hash.of(new byte[Hash.LENGTH]).toString());
+    node.change("/groups/" + group + "/members", page -> page.put("heads", heads));
+
+    assertThatThrownBy(() -> await(alice.client().plain().groups().remove(group, bob.address())))
+        .hasMessageContaining("withholds");
   }
 
   @Test
@@ -197,7 +262,7 @@ class LyingNodeAttackTest {
   void a_removal_that_a_cursor_has_skipped_is_found_at_an_honest_node() {
     Hash group = group();
     await(alice.client().plain().groups().add(group, mallory.address(), Role.MEMBER));
-    await(alice.client().plain().groups().remove(group, mallory.address()));
+    removeOnAnotherDevice(group, mallory);
     node.change(
         "/groups/" + group + "/ops",
         page -> {
