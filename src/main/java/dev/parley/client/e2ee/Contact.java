@@ -15,11 +15,18 @@ import java.util.Optional;
  * @param hasKey whether that identity has a key to which others can encrypt
  * @param hadKey whether any identity seen so far had such a key
  * @param plainAllowed whether this device's user agreed to write to this user without encryption
+ * @param isRecipient whether this device's user has written to this user, also in a group
  */
 record Contact(
-    Bytes blob, long ts, long checkedMs, boolean hasKey, boolean hadKey, boolean plainAllowed) {
+    Bytes blob,
+    long ts,
+    long checkedMs,
+    boolean hasKey,
+    boolean hadKey,
+    boolean plainAllowed,
+    boolean isRecipient) {
 
-  static final Contact UNKNOWN = new Contact(Bytes.EMPTY, 0, 0, false, false, false);
+  static final Contact UNKNOWN = new Contact(Bytes.EMPTY, 0, 0, false, false, false, false);
 
   private static final long FRESH_MS = Duration.ofDays(1).toMillis();
   private static final long FRESH_KEY_MS = Duration.ofMinutes(1).toMillis();
@@ -71,14 +78,19 @@ record Contact(
         IdentityBlob.parse(newBlob)
             .filter(identity -> identity.epoch() > 0 && InboxKey.isUsable(identity.key()))
             .isPresent();
-    return new Contact(newBlob, newTs, checkedMs, isUsable, hadKey || isUsable, plainAllowed);
+    return new Contact(
+        newBlob, newTs, checkedMs, isUsable, hadKey || isUsable, plainAllowed, isRecipient);
   }
 
   Contact checked(long nowMs) {
-    return new Contact(blob, ts, nowMs, hasKey, hadKey, plainAllowed);
+    return new Contact(blob, ts, nowMs, hasKey, hadKey, plainAllowed, isRecipient);
   }
 
   Contact allowPlain() {
-    return new Contact(blob, ts, checkedMs, hasKey, hadKey, true);
+    return new Contact(blob, ts, checkedMs, hasKey, hadKey, true, isRecipient);
+  }
+
+  Contact asRecipient() {
+    return new Contact(blob, ts, checkedMs, hasKey, hadKey, plainAllowed, true);
   }
 }

@@ -28,7 +28,7 @@ final class Contacts {
    */
   Future<DeviceState> refresh(Collection<Address> users) {
     return client
-        .compute(device::state)
+        .compute(() -> markRecipients(users))
         .compose(
             state -> {
               List<Address> old =
@@ -46,12 +46,23 @@ final class Contacts {
    */
   Future<DeviceState> refreshPeer(Address peer) {
     return client
-        .compute(device::state)
+        .compute(() -> markRecipients(List.of(peer)))
         .compose(
             state ->
                 state.contact(peer).hasKey() || peer.equals(client.address())
                     ? refresh(List.of(peer))
                     : client.identity(peer).compose(found -> learnPeer(peer, found)));
+  }
+
+  private DeviceState markRecipients(Collection<Address> users) {
+    DeviceState known = device.state();
+    List<Address> unmarked =
+        users.stream()
+            .filter(user -> !user.equals(client.address()) && !known.contact(user).isRecipient())
+            .toList();
+    return unmarked.isEmpty()
+        ? known
+        : device.update(state -> state.withContacts(unmarked, (user, it) -> it.asRecipient()));
   }
 
   private Future<DeviceState> learnPeer(Address peer, Optional<Identity> found) {
@@ -111,13 +122,10 @@ final class Contacts {
 
   private DeviceState learn(DeviceState state, List<Address> asked, Map<Address, Identity> found) {
     long nowMs = client.nowMs();
-    DeviceState changed = state;
-    for (Address user : asked) {
-      Contact known = state.contact(user);
-      Contact now = found.containsKey(user) ? known.learn(found.get(user), nowMs) : known;
-      changed = changed.withContact(user, now.checked(nowMs));
-    }
-    return changed;
+    return state.withContacts(
+        asked,
+        (user, known) ->
+            (found.containsKey(user) ? known.learn(found.get(user), nowMs) : known).checked(nowMs));
   }
 
   /** Stores an identity from a live event. */

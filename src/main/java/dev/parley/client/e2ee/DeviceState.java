@@ -6,11 +6,14 @@ import dev.parley.protocol.Hash;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /**
  * The state that a device needs to encrypt and decrypt.
@@ -31,7 +34,12 @@ record DeviceState(
   static final DeviceState EMPTY =
       new DeviceState(Keyring.EMPTY, Contact.UNKNOWN, Map.of(), Map.of(), Map.of());
 
+  /**
+   * The limit for recipients, and again for all other users. So strangers, whose names are only
+   * shown, cannot make the device forget the key of a recipient.
+   */
   private static final int MAX_CONTACTS = 4_096;
+
   private static final int MAX_GROUPS = 256;
 
   /** The limit for all chats together, since strangers can send keys too. */
@@ -89,9 +97,25 @@ record DeviceState(
     return new DeviceState(keyring, changed, contacts, sentKeys, givenKeys);
   }
 
-  DeviceState withContact(Address user, Contact contact) {
-    Map<Address, Contact> changed = with(contacts, user, contact, MAX_CONTACTS);
+  /** A copy with these users changed, and moved to the end. */
+  DeviceState withContacts(
+      Collection<Address> users, BiFunction<Address, Contact, Contact> change) {
+    Map<Address, Contact> changed = new LinkedHashMap<>(contacts);
+    for (Address user : users) {
+      changed.remove(user);
+      changed.put(user, change.apply(user, contact(user)));
+    }
+    evict(changed, Contact::isRecipient);
+    evict(changed, contact -> !contact.isRecipient());
     return new DeviceState(keyring, own, changed, sentKeys, givenKeys);
+  }
+
+  private static void evict(Map<Address, Contact> contacts, Predicate<Contact> kind) {
+    List<Address> oldestFirst =
+        contacts.keySet().stream().filter(user -> kind.test(contacts.get(user))).toList();
+    oldestFirst
+        .subList(0, Math.max(0, oldestFirst.size() - MAX_CONTACTS))
+        .forEach(contacts::remove);
   }
 
   DeviceState withSentKey(Hash group, SentKey key) {

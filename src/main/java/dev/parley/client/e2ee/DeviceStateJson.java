@@ -95,7 +95,8 @@ final class DeviceStateJson {
         .put("checked", contact.checkedMs())
         .put("has_key", contact.hasKey())
         .put("had_key", contact.hadKey())
-        .put("plain", contact.plainAllowed());
+        .put("plain", contact.plainAllowed())
+        .put("recipient", contact.isRecipient());
   }
 
   private static Contact contact(JsonObject json) {
@@ -105,7 +106,8 @@ final class DeviceStateJson {
         json.getLong("checked"),
         json.getBoolean("has_key"),
         json.getBoolean("had_key"),
-        json.getBoolean("plain"));
+        json.getBoolean("plain"),
+        json.getBoolean("recipient", false));
   }
 
   private static JsonObject sentKey(SentKey sent) {

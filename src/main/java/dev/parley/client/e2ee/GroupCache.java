@@ -31,7 +31,10 @@ public final class GroupCache {
   /** Keeps nothing. */
   public static final GroupCache NONE = new GroupCache(null, null);
 
-  /** The size of all files together. Above it, those that changed longest ago are deleted. */
+  /**
+   * The size of all files together. Above it the largest are deleted, so that a stranger's huge
+   * group does not evict the others.
+   */
   private static final int MAX_BYTES = 64 * 1024 * 1024;
 
   private final Path directory;
@@ -86,18 +89,18 @@ public final class GroupCache {
   }
 
   private void evict() throws IOException {
-    // Each date is read once, since another process may change it during the sort.
-    record Dated(File file, long changedMs) {}
-    List<Dated> newestFirst =
+    // Each size is read once, since another process may change it during the sort.
+    record Sized(File file, long bytes) {}
+    List<Sized> smallestFirst =
         files().stream()
-            .map(file -> new Dated(file, file.lastModified()))
-            .sorted(Comparator.comparingLong(Dated::changedMs).reversed())
+            .map(file -> new Sized(file, file.length()))
+            .sorted(Comparator.comparingLong(Sized::bytes))
             .toList();
     long total = 0;
-    for (Dated dated : newestFirst) {
-      total += dated.file().length();
+    for (Sized sized : smallestFirst) {
+      total += sized.bytes();
       if (total > MAX_BYTES) {
-        Files.deleteIfExists(dated.file().toPath());
+        Files.deleteIfExists(sized.file().toPath());
       }
     }
   }

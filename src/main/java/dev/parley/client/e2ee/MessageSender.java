@@ -98,7 +98,7 @@ final class MessageSender {
       throw new NoEncryptionException(List.of(peer), contact.hadKey());
     }
     if (!contact.plainAllowed()) {
-      device.update(newest -> newest.withContact(peer, newest.contact(peer).allowPlain()));
+      device.update(newest -> newest.withContacts(List.of(peer), (user, it) -> it.allowPlain()));
     }
     return Optional.empty();
   }

@@ -1,0 +1,66 @@
+package dev.parley.client.e2ee;
+
+import static dev.parley.client.TestNode.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.client.GroupClient.History;
+import dev.parley.client.TestNode;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Strangers fill what a device remembers, so that it forgets what protects it from its node. */
+class CrowdingOutAttackTest {
+
+  @TempDir private Path directory;
+
+  @Test
+  void the_names_of_strangers_do_not_evict_the_key_of_a_contact() {
+    TestClock clock = new TestClock();
+    try (TestNode node = TestNode.at(directory, clock)) {
+      TestDevice alice = TestDevice.create(node.url(), clock);
+      TestDevice bob = TestDevice.create(node.url(), clock);
+      bob.check();
+      await(alice.client().names(List.of(bob.address())));
+      alice.send(bob.recipient(), "hello");
+
+      List<Address> strangers = IntStream.range(0, 4_200).mapToObj(this::stranger).toList();
+      await(new Contacts(alice.client().plain(), new Device(alice.store())).fetch(strangers));
+
+      DeviceState state = new Device(alice.store()).state();
+      assertThat(state.contact(bob.address()).hadKey()).isTrue();
+      assertThat(state.contacts()).hasSizeLessThan(strangers.size());
+    }
+  }
+
+  private Address stranger(int number) {
+    return Address.of(ByteBuffer.allocate(Address.LENGTH).putInt(number).array());
+  }
+
+  @Test
+  void a_huge_group_does_not_evict_the_ops_of_other_groups() throws IOException {
+    Path huge = directory.resolve("huge");
+    try (RandomAccessFile file = new RandomAccessFile(huge.toFile(), "rw")) {
+      file.setLength(64 << 20);
+    }
+    Files.setLastModifiedTime(huge, FileTime.from(Instant.now().plusSeconds(3_600)));
+    GroupCache cache = GroupCache.in(directory, SigningKey.random());
+    Hash chat = Hash.of(new byte[Hash.LENGTH]);
+
+    cache.write(chat, new History(List.of(), List.of(), "kept"));
+
+    assertThat(cache.read(chat).cursor()).isEqualTo("kept");
+    assertThat(huge).doesNotExist();
+  }
+}
