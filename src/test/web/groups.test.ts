@@ -186,3 +186,19 @@ test('a message to a group downloads no ops that the device has', async context 
   const again = await new Api(nodes[0]!, keySigner(key)).get<{ ops: unknown[] }>(asked.at(-1)!);
   assert.deepEqual(again.ops, []);
 });
+
+test('a key is found behind a full page of later messages', async () => {
+  const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
+  const id = await ada.groups.create('group', 'Harbour crew', [addressOf(ben)]);
+  const atAda = await openGroup(ada, id);
+  await atAda.send({ text: 'with the key' });
+  for (let i = 0; i < 24; i++) await atAda.send({ text: 'x'.repeat(40_000) });
+  await atAda.send({ text: 'last' });
+  await until(() => texts(atAda).includes('last') && atAda.messages.value.every(({ delivery }) => delivery?.state !== 'waiting'), 'that all is sent');
+
+  const device = await restored(ben);
+
+  const preview = () => [...device.conversations.value, ...device.newPeople.value].find(chat => chat.id === id)?.last?.content;
+  await until(preview, 'the preview');
+  assert.deepEqual(preview(), { type: 'text', text: 'last' });
+});

@@ -11,6 +11,8 @@ import { controlOf, type WireMessage } from './wire';
 
 const GIVEN_FOR = 31 * 86_400_000;
 const MAX_GIVEN = 2_048;
+/** The most pages to search for one key, since a hostile node could send pages forever. */
+const MAX_PAGES = 50;
 /** The largest difference between a message's stamp and its signed time. */
 const STAMP_ERROR_MS = 40_000;
 
@@ -188,10 +190,8 @@ export class Opener {
     const { ts } = source;
     const place = `${context.chat} ${context.author} ${ts}`;
     if (this.asked.has(place)) return undefined;
-    const period = `from_ts=${ts - STAMP_ERROR_MS}&to_ts=${ts + STAMP_ERROR_MS}`;
-    const { messages } = await this.session.api.get<{ messages: WireMessage[] }>(`/groups/${context.chat}/messages?limit=500&${period}`);
+    const wire = await this.fetchSealed(context, ts);
     this.asked.set(place, true);
-    const wire = messages.find(one => one.author === context.author && one.ts === ts && isSealed(one.text, controlOf(one)));
     if (!wire) return undefined;
     const sealed = parse(controlOf(wire), context);
     if (sealed.keyId !== id) return undefined;
@@ -199,6 +199,18 @@ export class Opener {
     const key = findKey(sealed, context, this.session.self, this.account.secrets.flatMap(keysOf));
     if (!key) this.foreign.set(`${context.chat} ${id}`, true);
     return key;
+  }
+
+  /** Fetches the author's encrypted message with this signed time. */
+  private async fetchSealed({ chat, author }: Context, ts: number): Promise<WireMessage | undefined> {
+    const path = `/groups/${chat}/messages?limit=500&from_ts=${ts - STAMP_ERROR_MS}&to_ts=${ts + STAMP_ERROR_MS}`;
+    for (let pages = 0, next: string | null = ''; pages < MAX_PAGES && next !== null; pages++) {
+      const page: { messages: WireMessage[]; next: string | null } = await this.session.api.get(`${path}${next && `&after=${next}`}`);
+      const wire = page.messages.find(one => one.author === author && one.ts === ts && isSealed(one.text, controlOf(one)));
+      if (wire) return wire;
+      next = page.next ?? null;
+    }
+    return undefined;
   }
 }
 

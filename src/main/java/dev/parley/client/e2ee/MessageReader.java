@@ -27,6 +27,9 @@ final class MessageReader {
   /** The limit of key lookups per page, so that a hostile author cannot cause many requests. */
   private static final int MAX_LOOKUPS = 32;
 
+  /** The most pages to search for one key, since a hostile node could send pages forever. */
+  private static final int MAX_PAGES = 50;
+
   private static final long USUAL_DELAY_MS = 2_000;
 
   private final ParleyClient client;
@@ -167,10 +170,20 @@ final class MessageReader {
       Recipient with, KeyPlace place, VerifiedGroup group, long distanceMs) {
     MessageFilter around =
         new MessageFilter(PAGE, null, place.ts - distanceMs, place.ts + distanceMs, true);
+    return find(with, place, around, MAX_PAGES).compose(found -> openAll(found, group));
+  }
+
+  private Future<List<Message>> find(
+      Recipient with, KeyPlace place, MessageFilter filter, int pages) {
     return client
-        .messages(with, around)
+        .messages(with, filter)
         .compose(
-            page -> openAll(page.messages().stream().filter(place::isPlaceOf).toList(), group));
+            page -> {
+              List<Message> found = page.messages().stream().filter(place::isPlaceOf).toList();
+              return found.isEmpty() && page.next() != null && pages > 1
+                  ? find(with, place, filter.next(page.next()), pages - 1)
+                  : Future.succeededFuture(found);
+            });
   }
 
   /** The author and signed time of a message that holds a key. */

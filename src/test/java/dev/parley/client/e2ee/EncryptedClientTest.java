@@ -20,6 +20,7 @@ import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -328,5 +329,27 @@ class EncryptedClientTest {
     alice.send(alice.recipient(), "buy milk");
 
     assertThat(alice.texts(alice.recipient())).containsExactly("buy milk");
+  }
+
+  @Test
+  void a_key_is_found_behind_a_full_page_of_other_messages() {
+    Map<Address, Role> others = Map.of(bob.address(), Role.MEMBER, carol.address(), Role.MEMBER);
+    Hash chat =
+        await(alice.client().plain().groups().create(ChatKind.GROUP, "Busy", others)).chat();
+    Recipient group = new Recipient.Group(chat);
+    for (int i = 0; i < 20; i++) {
+      await(
+          carol
+              .client()
+              .plain()
+              .send(group, Draft.text(i + "x".repeat(60_000)), WriteConcern.COMMITTED));
+    }
+    CLOCK.advance(Duration.ofMillis(100));
+    alice.send(group, "with the key");
+    alice.send(group, "without the key");
+
+    ReadPage newest = await(bob.client().messages(group, MessageFilter.latest(1)));
+
+    assertThat(newest.messages().get(0).message().text()).isEqualTo("without the key");
   }
 }
