@@ -15,9 +15,6 @@ record MessageFile(Message message, Attachment file) {
 
   private static final int PAGE = 500;
 
-  /** The newest 20 000 messages. */
-  private static final int MAX_PAGES = 40;
-
   private static final int SHOWN_DIGITS = 8;
 
   /** The prefix of a message's id, which users type to select its file. */
@@ -32,7 +29,7 @@ record MessageFile(Message message, Attachment file) {
    */
   static MessageFile find(BlockingClient link, Recipient with, String id) {
     MessageFilter filter = MessageFilter.latest(PAGE);
-    for (int pages = 0; pages < MAX_PAGES && filter != null; pages++) {
+    while (filter != null) {
       ReadPage page = link.await(link.encrypted().messages(with, filter));
       List<MessageFile> found =
           page.messages().stream()

@@ -13,7 +13,9 @@ import java.util.stream.Stream;
 /** The user's conversations, sorted by latest activity, with unanswered requests last. */
 final class ChatList {
 
-  private static final int MAX_CHATS = 2_000;
+  /** Only requests are limited: strangers can make any number, but only the user can accept. */
+  private static final int MAX_REQUESTS = 1_000;
+
   private static final Comparator<Chat> ORDER =
       Comparator.<Chat, Boolean>comparing(chat -> !chat.accepted)
           .thenComparing(Comparator.<Chat>comparingLong(chat -> chat.activity).reversed());
@@ -41,10 +43,11 @@ final class ChatList {
     if (known != null) {
       return known;
     }
-    if (chats.size() >= MAX_CHATS) {
-      List<Chat> sorted = sorted();
-      sorted.stream()
-          .skip(MAX_CHATS / 2)
+    List<Chat> requests = chats.values().stream().filter(chat -> !chat.accepted).toList();
+    if (requests.size() >= MAX_REQUESTS) {
+      requests.stream()
+          .sorted(ORDER)
+          .skip(MAX_REQUESTS / 2)
           .filter(chat -> chat != open)
           .forEach(chat -> chats.remove(chat.recipient));
     }

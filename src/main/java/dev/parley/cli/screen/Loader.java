@@ -1,6 +1,7 @@
 package dev.parley.cli.screen;
 
 import dev.parley.cli.screen.Chat.ScrollPosition;
+import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MemberPage;
 import dev.parley.client.MemberPage.Member;
@@ -42,6 +43,9 @@ final class Loader {
   private final ScreenCallbacks answers;
   private final boolean marksRead;
 
+  /** Whether the conversations after the first page are listed, or are being listed. */
+  private boolean listsOlder;
+
   /**
    * @param marksRead whether to publish the user's read positions
    */
@@ -58,21 +62,41 @@ final class Loader {
     this.marksRead = marksRead;
   }
 
-  /** Lists the conversations again. */
+  /** Lists the latest conversations again. The first time, it lists all accepted ones. */
   void refresh() {
-    list(InboxFilter.ACCEPTED, CONVERSATIONS);
-    list(InboxFilter.REQUESTS, REQUESTS);
+    answers.use(
+        history.conversations(InboxFilter.ACCEPTED, CONVERSATIONS, null),
+        answer -> {
+          show(answer.page());
+          if (!listsOlder && !answer.isLocal()) {
+            listsOlder = true;
+            listOlder(answer.page().next());
+          }
+        });
+    answers.use(
+        history.conversations(InboxFilter.REQUESTS, REQUESTS, null), answer -> show(answer.page()));
   }
 
-  private void list(InboxFilter only, int limit) {
+  private void listOlder(String after) {
+    if (after == null) {
+      return;
+    }
     answers.use(
-        history.conversations(only, limit, null),
+        history.conversations(InboxFilter.ACCEPTED, CONVERSATIONS, after),
         answer -> {
-          List<Conversation> lines = answer.page().conversations();
-          model.chats.update(lines);
-          learnNames(
-              lines.stream().filter(line -> line.peer() != null).map(Conversation::peer).toList());
+          show(answer.page());
+          listOlder(answer.page().next());
+        },
+        failure -> {
+          listsOlder = false;
+          model.notice = ScreenCallbacks.text(failure);
         });
+  }
+
+  private void show(ConversationPage page) {
+    List<Conversation> lines = page.conversations();
+    model.chats.update(lines);
+    learnNames(lines.stream().filter(line -> line.peer() != null).map(Conversation::peer).toList());
   }
 
   /** Opens a conversation and marks it as read. */
