@@ -119,7 +119,10 @@ final class LiveFeed {
 
   private void connected() {
     model.connection = Connection.LIVE;
-    answers.use(client.keys().check(), status -> model.notice = ScreenCallbacks.text(status));
+    model.notice = "";
+    answers.use(
+        client.keys().check().map(ScreenCallbacks::text),
+        advice -> model.notice = advice.isEmpty() ? model.notice : advice);
     loader.refresh();
     loader.askStatus();
     Chat open = model.chats.open();
