@@ -12,7 +12,7 @@ import type { WireMessage } from 'engine/wire';
 import type { Conversation } from 'model';
 import { cable } from './cable';
 import { fill, sender } from './dialogs';
-import { closeAll, nodes, person, until } from './people';
+import { browser, closeAll, nodes, person, until } from './people';
 
 after(closeAll);
 
@@ -167,4 +167,20 @@ describe('the list of conversations', { skip: nodes.length === 0 }, () => {
 
     await until(() => ben.newPeople.value.some(row => textOf(row) === 'Before Ben came'), 'the preview');
   });
+});
+
+test('a flood of requests does not keep the accepted conversations from a new device', async context => {
+  const { words } = await fill(nodes[0]!, 2, 1);
+  // The flood is newer than the accepted conversations, and the node never gets to its end.
+  const link = await cable(nodes[0]!, ({ url = '' }, response) => {
+    const isFlood = url.startsWith('/conversations') && !url.includes('only=accepted');
+    if (isFlood && !url.includes('after=')) response.end(JSON.stringify({ conversations: [], next: 'flood' }));
+    return isFlood;
+  });
+  context.after(() => link.close());
+  const device = await browser(link.url);
+
+  await device.account.startWithWords(words.address, words.encryption);
+
+  await until(() => device.conversations.value.length === 2, 'the accepted conversations');
 });

@@ -70,17 +70,29 @@ export class ChatList {
       if (e instanceof DOMException) throw e; // The device's storage has failed.
       if (isTemporary(e)) failure = e;
     };
-    for (let next: string | null = ''; next !== null; ) {
-      const page: ConversationsPage = await this.session.api.get(`/conversations?limit=100${next && `&after=${next}`}`);
+    for await (const page of this.pages()) {
       await this.store(page.conversations, skip);
       const stored = page.conversations.flatMap(({ chat_id: id }) => this.table.at(id).peek() ?? []);
       recent.push(...page.conversations.filter(({ chat_id: id }) => this.table.at(id).peek()?.last).slice(0, PREFETCHED_CHATS - recent.length));
       // Events of identities may have been missed, so none counts as fresh.
       await this.people.askAll(stored.flatMap(({ peer, last }) => peer ?? last?.author ?? []), 0).catch(e => skip(e) ?? (failure ??= e));
-      next = page.next;
     }
     for (const listed of recent) await this.prefetch(listed).catch(skip);
     if (failure) throw failure;
+  }
+
+  /** All pages of the list. If there are several, the accepted conversations come first, so that strangers cannot delay them. */
+  private async *pages(): AsyncGenerator<ConversationsPage> {
+    const get = (query: string) => this.session.api.get<ConversationsPage>(`/conversations?limit=100${query}`);
+    const first = await get('');
+    if (first.next === null) return yield first;
+    for (const only of ['accepted', 'requests']) {
+      for (let next: string | null = ''; next !== null; ) {
+        const page: ConversationsPage = await get(`&only=${only}${next && `&after=${next}`}`);
+        yield page;
+        next = page.next;
+      }
+    }
   }
 
   private async prefetch({ chat_id: id, last_hlc: last = '0' }: WireConversation): Promise<void> {
