@@ -84,14 +84,13 @@ record HttpCall(
   void answer(int status, JsonWriter json) {
     response().putHeader(HttpHeaders.CONTENT_TYPE, JSON);
     response().putHeader(HttpHeaders.CACHE_CONTROL, HttpExchange.NO_STORE);
-    Buffer content = Buffer.buffer(json.toBytes());
-    if (content.length() > MIN_GZIP_BYTES
-        && !endpoint.mixesSecrets()
-        && Gzip.isAccepted(request())) {
+    byte[] content = json.toBytes();
+    if (content.length > MIN_GZIP_BYTES && !endpoint.mixesSecrets() && Gzip.isAccepted(request())) {
       response().putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
-      content = Gzip.compressQuickly(content);
+      end(status, Gzip.compressQuickly(content));
+    } else {
+      end(status, Buffer.buffer(content));
     }
-    end(status, content);
   }
 
   /** Responds with an error whose JSON has additional fields. */
