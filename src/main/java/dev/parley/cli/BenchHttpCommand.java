@@ -43,6 +43,8 @@ final class BenchHttpCommand extends Command implements Callable<Integer> {
       option("--size", "N", int.class, "Bytes of text in each message.").byDefault("256");
   private final Argument<Boolean> binary =
       flag("--binary", "Send random bytes, which can't be compressed, instead of random text.");
+  private final Argument<Boolean> plain =
+      flag("--plain", "Ask for uncompressed answers. Default: accept gzip, as browsers do.");
   private final Argument<Integer> prefill =
       option(
           "--prefill",
@@ -125,6 +127,7 @@ final class BenchHttpCommand extends Command implements Callable<Integer> {
           chats.get(),
           size.get(),
           binary.get(),
+          plain.get(),
           prefill.get() == null ? messagesToRead() : prefill.get(),
           seed.get());
     } catch (IllegalArgumentException e) {

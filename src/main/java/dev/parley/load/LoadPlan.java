@@ -11,6 +11,7 @@ package dev.parley.load;
  * @param chats how many dialogs of theirs are filled and read
  * @param size of a message in bytes
  * @param binary whether messages are random bytes in {@code control}, not random characters
+ * @param plain whether to ask for uncompressed answers, unlike a browser
  * @param prefill how many messages to send before the clock starts
  * @param seed determines the users, so that a later run finds the messages of an earlier one
  */
@@ -26,6 +27,7 @@ public record LoadPlan(
     int chats,
     int size,
     boolean binary,
+    boolean plain,
     int prefill,
     long seed) {
 

@@ -42,7 +42,7 @@ public final class LoadRun {
     int port = url.getPort() < 0 ? 80 : url.getPort();
     target = new InetSocketAddress(url.getHost(), port);
     users = new LoadUsers(plan.users(), plan.seed(), node);
-    requests = new RequestBytes(url.getHost() + ":" + port, plan.size(), plan.binary());
+    requests = new RequestBytes(url.getHost() + ":" + port, plan);
   }
 
   public LoadReport run() throws IOException, InterruptedException {

@@ -25,15 +25,18 @@ final class RequestBytes {
   private static final char[] LETTERS =
       "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789 .".toCharArray();
   private static final int BINARY_TYPE = 100;
+  private static final String BROWSER_ENCODINGS = "gzip, deflate, br, zstd";
 
   private final String host;
   private final int size;
   private final boolean binary;
+  private final boolean plain;
 
-  RequestBytes(String host, int size, boolean binary) {
+  RequestBytes(String host, LoadPlan plan) {
     this.host = host;
-    this.size = size;
-    this.binary = binary;
+    this.size = plan.size();
+    this.binary = plan.binary();
+    this.plain = plan.plain();
   }
 
   /** A message of random content. */
@@ -72,6 +75,9 @@ final class RequestBytes {
     text.append("\r\nX-Node: ").append(signed.origin());
     text.append("\r\nX-Sig: ").append(signed.signature().toHex());
     text.append("\r\nX-Sig-Version: ").append(signed.version());
+    if (!plain) {
+      text.append("\r\nAccept-Encoding: ").append(BROWSER_ENCODINGS);
+    }
     if (body != null) {
       text.append("\r\nContent-Type: application/json\r\nContent-Length: ").append(body.length());
     }

@@ -1,12 +1,17 @@
 package dev.parley.load;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.zip.GZIPInputStream;
 
 /**
- * Reads just enough of HTTP/1.1 answers: the status and where each ends. Bodies are counted and
- * dropped.
+ * Reads just enough of HTTP/1.1 answers: the status and where each ends. Bodies are counted,
+ * decompressed if necessary, and dropped.
  */
 final class ResponseParser {
 
@@ -26,12 +31,17 @@ final class ResponseParser {
 
   private static final int MAX_HEAD = 16 * 1024;
   private static final String LENGTH = "\r\ncontent-length:";
+  private static final String GZIP = "\r\ncontent-encoding: gzip\r\n";
+  private static final int MAX_GZIP_BYTES = 8 << 20;
 
   private final byte[] head = new byte[MAX_HEAD];
   private int headLength;
   private int status;
   private long bodyLength;
   private long bodyLeft = -1;
+
+  /** The body so far, null if it is not compressed. */
+  private ByteBuffer gzipped;
 
   /** Consumes all of {@code in} and reports each answer that ends in it. */
   void feed(ByteBuffer in, Sink sink) {
@@ -40,12 +50,27 @@ final class ResponseParser {
         return;
       }
       int skipped = (int) Math.min(bodyLeft, in.remaining());
+      if (gzipped != null) {
+        gzipped.put(in.slice(in.position(), skipped));
+      }
       in.position(in.position() + skipped);
       bodyLeft -= skipped;
       if (bodyLeft == 0) {
         bodyLeft = -1;
+        if (gzipped != null) {
+          decompress(gzipped.array());
+        }
         sink.answered(status, bodyLength);
       }
+    }
+  }
+
+  /** Fails unless the body has the length and the checksum that it claims. */
+  private static void decompress(byte[] body) {
+    try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(body), 8_192)) {
+      in.transferTo(OutputStream.nullOutputStream());
+    } catch (IOException e) {
+      throw new NotHttp("an answer is not valid gzip: " + e.getMessage());
     }
   }
 
@@ -87,6 +112,11 @@ final class ResponseParser {
     }
     bodyLength = bodiless ? 0 : number(text, length + LENGTH.length());
     bodyLeft = status < 200 ? -1 : bodyLength;
+    boolean compressed = !bodiless && lower.contains(GZIP);
+    if (compressed && bodyLength > MAX_GZIP_BYTES) {
+      throw new NotHttp("a compressed answer is longer than " + MAX_GZIP_BYTES + " bytes");
+    }
+    gzipped = compressed ? ByteBuffer.allocate((int) bodyLength) : null;
   }
 
   private static long number(String text, int from) {

@@ -3,6 +3,7 @@ package dev.parley.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.http.pages.Gzip;
 import dev.parley.load.ResponseParser.NotHttp;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -35,6 +36,20 @@ class ResponseParserTest {
     String answer = "HTTP/1.1 200 OK\r\nX: y\r\nContent-Length: 12\r\n\r\n0123456789ab";
     answer.chars().forEach(c -> feed(String.valueOf((char) c)));
     assertThat(answers).containsExactly("200:12");
+  }
+
+  @Test
+  void a_compressed_answer_is_counted_as_it_was_sent_and_must_be_valid() {
+    String body = Gzip.compressQuickly(new byte[5_000]).toString(StandardCharsets.ISO_8859_1);
+    String head =
+        "HTTP/1.1 200 OK\r\ncontent-encoding: gzip\r\ncontent-length: "
+            + body.length()
+            + "\r\n\r\n";
+    (head + body).chars().forEach(c -> feed(String.valueOf((char) c)));
+    assertThat(answers).containsExactly("200:" + body.length());
+
+    assertThatThrownBy(() -> feed(head + body.substring(0, body.length() - 1) + "x"))
+        .hasMessageContaining("not valid gzip");
   }
 
   @Test
