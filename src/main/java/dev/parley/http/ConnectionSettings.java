@@ -2,13 +2,17 @@ package dev.parley.http;
 
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundInvoker;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.ReferenceCountUtil;
+import io.vertx.core.Future;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.internal.PromiseInternal;
 import io.vertx.core.net.impl.ConnectionBase;
 
 /** Settings of every connection that Vert.x has no options for. */
@@ -38,13 +42,22 @@ final class ConnectionSettings {
   /**
    * Prepares for a long-lived response: removes the idle timeout and drops all further input from
    * the client. The connection must be closed afterwards.
+   *
+   * @return writes bytes to the socket without passing any handler
    */
-  static void onlyWrite(HttpConnection connection) {
+  static ChannelOutboundInvoker onlyWrite(HttpConnection connection) {
     ChannelPipeline pipeline = ((ConnectionBase) connection).channel().pipeline();
     if (pipeline.get(IdleStateHandler.class) != null) {
       pipeline.remove(IdleStateHandler.class);
     }
-    pipeline.addFirst(Dropping.INPUT);
+    return pipeline.addFirst(Dropping.INPUT).firstContext();
+  }
+
+  /** Converts a future of Netty to one whose handlers run on the context of the connection. */
+  static Future<Void> onContext(HttpConnection connection, ChannelFuture future) {
+    PromiseInternal<Void> promise = ((ConnectionBase) connection).context().promise();
+    future.addListener(promise);
+    return promise.future();
   }
 
   /** Closes a connection at once. {@link HttpConnection#close} waits until all is sent. */

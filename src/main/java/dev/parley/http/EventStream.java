@@ -135,7 +135,7 @@ final class EventStream {
   }
 
   /** Writes a live event. If the client is slow, drops it; it is sent later as part of a page. */
-  void live(String newCursor, Buffer text) {
+  void live(String newCursor, SharedChunk text) {
     if (!response.isFlushed() || streams.isFull()) {
       readAgain();
       return;

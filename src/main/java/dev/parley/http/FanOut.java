@@ -4,7 +4,6 @@ import dev.parley.bus.Event;
 import dev.parley.bus.LiveEvents;
 import dev.parley.bus.LiveEvents.Delivery;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -24,7 +23,10 @@ final class FanOut {
   private final Map<Long, EventStream> streams;
   private final Deque<Batch> waiting = new ArrayDeque<>();
   private Event event;
-  private Buffer text;
+
+  /** The text of the event, null until a stream needs it. */
+  private SharedChunk text;
+
   private Iterator<Long> receivers = List.<Long>of().iterator();
 
   /** Writes since the last pause, over all batches: many small batches may arrive in a row. */
@@ -62,10 +64,12 @@ final class FanOut {
           return;
         }
         write(streams.get(receivers.next()));
+      } else if (text != null) {
+        text.release();
+        text = null;
       } else if (waiting.peek().deliveries().hasNext()) {
         Delivery next = waiting.peek().deliveries().next();
         event = next.event();
-        text = null;
         receivers = next.streams().iterator();
       } else {
         waiting.remove().onWritten().run();
@@ -76,7 +80,7 @@ final class FanOut {
   private void write(EventStream stream) {
     // The stream may have ended, or switched back to pages under a new number.
     if (stream != null && stream.isLive()) {
-      text = text == null ? new EventWriter().event(event).toBuffer() : text;
+      text = text == null ? new SharedChunk(new EventWriter().event(event).toBuffer()) : text;
       stream.live(event.cursor(), text);
     }
   }

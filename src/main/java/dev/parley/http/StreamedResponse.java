@@ -1,5 +1,8 @@
 package dev.parley.http;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelOutboundInvoker;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -15,6 +18,8 @@ final class StreamedResponse {
   private final HttpExchange exchange;
   private final LongConsumer unsentBytes;
   private final Runnable onProgress;
+  private ChannelOutboundInvoker socket;
+  private boolean chunked;
   private boolean begun;
   private int unsent;
   private int quietTicks;
@@ -42,7 +47,8 @@ final class StreamedResponse {
     exchange.begin(200);
     // The headers would stay in memory as long as the response lasts, and may have up to 8 KiB.
     exchange.request().headers().clear();
-    ConnectionSettings.onlyWrite(exchange.request().connection());
+    socket = ConnectionSettings.onlyWrite(exchange.request().connection());
+    chunked = exchange.response().isChunked();
   }
 
   /** Whether all written data has been sent to the client. */
@@ -56,11 +62,31 @@ final class StreamedResponse {
       Buffer piece = text.slice(start, Math.min(text.length(), start + PIECE_BYTES));
       Future<Void> sent = exchange.response().write(piece);
       if (!sent.isComplete()) {
-        unsent++;
-        unsentBytes.accept(piece.length());
-        sent.onComplete(done -> taken(piece.length()));
+        await(sent, piece.length());
       }
     }
+  }
+
+  /**
+   * Writes straight to the socket, past Vert.x and the HTTP encoder. The head must have been sent,
+   * and {@link #isFlushed} must be true, or this would overtake earlier data.
+   */
+  void write(SharedChunk chunk) {
+    quietTicks = 0;
+    ByteBuf bytes = chunk.bytes(chunked);
+    for (int start = 0; start < bytes.readableBytes(); start += PIECE_BYTES) {
+      int length = Math.min(PIECE_BYTES, bytes.readableBytes() - start);
+      ChannelFuture sent = socket.writeAndFlush(bytes.slice(start, length).retain());
+      if (!sent.isDone()) {
+        await(ConnectionSettings.onContext(exchange.request().connection(), sent), length);
+      }
+    }
+  }
+
+  private void await(Future<Void> sent, int bytes) {
+    unsent++;
+    unsentBytes.accept(bytes);
+    sent.onComplete(done -> taken(bytes));
   }
 
   private void taken(int bytes) {

@@ -3,6 +3,7 @@ package dev.parley.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.SigningString;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -71,6 +72,18 @@ final class EventListeners implements AutoCloseable {
     return new JsonObject(answer).getString("peer_id");
   }
 
+  List<Address> users() {
+    return listeners.stream().map(listener -> listener.key.address()).toList();
+  }
+
+  /** Waits until each has got one more message. */
+  void awaitMessage() throws IOException {
+    ByteBuffer bytes = ByteBuffer.allocate(8_192);
+    for (Listener listener : listeners) {
+      listener.awaitMessage(bytes);
+    }
+  }
+
   @Override
   public void close() throws IOException {
     for (Listener listener : listeners) {
@@ -112,6 +125,13 @@ final class EventListeners implements AutoCloseable {
       int id = read.lastIndexOf("id: ") + 4;
       last = read.substring(id, read.indexOf("\n", id));
       return true;
+    }
+
+    void awaitMessage(ByteBuffer bytes) throws IOException {
+      do {
+        assertThat(socket.read(bytes.clear())).isPositive();
+      } while (!new String(bytes.array(), 0, bytes.position(), StandardCharsets.ISO_8859_1)
+          .contains("event: message"));
     }
 
     void close() throws IOException {

@@ -9,6 +9,10 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +28,7 @@ import org.HdrHistogram.ConcurrentHistogram;
 
 /**
  * What streams of events cost, and how late events are. Arguments: {@code idle [streams]}, {@code
- * latency [messages a second]}.
+ * latency [messages a second]}, {@code fanout [listeners]}.
  */
 final class EventsBenchmark {
 
@@ -32,6 +36,7 @@ final class EventsBenchmark {
   private static final int WARM_UP_WRITES = 100_000;
   private static final int WRITES = 10_000;
   private static final int ROUNDS = 11;
+  private static final int FAN_OUT_WARM_UP = 1_000;
 
   private final Path directory;
   private final Vertx vertx = Vertx.vertx();
@@ -52,6 +57,7 @@ final class EventsBenchmark {
       switch (what) {
         case "idle" -> benchmark.idle(number == 0 ? 10_000 : number);
         case "latency" -> benchmark.latency(number == 0 ? 200 : number);
+        case "fanout" -> benchmark.fanOut(number == 0 ? 1_000 : number);
         default -> throw new IllegalArgumentException(what);
       }
     } finally {
@@ -123,6 +129,55 @@ final class EventsBenchmark {
         .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
         .findFirst()
         .orElse(0);
+  }
+
+  /** The CPU time of a delivery, when all listeners are in one group with 10 messages a second. */
+  private void fanOut(int count) throws Exception {
+    try (EventListeners listeners = new EventListeners(count);
+        JarNode node =
+            JarNode.small(
+                directory.resolve("data"), EventListeners.settingsFor(count), "127.0.0.1:0")) {
+      ParleyClient writer =
+          ParleyClient.create(vertx, ClientOptions.of(node.url(), SigningKey.random()));
+      Hash chat = await(writer.groups().create(ChatKind.GROUP, "all")).chat();
+      for (Address user : listeners.users()) {
+        await(writer.groups().add(chat, user, Role.MEMBER));
+      }
+      listeners.connect(node);
+      Recipient group = new Recipient.Group(chat);
+      deliver(writer, group, listeners, FAN_OUT_WARM_UP, 0);
+      for (int round = 0; round < 5; round++) {
+        CpuTime before = CpuTime.of(node);
+        deliver(writer, group, listeners, 100, 100);
+        CpuTime after = CpuTime.of(node);
+        double user = (after.userMicros() - before.userMicros()) / (100.0 * count);
+        double system = (after.systemMicros() - before.systemMicros()) / (100.0 * count);
+        System.out.printf(
+            "CPU a delivery=%.1f us, of it the kernel=%.1f us, ratio=%.2f, memory=%d MiB%n",
+            user + system, system, (user + system) / system, residentKib(node) >> 10);
+      }
+    }
+  }
+
+  private static void deliver(
+      ParleyClient writer, Recipient to, EventListeners listeners, int messages, long everyMs)
+      throws Exception {
+    for (int i = 0; i < messages; i++) {
+      long next = System.currentTimeMillis() + everyMs;
+      await(writer.send(to, Draft.text("x".repeat(256)), WriteConcern.ACCEPTED));
+      listeners.awaitMessage();
+      Thread.sleep(Math.max(0, next - System.currentTimeMillis()));
+    }
+  }
+
+  /** What Linux has counted for a process, in steps of 10 ms. */
+  private record CpuTime(long userMicros, long systemMicros) {
+
+    static CpuTime of(JarNode node) throws IOException {
+      String stat = Files.readString(Path.of("/proc/" + node.pid() + "/stat"));
+      String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
+      return new CpuTime(Long.parseLong(fields[11]) * 10_000, Long.parseLong(fields[12]) * 10_000);
+    }
   }
 
   /** From the sender's request to the event, on the same node and on another. */

@@ -317,12 +317,16 @@ class EventsApiTest {
     try (RawConnection proxy = new RawConnection(stopping.port())) {
       proxy.write(request.replace("HTTP/1.1", "HTTP/1.0"));
       await().until(() -> other.live() == 1);
+      other.add(messages(1));
+      await().until(() -> stopping.meters.get("parley.http.events").counter().count() == 1);
       stopping.close();
 
       assertThat(proxy.readAll())
           .startsWith("HTTP/1.")
           .doesNotContainIgnoringCase("transfer-encoding")
           .contains("\r\n\r\nretry: 1000\n\nid: c0\nevent: ready\ndata: {}\n\n")
+          .contains("data: {}\n\nid: c1\nevent: message\n")
+          .contains("}\n\nid: c1\nevent: end\n")
           .endsWith("event: end\ndata: {\"reason\":\"stopping\"}\n\n");
     }
   }
