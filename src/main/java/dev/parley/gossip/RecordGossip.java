@@ -2,6 +2,7 @@ package dev.parley.gossip;
 
 import dev.parley.bus.NetworkState;
 import dev.parley.bus.Outcomes;
+import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PubSub;
@@ -40,19 +41,23 @@ public final class RecordGossip {
   private final MeshQueries queries;
   private final GossipCounters counters;
 
-  /**
-   * Joins the topics.
-   *
-   * @param node this node, whose records are published
-   */
-  public RecordGossip(Loop loop, PubSub pubsub, RecordVerifier verifier, NodeId node) {
+  /** Joins the topics. */
+  public RecordGossip(Host host, PubSub pubsub, RecordVerifier verifier) {
+    Loop loop = host.loop();
+    NodeId node = NodeId.of(host.peerId().bytes());
     this.pubsub = pubsub;
     commands = pubsub.join(COMMANDS, TOPIC);
     responses = pubsub.join(RESPONSES, TOPIC);
     counters = new GossipCounters(loop);
     announcer = new Announcer(loop, commands, node, verifier::nowMs, counters);
     queries = new MeshQueries(loop, commands, responses, verifier);
-    RecordValidator validator = new RecordValidator(verifier, queries, counters);
+    Audiences audiences = new Audiences(host, commands);
+    RecordValidator validator =
+        new RecordValidator(
+            verifier,
+            queries,
+            counters,
+            message -> commands.alreadySent(message, audiences.of(message.receivedFrom())));
     commands.validator(validator::command);
     responses.validator(validator::response);
   }

@@ -10,7 +10,9 @@ import dev.parley.replica.RecordVerifier;
 import dev.parley.replica.RecordVerifier.Verdict;
 import dev.parley.replica.RecordVerifier.Verified;
 import io.vertx.core.Future;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,11 +28,20 @@ final class RecordValidator {
   private final RecordVerifier verifier;
   private final MeshQueries queries;
   private final GossipCounters counters;
+  private final Consumer<PubSubMessage> fromOrigin;
 
-  RecordValidator(RecordVerifier verifier, MeshQueries queries, GossipCounters counters) {
+  /**
+   * @param fromOrigin called with each accepted message whose sender is the origin of its records
+   */
+  RecordValidator(
+      RecordVerifier verifier,
+      MeshQueries queries,
+      GossipCounters counters,
+      Consumer<PubSubMessage> fromOrigin) {
     this.verifier = verifier;
     this.queries = queries;
     this.counters = counters;
+    this.fromOrigin = fromOrigin;
   }
 
   /** Decodes a message on a worker, and returns what remains to be done on the loop. */
@@ -40,7 +51,7 @@ final class RecordValidator {
 
   Future<Validation> command(PubSubMessage message) {
     long arrivedNanos = System.nanoTime();
-    return validate(message, data -> command(data, message.receivedFrom(), arrivedNanos));
+    return validate(message, data -> command(data, message, arrivedNanos));
   }
 
   Future<Validation> response(PubSubMessage message) {
@@ -74,13 +85,14 @@ final class RecordValidator {
   }
 
   /** Decodes and verifies in one task, so that a record visits a worker once. */
-  private Supplier<Future<Validation>> command(byte[] data, PeerId from, long arrivedNanos) {
+  private Supplier<Future<Validation>> command(
+      byte[] data, PubSubMessage received, long arrivedNanos) {
     GossipMessage message = GossipCodec.decode(data);
     if (message instanceof GossipMessage.Records found) {
       List<Verified> verified = verifier.verify(found.records());
-      return () -> Future.succeededFuture(store(verified, arrivedNanos));
+      return () -> Future.succeededFuture(store(verified, received, arrivedNanos));
     } else if (message instanceof GossipMessage.Query query) {
-      return () -> Future.succeededFuture(queries.asked(query, from));
+      return () -> Future.succeededFuture(queries.asked(query, received.receivedFrom()));
     }
     return () -> misplaced(message);
   }
@@ -100,7 +112,7 @@ final class RecordValidator {
   }
 
   /** One forged record rejects the whole message; one untimely record only stops its forwarding. */
-  private Validation store(List<Verified> records, long arrivedNanos) {
+  private Validation store(List<Verified> records, PubSubMessage received, long arrivedNanos) {
     if (records.stream().anyMatch(one -> one.verdict() == Verdict.FORGED)) {
       return Validation.REJECT;
     }
@@ -112,7 +124,20 @@ final class RecordValidator {
               counters.dropped += records.size();
               LOG.debug("{} records were not stored: {}", records.size(), failure.getMessage());
             });
-    return shouldForward(records) ? Validation.ACCEPT : Validation.IGNORE;
+    if (!shouldForward(records)) {
+      return Validation.IGNORE;
+    }
+    if (isOrigin(received.receivedFrom(), records)) {
+      fromOrigin.accept(received);
+    }
+    return Validation.ACCEPT;
+  }
+
+  /** Authors sign the origin, so a peer that only passes records on cannot claim to be it. */
+  private static boolean isOrigin(PeerId peer, List<Verified> records) {
+    byte[] id = peer.bytes();
+    return records.stream()
+        .allMatch(one -> Arrays.equals(one.record().signed().origin().view(), id));
   }
 
   /**

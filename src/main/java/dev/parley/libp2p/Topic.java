@@ -5,6 +5,7 @@ import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** A topic that this host has joined. Only for the loop's thread; handlers run on it too. */
 public interface Topic {
@@ -28,6 +29,12 @@ public interface Topic {
    * backpressure stops peers that send more.
    */
   Topic validator(Function<PubSubMessage, Future<Validation>> validator);
+
+  /**
+   * For a validator: names the peers to which the publisher has sent a message too. Of those in the
+   * mesh, the host forwards it to two, and announces it to the others at the next heartbeat.
+   */
+  void alreadySent(PubSubMessage message, Predicate<PeerId> to);
 
   /** The known subscribers. */
   List<PeerId> peers();

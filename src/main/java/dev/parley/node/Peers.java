@@ -8,10 +8,10 @@ import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PeerScore;
 import dev.parley.libp2p.PubSub;
+import dev.parley.libp2p.PubSubStats;
 import dev.parley.libp2p.peers.Reach;
 import dev.parley.libp2p.pubsub.GossipOptions;
 import dev.parley.libp2p.pubsub.GossipSub;
-import dev.parley.protocol.NodeId;
 import dev.parley.replica.RecordVerifier;
 import dev.parley.sync.Sync;
 import dev.parley.sync.SyncOptions;
@@ -48,13 +48,16 @@ public final class Peers {
             .withMessageId(RecordGossip::messageId)
             .withScores(gossiping.scores().withApplication(sync::score));
     PubSub pubsub = GossipSub.start(host, options);
-    NodeId node = NodeId.of(host.peerId().bytes());
-    return new Peers(
-        host, pubsub, new RecordGossip(host.loop(), pubsub, verifier, node), sync, verifier);
+    return new Peers(host, pubsub, new RecordGossip(host, pubsub, verifier), sync, verifier);
   }
 
   public RecordGossip gossip() {
     return gossip;
+  }
+
+  /** The counters of GossipSub. */
+  public PubSubStats gossipStats() {
+    return pubsub.stats();
   }
 
   public Sync sync() {

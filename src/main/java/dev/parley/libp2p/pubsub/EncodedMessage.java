@@ -7,6 +7,7 @@ import io.netty.buffer.Unpooled;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.buffer.BufferInternal;
 import java.util.Arrays;
+import java.util.function.Predicate;
 
 /**
  * A message in its encoded form, as a field of an RPC. It is encoded once and shared by all peers
@@ -32,6 +33,7 @@ final class EncodedMessage implements PubSubMessage {
   private int signatureFrom;
   private PeerId from;
   private MessageId id;
+  private Predicate<PeerId> alreadySent = peer -> false;
 
   /**
    * The fields of a message without its topic; null if absent.
@@ -153,6 +155,15 @@ final class EncodedMessage implements PubSubMessage {
 
   void authored(PeerId from) {
     this.from = from;
+  }
+
+  void alreadySent(Predicate<PeerId> to) {
+    alreadySent = to;
+  }
+
+  /** Whether the application knows that the publisher has sent it to a peer. */
+  boolean wasSentTo(PeerId peer) {
+    return alreadySent.test(peer);
   }
 
   boolean isFrom(PeerId peer) {

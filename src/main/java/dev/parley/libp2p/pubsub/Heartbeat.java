@@ -61,6 +61,7 @@ final class Heartbeat {
     topic.mesh().maintain();
     topic.fanout().heartbeat();
     Set<Peer> served = topic.isSubscribed() ? topic.mesh().peers() : topic.fanout().peers();
+    router.gossip().announceWithheld(topic);
     router.gossip().announce(topic, latest, served);
   }
 

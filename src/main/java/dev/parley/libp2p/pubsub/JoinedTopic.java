@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** A joined topic with its subscribers, mesh and fanout. */
 final class JoinedTopic implements Topic {
@@ -147,6 +148,11 @@ final class JoinedTopic implements Topic {
   public Topic validator(Function<PubSubMessage, Future<Validation>> validator) {
     this.validator = validator;
     return this;
+  }
+
+  @Override
+  public void alreadySent(PubSubMessage message, Predicate<PeerId> to) {
+    ((EncodedMessage) message).alreadySent(to);
   }
 
   @Override

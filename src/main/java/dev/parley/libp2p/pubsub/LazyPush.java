@@ -140,6 +140,16 @@ final class LazyPush {
     }
   }
 
+  /** Announces to mesh peers the messages that were not forwarded to them. */
+  void announceWithheld(JoinedTopic topic) {
+    topic
+        .mesh()
+        .takeWithheld()
+        .forEach(
+            (peer, ids) ->
+                announce(topic, ids.stream().filter(id -> cache.has(id, peer)).toList(), peer));
+  }
+
   private void announce(JoinedTopic topic, List<MessageId> latest, Peer peer) {
     int room = peer.outbox.roomForAnnouncements();
     List<MessageId> ids =

@@ -5,8 +5,10 @@ import dev.parley.libp2p.pubsub.Rpc.Prune;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -25,6 +27,7 @@ final class Mesh {
   private final Scores scores;
   private final Backoffs backoffs;
   private final Set<Peer> peers = new LinkedHashSet<>();
+  private Map<Peer, List<MessageId>> withheld = new LinkedHashMap<>();
   private long lastOpportunity;
 
   Mesh(JoinedTopic topic, MeshContext context, Backoffs backoffs) {
@@ -42,6 +45,19 @@ final class Mesh {
 
   Backoffs backoffs() {
     return backoffs;
+  }
+
+  /** Notes that a peer gets an IHAVE instead of a message; false if it has too many already. */
+  boolean withhold(Peer peer, MessageId id) {
+    List<MessageId> ids = withheld.computeIfAbsent(peer, first -> new ArrayList<>());
+    return ids.size() < RpcReader.MAX_IDS && ids.add(id);
+  }
+
+  /** The messages that were withheld from each peer since the last call. */
+  Map<Peer, List<MessageId>> takeWithheld() {
+    Map<Peer, List<MessageId>> taken = withheld;
+    withheld = new LinkedHashMap<>();
+    return taken;
   }
 
   /** Called when the topic is joined. */

@@ -7,6 +7,9 @@ import java.util.List;
 /** Queues messages in the outboxes of peers, and flushes these once in a loop turn. */
 final class MessageSender {
 
+  /** How many mesh peers get a message although its publisher has sent it to them. */
+  private static final int SPARE_COPIES = 2;
+
   private final GossipOptions options;
   private final double publishThreshold;
   private final Scores scores;
@@ -92,24 +95,48 @@ final class MessageSender {
   /** Forwards a message to peers that don't have it. */
   void forward(EncodedMessage message, Peer source, List<Peer> others) {
     JoinedTopic topic = message.joinedTopic();
+    List<Peer> served = new ArrayList<>();
     for (Peer peer : topic.mesh().peers()) {
-      forward(message, source, others, peer);
+      if (has(peer, message, source, others)) {
+        continue;
+      }
+      if (message.wasSentTo(peer.id)) {
+        served.add(peer);
+      } else {
+        forward(message, peer);
+      }
     }
+    forwardToSome(message, served);
     // There are few peers beside the mesh, usually none.
     for (Peer peer : topic.outsideMesh()) {
-      if (isTrusted(peer)) {
-        forward(message, source, others, peer);
+      if (isTrusted(peer) && !has(peer, message, source, others)) {
+        forward(message, peer);
       }
     }
   }
 
-  private void forward(EncodedMessage message, Peer source, List<Peer> others, Peer peer) {
-    if (peer == source
+  private static boolean has(Peer peer, EncodedMessage message, Peer source, List<Peer> others) {
+    return peer == source
         || message.isFrom(peer.id)
         || peer.unwanted.contains(message.messageId().hash())
-        || others.contains(peer)) {
-      return;
+        || others.contains(peer);
+  }
+
+  /**
+   * The publisher's copy to a peer may be late or lost. So some of these peers get a second copy,
+   * and the others get an IHAVE.
+   */
+  private void forwardToSome(EncodedMessage message, List<Peer> served) {
+    RandomChoice.shuffled(served, loop.random());
+    for (int i = 0; i < served.size(); i++) {
+      Peer peer = served.get(i);
+      if (i < SPARE_COPIES || !message.joinedTopic().mesh().withhold(peer, message.messageId())) {
+        forward(message, peer);
+      }
     }
+  }
+
+  private void forward(EncodedMessage message, Peer peer) {
     if (peer.outbox.forward(message, loop.now())) {
       counters.forwarded++;
       wake(peer);
