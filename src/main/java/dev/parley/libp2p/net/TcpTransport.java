@@ -42,8 +42,11 @@ public final class TcpTransport implements Transport {
   /** The kernel's queue of connections that were not accepted yet. */
   private static final int BACKLOG = 256;
 
-  /** Enough for a fast network; above it, backpressure stops the writer. */
-  private static final WriteBufferWaterMark UNSENT = new WriteBufferWaterMark(64 << 10, 256 << 10);
+  /**
+   * Above it, backpressure stops the writer. Small, since no budget counts it; the kernel buffers
+   * more.
+   */
+  private static final WriteBufferWaterMark UNSENT = new WriteBufferWaterMark(32 << 10, 64 << 10);
 
   private final VertxLoop loop;
   private final ContextInternal context;

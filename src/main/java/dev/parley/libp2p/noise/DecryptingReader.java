@@ -175,6 +175,9 @@ final class DecryptingReader {
       unread = Unpooled.EMPTY_BUFFER;
     } else if (unread.readableBytes() > MAX_UNREAD) {
       throw new Libp2pException(Reason.LIMIT, "the reader leaves too many bytes unread");
+    } else if (unread.readableBytes() < unread.capacity() / 4) {
+      // A short rest would keep the whole message alive.
+      unread = Unpooled.copiedBuffer(unread);
     }
   }
 

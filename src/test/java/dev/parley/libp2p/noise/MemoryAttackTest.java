@@ -83,6 +83,20 @@ class MemoryAttackTest {
         .isLessThan(3_000);
   }
 
+  @Test
+  void a_link_whose_long_message_ends_inside_a_header_costs_only_that_rest() {
+    byte[] sealed = sealed(60_000);
+    assertThat(
+            bytesEach(
+                () -> {
+                  SealedLink sealedLink = sealedLink();
+                  sealedLink.channel.reader(bytes -> bytes.skipBytes(bytes.readableBytes() - 5));
+                  sealedLink.link.arrives(Unpooled.copiedBuffer(sealed));
+                  return sealedLink;
+                }))
+        .isLessThan(3_000);
+  }
+
   private record SealedLink(ManualLink link, SealedChannel channel) {}
 
   private SealedLink sealedLink() {
