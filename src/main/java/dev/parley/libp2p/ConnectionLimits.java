@@ -13,6 +13,8 @@ import dev.parley.base.Records;
  * @param pendingInbound how many accepted links may be in their handshake
  * @param streamsPerConnection how many streams a peer may hold open on one connection
  * @param connectionMemory how many bytes a connection may hold in buffers, both directions together
+ * @param hostMemory how many unread and unsent bytes the streams of all connections may hold; by
+ *     default a tenth of the heap
  */
 public record ConnectionLimits(
     int lowWater,
@@ -21,20 +23,29 @@ public record ConnectionLimits(
     int perAddress,
     int pendingInbound,
     int streamsPerConnection,
-    int connectionMemory) {
+    int connectionMemory,
+    long hostMemory) {
 
   public static final ConnectionLimits DEFAULT =
-      new ConnectionLimits(100, 300, 1_000, 32, 128, 512, 16 << 20);
+      new ConnectionLimits(
+          100, 300, 1_000, 32, 128, 512, 16 << 20, Runtime.getRuntime().maxMemory() / 10);
 
   public ConnectionLimits {
     if (lowWater > highWater || highWater > hardLimit || perAddress < 1 || pendingInbound < 1) {
       throw new IllegalArgumentException(
           "limits of connections grow from low water over high water to the hard limit");
     }
+    if (hostMemory < 1) {
+      throw new IllegalArgumentException("the memory of a host must be positive");
+    }
   }
 
   public ConnectionLimits withConnections(int lowWater, int highWater, int hardLimit) {
     return Records.with(this, "lowWater", lowWater, "highWater", highWater, "hardLimit", hardLimit);
+  }
+
+  public ConnectionLimits withHostMemory(long hostMemory) {
+    return Records.with(this, "hostMemory", hostMemory);
   }
 
   public ConnectionLimits withPerAddress(int perAddress) {

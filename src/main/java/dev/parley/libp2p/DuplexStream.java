@@ -20,6 +20,12 @@ public final class DuplexStream implements Stream {
 
   private static final Logger LOG = LoggerFactory.getLogger(DuplexStream.class);
 
+  /**
+   * A handler gets at most this many bytes at once. One that pauses keeps the rest of its buffer,
+   * where no budget counts it.
+   */
+  private static final int PIECE = 8 << 10;
+
   private final Duplex duplex;
   private final String protocol;
   private final Connection connection;
@@ -36,6 +42,7 @@ public final class DuplexStream implements Stream {
 
   private boolean remoteEnded;
   private boolean ended;
+  private boolean wasReset;
   private boolean closed;
   private Throwable cause;
 
@@ -88,6 +95,7 @@ public final class DuplexStream implements Stream {
   @Override
   public void reset() {
     ended = true;
+    wasReset = true;
     duplex.close(new Libp2pException(Reason.RESET, "the stream was reset on this side"));
   }
 
@@ -171,15 +179,14 @@ public final class DuplexStream implements Stream {
   }
 
   private void received(ByteBuf bytes) {
-    if (handler == null || demand == 0 || !bytes.isReadable()) {
-      return;
+    while (handler != null && demand > 0 && !wasReset && bytes.isReadable()) {
+      byte[] copy = new byte[Math.min(PIECE, bytes.readableBytes())];
+      bytes.readBytes(copy);
+      if (demand != Long.MAX_VALUE && --demand == 0) {
+        duplex.pause();
+      }
+      callHandler(handler, BufferInternal.buffer(Unpooled.wrappedBuffer(copy)));
     }
-    byte[] copy = new byte[bytes.readableBytes()];
-    bytes.readBytes(copy);
-    if (demand != Long.MAX_VALUE && --demand == 0) {
-      duplex.pause();
-    }
-    callHandler(handler, BufferInternal.buffer(Unpooled.wrappedBuffer(copy)));
   }
 
   private void remoteEnded() {
@@ -239,6 +246,7 @@ public final class DuplexStream implements Stream {
       handler.handle(what);
     } catch (RuntimeException e) {
       LOG.warn("a bug in the handler of {}, please report it", protocol, e);
+      wasReset = true;
       duplex.close(new Libp2pException(Reason.RESET, "a handler of this side failed", e));
     }
   }

@@ -73,6 +73,19 @@ class DuplexStreamTest {
   }
 
   @Test
+  void a_handler_that_pauses_has_taken_only_a_small_piece_and_gets_the_rest_before_the_end() {
+    near.end(Buffer.buffer(new byte[60_000]));
+    pair.settle();
+    Buffer read = Buffer.buffer();
+    List<Integer> readAtEnd = new ArrayList<>();
+    far.endHandler(end -> readAtEnd.add(read.length()));
+    far.pause().handler(read::appendBuffer).fetch(1);
+    assertThat(read.length()).isBetween(1, 8 << 10);
+    far.resume();
+    assertThat(readAtEnd).containsExactly(60_000);
+  }
+
+  @Test
   void a_paused_reader_fills_the_writer_and_a_resumed_one_drains_it() {
     far.pause();
     far.handler(buffer -> {});

@@ -22,6 +22,7 @@ import dev.parley.libp2p.identify.Identify;
 import dev.parley.libp2p.identify.IdentifyOptions;
 import dev.parley.libp2p.identify.Ping;
 import dev.parley.libp2p.peers.BoundedAddressBook;
+import dev.parley.libp2p.yamux.HostBudget;
 import dev.parley.libp2p.yamux.YamuxOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -70,8 +71,9 @@ public final class PeerHost implements Host, Connections.Watcher {
     book = new BoundedAddressBook(loop);
     gater = new ConnectionGater(loop, options.rules(), options.limits(), counters);
     connections = new Connections(peerId(), surroundings, this);
-    Upgrader upgrader = new Upgrader(loop, security, yamux(), this::refusal);
-    Upgrader accepting = new Upgrader(loop, security, yamux(), this::inboundRefusal);
+    HostBudget buffers = new HostBudget(options.limits().hostMemory());
+    Upgrader upgrader = new Upgrader(loop, security, yamux(), buffers, this::refusal);
+    Upgrader accepting = new Upgrader(loop, security, yamux(), buffers, this::inboundRefusal);
     inbound = new InboundConnections(transport, gater, accepting, connections, surroundings);
     dialer =
         new Dialer(transport, gater, upgrader, connections, surroundings, book, options.dialling());

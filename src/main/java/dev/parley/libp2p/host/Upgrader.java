@@ -10,6 +10,7 @@ import dev.parley.libp2p.PublicKey;
 import dev.parley.libp2p.Security;
 import dev.parley.libp2p.Security.Secured;
 import dev.parley.libp2p.multistream.Multistream;
+import dev.parley.libp2p.yamux.HostBudget;
 import dev.parley.libp2p.yamux.YamuxOptions;
 import dev.parley.libp2p.yamux.YamuxSession;
 import io.vertx.core.Future;
@@ -36,12 +37,15 @@ final class Upgrader {
   private final Loop loop;
   private final Security security;
   private final YamuxOptions yamux;
+  private final HostBudget buffers;
   private final Admission admission;
 
-  Upgrader(Loop loop, Security security, YamuxOptions yamux, Admission admission) {
+  Upgrader(
+      Loop loop, Security security, YamuxOptions yamux, HostBudget buffers, Admission admission) {
     this.loop = loop;
     this.security = security;
     this.yamux = yamux;
+    this.buffers = buffers;
     this.admission = admission;
   }
 
@@ -77,7 +81,7 @@ final class Upgrader {
     if (promise.future().isComplete()) {
       return;
     }
-    YamuxSession session = new YamuxSession(secured.channel(), initiator, loop, yamux);
+    YamuxSession session = new YamuxSession(secured.channel(), initiator, loop, yamux, buffers);
     promise.complete(new Upgraded(link, initiator, secured.remoteKey(), session));
   }
 

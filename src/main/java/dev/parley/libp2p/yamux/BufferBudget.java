@@ -7,18 +7,20 @@ package dev.parley.libp2p.yamux;
 final class BufferBudget {
 
   private final long limit;
+  private final HostBudget host;
   private long unread;
   private long unsent;
   private long grown;
   private boolean wasCrowded;
 
-  BufferBudget(long limit) {
+  BufferBudget(long limit, HostBudget host) {
     this.limit = limit;
+    this.host = host;
   }
 
   /** Reserves memory for a larger window; false if there is too little. */
   boolean grow(int more) {
-    if (grown + more > limit / 2) {
+    if (grown + more > limit / 2 || !host.grow(more)) {
       return false;
     }
     grown += more;
@@ -27,6 +29,7 @@ final class BufferBudget {
 
   void shrink(int less) {
     grown -= less;
+    host.shrink(less);
   }
 
   void addUnread(long bytes) {

@@ -27,6 +27,16 @@ final class ByteQueue {
     return length;
   }
 
+  /** The length, and the rest of the first chunk's array, which stays alive with it. */
+  long memory() {
+    ByteBuf first = chunks.peek();
+    return first == null ? 0 : length - first.readableBytes() + arrayLength(first);
+  }
+
+  private static int arrayLength(ByteBuf chunk) {
+    return chunk.hasArray() ? chunk.array().length : chunk.capacity();
+  }
+
   boolean isEmpty() {
     return length == 0;
   }
@@ -76,6 +86,17 @@ final class ByteQueue {
       }
     }
     length -= count;
+    copyShortRest();
+  }
+
+  /** Frees a long array of which only a short rest is left. */
+  private void copyShortRest() {
+    ByteBuf first = chunks.peek();
+    if (first != null && first.readableBytes() <= MAX_CHUNK && arrayLength(first) > 2 * MAX_CHUNK) {
+      ByteBuf rest = Unpooled.copiedBuffer(first);
+      removeFirst();
+      chunks.addFirst(rest);
+    }
   }
 
   /**

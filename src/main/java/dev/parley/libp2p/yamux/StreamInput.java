@@ -58,6 +58,11 @@ final class StreamInput {
     return kept.length();
   }
 
+  /** What counts against the host's budget. */
+  long counted() {
+    return kept.memory();
+  }
+
   void reader(Consumer<ByteBuf> next) {
     reader = next;
     offerAgain = true;
@@ -91,6 +96,7 @@ final class StreamInput {
     if (piece.isReadable() && !discarding) {
       memory.addUnread(piece.readableBytes());
       kept.copy(piece);
+      stream.recount(0);
       session.checkMemory();
     }
     if (!direct || offerAgain) {
@@ -151,15 +157,16 @@ final class StreamInput {
         forget();
         break;
       }
-      boolean left = first.isReadable();
+      boolean needsMore = first.isReadable() && !paused;
       kept.taken(count);
       memory.addUnread(-count);
       returned(count);
-      if (left && kept.hasSecond()) {
+      if (needsMore && kept.hasSecond()) {
         kept.joinFirst();
       } else {
-        stuck = left && !offerAgain;
+        stuck = needsMore && !offerAgain;
       }
+      stream.recount(count);
     }
     notifyEnd(stuck);
   }
@@ -201,5 +208,6 @@ final class StreamInput {
   private void forget() {
     memory.addUnread(-kept.length());
     kept.clear();
+    stream.recount(0);
   }
 }

@@ -10,6 +10,13 @@ final class StreamOutput {
 
   private static final int LOW_WATER = HIGH_WATER / 2;
 
+  /**
+   * A stream counts with at most this much against the host's budget, so that a few long messages
+   * to slow readers do not exhaust it. Only the writer of long messages can bound them: it knows
+   * their length before it builds them.
+   */
+  private static final int MAX_COUNTED = 512 << 10;
+
   /** The largest credit, to avoid an overflow. */
   private static final long MAX_CREDIT = Long.MAX_VALUE / 2;
 
@@ -45,6 +52,8 @@ final class StreamOutput {
     waiting.add(bytes);
     full = full || waiting.length() >= HIGH_WATER || memory.isCrowded();
     wake();
+    stream.recount(0);
+    session.checkMemory();
     return true;
   }
 
@@ -92,6 +101,11 @@ final class StreamOutput {
     return waiting.length();
   }
 
+  /** What counts against the host's budget. */
+  long counted() {
+    return Math.min(waiting.memory(), MAX_COUNTED);
+  }
+
   /** The size of the next frame. */
   int sendable(int most) {
     return started ? (int) Math.min(Math.min(waiting.length(), credit), most) : 0;
@@ -102,6 +116,7 @@ final class StreamOutput {
     waiting.moveTo(target, count);
     memory.addUnsent(-count);
     credit -= count;
+    stream.recount(count);
   }
 
   /** Writes the FIN if all data was sent. */

@@ -6,6 +6,8 @@ import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
 import io.netty.buffer.ByteBuf;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +26,8 @@ public final class YamuxSession {
   private final Duplex channel;
   private final Loop loop;
   private final BufferBudget memory;
+  private final HostBudget host;
+  private final HostBudget.Share share;
   private final FrameScheduler sender;
   private final Streams streams;
   private final KeepAlive keepAlive;
@@ -39,12 +43,20 @@ public final class YamuxSession {
   private boolean told;
   private Throwable cause;
 
-  /** Takes ownership of a channel; reading begins in the next loop turn. */
+  /** A session that shares no budget with others. */
   public YamuxSession(Duplex channel, boolean initiator, Loop loop, YamuxOptions options) {
+    this(channel, initiator, loop, options, new HostBudget(Long.MAX_VALUE));
+  }
+
+  /** Takes ownership of a channel; reading begins in the next loop turn. */
+  public YamuxSession(
+      Duplex channel, boolean initiator, Loop loop, YamuxOptions options, HostBudget host) {
     this.channel = channel;
     this.loop = loop;
     this.nextId = initiator ? 1 : 2;
-    memory = new BufferBudget(options.connectionMemory());
+    this.host = host;
+    share = host.share(this);
+    memory = new BufferBudget(options.connectionMemory(), host);
     sender = new FrameScheduler(channel, loop, this::flushed);
     streams = new Streams(options, sender);
     keepAlive = new KeepAlive(loop, options, sender, this::died);
@@ -224,12 +236,18 @@ public final class YamuxSession {
     close(new Libp2pException(Reason.VIOLATION, message));
   }
 
-  /** Resets the slowest streams until the memory limit is met. */
+  /** Resets the slowest streams until the memory limits of the session and the host are met. */
   void checkMemory() {
     YamuxStream least;
     while (memory.isUnreadOver() && (least = streams.leastRead()) != null) {
       least.abort(new Libp2pException(Reason.LIMIT, "read too slowly"));
     }
+    host.enforce();
+  }
+
+  void resetFullest() {
+    Collections.max(streams.all(), Comparator.comparingLong(YamuxStream::counted))
+        .abort(new Libp2pException(Reason.LIMIT, "the buffers of the host are full"));
   }
 
   /** A stream was closed here, but not yet by the other side. */
@@ -290,6 +308,10 @@ public final class YamuxSession {
 
   BufferBudget memory() {
     return memory;
+  }
+
+  HostBudget.Share share() {
+    return share;
   }
 
   FrameScheduler sender() {

@@ -20,6 +20,9 @@ final class YamuxStream implements Duplex {
   private boolean closed;
   private boolean told;
 
+  /** The bytes that are counted against the host's budget. */
+  private long counted;
+
   /** Whether the next control frame opens or acknowledges the stream. */
   private boolean introduced;
 
@@ -70,6 +73,18 @@ final class YamuxStream implements Duplex {
     acknowledged = true;
   }
 
+  long counted() {
+    return counted;
+  }
+
+  /** Updates the host's budget after a buffer has changed, and some bytes were read or sent. */
+  void recount(int passedOn) {
+    long before = counted;
+    counted = closed ? 0 : incoming.counted() + outgoing.counted();
+    session.share().add(counted - before);
+    session.share().passedOn(passedOn);
+  }
+
   /** Writes control frames: SYN, ACK, window update and FIN. */
   void sendControl(ByteBuf target) {
     int flags = introduced ? 0 : opened ? Frame.SYN : Frame.ACK;
@@ -117,6 +132,7 @@ final class YamuxStream implements Duplex {
     incoming.discard();
     incoming.release();
     outgoing.discard();
+    recount(0);
     if (!told) {
       cause = why;
     }
