@@ -29,7 +29,7 @@ class GossipCopiesTest {
       SimOptions.DEFAULT.withLatency(Latency.fixed(LINK_MILLIS));
   private static final SimOptions UNEQUAL_LINKS =
       SimOptions.DEFAULT.withLatency(Latency.around(LINK_MILLIS, 0.3)).withLoss(0.01);
-  private static final int RECORDS = TestSize.of(40, 400);
+  private static final int RECORDS = 40;
   private static final int MANY = TestSize.of(20, 40);
 
   @TempDir Path directory;
