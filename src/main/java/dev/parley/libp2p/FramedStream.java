@@ -41,7 +41,7 @@ public final class FramedStream {
   private Handler<Long> skipped = length -> {};
   private int maxSkipped;
   private Handler<Void> endHandler;
-  private PartialMessageBudget shared;
+  private MessageBudget shared;
   private ByteBuf unread = Unpooled.EMPTY_BUFFER;
 
   /** The part of the current message that has arrived; the array doubles when it is full. */
@@ -50,12 +50,16 @@ public final class FramedStream {
   private int length;
   private int filled;
 
+  /** The bytes of complete messages that the owner of the stream holds. */
+  private int held;
+
   /** The remaining bytes of a message that is being skipped. */
   private long toSkip;
 
   private boolean paused;
   private boolean delivering;
   private boolean ended;
+  private boolean finished;
   private boolean stopped;
 
   public FramedStream(Stream stream, Prefix prefix, int maxLength) {
@@ -68,7 +72,7 @@ public final class FramedStream {
    * Counts partial messages against a shared budget; to be called first. The owner of the stream
    * must call {@link #reset()} when it closes, or the memory stays counted.
    */
-  public FramedStream within(PartialMessageBudget shared) {
+  public FramedStream within(MessageBudget shared) {
     this.shared = shared;
     return this;
   }
@@ -107,6 +111,31 @@ public final class FramedStream {
     return this;
   }
 
+  /**
+   * Counts memory for complete messages against the shared budget, which may reset the stream.
+   *
+   * @param bytes all that the owner holds now
+   */
+  void holds(int bytes) {
+    boolean freed = bytes < held;
+    held = bytes;
+    if (shared != null && freed) {
+      // A stream that makes progress is not the oldest any more.
+      shared.released(this);
+    }
+    account();
+  }
+
+  /** The bytes of a message that a handler was given, without a copy. */
+  public static byte[] bytes(Buffer message) {
+    return ((BufferInternal) message).getByteBuf().array();
+  }
+
+  /** A message to send, without a copy; the array must not change afterwards. */
+  public static Buffer wrap(byte[] message) {
+    return BufferInternal.buffer(Unpooled.wrappedBuffer(message));
+  }
+
   public Stream stream() {
     return stream;
   }
@@ -138,7 +167,7 @@ public final class FramedStream {
   public void resume() {
     paused = false;
     deliver();
-    if (!paused && !stopped) {
+    if (!paused && !stopped && !finished) {
       stream.resume();
     }
   }
@@ -187,11 +216,11 @@ public final class FramedStream {
     delivering = true;
     try {
       while (!paused && !stopped && fill()) {
-        Buffer whole = BufferInternal.buffer(Unpooled.wrappedBuffer(message));
+        Buffer whole = wrap(message);
         message = null;
         handler.handle(whole);
       }
-      if (ended && !paused && !stopped) {
+      if (ended && !paused && !stopped && !finished) {
         finish();
       }
     } catch (Malformed e) {
@@ -206,7 +235,7 @@ public final class FramedStream {
     if (isInsideMessage()) {
       throw new Malformed("a stream ended inside a message");
     }
-    stop();
+    finished = true;
     endHandler.handle(null);
   }
 
@@ -231,18 +260,21 @@ public final class FramedStream {
     }
     unread.readBytes(message, filled, count);
     filled += count;
-    return account();
+    account();
+    return !stopped && filled == length;
   }
 
-  /** Whether the message is complete; otherwise its buffer is counted. */
-  private boolean account() {
-    boolean whole = filled == length;
-    if (shared != null && whole) {
-      shared.released(this);
-    } else if (shared != null) {
-      shared.takes(this, message.length);
+  /** Counts a partial message and the held ones. */
+  private void account() {
+    if (shared == null || stopped) {
+      return;
     }
-    return whole;
+    int bytes = held + (message != null && filled < length ? message.length : 0);
+    if (bytes == 0) {
+      shared.released(this);
+    } else {
+      shared.takes(this, bytes);
+    }
   }
 
   private boolean begin() {

@@ -13,6 +13,9 @@ final class RequestServer {
 
   private static final Logger LOG = LoggerFactory.getLogger(RequestServer.class);
 
+  /** Shorter messages are not counted against the budget: a stream has only a few at a time. */
+  private static final int MIN_COUNTED = 4 << 10;
+
   private final Stream stream;
   private final FramedStream framed;
   private final Loop loop;
@@ -22,6 +25,10 @@ final class RequestServer {
   private final Promise<Void> done = Promise.promise();
   private Loop.Timer timer;
   private long lastProgress;
+
+  /** The bytes of requests that wait for their response, and of responses that are not sent. */
+  private int held;
+
   private boolean ended;
   private boolean paused;
   private boolean closed;
@@ -54,18 +61,53 @@ final class RequestServer {
   }
 
   private void asked(Buffer question) {
-    Future<Buffer> answer;
-    try {
-      answer = answers.apply(question);
-    } catch (RuntimeException e) {
-      answer = Future.failedFuture(e);
+    int counted = counted(question);
+    hold(counted);
+    if (closed) {
+      return;
     }
+    Future<Buffer> answer = answer(question).andThen(done -> answered(counted, done.result()));
     pending.add(answer);
     if (answer.isComplete()) {
       progress();
     } else {
       holdBack();
-      answer.onComplete(done -> loop.execute(this::progress));
+    }
+  }
+
+  private Future<Buffer> answer(Buffer question) {
+    Future<Buffer> answer;
+    try {
+      answer = answers.apply(question);
+    } catch (RuntimeException e) {
+      return Future.failedFuture(e);
+    }
+    if (answer.isComplete()) {
+      return answer;
+    }
+    Promise<Buffer> onLoop = Promise.promise();
+    answer.onComplete(
+        done ->
+            loop.execute(
+                () -> {
+                  onLoop.handle(done);
+                  progress();
+                }));
+    return onLoop.future();
+  }
+
+  private void answered(int request, Buffer response) {
+    hold((response == null ? 0 : counted(response)) - request);
+  }
+
+  private static int counted(Buffer message) {
+    return message.length() < MIN_COUNTED ? 0 : message.length();
+  }
+
+  private void hold(int bytes) {
+    held += bytes;
+    if (bytes != 0) {
+      framed.holds(held);
     }
   }
 
@@ -80,7 +122,8 @@ final class RequestServer {
         framed.reset();
         return;
       }
-      framed.write(next.result());
+      int counted = counted(next.result());
+      framed.write(next.result()).onComplete(sent -> hold(-counted));
     }
     if (ended && pending.isEmpty()) {
       stream.end();

@@ -25,7 +25,7 @@ public final class Requests {
       StreamLimits limits,
       RequestOptions options,
       Function<Buffer, Future<Buffer>> answers) {
-    PartialMessageBudget unbounded = new PartialMessageBudget(Long.MAX_VALUE);
+    MessageBudget unbounded = new MessageBudget(Long.MAX_VALUE);
     host.handle(
         protocol, limits, stream -> answer(stream, host.loop(), options, unbounded, answers));
   }
@@ -34,16 +34,16 @@ public final class Requests {
    * Handles the requests of one stream, for protocols that keep state between requests. The future
    * completes when the stream has closed.
    *
-   * @param halfArrived the shared memory budget for partial requests
+   * @param budget the shared memory for requests and unsent responses
    */
   public static Future<Void> answer(
       Stream stream,
       Loop loop,
       RequestOptions options,
-      PartialMessageBudget halfArrived,
+      MessageBudget budget,
       Function<Buffer, Future<Buffer>> answers) {
     FramedStream framed =
-        new FramedStream(stream, options.prefix(), options.maxLength()).within(halfArrived);
+        new FramedStream(stream, options.prefix(), options.maxLength()).within(budget);
     return new RequestServer(framed, loop, options, answers).start();
   }
 }

@@ -7,7 +7,7 @@ import dev.parley.libp2p.FramedStream.Prefix;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.PartialMessageBudget;
+import dev.parley.libp2p.MessageBudget;
 import dev.parley.libp2p.Stream;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -53,13 +53,13 @@ final class StreamChannel implements SyncChannel {
   private Throwable ended;
 
   StreamChannel(Stream stream, Loop loop) {
-    this(stream, loop, new PartialMessageBudget(Long.MAX_VALUE));
+    this(stream, loop, new MessageBudget(Long.MAX_VALUE));
   }
 
   /**
    * @param budget memory for partially received answers, shared by all streams
    */
-  StreamChannel(Stream stream, Loop loop, PartialMessageBudget budget) {
+  StreamChannel(Stream stream, Loop loop, MessageBudget budget) {
     this.loop = loop;
     frames = new FramedStream(stream, Prefix.INT32, SyncCodec.MAX_FRAME).within(budget);
     frames.failureHandler(this::fail);

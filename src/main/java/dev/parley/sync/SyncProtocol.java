@@ -4,7 +4,7 @@ import dev.parley.bus.PeerDifferences;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.FramedStream.Prefix;
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.PartialMessageBudget;
+import dev.parley.libp2p.MessageBudget;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.RequestOptions;
 import dev.parley.libp2p.Requests;
@@ -53,7 +53,7 @@ final class SyncProtocol {
       Math.min(64 << 20, Math.max(SyncCodec.MAX_FRAME, Runtime.getRuntime().maxMemory() / 8));
 
   private final Host host;
-  private final PartialMessageBudget budget = new PartialMessageBudget(PARTIAL_MESSAGE_BYTES);
+  private final MessageBudget budget = new MessageBudget(PARTIAL_MESSAGE_BYTES);
   private final Replica replica;
   private final Progress progress;
   private final WorkerPool workers;

@@ -3,7 +3,7 @@ package dev.parley.sync;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.libp2p.FramedStream.Prefix;
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.PartialMessageBudget;
+import dev.parley.libp2p.MessageBudget;
 import dev.parley.libp2p.RequestOptions;
 import dev.parley.libp2p.Requests;
 import dev.parley.libp2p.Stream;
@@ -52,7 +52,7 @@ final class Impostor {
         stream,
         host.loop(),
         ANSWERING,
-        new PartialMessageBudget(Long.MAX_VALUE),
+        new MessageBudget(Long.MAX_VALUE),
         frame -> {
           requests++;
           replica.nowMs = host.loop().wallClock();

@@ -6,8 +6,8 @@ import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.MessageBudget;
 import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PartialMessageBudget;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.RequestOptions;
 import dev.parley.libp2p.Requests;
@@ -44,7 +44,7 @@ final class DialBackServer {
 
   private final Host dialler;
   private final Loop loop;
-  private final PartialMessageBudget partialRequests = new PartialMessageBudget(64 << 10);
+  private final MessageBudget partialRequests = new MessageBudget(64 << 10);
   private final Loop.Timer period;
 
   /** The requests of each peer in this period; the total dial limit bounds its size. */

@@ -4,10 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Shared memory budget for partially received messages. Above it the oldest one is dropped, so
- * peers that never finish their messages cannot block the others. Only for the loop's thread.
+ * Shared memory budget for messages: those that are partially received, requests that wait, and
+ * responses that are not sent yet. Above it, the stream that has held its memory longest is reset,
+ * so peers that never finish or never read cannot block the others. Only for the loop's thread.
  */
-public final class PartialMessageBudget {
+public final class MessageBudget {
 
   private final long maxBytes;
 
@@ -16,7 +17,7 @@ public final class PartialMessageBudget {
 
   private long held;
 
-  public PartialMessageBudget(long maxBytes) {
+  public MessageBudget(long maxBytes) {
     this.maxBytes = maxBytes;
   }
 
@@ -25,18 +26,18 @@ public final class PartialMessageBudget {
     return held;
   }
 
-  /** Counts the buffer of a partial message. */
+  /** Counts the memory of a stream. */
   void takes(FramedStream stream, int room) {
     Integer before = rooms.put(stream, room);
     held += room - (before == null ? 0 : before);
     while (held > maxBytes) {
       FramedStream first = rooms.keySet().iterator().next();
       released(first);
-      first.giveUp("the memory for partial messages is full");
+      first.giveUp("the memory for messages is full");
     }
   }
 
-  /** Releases the buffer: the message is complete or dropped. */
+  /** Releases the memory of a stream. */
   void released(FramedStream stream) {
     Integer room = rooms.remove(stream);
     held -= room == null ? 0 : room;

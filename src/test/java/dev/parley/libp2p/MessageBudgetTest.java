@@ -9,11 +9,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Messages in parts share their room, and the oldest makes way. */
-class PartialMessageBudgetTest {
+class MessageBudgetTest {
 
   private static final int LENGTH = 100_000;
 
-  private final PartialMessageBudget shared = new PartialMessageBudget(2 * LENGTH + LENGTH / 2);
+  private final MessageBudget shared = new MessageBudget(2 * LENGTH + LENGTH / 2);
   private final List<String> heard = new ArrayList<>();
 
   /** A stream on which a message arrives, and its other end. */
