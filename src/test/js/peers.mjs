@@ -11,6 +11,7 @@
 import { createHash } from 'node:crypto'
 import { createInterface } from 'node:readline'
 import { describe, Member } from './foreign/member.mjs'
+import { describeDigest } from './foreign/ranges.mjs'
 import { describeSketch } from './foreign/sketch.mjs'
 import { Gossip } from './gossip.mjs'
 import { build } from './node.mjs'
@@ -97,9 +98,11 @@ function commandsOf (node) {
     sendRpc: ({ peer, hex }) => gossip.sendRpc(peer, Buffer.from(hex, 'hex')),
 
     describe,
+    describeDigest,
     describeSketch,
     join: options => member.join(options),
     write: record => member.write(record),
+    hold: records => member.hold(records),
     announce: record => member.announce(record),
     say: ({ hex }) => member.say(Buffer.from(hex, 'hex')),
     records: which => member.records(which),
@@ -113,6 +116,9 @@ function commandsOf (node) {
 
     /** How often each variant of gossip was heard. */
     heard: () => member.heard,
+
+    /** For each sync stream that it has answered to the end: how often each request was asked about messages. */
+    answered: () => member.answered,
 
     /** Waits until so many peers are in the routing table. */
     routes: ({ count }) => until(() => node.services.kad.routingTable.size >= count),

@@ -2,18 +2,31 @@
 import { randomBytes } from 'node:crypto'
 import { framed, Reader } from '../protocols.mjs'
 import * as cbor from './cbor.mjs'
-import { concat, equal, hex, unsigned } from './crypto.mjs'
-import { KINDS } from './records.mjs'
-import { abridged, briefDays, encodeSymbols, HEAD, saltOf, sipHash, symbolsOf } from './sketch.mjs'
+import { concat, hex, unsigned } from './crypto.mjs'
+import { decodeRanges, shortDigestOf } from './ranges.mjs'
+import { KINDS, MESSAGES } from './records.mjs'
+import { encodeSymbols, saltOf, sipHash, symbolsOf } from './sketch.mjs'
 
 const LIVE_EDGE = 10_000
 const MAX_FRAME = 16 << 20
-const MAX_RECORDS = 4 << 20
+const MAX_RECORD_BYTES = 4 << 20
+const MAX_SYMBOLS = 65_536
+const MAX_SKETCHED = 131_072
+
+/** Fewer than an answer may hold, so that an asker has to ask for the rest. */
+const MAX_RECORDS = 500
 
 export const TREES = ['Roots', 'Level1', 'Leaves', 'Items', 'Records', 'Push']
-export const DAYS = ['Hello', 'Days', 'Sketch', 'Fetch', 'Push']
+export const RANGES = ['Hello', 'Digests', 'Sketch', 'Fetch', 'Scan', 'Push']
 
-/** Answers the requests of a stream, one after the other: those of these names. */
+class Refusal extends Error {
+  constructor (code, message) {
+    super(message)
+    this.code = code
+  }
+}
+
+/** Answers the requests of a stream that have these names; returns how often each was asked about messages. */
 export async function answerSync (replica, names, channel) {
   const session = new Answers(replica, names)
   const reader = new Reader(channel.chunks())
@@ -24,12 +37,14 @@ export async function answerSync (replica, names, channel) {
     await channel.write(framed(cbor.encode(session.answer(await reader.take(head.readUInt32BE())))))
   }
   await channel.end()
+  return session.asked
 }
 
 class Answers {
   constructor (replica, names) {
     this.replica = replica
     this.names = names
+    this.asked = {}
   }
 
   answer (frame) {
@@ -41,9 +56,12 @@ class Answers {
       if ('domain' in fields && KINDS[fields.domain] === undefined) {
         throw new cbor.Malformed('no domain has this number')
       }
+      if (fields.domain === MESSAGES) {
+        this.asked[name] = (this.asked[name] ?? 0) + 1
+      }
       return { [name]: this[name](fields) }
     } catch (error) {
-      return { Error: { code: 'malformed', message: error.message } }
+      return { Error: { code: error instanceof Refusal ? error.code : 'malformed', message: error.message } }
     }
   }
 
@@ -82,61 +100,52 @@ class Answers {
   }
 
   Hello ({ nonce, cutoff }) {
-    const own = randomBytes(16)
-    this.salt = saltOf(nonce, own)
-    this.span = [Math.max(cutoff, this.replica.cutoff()), Date.now() - LIVE_EDGE]
-    this.elements = undefined
-    this.brief = false
-    return { nonce: own, cutoff: this.replica.cutoff(), edge: this.span[1] }
+    const own = { nonce: randomBytes(16), cutoff: this.replica.cutoff(), edge: Date.now() - LIVE_EDGE }
+    this.session = { nonce, salt: saltOf(nonce, own.nonce), cutoff: Math.max(cutoff, own.cutoff), edge: own.edge }
+    return own
   }
 
-  Days ({ domain }) {
-    return { days: this.replica.days(domain, ...this.span) }
+  Digests ({ domain, ranges }) {
+    const sets = this.read(ranges).map(range => this.replica.inRanges(domain, [range], this.session))
+    return { digests: sets.map(entries => [entries.length, shortDigestOf(this.session.nonce, entries)]) }
   }
 
-  BriefDays ({ domain }) {
-    this.brief = true
-    return { days: briefDays(this.salt, this.replica.days(domain, ...this.span)) }
-  }
-
-  Sketch ({ domain, days, from, count }) {
-    const of = JSON.stringify([domain, this.named(days)])
-    if (this.elements?.of !== of) {
-      this.elements = { of, keys: this.entriesOf(domain, this.days).map(([key]) => key) }
+  Sketch ({ domain, ranges, from, count }) {
+    const named = this.read(ranges)
+    const of = `${domain} ${named}`
+    if (this.session.sketched?.of !== of) {
+      const entries = this.replica.inRanges(domain, named, this.session)
+      requireAtMost(MAX_SKETCHED, entries.length, 'records')
+      this.session.sketched = { of, keys: entries.map(({ item }) => sipHash(this.session.salt, item)) }
     }
-    const symbols = symbolsOf(this.elements.keys, from, count)
-    return { symbols: encodeSymbols(this.brief ? abridged(symbols, from, this.elements.keys.length) : symbols) }
+    requireAtMost(MAX_SYMBOLS, count, 'symbols')
+    return { symbols: encodeSymbols(symbolsOf(this.session.sketched.keys, from, count)) }
   }
 
-  Fetch ({ domain, days, short }) {
-    return cut(this.entriesOf(domain, this.named(days))
-      .filter(([key]) => isIn(short, unsigned(8, key).subarray(0, this.brief ? HEAD : 8)))
-      .map(([, entry]) => entry))
+  Fetch ({ domain, ranges, short }) {
+    const wanted = new Set(hex(short).match(/.{16}/g))
+    return cut(this.replica.inRanges(domain, this.read(ranges), this.session)
+      .slice(0, MAX_SKETCHED)
+      .filter(({ item }) => wanted.has(hex(unsigned(8, sipHash(this.session.salt, item))))))
   }
 
-  /** Whoever has asked for brief days and names none means those that were named last. */
-  named (days) {
-    this.days = days.length === 0 && this.brief ? this.days : days
-    return this.days
+  Scan ({ domain, range }) {
+    return cut(this.replica.inRanges(domain, this.read([range]), this.session))
   }
 
-  Day ({ domain, day, after }) {
-    return cut(this.replica.inDays(domain, [day], ...this.span)
-      .filter(({ key, one }) => Buffer.compare(concat(unsigned(8, one.hlc), key), after) > 0))
-  }
-
-  entriesOf (domain, days) {
-    return this.replica.inDays(domain, days, ...this.span).map(entry => [sipHash(this.salt, entry.item), entry])
+  /** The ranges of a request, which has no meaning outside a session. */
+  read (ranges) {
+    if (this.session === undefined) {
+      throw new Refusal('order', 'a Hello must come first')
+    }
+    return decodeRanges(ranges)
   }
 }
 
-function isIn (keys, key) {
-  for (let at = 0; at < keys.length; at += key.length) {
-    if (equal(keys.subarray(at, at + key.length), key)) {
-      return true
-    }
+function requireAtMost (limit, count, what) {
+  if (count > limit) {
+    throw new Refusal('limit', `more than ${limit} ${what}`)
   }
-  return false
 }
 
 /** As many records as an answer may hold. */
@@ -145,7 +154,7 @@ function cut (entries) {
   let bytes = 0
   for (const { encoded } of entries) {
     bytes += encoded.length
-    if (records.length > 0 && bytes > MAX_RECORDS) {
+    if (records.length === MAX_RECORDS || (records.length > 0 && bytes > MAX_RECORD_BYTES)) {
       return { records, more: true }
     }
     records.push(encoded)

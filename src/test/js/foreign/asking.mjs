@@ -3,14 +3,18 @@ import { randomBytes } from 'node:crypto'
 import { framed, Reader } from '../protocols.mjs'
 import * as cbor from './cbor.mjs'
 import { concat, equal, hex, unhex, unsigned } from './crypto.mjs'
-import { itemOf, MESSAGES } from './records.mjs'
-import { briefDays, decodeSymbols, HEAD, Peeler, saltOf, sipHash, unabridged } from './sketch.mjs'
+import { clip, encodeRange, EVERYTHING, MAX_RANGES, positionOf, shortDigestOf } from './ranges.mjs'
+import { decode, itemOf, keyOf } from './records.mjs'
+import { decodeSymbols, Peeler, saltOf, sipHash } from './sketch.mjs'
 
 const HASH = 32
 const CHILDREN = 256
 const FIRST_SYMBOLS = 16
 const PUSHED_AT_ONCE = 100
 const MAX_SYMBOLS = 5_000
+
+/** A range with more records of the asker is split. */
+const SMALL = 100
 
 /** A stream on which requests are answered in their order. */
 export class Requests {
@@ -68,13 +72,13 @@ function keep (replica, domain, records, report) {
   }
 }
 
-/** Asks for what is named until all of it came, or nothing more does: answers are cut at their size. */
-async function fetch (replica, domain, names, report, nameOf, ask) {
-  for (let rest = names; rest.length > 0;) {
-    const { records, more } = await ask(rest)
+/** Asks for records by key until all of them came, or nothing more does: answers are cut at their size. */
+async function fetchByKey (replica, requests, domain, keys, report) {
+  for (let rest = keys; rest.length > 0;) {
+    const { records, more } = await requests.ask('Records', { domain, keys: rest.map(unhex) })
     keep(replica, domain, records, report)
-    const come = new Set(records.map(encoded => nameOf(itemOf(domain, encoded))))
-    const left = rest.filter(name => !come.has(name))
+    const come = new Set(records.map(encoded => keyIn(itemOf(domain, encoded))))
+    const left = rest.filter(key => !come.has(key))
     rest = more && left.length < rest.length ? left : []
   }
 }
@@ -106,7 +110,7 @@ export async function syncByTree (replica, requests, domain) {
   const surplus = [...here].filter(([item]) => !there.has(item)).map(([, item]) => replica.get(domain, keyIn(item)))
   report.missing = missing.length
   report.surplus = surplus.length
-  await fetch(replica, domain, missing, report, keyIn, keys => requests.ask('Records', { domain, keys: keys.map(unhex) }))
+  await fetchByKey(replica, requests, domain, missing, report)
   await push(requests, domain, surplus, report)
   return report
 }
@@ -121,61 +125,125 @@ function differing (own, other) {
     .filter(i => !equal(own.subarray(i * HASH, (i + 1) * HASH), other.subarray(i * HASH, (i + 1) * HASH)))
 }
 
-/** A session of 2.0.0: the days that differ, and in them what does; asked for in the long form, or in the brief one. */
-export async function syncByDays (replica, requests, domain, brief) {
-  const report = { missing: 0, surplus: 0, fetched: 0, pushed: 0 }
-  const nonce = Uint8Array.from(randomBytes(16))
-  const cutoff = replica.cutoff()
-  const [hello, { days: theirs }] = await requests.askAll(['Hello', { nonce, cutoff }],
-    [brief ? 'BriefDays' : 'Days', { domain }])
-  const salt = saltOf(nonce, hello.nonce)
-  const span = [domain === MESSAGES ? Math.max(cutoff, hello.cutoff) : 0, hello.edge]
-  const whole = replica.days(domain, ...span)
-  const { days, difference } = differingDays(brief ? briefDays(salt, whole) : whole, theirs)
-  if (days.length === 0) {
-    return report
-  }
-  const again = brief ? [] : days
-  const here = new Map(replica.inDays(domain, days, ...span).map(entry => [sipHash(salt, entry.item), entry]))
-  const peeler = new Peeler([...here.keys()])
-  let elements = 0
-  for (let count = Math.max(FIRST_SYMBOLS, difference); !peeler.done; count = Math.ceil(peeler.symbols.length / 2)) {
-    const from = peeler.symbols.length
-    if (from > MAX_SYMBOLS) {
-      throw new Error('the symbols never come to an end')
-    }
-    const { symbols } = await requests.ask('Sketch', { domain, days: from === 0 ? days : again, from, count })
-    const taken = brief ? unabridged(decodeSymbols(symbols), from, elements) : decodeSymbols(symbols)
-    elements = from === 0 ? taken[0].count : elements
-    if (taken.length !== count) {
-      throw new Error('not as many symbols as were asked for')
-    }
-    peeler.take(taken)
-  }
-  report.missing = peeler.missing.length
-  report.surplus = peeler.surplus.length
-  await fetch(replica, domain, peeler.missing, report, item => sipHash(salt, item), keys =>
-    requests.ask('Fetch', { domain, days: again, short: concat(...keys.map(key => unsigned(8, key).subarray(0, brief ? HEAD : 8))) }))
-  await push(requests, domain, peeler.surplus.map(key => here.get(key)), report)
-  return report
+/** A session of 2.0.0: halves the ranges that differ until they are small, and finds the differences in those. */
+export async function syncByRanges (replica, requests, domain) {
+  const own = { nonce: Uint8Array.from(randomBytes(16)), cutoff: replica.cutoff() }
+  const [hello, { digests }] = await requests.askAll(['Hello', own],
+    ['Digests', { domain, ranges: [encodeRange(EVERYTHING)] }])
+  const session = new RangeSession(replica, requests, domain, own, hello)
+  await session.compare([EVERYTHING], digests)
+  return session.report
 }
 
-/** The days whose digests differ, and how many records at least. */
-function differingDays (own, theirs) {
-  const here = new Map(own.map(([day, count, digest]) => [day, { count, digest: hex(digest) }]))
-  const days = []
-  let difference = 0
-  for (const [day, count, digest] of theirs) {
-    const held = here.get(day)
-    here.delete(day)
-    if (held?.digest !== hex(digest)) {
-      days.push(day)
-      difference += Math.abs(count - (held?.count ?? 0))
+class RangeSession {
+  constructor (replica, requests, domain, own, hello) {
+    this.replica = replica
+    this.requests = requests
+    this.domain = domain
+    this.nonce = own.nonce
+    this.salt = saltOf(own.nonce, hello.nonce)
+    this.covered = { cutoff: Math.max(own.cutoff, hello.cutoff), edge: hello.edge }
+    this.report = { missing: 0, surplus: 0, fetched: 0, pushed: 0, sketched: 0, scanned: 0 }
+  }
+
+  entriesIn (ranges) {
+    return this.replica.inRanges(this.domain, ranges, this.covered)
+  }
+
+  ask (name, ranges, fields) {
+    return this.requests.ask(name, { domain: this.domain, ranges: ranges.map(encodeRange), ...fields })
+  }
+
+  /** Compares ranges with the peer's digests of them, and then the halves of the large ones that differ. */
+  async compare (ranges, digests) {
+    if (digests.length !== ranges.length) {
+      throw new Error('not as many digests as were asked for')
+    }
+    const small = []
+    const halves = []
+    let difference = 0
+    for (const [i, [count, digest]] of digests.entries()) {
+      const entries = this.entriesIn([ranges[i]])
+      if (count === entries.length && equal(digest, shortDigestOf(this.nonce, entries))) {
+        continue
+      }
+      if (entries.length === 0) {
+        await this.scan(ranges[i])
+      } else if (entries.length <= SMALL) {
+        small.push(ranges[i])
+        difference += Math.abs(count - entries.length)
+      } else {
+        halves.push(...halve(ranges[i], entries))
+      }
+    }
+    if (small.length > 0) {
+      await this.reconcile(small, difference)
+    }
+    for (let from = 0; from < halves.length; from += MAX_RANGES) {
+      const some = halves.slice(from, from + MAX_RANGES)
+      await this.compare(some, (await this.ask('Digests', some)).digests)
     }
   }
-  for (const [day, { count }] of here) {
-    days.push(day)
-    difference += count
+
+  async scan ([from, to]) {
+    for (let more = true; more;) {
+      const answer = await this.requests.ask('Scan', { domain: this.domain, range: encodeRange([from, to]) })
+      keep(this.replica, this.domain, answer.records, this.report)
+      this.report.missing += answer.records.length
+      this.report.scanned += answer.records.length
+      more = answer.more
+      from = more ? this.after(answer.records) : to
+    }
   }
-  return { days, difference }
+
+  /** Finds the differences in some ranges with one sketch, and moves them both ways. */
+  async reconcile (ranges, difference) {
+    const here = new Map(this.entriesIn(ranges).map(entry => [sipHash(this.salt, entry.item), entry]))
+    const peeler = new Peeler([...here.keys()])
+    for (let count = Math.max(FIRST_SYMBOLS, difference); !peeler.done; count = Math.ceil(peeler.symbols.length / 2)) {
+      const from = peeler.symbols.length
+      if (from > MAX_SYMBOLS) {
+        throw new Error('the symbols never come to an end')
+      }
+      const symbols = decodeSymbols((await this.ask('Sketch', ranges, { from, count })).symbols)
+      if (symbols.length !== count) {
+        throw new Error('not as many symbols as were asked for')
+      }
+      peeler.take(symbols)
+    }
+    this.report.sketched += here.size
+    this.report.missing += peeler.missing.length
+    this.report.surplus += peeler.surplus.length
+    await this.fetch(ranges, new Set(peeler.missing))
+    await push(this.requests, this.domain, peeler.surplus.map(key => here.get(key)), this.report)
+  }
+
+  async fetch (ranges, keys) {
+    while (keys.size > 0) {
+      const short = concat(...[...keys].map(key => unsigned(8, key)))
+      const { records, more } = await this.ask('Fetch', ranges, { short })
+      keep(this.replica, this.domain, records, this.report)
+      if (!more) {
+        return
+      }
+      records.forEach(encoded => keys.delete(sipHash(this.salt, itemOf(this.domain, encoded))))
+      const rest = [this.after(records), EVERYTHING[1]]
+      ranges = ranges.map(range => clip(range, rest)).filter(([from, to]) => from < to)
+    }
+  }
+
+  /** The first position after an answer that was cut. */
+  after (records) {
+    if (records.length === 0) {
+      throw new Error('an answer was cut before its first record')
+    }
+    const last = decode(this.domain, records.at(-1))
+    return positionOf(last.hlc, keyOf(this.domain, last)) + 1n
+  }
+}
+
+/** Cuts a range at the position of its middle record: a bound of 40 bytes, which the peer has saved no digest for. */
+function halve ([from, to], entries) {
+  const middle = entries[entries.length >> 1].position
+  return [[from, middle], [middle, to]]
 }

@@ -2,18 +2,18 @@
 // written from the specification.
 import { randomBytes } from 'node:crypto'
 import { guarded } from '../protocols.mjs'
-import { answerSync, DAYS, TREES } from './answering.mjs'
-import { Requests, syncByDays, syncByTree } from './asking.mjs'
+import { answerSync, RANGES, TREES } from './answering.mjs'
+import { Requests, syncByRanges, syncByTree } from './asking.mjs'
 import * as cbor from './cbor.mjs'
 import { addressOf, concat, hex, unhex, withHighS } from './crypto.mjs'
 import {
-  contentOf, digestOf, dialog, encode, fromJson, hlcAt, keyOf, ordered, read, stringToSign, write
+  contentOf, decode, digestOf, dialog, encode, fromJson, hlcAt, keyOf, ordered, read, stringToSign, write
 } from './records.mjs'
 import { Replica } from './replica.mjs'
 
 const COMMANDS = 'p2p-mes/commands'
 const RESPONSES = 'p2p-mes/responses'
-const SYNCS = { '1.0.0': syncByTree, '2.0.0': syncByDays }
+const SYNCS = { '1.0.0': syncByTree, '2.0.0': syncByRanges }
 const LIMITS = { maxInboundStreams: 100, maxOutboundStreams: 100 }
 const VARIANTS = {
   PutMessage: 0, PutMessageBatch: 0, MembershipOp: 1, MembershipOpBatch: 1, PutIdentity: 2, ReadProgress: 3
@@ -35,17 +35,18 @@ export class Member {
     this.pubsub = node.services.gossip
     this.replica = new Replica()
     this.heard = {}
+    this.answered = []
   }
 
-  /** Joins the topics, and serves these versions of sync; with or without the requests that one may do without. */
-  async join ({ versions, optional }) {
+  /** Joins the topics, and serves these versions of sync. */
+  async join ({ versions }) {
     for (const topic of [COMMANDS, RESPONSES]) {
       this.pubsub.topicValidators.set(topic, (_, message) => this.received(message.data))
       this.pubsub.subscribe(topic)
     }
     for (const version of versions) {
-      const names = version === '1.0.0' ? TREES : [...DAYS, ...optional]
-      const serve = guarded(channel => answerSync(this.replica, names, channel))
+      const names = version === '1.0.0' ? TREES : RANGES
+      const serve = guarded(async channel => this.answered.push(await answerSync(this.replica, names, channel)))
       await this.stack.handle(this.node, protocolOf(version), LIMITS, serve)
     }
   }
@@ -91,6 +92,11 @@ export class Member {
     return hex(keyOf(domain, one))
   }
 
+  /** Keeps records without checking their signatures, which takes long for thousands. */
+  hold ({ domain, records }) {
+    records.forEach(encoded => this.replica.put(domain, decode(domain, unhex(encoded))))
+  }
+
   written (key, domain, fields, ts) {
     const origin = this.node.peerId.toMultihash().bytes
     const privateKey = unhex(key)
@@ -122,9 +128,9 @@ export class Member {
   }
 
   /** Compares a domain with a peer and moves what differs, both ways. */
-  sync ({ peer, version, domain, brief }) {
+  sync ({ peer, version, domain }) {
     return this.session(peer, version, async requests => {
-      const report = await SYNCS[version](this.replica, requests, domain, brief)
+      const report = await SYNCS[version](this.replica, requests, domain)
       return { ...report, bytes: requests.bytes, rounds: requests.rounds }
     })
   }

@@ -8,7 +8,7 @@ export const MESSAGES = 0
 const REQUEST_WINDOW = 30_000
 const MAX_DRIFT = 10_000
 const RETENTION = 30 * 86_400_000
-export const DAY = 86_400_000
+const DAY = 86_400_000
 
 const DIALOG = 0
 const CREATE = 0

@@ -1,7 +1,8 @@
-// The records that a peer holds, and the trees and days that are made of them.
+// The records that a peer holds, and the trees and ranges that are made of them.
 import { blake3, concat, hex } from './crypto.mjs'
+import { byPosition, clip, positionAt, positionOf } from './ranges.mjs'
 import {
-  admission, cutoffAt, DAY, decode, encode, hlcAt, isGenuine, itemOf, keyOf, KINDS, MESSAGES, physical, replaces
+  admission, cutoffAt, decode, encode, isGenuine, itemOf, keyOf, KINDS, MESSAGES, physical, replaces
 } from './records.mjs'
 
 const HASH = 32
@@ -12,6 +13,7 @@ export class Replica {
   constructor () {
     this.domains = KINDS.map(() => new Map())
     this.trees = KINDS.map(() => null)
+    this.sorted = KINDS.map(() => null)
   }
 
   /** Takes a record of others: 'stored' or 'known', 'untimely' or 'forged'. */
@@ -40,8 +42,10 @@ export class Replica {
       return 'known'
     }
     const encoded = encode(domain, one)
-    this.domains[domain].set(hex(key), { key, one, encoded, item: itemOf(domain, encoded) })
+    const position = positionOf(one.hlc, key)
+    this.domains[domain].set(hex(key), { key, one, encoded, position, item: itemOf(domain, encoded) })
     this.trees[domain] = null
+    this.sorted[domain] = null
     return 'stored'
   }
 
@@ -65,37 +69,19 @@ export class Replica {
       .sort((a, b) => Buffer.compare(a.key, b.key))
   }
 
-  /** The entries with stamps from one moment up to but without another, in (hlc, key) order. */
-  between (domain, from, to) {
-    const start = domain === MESSAGES ? hlcAt(from) : 0n
-    return this.entries(domain)
-      .filter(({ one }) => one.hlc >= start && one.hlc < hlcAt(to))
-      .sort((a, b) => a.one.hlc < b.one.hlc ? -1 : a.one.hlc > b.one.hlc ? 1 : Buffer.compare(a.key, b.key))
-  }
-
-  /** [day, count, digest] of each day in a span that has records. */
-  days (domain, from, to) {
-    const days = new Map()
-    for (const entry of this.between(domain, from, to)) {
-      const day = dayOf(entry)
-      days.set(day, [...days.get(day) ?? [], entry.item])
-    }
-    return [...days].map(([day, items]) => [day, items.length, blake3(concat(...items))])
-  }
-
-  /** The entries of some days in a span. */
-  inDays (domain, days, from, to) {
-    return this.between(domain, from, to).filter(entry => days.includes(dayOf(entry)))
+  /** The entries of some ranges that a session of 2.0.0 covers, in the order of their positions. */
+  inRanges (domain, ranges, { cutoff, edge }) {
+    this.sorted[domain] ??= [...this.domains[domain].values()].sort(byPosition)
+    const covered = [domain === MESSAGES ? positionAt(cutoff) : 0n, positionAt(edge)]
+    return ranges
+      .map(range => clip(range, covered))
+      .flatMap(([from, to]) => this.sorted[domain].filter(({ position }) => from <= position && position < to))
   }
 
   tree (domain) {
     this.trees[domain] ??= new Tree(this.entries(domain))
     return this.trees[domain]
   }
-}
-
-function dayOf ({ one }) {
-  return Math.floor(physical(one.hlc) / DAY)
 }
 
 /** 65 536 leaves under 256 inner nodes under one root. */

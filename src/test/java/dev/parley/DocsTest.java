@@ -189,6 +189,24 @@ class DocsTest {
   }
 
   @Test
+  void the_examples_of_digests_are_vectors() throws IOException {
+    JsonObject vectors = new JsonObject(Files.readString(SYNC_VECTORS));
+    String page = Files.readString(DOCS.resolve("protocol/nodes.md"));
+    for (Object one : vectors.getJsonArray("digests")) {
+      JsonObject vector = (JsonObject) one;
+      if (vector.getInteger("count") <= 65) {
+        assertThat(page)
+            .contains(
+                "| %d | `%s` | `%s` |"
+                    .formatted(
+                        vector.getInteger("count"),
+                        vector.getString("digest"),
+                        vector.getString("short")));
+      }
+    }
+  }
+
+  @Test
   void the_encrypted_example_is_a_vector() throws IOException {
     JsonObject vectors = new JsonObject(Files.readString(ENCRYPTION_VECTORS));
     JsonObject message = vectors.getJsonArray("messages").getJsonObject(0);

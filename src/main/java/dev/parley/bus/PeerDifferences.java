@@ -41,7 +41,7 @@ public record PeerDifferences(
    *
    * @param day days since 1970
    */
-  public record DayCounts(int day, int here, int there) {}
+  public record DayCounts(int day, long here, long there) {}
 
   /**
    * A record that differs.

@@ -14,9 +14,12 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
+import dev.parley.protocol.Range;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
 import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Function;
 
@@ -29,6 +32,7 @@ final class ProtocolModule extends SimpleModule {
     bytes(Bytes.class, Bytes::view, Bytes::of);
     bytes(Address.class, Bytes::view, Address::of);
     bytes(Hash.class, Bytes::view, Hash::of);
+    bytes(Range.class, ProtocolModule::encodeRange, ProtocolModule::decodeRange);
     bytes(SignedRecord.class, ProtocolModule::encode, ProtocolModule::decode);
     bytes(MemberOp.class, ProtocolModule::encode, bytes -> (MemberOp) decode(bytes));
     bytes(Message.class, ProtocolModule::encode, bytes -> (Message) decode(bytes));
@@ -45,6 +49,19 @@ final class ProtocolModule extends SimpleModule {
 
   private static SignedRecord decode(byte[] tagged) {
     return RecordCodec.decode(Domain.of(tagged[0]), Arrays.copyOfRange(tagged, 1, tagged.length));
+  }
+
+  private static byte[] encodeRange(Range range) {
+    return ByteBuffer.allocate(2 * Range.POSITION_LENGTH)
+        .put(Range.bytes(range.from()))
+        .put(Range.bytes(range.to()))
+        .array();
+  }
+
+  private static Range decodeRange(byte[] bounds) {
+    int length = Range.POSITION_LENGTH;
+    return new Range(
+        new BigInteger(1, bounds, 0, length), new BigInteger(1, bounds, length, length));
   }
 
   private <T> void bytes(Class<T> type, Function<T, byte[]> write, Function<byte[], T> read) {

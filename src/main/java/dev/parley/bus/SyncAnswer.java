@@ -1,6 +1,7 @@
 package dev.parley.bus;
 
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.RangeDigest;
 import java.util.List;
 
 /**
@@ -45,20 +46,19 @@ public sealed interface SyncAnswer {
     }
   }
 
-  record Days(List<DayDigest> days) implements SyncAnswer {
-
-    public Days {
-      days = List.copyOf(days);
+  /** One digest for each range, in the order of the ranges. */
+  record Digests(List<RangeDigest> digests) implements SyncAnswer {
+    public Digests {
+      digests = List.copyOf(digests);
     }
   }
 
-  /** Short keys in the order of the records. */
-  record ShortKeys(long[] shortKeys) implements SyncAnswer {}
-
   /**
-   * @param position hlc and key of the newest record, empty if there is none
+   * Short keys in the order of the records.
+   *
+   * @param more whether the ranges have more records than one answer may name
    */
-  record Newest(Bytes position) implements SyncAnswer {}
+  record ShortKeys(long[] shortKeys, boolean more) implements SyncAnswer {}
 
   /**
    * Sent to peers only, like the following ones.

@@ -3,7 +3,7 @@ package dev.parley.bus;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Range;
 import java.util.List;
 
 /**
@@ -12,6 +12,9 @@ import java.util.List;
  * @param <A> the type of the answer
  */
 public sealed interface SyncQuery<A extends SyncAnswer> extends Query {
+
+  /** The most records that a query by short keys looks at: a megabyte of keys. */
+  int MAX_SCANNED = 131_072;
 
   /** The time before which messages are deleted. */
   record Cutoff() implements SyncQuery<SyncAnswer.Cutoff> {}
@@ -47,63 +50,32 @@ public sealed interface SyncQuery<A extends SyncAnswer> extends Query {
     }
   }
 
-  /** The digests of the days in a span. */
-  record Days(Domain domain, Span span) implements SyncQuery<SyncAnswer.Days> {}
+  /** The digest of each range. */
+  record Digests(Domain domain, List<Range> ranges) implements SyncQuery<SyncAnswer.Digests> {
+    public Digests {
+      ranges = List.copyOf(ranges);
+    }
+  }
 
-  /** The short keys, salted, of the records that some days have within a span. */
-  record ShortKeys(Domain domain, List<Integer> days, Span span, Bytes salt)
+  /** The salted short keys of the records in some ranges, up to {@link #MAX_SCANNED}. */
+  record ShortKeys(Domain domain, List<Range> ranges, Bytes salt)
       implements SyncQuery<SyncAnswer.ShortKeys> {
-
     public ShortKeys {
-      days = List.copyOf(days);
+      ranges = List.copyOf(ranges);
     }
   }
 
   /**
-   * Records by short key, in (hlc, key) order. The search begins after the position {@code after}
-   * and wraps around to the start.
-   *
-   * @param keyBits how many of the highest bits of the keys are given; the others are zero
-   * @param after hlc and key of a record, empty for none
+   * Records by short key, in the order of their positions. The answer is cut at {@code maxBytes},
+   * or after {@link #MAX_SCANNED} records were looked at.
    */
-  record ByShortKey(
-      Domain domain,
-      List<Integer> days,
-      Span span,
-      Bytes salt,
-      long[] shortKeys,
-      int keyBits,
-      Bytes after,
-      int maxBytes)
+  record ByShortKey(Domain domain, List<Range> ranges, Bytes salt, long[] shortKeys, int maxBytes)
       implements SyncQuery<SyncAnswer.Records> {
-
     public ByShortKey {
-      days = List.copyOf(days);
+      ranges = List.copyOf(ranges);
     }
   }
 
-  /**
-   * The records of a day in (hlc, key) order.
-   *
-   * @param after hlc and key of the record after which the answer begins, empty for none
-   */
-  record Day(Domain domain, int day, Span span, Bytes after, int maxBytes)
-      implements SyncQuery<SyncAnswer.Records> {}
-
-  /** The position of the newest record of a span. */
-  record Newest(Domain domain, Span span) implements SyncQuery<SyncAnswer.Newest> {}
-
-  /** A range of stamps; the end is exclusive. */
-  record Span(long fromMs, long toMs) {
-
-    /** The part of the span that is compared in a domain: only messages expire. */
-    public Span in(Domain domain) {
-      return domain == Domain.MESSAGES ? this : new Span(0, toMs);
-    }
-
-    public boolean contains(long hlc) {
-      long ms = Hlc.physicalMs(hlc);
-      return ms >= fromMs && ms < toMs;
-    }
-  }
+  /** The first records of a range, as many as fit into {@code maxBytes}. */
+  record Scan(Domain domain, Range range, int maxBytes) implements SyncQuery<SyncAnswer.Records> {}
 }

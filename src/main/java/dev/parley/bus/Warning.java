@@ -25,7 +25,9 @@ public record Warning(Code code, String detail) {
     /** No peer is connected, although some are expected. */
     NO_PEERS,
     /** A bootstrap address belongs to a peer with another id. */
-    WRONG_PEER;
+    WRONG_PEER,
+    /** Sync fails again and again, in this node or with all peers. */
+    SYNC_FAILING;
 
     private final String text = name().toLowerCase(Locale.ROOT);
 

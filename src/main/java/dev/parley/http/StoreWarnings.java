@@ -8,11 +8,16 @@ import dev.parley.http.health.Problem;
 import dev.parley.protocol.JsonWriter;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /** Caches the store's warnings for {@code GET /node}, which everybody may call. For one context. */
 final class StoreWarnings {
+
+  /** Warnings whose details name a peer. */
+  private static final Set<Warning.Code> NAMING_PEERS =
+      Set.of(Warning.Code.WRONG_PEER, Warning.Code.SYNC_FAILING);
 
   private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -65,8 +70,9 @@ final class StoreWarnings {
   }
 
   private static void write(JsonWriter json, Warning warning, boolean withPeers) {
-    boolean named = withPeers || warning.code() != Warning.Code.WRONG_PEER;
+    boolean named = withPeers || !NAMING_PEERS.contains(warning.code());
+    String title = Problem.Code.valueOf(warning.code().name()).title();
     json.object().field("code", warning.code().toString());
-    json.field("detail", named ? warning.detail() : Problem.Code.WRONG_PEER.title()).end();
+    json.field("detail", named ? warning.detail() : title).end();
   }
 }

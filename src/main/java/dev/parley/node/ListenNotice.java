@@ -14,8 +14,8 @@ record ListenNotice(Level level, String text) {
           + " see /docs/run/network";
 
   private static final String RISK =
-      "can copy names, groups, channels and who writes to whom, fill the disk, and stop"
-          + " replication. List the peer ids of your nodes in p2p.allow_peers; see"
+      "can copy names, groups, channels and who writes to whom, and fill the disk."
+          + " List the peer ids of your nodes in p2p.allow_peers; see"
           + " /docs/run/network#what-a-stranger-can-do";
 
   static ListenNotice of(NetworkOptions options) {

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,8 +44,7 @@ public final class NodeFiles {
   static boolean hasLostRecords(ParleyOptions options) {
     Path database = options.store().directory();
     boolean hasRecords = Repair.isPossible(database);
-    boolean hasRunBefore =
-        Stream.of("peers", "sync").anyMatch(file -> Files.exists(options.data().resolve(file)));
+    boolean hasRunBefore = Files.exists(options.data().resolve("peers"));
     if (hasRunBefore && !hasRecords) {
       LOG.error(
           "there is no database in {}, though this node has run before: it starts with an empty"

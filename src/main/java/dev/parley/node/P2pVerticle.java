@@ -16,15 +16,13 @@ import dev.parley.libp2p.pubsub.GossipOptions;
 import dev.parley.replica.BusStore;
 import dev.parley.replica.NodeWorkerPool;
 import dev.parley.replica.RecordVerifier;
-import dev.parley.sync.FileProgress;
 import dev.parley.sync.SyncOptions;
 import dev.parley.sync.SyncVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +38,6 @@ final class P2pVerticle extends VerticleBase {
   private final PrivateKey key;
   private final Addresses addresses;
   private NodeWorkerPool workers;
-  private FileProgress progress;
   private OperatorPeers operatorPeers;
   private Host host;
   private Peers peers;
@@ -71,8 +68,6 @@ final class P2pVerticle extends VerticleBase {
   }
 
   private Void readFiles() {
-    Executor disk = task -> vertx.executeBlocking(Executors.callable(task));
-    progress = FileProgress.open(options.data().resolve("sync"), disk);
     operatorPeers = OperatorPeers.load(PeerCommands.file(options));
     return null;
   }
@@ -95,9 +90,7 @@ final class P2pVerticle extends VerticleBase {
             verifier,
             GossipOptions.ANONYMOUS.withScores(
                 options.network().scoring(GossipOptions.ANONYMOUS.scores())),
-            SyncOptions.DEFAULT
-                .withTickMillis(options.network().syncInterval().toMillis())
-                .withProgress(progress));
+            SyncOptions.DEFAULT.withTickMillis(options.network().syncInterval().toMillis()));
   }
 
   private Future<?> started(Host listening) {
@@ -137,7 +130,7 @@ final class P2pVerticle extends VerticleBase {
         mode,
         reachable,
         isOpenToStrangers(),
-        discovery.warnings(),
+        Stream.concat(discovery.warnings().stream(), peers.sync().warnings().stream()).toList(),
         discovery.bootstrap().states(),
         commands.blocked());
   }

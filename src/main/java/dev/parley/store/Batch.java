@@ -24,24 +24,20 @@ final class Batch implements AutoCloseable {
     void complete() throws RocksDBException;
   }
 
-  private record Change(Domain domain, byte[] key, long hlc, long fingerprint, boolean insert) {}
-
   private final Database database;
-  private final MerkleTrees trees;
-  private final DayDigests days;
+  private final SyncIndex index;
   private final RecentMessagesCache tails;
   private final ArrivalLog arrivals;
   private final WriteBatch rows = new WriteBatch();
   private final Set<Bytes> touched = new HashSet<>();
-  private final List<Change> changes = new ArrayList<>();
+  private final List<RecordChange> changes = new ArrayList<>();
   private Completion completion = () -> {};
   private List<SignedRecord> committing = new ArrayList<>();
   private List<SignedRecord> committed = new ArrayList<>();
 
-  Batch(Database database, MerkleTrees trees, DayDigests days, RecentMessagesCache tails) {
+  Batch(Database database, SyncIndex index, RecentMessagesCache tails) {
     this.database = database;
-    this.trees = trees;
-    this.days = days;
+    this.index = index;
     this.tails = tails;
     this.arrivals = new ArrivalLog(database);
   }
@@ -92,7 +88,7 @@ final class Batch implements AutoCloseable {
         Column.TIMELINE,
         Keys.timeline(record.domain(), record.hlc(), record.key()),
         Keys.fingerprint(fingerprint));
-    changes.add(new Change(record.domain(), key, record.hlc(), fingerprint, true));
+    changes.add(new RecordChange(record.domain(), key, record.hlc(), fingerprint, true));
     committing.add(record);
   }
 
@@ -115,7 +111,7 @@ final class Batch implements AutoCloseable {
 
   /** Removes a record from the Merkle tree, after its rows were deleted. */
   void forget(Domain domain, byte[] key, long hlc, long fingerprint) {
-    changes.add(new Change(domain, key, hlc, fingerprint, false));
+    changes.add(new RecordChange(domain, key, hlc, fingerprint, false));
   }
 
   /** Writes the batch atomically. */
@@ -123,22 +119,13 @@ final class Batch implements AutoCloseable {
     try {
       completion.complete();
       if (rows.count() > 0) {
-        database.write(rows, trees.count() + added());
-        changes.forEach(this::apply);
+        index.write(rows, changes);
         tails.forget(committing);
         committed.addAll(committing);
       }
     } finally {
       clear();
     }
-  }
-
-  private long added() {
-    long added = 0;
-    for (Change change : changes) {
-      added += change.insert() ? 1 : -1;
-    }
-    return added;
   }
 
   /** Discards the rows that were not written. */
@@ -159,15 +146,6 @@ final class Batch implements AutoCloseable {
     List<SignedRecord> taken = committed;
     committed = new ArrayList<>();
     return taken;
-  }
-
-  private void apply(Change change) {
-    if (change.insert()) {
-      trees.insert(change.domain(), change.key(), change.fingerprint());
-    } else {
-      trees.remove(change.domain(), change.key(), change.fingerprint());
-    }
-    days.changed(change.domain(), change.hlc());
   }
 
   @Override

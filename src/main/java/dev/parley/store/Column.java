@@ -29,7 +29,9 @@ enum Column implements Family {
   /** {@code chat[32]} of groups whose derived rows do not reflect all their ops yet. */
   REPLAYS(0),
   /** {@code number[8]} to an {@link Arrival}: the newest records in the order of their arrival. */
-  ARRIVALS(0);
+  ARRIVALS(0),
+  /** The saved copy of the Merkle trees and range digests: see {@link DigestKeys}. */
+  DIGESTS(0);
 
   private static final Column[] SEEN = {SEEN_MSG, SEEN_MEMBER, SEEN_IDENTITY, SEEN_READ};
 

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -82,12 +83,7 @@ public final class Database implements AutoCloseable {
     point = settings.own(new ReadOptions());
     prefixed = settings.own(new ReadOptions().setPrefixSameAsStart(true));
     ordered = settings.own(new ReadOptions().setTotalOrderSeek(true));
-    once =
-        settings.own(
-            new ReadOptions()
-                .setTotalOrderSeek(true)
-                .setFillCache(false)
-                .setReadaheadSize(1 << 20));
+    once = settings.own(new ReadOptions().setTotalOrderSeek(true).setFillCache(false));
     write = settings.own(new WriteOptions().setNoSlowdown(true));
     List<ColumnFamilyDescriptor> columns = settings.columns(layout, damage.columns());
     DBOptions database = settings.database();
@@ -386,6 +382,19 @@ public final class Database implements AutoCloseable {
   /** Deletes the keys from {@code begin} (inclusive) to {@code end} (exclusive). */
   public void deleteRange(Family family, byte[] begin, byte[] end) throws RocksDBException {
     withRetries(() -> rocks.deleteRange(handle(family), write, begin, end));
+  }
+
+  /**
+   * Replaces a column family with an empty one, which also deletes its damaged tables. No other
+   * thread may use the database meanwhile.
+   */
+  void recreate(Family family) throws RocksDBException {
+    int index = family.ordinal() + 1;
+    ColumnFamilyDescriptor descriptor = settings.columns(layout, Set.of()).get(index);
+    rocks.dropColumnFamily(handles.get(index));
+    handles.get(index).close();
+    handles.set(index, rocks.createColumnFamily(descriptor));
+    damage.retainTables(tables().keySet());
   }
 
   /** Writes and syncs an empty change; throws if the disk doesn't accept writes. */

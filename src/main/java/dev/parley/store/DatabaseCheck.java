@@ -78,8 +78,22 @@ final class DatabaseCheck {
   }
 
   void requireFormat(byte[] found) {
-    if (found == null || found.length != 4 || ByteBuffer.wrap(found).getInt() != layout.format()) {
+    if (found == null || !isOwnFormat(found)) {
       throw otherFormat(found == null ? "none" : new BigInteger(1, found).toString());
+    }
+  }
+
+  private boolean isOwnFormat(byte[] format) {
+    return format.length == 4 && ByteBuffer.wrap(format).getInt() == layout.format();
+  }
+
+  /** The format that the database names; null if it names none or cannot be read. */
+  private byte[] storedFormat() {
+    try (Options plain = new Options();
+        RocksDB rocks = RocksDB.openReadOnly(plain, directory.toString())) {
+      return rocks.get(Database.FORMAT_KEY);
+    } catch (RocksDBException unreadable) {
+      return null;
     }
   }
 
@@ -105,7 +119,11 @@ final class DatabaseCheck {
           "the database in " + directory + " was created by another version: " + message, e);
     }
     if (message.contains("Column family not found")) {
-      return damaged("its manifest is truncated");
+      // A database of an older format has fewer column families.
+      byte[] format = storedFormat();
+      return format == null || isOwnFormat(format)
+          ? damaged("its manifest is truncated")
+          : otherFormat(new BigInteger(1, format).toString());
     }
     Matcher table = TABLE.matcher(message);
     if (table.find()) {

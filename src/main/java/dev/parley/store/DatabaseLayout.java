@@ -12,7 +12,7 @@ import java.util.Locale;
 public record DatabaseLayout(int format, List<? extends Family> families) {
 
   /** The records of the network. */
-  static final DatabaseLayout RECORDS = new DatabaseLayout(6, List.of(Column.values()));
+  static final DatabaseLayout RECORDS = new DatabaseLayout(7, List.of(Column.values()));
 
   /** A column family. Each database has an enum of them. */
   public interface Family {

@@ -1,7 +1,6 @@
 package dev.parley.store;
 
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import java.nio.ByteBuffer;
@@ -35,14 +34,6 @@ public final class Keys {
       boolean found = rows.isValid() && rows.key()[0] == domain.ordinal();
       return found ? Keys.longAt(rows.key(), 1) : 0;
     }
-  }
-
-  /** A bound after {@code place}, which is a key without domain, or the beginning of one. */
-  static byte[] timelineBehind(Domain domain, Bytes place) {
-    return ByteBuffer.allocate(place.isEmpty() ? 1 : 1 + place.length() + 1)
-        .put((byte) domain.ordinal())
-        .put(place.view())
-        .array();
   }
 
   static byte[] fingerprint(long fingerprint) {

@@ -1,8 +1,10 @@
 package dev.parley.store;
 
+import dev.parley.base.Malformed;
 import dev.parley.protocol.Blake3;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.function.IntFunction;
 
 /**
  * The Merkle tree of a domain: 65 536 leaves, each the XOR of the elements in its bucket, 256 inner
@@ -23,6 +25,7 @@ public final class MerkleTree {
   private final byte[] leaves = new byte[BUCKETS * HASH];
   private final byte[] parents = new byte[PARENTS * HASH];
   private final BitSet dirty = new BitSet(PARENTS);
+  private final BitSet unsaved = new BitSet(PARENTS);
   private long count;
 
   public MerkleTree() {
@@ -39,6 +42,7 @@ public final class MerkleTree {
       leaves[at + i] ^= element[i];
     }
     dirty.set(bucket >>> 8);
+    unsaved.set(bucket >>> 8);
     count += countChange;
   }
 
@@ -60,6 +64,39 @@ public final class MerkleTree {
   /** The 256 leaves under an inner node, one after the other. */
   public synchronized byte[] leaves(int parent) {
     return Arrays.copyOfRange(leaves, parent * FAMILY_BYTES, (parent + 1) * FAMILY_BYTES);
+  }
+
+  /**
+   * Fills an empty tree from a saved copy.
+   *
+   * @param saved the leaves under an inner node; null if it never had a record
+   */
+  synchronized void load(long records, IntFunction<byte[]> saved) {
+    count = records;
+    for (int parent = 0; parent < PARENTS; parent++) {
+      byte[] family = saved.apply(parent);
+      if (family == null) {
+        continue;
+      }
+      if (family.length != FAMILY_BYTES) {
+        throw new Malformed("leaves", "must be %d bytes".formatted(FAMILY_BYTES));
+      }
+      System.arraycopy(family, 0, leaves, parent * FAMILY_BYTES, FAMILY_BYTES);
+      dirty.set(parent);
+    }
+  }
+
+  /** The inner nodes whose leaves have changed since the tree was loaded or saved. */
+  synchronized int[] unsavedParents() {
+    return unsaved.stream().toArray();
+  }
+
+  synchronized void markSaved() {
+    unsaved.clear();
+  }
+
+  boolean hasSameRecords(MerkleTree other) {
+    return count() == other.count() && Arrays.equals(root(), other.root());
   }
 
   private void refresh() {

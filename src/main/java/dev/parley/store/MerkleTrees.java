@@ -4,9 +4,10 @@ import dev.parley.protocol.Domain;
 import dev.parley.protocol.Fingerprint;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import org.rocksdb.RocksIterator;
 
-/** The Merkle trees of the four domains, in memory. They are rebuilt at start. */
+/** The Merkle trees of the four domains, in memory. */
 public final class MerkleTrees {
 
   private final Map<Domain, MerkleTree> trees = new EnumMap<>(Domain.class);
@@ -17,12 +18,18 @@ public final class MerkleTrees {
     }
   }
 
-  static MerkleTrees load(Database database) {
+  /**
+   * Computes the trees from all records.
+   *
+   * @param progress takes numbers of records that are done
+   */
+  static MerkleTrees compute(Database database, LongConsumer progress) {
     MerkleTrees trees = new MerkleTrees();
     for (Domain domain : Domain.values()) {
       try (RocksIterator rows = database.scanOnce(Column.seen(domain.ordinal()))) {
         for (rows.seekToFirst(); rows.isValid(); rows.next()) {
-          trees.insert(domain, rows.key(), IndexEntry.fingerprint(rows.value()));
+          trees.toggle(domain, rows.key(), IndexEntry.fingerprint(rows.value()), 1);
+          progress.accept(1);
         }
       }
     }
@@ -38,12 +45,8 @@ public final class MerkleTrees {
     return trees.get(domain);
   }
 
-  void insert(Domain domain, byte[] key, long fingerprint) {
-    toggle(domain, key, fingerprint, 1);
-  }
-
-  void remove(Domain domain, byte[] key, long fingerprint) {
-    toggle(domain, key, fingerprint, -1);
+  void apply(RecordChange change) {
+    toggle(change.domain(), change.key(), change.fingerprint(), change.added() ? 1 : -1);
   }
 
   private void toggle(Domain domain, byte[] key, long fingerprint, int countChange) {

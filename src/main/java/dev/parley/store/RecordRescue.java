@@ -37,14 +37,14 @@ final class RecordRescue implements Rescue {
 
   /** Creates one for a new database. */
   RecordRescue(Database database) {
-    this(database, new MerkleTrees(), new DayDigests(database, () -> 0), new RecentMessagesCache());
+    this(database, SyncIndex.open(database), new RecentMessagesCache());
   }
 
-  RecordRescue(Database database, MerkleTrees trees, DayDigests days, RecentMessagesCache tails) {
-    this.trees = trees;
+  RecordRescue(Database database, SyncIndex index, RecentMessagesCache tails) {
+    this.trees = index.trees();
     // Nothing expires here. The node deletes old messages itself, when its time is confirmed.
     Retention keepAll = Retention.unlimited(database);
-    writes = new RecordWrites(database, trees, days, tails, new HybridClock(() -> LATEST), keepAll);
+    writes = new RecordWrites(database, index, tails, new HybridClock(() -> LATEST), keepAll);
   }
 
   @Override

@@ -32,12 +32,11 @@ final class RecordWrites implements AutoCloseable {
 
   RecordWrites(
       Database database,
-      MerkleTrees trees,
-      DayDigests days,
+      SyncIndex index,
       RecentMessagesCache tails,
       HybridClock clock,
       Retention retention) {
-    this.batch = new Batch(database, trees, days, tails);
+    this.batch = new Batch(database, index, tails);
     this.tails = tails;
     this.clock = clock;
     this.retention = retention;

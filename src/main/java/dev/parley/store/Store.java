@@ -30,7 +30,7 @@ public final class Store implements AutoCloseable {
   private final StoreOptions options;
   private final Database database;
   private final MerkleTrees trees;
-  private final DayDigests days;
+  private final SyncIndex index;
   private final Retention retention;
   private final HybridClock clock;
   private final RecentMessagesCache recent = new RecentMessagesCache();
@@ -45,20 +45,20 @@ public final class Store implements AutoCloseable {
   private Store(
       StoreOptions options,
       Database database,
-      MerkleTrees trees,
+      SyncIndex index,
       InstantSource time,
       ExpiryClock expiryClock,
       StoreHealth health) {
     this.options = options;
     this.database = database;
-    this.trees = trees;
+    this.index = index;
+    this.trees = index.trees();
     this.health = health;
     this.expiryClock = expiryClock;
-    this.days = new DayDigests(database, time::millis);
     this.clock = new HybridClock(time);
     this.retention = new Retention(database, options.retention(), expiryClock);
     this.reads = new StoreReads(database, trees, recent, queued, health);
-    this.sync = new SyncReads(database, trees, days, retention::cutoffMs, clock);
+    this.sync = new SyncReads(database, index, retention::cutoffMs, clock);
   }
 
   /**
@@ -84,7 +84,7 @@ public final class Store implements AutoCloseable {
           new ExpiryClock(database, time, nanoTime, newest, health.warnings());
       ArrivalLog.begin(database);
       Store store =
-          new Store(options, database, MerkleTrees.load(database), time, expiryClock, health);
+          new Store(options, database, SyncIndex.open(database), time, expiryClock, health);
       store.recover();
       store.restoreClock();
       store.removeImpossible();
@@ -98,7 +98,7 @@ public final class Store implements AutoCloseable {
   /** Recovers records from a damaged log, and logs warnings if some are missing. */
   private void recover() {
     LogRecovery recovery = database.recovery();
-    try (RecordRescue rescue = new RecordRescue(database, trees, days, recent)) {
+    try (RecordRescue rescue = new RecordRescue(database, index, recent)) {
       if (recovery.each(batch -> rescue.batch(batch, database::family))) {
         rescue.write();
         recovery.finish();
@@ -164,7 +164,7 @@ public final class Store implements AutoCloseable {
   }
 
   private RecordWrites writes() {
-    return new RecordWrites(database, trees, days, recent, clock, retention);
+    return new RecordWrites(database, index, recent, clock, retention);
   }
 
   /** Undeploys the verticles, after the writer has finished accepted records. */

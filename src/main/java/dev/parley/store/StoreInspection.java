@@ -25,7 +25,7 @@ public record StoreInspection(
   /** Inspects a snapshot of the database, also while the node is running. */
   public static StoreInspection of(StoreOptions options) {
     try (Database database = Database.openReadOnly(options)) {
-      MerkleTrees trees = MerkleTrees.load(database);
+      MerkleTrees trees = SyncIndex.readTrees(database);
       StoreStats stats =
           new StoreReads(
                   database,

@@ -9,38 +9,32 @@ import dev.parley.protocol.Fingerprint;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.HybridClock;
+import dev.parley.protocol.Range;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.rocksdb.RocksIterator;
 
-/** Answers the queries of sync: trees, digests of days, and records. */
+/** Answers the queries of sync: trees, digests of ranges, and records. */
 final class SyncReads {
 
   /** Items of one answer. */
   static final int MAX_ITEMS = 65_536;
 
-  /** Short keys of one answer, 8 bytes each: more would not fit into the memory of a sketch. */
-  static final int MAX_SHORT_KEYS = 8_000_000;
-
   private final Database database;
   private final MerkleTrees trees;
-  private final DayDigests days;
+  private final SyncIndex index;
   private final LongSupplier cutoffMs;
   private final HybridClock clock;
 
-  SyncReads(
-      Database database,
-      MerkleTrees trees,
-      DayDigests days,
-      LongSupplier cutoffMs,
-      HybridClock clock) {
+  SyncReads(Database database, SyncIndex index, LongSupplier cutoffMs, HybridClock clock) {
     this.database = database;
-    this.trees = trees;
-    this.days = days;
+    this.index = index;
+    this.trees = index.trees();
     this.cutoffMs = cutoffMs;
     this.clock = clock;
   }
@@ -58,16 +52,14 @@ final class SyncReads {
       return items(asked);
     } else if (query instanceof SyncQuery.ByKey asked) {
       return byKey(asked);
-    } else if (query instanceof SyncQuery.Days asked) {
-      return new SyncAnswer.Days(days.days(asked.domain(), from(asked.span()), to(asked.span())));
+    } else if (query instanceof SyncQuery.Digests asked) {
+      return new SyncAnswer.Digests(index.digests(asked.domain()).of(asked.ranges()));
     } else if (query instanceof SyncQuery.ShortKeys asked) {
       return shortKeys(asked);
     } else if (query instanceof SyncQuery.ByShortKey asked) {
       return byShortKey(asked);
-    } else if (query instanceof SyncQuery.Newest asked) {
-      return newest(asked);
     } else {
-      return day((SyncQuery.Day) query);
+      return scan((SyncQuery.Scan) query);
     }
   }
 
@@ -126,146 +118,50 @@ final class SyncReads {
 
   private SyncAnswer.ShortKeys shortKeys(SyncQuery.ShortKeys asked) {
     SipHash hash = new SipHash(asked.salt().view());
-    LongList keys = new LongList();
-    try (Scan scan = new Scan(asked.domain(), asked.days(), asked.span())) {
-      scan.all((item, key) -> keys.add(hash.hash(item)) < MAX_SHORT_KEYS);
-    }
-    return new SyncAnswer.ShortKeys(keys.toArray());
+    LongStream.Builder keys = LongStream.builder();
+    boolean all =
+        scanLimited(
+            asked.domain(),
+            asked.ranges(),
+            item -> {
+              keys.add(hash.hash(item));
+              return true;
+            });
+    return new SyncAnswer.ShortKeys(keys.build().toArray(), !all);
   }
 
-  /** Ends as soon as all are found; if one of them is deleted, all records are scanned. */
+  /** Ends as soon as all are found. */
   private SyncAnswer.Records byShortKey(SyncQuery.ByShortKey asked) {
     SipHash hash = new SipHash(asked.salt().view());
-    long known = -1L << Long.SIZE - asked.keyBits();
-    long[] wanted = LongStream.of(asked.shortKeys()).sorted().distinct().toArray();
+    long[] wanted = asked.shortKeys().clone();
+    Arrays.sort(wanted);
     RecordReader found = new RecordReader(database, asked.domain(), asked.maxBytes());
-    EachItem each =
-        (item, key) -> {
-          if (Arrays.binarySearch(wanted, hash.hash(item) & known) < 0) {
-            return true;
-          }
-          return found.add(Keys.hash(key, 1 + Keys.HLC)) && found.asked() < wanted.length;
-        };
-    try (Scan scan = new Scan(asked.domain(), asked.days(), asked.span())) {
-      boolean ended = scan.behind(asked.after(), each);
-      if (ended && !asked.after().isEmpty()) {
-        scan.upTo(asked.after(), each);
-      }
+    boolean all =
+        scanLimited(
+            asked.domain(),
+            asked.ranges(),
+            item ->
+                Arrays.binarySearch(wanted, hash.hash(item)) < 0
+                    || found.add(TimelineScan.keyOf(item)) && found.asked() < wanted.length);
+    SyncAnswer.Records answer = found.toAnswer();
+    boolean more = answer.more() || !all && found.asked() < wanted.length;
+    return new SyncAnswer.Records(answer.records(), more);
+  }
+
+  /** Scans at most {@link SyncQuery#MAX_SCANNED} items; true if it has reached the end. */
+  private boolean scanLimited(Domain domain, List<Range> ranges, Predicate<byte[]> each) {
+    int[] scanned = {0};
+    try (TimelineScan timeline = new TimelineScan(database, domain)) {
+      return timeline.items(
+          ranges, item -> ++scanned[0] <= SyncQuery.MAX_SCANNED && each.test(item));
+    }
+  }
+
+  private SyncAnswer.Records scan(SyncQuery.Scan asked) {
+    RecordReader found = new RecordReader(database, asked.domain(), asked.maxBytes());
+    try (TimelineScan timeline = new TimelineScan(database, asked.domain())) {
+      timeline.items(List.of(asked.range()), item -> found.add(TimelineScan.keyOf(item)));
     }
     return found.toAnswer();
-  }
-
-  private SyncAnswer.Records day(SyncQuery.Day asked) {
-    RecordReader found = new RecordReader(database, asked.domain(), asked.maxBytes());
-    try (Scan scan = new Scan(asked.domain(), List.of(asked.day()), asked.span())) {
-      scan.behind(asked.after(), (item, key) -> found.add(Keys.hash(key, 1 + Keys.HLC)));
-    }
-    return found.toAnswer();
-  }
-
-  private SyncAnswer.Newest newest(SyncQuery.Newest asked) {
-    byte[] from = Keys.timelineAt(asked.domain(), from(asked.span()));
-    try (RocksIterator rows = database.within(Column.TIMELINE)) {
-      rows.seekForPrev(Keys.timelineAt(asked.domain(), to(asked.span())));
-      boolean found = rows.isValid() && Arrays.compareUnsigned(rows.key(), from) >= 0;
-      return new SyncAnswer.Newest(
-          found ? Bytes.of(Keys.slice(rows.key(), 1, Keys.HLC + Hash.LENGTH)) : Bytes.EMPTY);
-    }
-  }
-
-  /** Takes an item and its key in the timeline; false to stop. The item's array is reused. */
-  private interface EachItem {
-    boolean take(byte[] item, byte[] key);
-  }
-
-  /** Scans the items of some days within a span, in (hlc, key) order. */
-  private final class Scan implements AutoCloseable {
-
-    private final Domain domain;
-    private final int[] days;
-    private final SyncQuery.Span span;
-    private final RocksIterator rows = database.scanOnce(Column.TIMELINE);
-    private final byte[] item = new byte[Fingerprint.ITEM_LENGTH];
-
-    Scan(Domain domain, List<Integer> days, SyncQuery.Span span) {
-      this.domain = domain;
-      this.days = days.stream().mapToInt(day -> day).sorted().distinct().toArray();
-      this.span = span;
-    }
-
-    /** Scans all items; false if {@code each} stopped the scan. */
-    boolean all(EachItem each) {
-      return scan(Bytes.EMPTY, null, each);
-    }
-
-    /** Begins after a position; an empty one stands for the start. */
-    boolean behind(Bytes position, EachItem each) {
-      return scan(position, null, each);
-    }
-
-    boolean upTo(Bytes position, EachItem each) {
-      return scan(Bytes.EMPTY, position.view(), each);
-    }
-
-    private boolean scan(Bytes after, byte[] last, EachItem each) {
-      byte[] behind = Keys.timelineBehind(domain, after);
-      for (int day : days) {
-        byte[] from = Keys.timelineAt(domain, Math.max(from(span), Hlc.startOf(day)));
-        long to = Math.min(to(span), Hlc.startOf(day + 1));
-        for (rows.seek(later(from, behind)); rows.isValid(); rows.next()) {
-          byte[] key = rows.key();
-          if (key[0] != domain.ordinal() || Keys.longAt(key, 1) >= to || isBehind(key, last)) {
-            break;
-          }
-          System.arraycopy(key, 1 + Keys.HLC, item, 0, Hash.LENGTH);
-          System.arraycopy(rows.value(), 0, item, Hash.LENGTH, Fingerprint.LENGTH);
-          if (!each.take(item, key)) {
-            return false;
-          }
-        }
-      }
-      return true;
-    }
-
-    private static byte[] later(byte[] one, byte[] other) {
-      return Arrays.compareUnsigned(one, other) >= 0 ? one : other;
-    }
-
-    private static boolean isBehind(byte[] key, byte[] position) {
-      return position != null
-          && Arrays.compareUnsigned(key, 1, key.length, position, 0, position.length) > 0;
-    }
-
-    @Override
-    public void close() {
-      rows.close();
-    }
-  }
-
-  private static long from(SyncQuery.Span span) {
-    return Hlc.of(span.fromMs(), 0);
-  }
-
-  private static long to(SyncQuery.Span span) {
-    return Hlc.of(span.toMs(), 0);
-  }
-
-  /** A growing array. */
-  private static final class LongList {
-
-    private long[] values = new long[1_024];
-    private int size;
-
-    int add(long value) {
-      if (size == values.length) {
-        values = Arrays.copyOf(values, 2 * size);
-      }
-      values[size++] = value;
-      return size;
-    }
-
-    long[] toArray() {
-      return Arrays.copyOf(values, size);
-    }
   }
 }

@@ -18,8 +18,8 @@ import org.rocksdb.RocksIterator;
 
 /**
  * Checks the consistency of a database: ids, fingerprints and keys of all records, the indexes by
- * key and by time, inboxes and groups. It looks for the index rows of each record, and for the
- * record of each index row.
+ * key and by time, inboxes, groups, and the saved digests for sync. It looks for the index rows of
+ * each record, and for the record of each index row.
  */
 public final class Verifier {
 
@@ -98,6 +98,10 @@ public final class Verifier {
     each(Column.TIMELINE, this::timeline);
     each(Column.USER_INBOX, this::inbox);
     each(Column.ARRIVALS, this::arrival);
+    if (disagreements == 0) {
+      // The digests are computed from the indexes, so they would repeat each disagreement.
+      SyncIndex.verify(database, (key, problem) -> report(Column.DIGESTS, key, problem));
+    }
     return new Summary(records, derivedRows, disagreements);
   }
 

@@ -30,7 +30,7 @@ final class ComparedNode {
   }
 
   static Future<ComparedNode> open(Host host, Side side) {
-    return host.open(side.peer(), SyncProtocol.DAYS)
+    return host.open(side.peer(), SyncProtocol.RANGES)
         .map(stream -> new ComparedNode(side.name(), new StreamChannel(stream, host.loop())))
         .recover(failure -> Future.failedFuture(named(side.name(), failure)));
   }

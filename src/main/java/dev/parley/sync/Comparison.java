@@ -1,8 +1,6 @@
 package dev.parley.sync;
 
-import dev.parley.bus.DayDigest;
 import dev.parley.bus.PeerDifferences.DayCounts;
-import dev.parley.bus.SyncQuery.Span;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.PeerId;
 import dev.parley.protocol.Address;
@@ -10,20 +8,16 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.NodeId;
+import dev.parley.protocol.Range;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
-import java.util.TreeMap;
 
 /**
- * Compares two remote nodes record by record and stores nothing. Days with equal digests are
- * skipped; of the others, the records of both nodes are merged in (hlc, key) order. For one loop
- * only.
+ * Compares two remote nodes record by record and stores nothing. Ranges with equal digests are
+ * skipped; of the others, the records of both nodes are merged in order. For one loop only.
  *
  * <p>The newest records are left out, because gossip may still be delivering them.
  */
@@ -157,45 +151,14 @@ public final class Comparison {
       return Future.succeededFuture();
     }
     Domain domain = Domain.of(number);
-    Span compared = span.in(domain);
-    return ComparedNode.both(left, right, new SyncRequest.Days(domain))
-        .compose(
-            pair -> {
-              DayMerge merge = new DayMerge(left, right, domain, compared, listener, enough);
-              return days(merge, pair.left().days(), pair.right().days());
-            })
+    Range compared = span.in(domain);
+    RangeMerge merge = new RangeMerge(left, right, domain, compared, listener, enough);
+    return new DomainComparison(left, right, domain, compared, merge, enough != Integer.MAX_VALUE)
+        .run(span.toMs())
         .compose(
             total -> {
               totals.add(total);
               return domain(number + 1);
             });
-  }
-
-  private Future<Total> days(DayMerge merge, List<DayDigest> left, List<DayDigest> right) {
-    Map<Integer, DayDigest> other = new TreeMap<>();
-    right.forEach(day -> other.put(day.day(), day));
-    List<DayCounts> differing = new ArrayList<>();
-    for (DayDigest day : left) {
-      DayDigest same = other.remove(day.day());
-      if (day.equals(same)) {
-        merge.unread(day.count(), day.count());
-      } else {
-        differing.add(new DayCounts(day.day(), day.count(), same == null ? 0 : same.count()));
-      }
-    }
-    other.values().forEach(day -> differing.add(new DayCounts(day.day(), 0, day.count())));
-    Comparator<DayCounts> oldestFirst = Comparator.comparingInt(DayCounts::day);
-    differing.sort(enough == Integer.MAX_VALUE ? oldestFirst : oldestFirst.reversed());
-    return each(merge, differing.iterator()).map(done -> merge.total(differing));
-  }
-
-  private static Future<Void> each(DayMerge merge, Iterator<DayCounts> days) {
-    while (merge.hasEnough() && days.hasNext()) {
-      DayCounts skipped = days.next();
-      merge.unread(skipped.here(), skipped.there());
-    }
-    return days.hasNext()
-        ? merge.day(days.next()).compose(done -> each(merge, days))
-        : Future.succeededFuture();
   }
 }

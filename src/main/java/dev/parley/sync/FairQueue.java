@@ -17,35 +17,49 @@ import java.util.function.Supplier;
  */
 final class FairQueue {
 
+  private record Task(Object owner, Runnable start) {}
+
   private final int maxRunning;
-  private final Map<PeerId, Deque<Runnable>> waiting = new LinkedHashMap<>();
+  private final Map<PeerId, Deque<Task>> waiting = new LinkedHashMap<>();
   private int running;
 
   FairQueue(int maxRunning) {
     this.maxRunning = maxRunning;
   }
 
-  /** Runs the task when it is the peer's turn. */
-  <T> Future<T> run(PeerId peer, Supplier<Future<T>> task) {
+  /**
+   * Runs the task when it is the peer's turn.
+   *
+   * @param owner who may cancel it
+   */
+  <T> Future<T> run(PeerId peer, Object owner, Supplier<Future<T>> task) {
     Promise<T> promise = Promise.promise();
     waiting
         .computeIfAbsent(peer, unknown -> new ArrayDeque<>())
-        .add(() -> start(task).onComplete(done -> ended(promise, done)));
+        .add(new Task(owner, () -> start(task).onComplete(done -> ended(promise, done))));
     startNext();
     return promise.future();
+  }
+
+  /** Removes the waiting tasks of an owner. Their futures never complete. */
+  void cancel(PeerId peer, Object owner) {
+    Deque<Task> ofPeer = waiting.get(peer);
+    if (ofPeer != null && ofPeer.removeIf(task -> task.owner().equals(owner)) && ofPeer.isEmpty()) {
+      waiting.remove(peer);
+    }
   }
 
   private void startNext() {
     while (running < maxRunning && !waiting.isEmpty()) {
       PeerId peer = waiting.keySet().iterator().next();
-      Deque<Runnable> ofPeer = waiting.remove(peer);
-      Runnable task = ofPeer.poll();
+      Deque<Task> ofPeer = waiting.remove(peer);
+      Task task = ofPeer.poll();
       if (!ofPeer.isEmpty()) {
         // Moves the peer to the end of the queue.
         waiting.put(peer, ofPeer);
       }
       running++;
-      task.run();
+      task.start().run();
     }
   }
 

@@ -2,7 +2,7 @@ package dev.parley.sync;
 
 import dev.parley.base.Malformed;
 import dev.parley.bus.SyncAnswer;
-import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Range;
 import io.vertx.core.Future;
 import java.util.Arrays;
 import java.util.List;
@@ -13,20 +13,20 @@ final class FetchPhase implements Pipeline.Source {
   private static final long[] NONE = {};
 
   private final SyncContext context;
-  private final List<Integer> days;
+  private final List<Range> ranges;
   private final long[] missing;
-  private final int keyLength;
   private final TwoInFlight storing = new TwoInFlight();
   private int taken;
 
-  /** Keys that were requested and whose records did not arrive yet. */
+  /** Keys that were requested and whose records did not arrive yet, and where those can be. */
   private long[] requested = NONE;
 
-  FetchPhase(SyncContext context, List<Integer> days, long[] missing, boolean compact) {
+  private List<Range> unsearched;
+
+  FetchPhase(SyncContext context, List<Range> ranges, long[] missing) {
     this.context = context;
-    this.days = days;
+    this.ranges = ranges;
     this.missing = missing;
-    this.keyLength = compact ? CompactEncoding.KEY_LENGTH : Long.BYTES;
   }
 
   @Override
@@ -40,11 +40,11 @@ final class FetchPhase implements Pipeline.Source {
       int to = Math.min(missing.length, taken + SyncCodec.MAX_KEYS);
       requested = Arrays.copyOfRange(missing, taken, to);
       taken = to;
+      unsearched = ranges;
     }
-    Bytes keys = ShortKeys.encode(requested, keyLength);
     return context
         .channel()
-        .ask(new SyncRequest.Fetch(context.domain(), days, keys))
+        .ask(new SyncRequest.Fetch(context.domain(), unsearched, ShortKeys.encode(requested)))
         .compose(this::received);
   }
 
@@ -61,6 +61,7 @@ final class FetchPhase implements Pipeline.Source {
     }
     // The answer was cut, so the rest is requested again. It is computed before the workers are
     // busy with the signatures.
+    unsearched = context.after(unsearched, records);
     Future<long[]> rest =
         context
             .workers()

@@ -13,10 +13,21 @@ import java.util.Map;
 /** What {@link Sync} knows about a connected peer. */
 final class PeerSync {
 
-  private record Compared(long equalAt, long missingHere, long missingThere) {}
+  /**
+   * @param failure why the last session failed in this domain; null if it did not
+   * @param failures how many sessions in a row have failed in it
+   */
+  private record Compared(
+      long equalAt, long missingHere, long missingThere, Throwable failure, int failures) {
+
+    static final Compared NEVER = new Compared(0, 0, 0, null, 0);
+  }
 
   private static final long FIRST_DELAY_MILLIS = 20;
   private static final int MAX_DOUBLINGS = 16;
+
+  /** Fewer failed sessions in a row are normal, for example when a peer restarts. */
+  private static final int LASTING_FAILURES = 3;
 
   private final PeerId peer;
   private final Map<Domain, Compared> domains = new EnumMap<>(Domain.class);
@@ -47,12 +58,35 @@ final class PeerSync {
     return peer;
   }
 
-  void compared(Domain domain, SyncReport report, long wallClock) {
-    Compared before = domains.get(domain);
-    long equalAt = before == null ? 0 : before.equalAt();
+  /**
+   * @param failure null if the comparison succeeded
+   */
+  void compared(SyncReport report, Throwable failure, long wallClock) {
+    Compared before = last(report.domain());
+    // A slow line may end each session early, and still bring all records.
+    boolean slow = !(failure instanceof Unavailable) && report.fetched().stored() > 0;
     domains.put(
-        domain,
-        new Compared(report.equal() ? wallClock : equalAt, report.missing(), report.surplus()));
+        report.domain(),
+        new Compared(
+            report.equal() ? wallClock : before.equalAt(),
+            report.missing(),
+            report.surplus(),
+            failure,
+            failure == null || slow ? 0 : Math.min(before.failures() + 1, LASTING_FAILURES)));
+  }
+
+  private Compared last(Domain domain) {
+    return domains.getOrDefault(domain, Compared.NEVER);
+  }
+
+  /** Whether the last session failed in this domain. */
+  boolean hasFailed(Domain domain) {
+    return last(domain).failure() != null;
+  }
+
+  /** Why the last sessions all failed in this domain; null if one of them did not. */
+  Throwable lastingFailure(Domain domain) {
+    return last(domain).failures() == LASTING_FAILURES ? last(domain).failure() : null;
   }
 
   /** Saves what the peer's clock shows now. */

@@ -2,87 +2,62 @@ package dev.parley.sync;
 
 import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
-import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Range;
 import io.vertx.core.Future;
-import java.util.Arrays;
 import java.util.List;
 
 /** Sends the records that the peer misses, while the next ones are read from the store. */
 final class PushPhase implements Pipeline.Source {
 
-  private static final long[] NONE = {};
-
   /** Keeps the peer busy until the next push arrives. */
   private static final int MAX_BYTES = 1 << 20;
 
   private final SyncContext context;
-  private final List<Integer> days;
   private final long[] surplus;
-  private int taken;
 
-  /** Keys whose records were not read yet. */
-  private long[] unread = NONE;
+  /** The ranges whose records were not read yet. */
+  private List<Range> unread;
 
-  private Bytes readUpTo = Bytes.EMPTY;
-
-  PushPhase(SyncContext context, List<Integer> days, long[] surplus) {
+  PushPhase(SyncContext context, List<Range> ranges, long[] surplus) {
     this.context = context;
-    this.days = days;
     this.surplus = surplus;
+    this.unread = surplus.length == 0 ? List.of() : ranges;
   }
 
   @Override
   public boolean hasNext() {
-    return unread.length > 0 || taken < surplus.length;
+    return !unread.isEmpty();
   }
 
   @Override
   public Future<Future<Void>> next() {
-    if (unread.length == 0) {
-      int to = Math.min(surplus.length, taken + SyncCodec.MAX_KEYS);
-      unread = Arrays.copyOfRange(surplus, taken, to);
-      taken = to;
-      readUpTo = Bytes.EMPTY;
-    }
     return context
-        .replica()
-        .ask(
-            new SyncQuery.ByShortKey(
-                context.domain(),
-                days,
-                context.span(),
-                context.salt(),
-                unread,
-                Long.SIZE,
-                readUpTo,
-                MAX_BYTES))
-        .compose(this::send);
+        .read(
+            new SyncQuery.ByShortKey(context.domain(), unread, context.salt(), surplus, MAX_BYTES))
+        .map(this::send);
   }
 
-  private Future<Future<Void>> send(SyncAnswer.Records found) {
+  private Future<Void> send(SyncAnswer.Records found) {
     List<byte[]> records = found.records();
+    unread = found.more() && !records.isEmpty() ? context.after(unread, records) : List.of();
     if (records.isEmpty()) {
-      unread = NONE;
-      return Future.succeededFuture(Future.succeededFuture());
+      return Future.succeededFuture();
     }
-    Future<Void> pushed =
-        context
-            .channel()
-            .ask(new SyncRequest.Push(context.domain(), records))
-            .onSuccess(answer -> context.stats().pushed(answer.stored()))
-            .mapEmpty();
-    if (!found.more()) {
-      unread = NONE;
-      return Future.succeededFuture(pushed);
-    }
-    readUpTo = RecordPosition.of(context.domain(), records.get(records.size() - 1)).bytes();
     return context
-        .workers()
-        .run(() -> ShortKeys.without(unread, records, context.domain(), context.salt()))
-        .map(
-            rest -> {
-              unread = rest.length < unread.length ? rest : NONE;
-              return pushed;
-            });
+        .channel()
+        .ask(new SyncRequest.Push(context.domain(), records))
+        .onSuccess(answer -> context.stats().pushed(answer.stored()))
+        .<Void>mapEmpty()
+        .recover(this::refused);
+  }
+
+  /** A peer that cannot store these records cannot store fewer either, so they are given up. */
+  private Future<Void> refused(Throwable failure) {
+    if (!(failure instanceof Unavailable)) {
+      return Future.failedFuture(failure);
+    }
+    unread = List.of();
+    context.stats().failed(failure);
+    return Future.succeededFuture();
   }
 }

@@ -1,14 +1,14 @@
 package dev.parley.sync;
 
 import dev.parley.base.Malformed;
-import dev.parley.protocol.Bytes;
 import dev.parley.protocol.CborReader;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Fingerprint;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Range;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
-import java.nio.ByteBuffer;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 
 /** The position of a record in its domain, which is ordered by hlc and then by key. */
@@ -47,10 +47,9 @@ record RecordPosition(long hlc, Hash key) {
     return new RecordPosition(hlc, key);
   }
 
-  /** {@code hlc[8] key[32]}, in the same order as the positions. */
-  Bytes bytes() {
-    return Bytes.of(
-        ByteBuffer.allocate(Long.BYTES + Hash.LENGTH).putLong(hlc).put(key.view()).array());
+  /** The position as a number, as {@link Range} uses it. */
+  BigInteger number() {
+    return Range.position(hlc, key.view());
   }
 
   /** The item of the record at this position: its key and fingerprint. */

@@ -3,6 +3,7 @@ package dev.parley.sync;
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Domain;
 import dev.parley.replica.Replica.Stored;
+import io.vertx.core.Future;
 
 /** Counts what a session does in one domain. */
 final class SessionStats {
@@ -17,18 +18,26 @@ final class SessionStats {
 
     /** Takes the result of storing some records of the peer. */
     default void stored(Stored records) {}
+
+    /** Whether the domain has had its share of the session's time. */
+    default boolean isOverdue() {
+      return false;
+    }
   }
 
   private final Domain domain;
   private final SyncChannel channel;
   private final Listener listener;
   private boolean equal;
-  private int missing;
-  private int surplus;
+  private boolean finished = true;
+  private long missing;
+  private long surplus;
   private Stored fetched = Stored.NONE;
   private int pushed;
   private int streamed;
-  private int mismatched;
+
+  /** The first failure of a range that was given up; null if there is none. */
+  private Throwable failure;
 
   SessionStats(Domain domain, SyncChannel channel, Listener listener) {
     this.domain = domain;
@@ -36,11 +45,28 @@ final class SessionStats {
     this.listener = listener;
   }
 
-  void equal() {
-    equal = true;
+  void equal(boolean equal) {
+    this.equal = equal;
   }
 
-  void differs(int missing, int surplus) {
+  /**
+   * Whether to stop now. A comparison that has not moved a record yet goes on: the next one would
+   * begin with the same steps, and never get further.
+   */
+  boolean isOverdue() {
+    return fetched.stored() + pushed > 0 && listener.isOverdue();
+  }
+
+  void unfinished() {
+    finished = false;
+  }
+
+  /** Notes that a range was given up. */
+  void failed(Throwable cause) {
+    failure = failure == null ? cause : failure;
+  }
+
+  void differs(long missing, long surplus) {
     this.missing += missing;
     this.surplus += surplus;
   }
@@ -58,34 +84,32 @@ final class SessionStats {
     }
   }
 
-  /** Counts records of a whole day; only now it is known which of them were missing. */
-  void fetchedOfDay(Stored records) {
+  /** Counts records of a whole range; only now it is known which of them were missing. */
+  void streamed(Stored records) {
     missing += records.stored();
+    streamed += records.stored() + records.known() + records.untimely();
     fetched(records);
-  }
-
-  void streamed(int records) {
-    streamed += records;
-  }
-
-  void mismatched() {
-    mismatched++;
   }
 
   void pushed(int records) {
     pushed += records;
   }
 
+  /** The report, or the failure if a range was given up. */
+  Future<SyncReport> result() {
+    return failure == null ? Future.succeededFuture(report()) : Future.failedFuture(failure);
+  }
+
   SyncReport report() {
     return new SyncReport(
         domain,
         equal,
+        finished,
         missing,
         surplus,
         fetched,
         pushed,
         streamed,
-        mismatched,
         channel.bytes(),
         channel.roundTrips());
   }

@@ -5,6 +5,7 @@ import dev.parley.base.SipHash;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 
@@ -21,25 +22,19 @@ final class ShortKeys {
     return Bytes.of(Arrays.copyOf(hasher.digest(), SipHash.KEY_LENGTH));
   }
 
-  /** Encodes the first {@code length} bytes of each key. */
-  static Bytes encode(long[] keys, int length) {
-    byte[] encoded = new byte[length * keys.length];
-    for (int i = 0; i < encoded.length; i++) {
-      encoded[i] = (byte) (keys[i / length] >>> Long.SIZE - Byte.SIZE * (i % length + 1));
-    }
-    return Bytes.of(encoded);
+  /** The keys one after the other, each big-endian. */
+  static Bytes encode(long[] keys) {
+    ByteBuffer encoded = ByteBuffer.allocate(Long.BYTES * keys.length);
+    encoded.asLongBuffer().put(keys);
+    return Bytes.of(encoded.array());
   }
 
-  /** Decodes keys of {@code length} bytes; their other bytes are zero. */
-  static long[] decode(Bytes encoded, int length) {
-    if (encoded.length() % length != 0) {
-      throw new Malformed("short", "must be keys of %d bytes".formatted(length));
+  static long[] decode(Bytes encoded) {
+    if (encoded.length() % Long.BYTES != 0) {
+      throw new Malformed("short", "must be keys of 8 bytes");
     }
-    byte[] bytes = encoded.view();
-    long[] keys = new long[bytes.length / length];
-    for (int i = 0; i < bytes.length; i++) {
-      keys[i / length] |= (bytes[i] & 0xffL) << Long.SIZE - Byte.SIZE * (i % length + 1);
-    }
+    long[] keys = new long[encoded.length() / Long.BYTES];
+    ByteBuffer.wrap(encoded.view()).asLongBuffer().get(keys);
     return keys;
   }
 

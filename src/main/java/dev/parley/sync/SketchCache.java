@@ -1,6 +1,7 @@
 package dev.parley.sync;
 
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.Range;
 import dev.parley.sync.sketch.Sketch;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -15,13 +16,22 @@ final class SketchCache {
 
   private static final int ELEMENT_BYTES = 8;
 
+  /** A range with its two bounds takes about 200 bytes. */
+  private static final int ELEMENTS_PER_RANGE = 25;
+
   /** 64 MB, or a sixteenth of a smaller heap. */
   private static final long MAX_ELEMENTS =
       Math.min(8_000_000, Runtime.getRuntime().maxMemory() / 16 / ELEMENT_BYTES);
 
   private static final long LIFETIME_MS = 60_000;
 
-  private record Entry(Domain domain, List<Integer> days, Sketch sketch, long expiresAt) {}
+  private record Entry(Domain domain, List<Range> ranges, Sketch sketch, long expiresAt) {
+
+    /** Its memory, in elements. */
+    long size() {
+      return sketch.size() + (long) ELEMENTS_PER_RANGE * ranges.size();
+    }
+  }
 
   /** By session, the oldest entry first. */
   private final Map<Integer, Entry> entries = new LinkedHashMap<>();
@@ -34,20 +44,20 @@ final class SketchCache {
     return sessions++;
   }
 
-  /** The session's sketch of these days; null if it is not cached. */
-  Sketch get(int session, Domain domain, List<Integer> days) {
+  /** The session's sketch of these ranges; null if it is not cached. */
+  Sketch get(int session, Domain domain, List<Range> ranges) {
     Entry entry = entries.get(session);
-    boolean same = entry != null && entry.domain == domain && entry.days.equals(days);
+    boolean same = entry != null && entry.domain == domain && entry.ranges.equals(ranges);
     return same ? entry.sketch : null;
   }
 
-  void put(int session, Domain domain, List<Integer> days, Sketch sketch, long nowMs) {
+  void put(int session, Domain domain, List<Range> ranges, Sketch sketch, long nowMs) {
     remove(session);
-    entries.put(session, new Entry(domain, days, sketch, nowMs + LIFETIME_MS));
-    elements += sketch.size();
+    entries.put(session, new Entry(domain, ranges, sketch, nowMs + LIFETIME_MS));
+    elements += entries.get(session).size();
     Iterator<Entry> oldest = entries.values().iterator();
     while (elements > MAX_ELEMENTS && entries.size() > 1) {
-      elements -= oldest.next().sketch.size();
+      elements -= oldest.next().size();
       oldest.remove();
     }
     expire(nowMs);
@@ -55,7 +65,7 @@ final class SketchCache {
 
   void remove(int session) {
     Entry entry = entries.remove(session);
-    elements -= entry == null ? 0 : entry.sketch.size();
+    elements -= entry == null ? 0 : entry.size();
   }
 
   void expire(long nowMs) {
@@ -64,7 +74,7 @@ final class SketchCache {
         .removeIf(
             entry -> {
               boolean expired = entry.expiresAt < nowMs;
-              elements -= expired ? entry.sketch.size() : 0;
+              elements -= expired ? entry.size() : 0;
               return expired;
             });
   }

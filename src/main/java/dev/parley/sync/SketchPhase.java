@@ -2,6 +2,7 @@ package dev.parley.sync;
 
 import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
+import dev.parley.protocol.Range;
 import dev.parley.sync.sketch.Peeler;
 import dev.parley.sync.sketch.Sketch;
 import dev.parley.sync.sketch.SketchSize;
@@ -9,32 +10,33 @@ import dev.parley.sync.sketch.Symbols;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** Finds the differences of some days by a sketch, then exchanges the records. */
+/** Finds the differences of some ranges by a sketch, then exchanges the records. */
 final class SketchPhase {
-
-  /** Symbols of one sketch; the next session finds the differences that need more. */
-  private static final int MAX_SYMBOLS = 1 << 21;
 
   /** The peer works on two pushes, one is on its way, and one is being read. */
   private static final int MAX_PUSHES = 4;
 
+  /**
+   * A sketch needs about 1.4 symbols for each difference. One that needs more than this many, plus
+   * {@link #SYMBOLS_PER_RECORD} for each record, is of a set that has changed, or it is made up.
+   */
+  private static final int SPARE_SYMBOLS = 4_096;
+
+  private static final int SYMBOLS_PER_RECORD = 2;
+
   private final SyncContext context;
-  private final List<Integer> days;
-  private final boolean compact;
-
-  /** How later requests name the days: not at all in the compact encoding. */
-  private final List<Integer> sameDays;
-
-  /** The size of the peer's set. */
-  private int theirSize;
-
+  private final List<Range> ranges;
+  private final long maxSymbols;
   private Peeler peeler;
 
-  SketchPhase(SyncContext context, List<Integer> days, boolean compact) {
+  /**
+   * @param ranges in ascending order
+   * @param records how many records both nodes together have in them
+   */
+  SketchPhase(SyncContext context, List<Range> ranges, long records) {
     this.context = context;
-    this.days = days;
-    this.compact = compact;
-    this.sameDays = compact ? List.of() : days;
+    this.ranges = ranges;
+    this.maxSymbols = SPARE_SYMBOLS + SYMBOLS_PER_RECORD * records;
   }
 
   /**
@@ -43,20 +45,22 @@ final class SketchPhase {
   Future<Void> run(long estimate) {
     int first = SketchSize.first(estimate);
     // Both nodes read their short keys at the same time.
-    Future<SyncAnswer.Sketch> symbols = ask(days, 0, first);
+    Future<SyncAnswer.Sketch> symbols = ask(0, first);
     return context
-        .replica()
-        .ask(new SyncQuery.ShortKeys(context.domain(), days, context.span(), context.salt()))
+        .read(new SyncQuery.ShortKeys(context.domain(), ranges, context.salt()))
         .compose(
             own -> {
+              if (own.more()) {
+                throw Unavailable.changed();
+              }
               peeler = new Peeler(new Sketch(own.shortKeys()));
               return symbols.compose(answer -> peel(answer, first));
             })
         .compose(done -> exchange());
   }
 
-  private Future<SyncAnswer.Sketch> ask(List<Integer> ofDays, int from, int count) {
-    return context.channel().ask(new SyncRequest.Sketch(context.domain(), ofDays, from, count));
+  private Future<SyncAnswer.Sketch> ask(int from, int count) {
+    return context.channel().ask(new SyncRequest.Sketch(context.domain(), ranges, from, count));
   }
 
   private Future<Void> peel(SyncAnswer.Sketch answer, int count) {
@@ -64,32 +68,30 @@ final class SketchPhase {
         .workers()
         .run(() -> add(answer.symbols(), count))
         .compose(
-            next ->
-                next == 0 || peeler.received() + next > MAX_SYMBOLS
-                    ? Future.succeededFuture()
-                    : ask(sameDays, peeler.received(), next).compose(more -> peel(more, next)));
+            wanted -> {
+              int next = (int) Math.min(wanted, maxSymbols - peeler.received());
+              if (wanted == 0) {
+                return Future.succeededFuture();
+              } else if (next <= 0) {
+                throw Unavailable.changed();
+              }
+              return ask(peeler.received(), next).compose(more -> peel(more, next));
+            });
   }
 
   /** Runs on a worker and returns how many more symbols are needed. */
   private int add(byte[] encoded, int count) {
-    Symbols symbols = Symbols.decode(encoded, count);
-    if (compact) {
-      symbols.restoreCounts(peeler.received(), theirSize);
-    }
-    if (peeler.received() == 0) {
-      theirSize = symbols.count(0);
-    }
-    peeler.add(symbols);
+    peeler.add(Symbols.decode(encoded, count));
     return peeler.isDone() ? 0 : peeler.next();
   }
 
   private Future<Void> exchange() {
     long[] missing = peeler.missing();
     long[] surplus = peeler.surplus();
-    context.stats().differs(missing.length, surplus.length);
-    FetchPhase fetch = new FetchPhase(context, sameDays, missing, compact);
-    PushPhase push = new PushPhase(context, days, surplus);
-    return Pipeline.run(SyncContext.MAX_IN_FLIGHT, fetch)
-        .compose(done -> Pipeline.run(MAX_PUSHES, push));
+    peeler = null;
+    return Pipeline.run(SyncContext.MAX_IN_FLIGHT, new FetchPhase(context, ranges, missing))
+        .compose(done -> Pipeline.run(MAX_PUSHES, new PushPhase(context, ranges, surplus)))
+        // A range that fails is compared again, and must not be counted twice.
+        .onSuccess(done -> context.stats().differs(missing.length, surplus.length));
   }
 }

@@ -33,7 +33,7 @@ final class StreamChannel implements SyncChannel {
     void answer(SyncAnswer answer) {
       timeout.cancel();
       if (answer instanceof SyncAnswer.Error error) {
-        promise.fail(new Libp2pException(Reason.UNSUPPORTED, "the peer says: " + error.message()));
+        promise.fail(Unavailable.of(error));
       } else {
         promise.complete((A) answer);
       }
@@ -72,13 +72,6 @@ final class StreamChannel implements SyncChannel {
     frames.reset();
   }
 
-  /** Recovers from an error answer to a request that peers need not support. */
-  static Future<Void> unlessUnsupported(Throwable failure) {
-    return failure instanceof Libp2pException error && error.reason() == Reason.UNSUPPORTED
-        ? Future.succeededFuture()
-        : Future.failedFuture(failure);
-  }
-
   String protocol() {
     return frames.stream().protocol();
   }
@@ -93,7 +86,7 @@ final class StreamChannel implements SyncChannel {
     roundTrips += pending.isEmpty() ? 1 : 0;
     Promise<A> promise = Promise.promise();
     pending.add(new Pending<>(request, promise, loop.schedule(TIMEOUT_MILLIS, this::timedOut)));
-    frames.write(Buffer.buffer(encoded));
+    frames.write(FramedStream.wrap(encoded));
     return promise.future();
   }
 
@@ -116,7 +109,7 @@ final class StreamChannel implements SyncChannel {
     }
     SyncAnswer answer;
     try {
-      answer = SyncCodec.decodeAnswer(next.request(), frame.getBytes());
+      answer = SyncCodec.decodeAnswer(next.request(), FramedStream.bytes(frame));
     } catch (Malformed e) {
       abort(new Libp2pException(Reason.VIOLATION, "an answer is malformed: " + e.getMessage()));
       return;

@@ -2,6 +2,7 @@ package dev.parley.sync;
 
 import dev.parley.bus.NetworkState;
 import dev.parley.bus.PeerDifferences;
+import dev.parley.bus.Warning;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Loop;
@@ -10,7 +11,6 @@ import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.PeerListener;
 import dev.parley.replica.RecordVerifier;
 import io.vertx.core.Future;
-import io.vertx.core.eventbus.ReplyException;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -62,13 +62,7 @@ public final class Sync implements PeerListener {
     this.verifier = verifier;
     this.options = options;
     this.penalties = new PeerPenalties(host, options);
-    this.protocol =
-        new SyncProtocol(
-            host,
-            verifier,
-            options.progress() == null ? new MemoryProgress() : options.progress(),
-            verifier.workers(),
-            this::punish);
+    this.protocol = new SyncProtocol(host, verifier, verifier.workers(), this::punish);
     host.addListener(this);
   }
 
@@ -87,10 +81,10 @@ public final class Sync implements PeerListener {
 
   @Override
   public void identified(Connection connection, PeerInfo info) {
-    boolean supported = info.speaks(SyncProtocol.DAYS) || info.speaks(SyncProtocol.TREES);
+    boolean supported = info.speaks(SyncProtocol.RANGES) || info.speaks(SyncProtocol.TREES);
     PeerId id = connection.remotePeer();
     if (supported && !peers.containsKey(id)) {
-      PeerSync peer = new PeerSync(id, connection.isInitiator(), info.speaks(SyncProtocol.DAYS));
+      PeerSync peer = new PeerSync(id, connection.isInitiator(), info.speaks(SyncProtocol.RANGES));
       peers.put(id, peer);
       scheduleUrgent(peer, loop.random().nextInt(MAX_FIRST_DELAY_MILLIS));
     }
@@ -208,7 +202,9 @@ public final class Sync implements PeerListener {
     } else {
       LOG.info("compared with {} in {} ms: {}", peer.peer(), session.millis(), session.summary());
     }
-    if (peer.isConverging(session.stored(), session.differences())) {
+    if (!session.isFinished()) {
+      scheduleUrgent(peer, 0);
+    } else if (peer.isConverging(session.stored(), session.differences())) {
       scheduleUrgent(peer, peer.nextDelay(options.tickMillis()));
     }
   }
@@ -221,7 +217,7 @@ public final class Sync implements PeerListener {
     } else {
       scheduleUrgent(peer, peer.nextDelay(options.tickMillis()));
     }
-    boolean notStored = cause instanceof ReplyException;
+    boolean notStored = Unavailable.isLocal(cause);
     peer.ended((notStored ? NetworkState.Peer.NOT_STORED : "failed: ") + cause.getMessage());
     LOG.info(
         "the comparison with {} failed after {} ms, {} new records and {} bytes: {}",
@@ -240,6 +236,11 @@ public final class Sync implements PeerListener {
   /** Whether there are peers, but none was found to have the same records yet. */
   public boolean isCatchingUp() {
     return !peers.isEmpty() && peers.values().stream().noneMatch(PeerSync::wasEqual);
+  }
+
+  /** What an operator should know about sessions that keep failing. */
+  public List<Warning> warnings() {
+    return SyncWarning.of(peers.values());
   }
 
   /** What the last session with a peer found; empty before the first. */

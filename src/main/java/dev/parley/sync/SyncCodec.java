@@ -1,11 +1,10 @@
 package dev.parley.sync;
 
 import dev.parley.base.Malformed;
-import dev.parley.bus.DayDigest;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.protocol.CborWriter;
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Hash;
+import dev.parley.protocol.Range;
 import dev.parley.sync.sketch.Symbols;
 import java.util.List;
 
@@ -31,10 +30,11 @@ final class SyncCodec {
   /** Records of an answer or a push: 4 MiB of the smallest records. */
   static final int MAX_RECORDS = 32_768;
 
-  /** More than ten years. */
-  static final int MAX_DAYS = 4_096;
+  /** Ranges of one request: the parts of 16 ranges. */
+  static final int MAX_RANGES = 256;
 
-  private static final int MAX_POSITION = Long.BYTES + Hash.LENGTH;
+  /** More records than any store has, and far from an overflow when counts are added. */
+  static final long MAX_COUNT = 1L << 48;
 
   private SyncCodec() {}
 
@@ -57,19 +57,16 @@ final class SyncCodec {
       strings(domain(out.map(2), push.domain()).text("records"), push.records());
     } else if (request instanceof SyncRequest.Hello hello) {
       out.map(2).text("nonce").bytes(hello.nonce()).text("cutoff").uint(hello.cutoffMs());
-    } else if (request instanceof SyncRequest.Days days) {
-      domain(out.map(1), days.domain());
-    } else if (request instanceof SyncRequest.BriefDays days) {
-      domain(out.map(1), days.domain());
+    } else if (request instanceof SyncRequest.Digests digests) {
+      ranges(domain(out.map(2), digests.domain()), digests.ranges());
     } else if (request instanceof SyncRequest.Sketch sketch) {
-      numbers(domain(out.map(4), sketch.domain()).text("days"), sketch.days());
+      ranges(domain(out.map(4), sketch.domain()), sketch.ranges());
       out.text("from").uint(sketch.from()).text("count").uint(sketch.count());
     } else if (request instanceof SyncRequest.Fetch fetch) {
-      numbers(domain(out.map(3), fetch.domain()).text("days"), fetch.days());
+      ranges(domain(out.map(3), fetch.domain()), fetch.ranges());
       out.text("short").bytes(fetch.shortKeys());
-    } else if (request instanceof SyncRequest.Day day) {
-      domain(out.map(3), day.domain()).text("day").uint(day.day());
-      out.text("after").bytes(day.after());
+    } else if (request instanceof SyncRequest.Scan scan) {
+      range(domain(out.map(2), scan.domain()).text("range"), scan.range());
     } else {
       out.map(0);
     }
@@ -81,7 +78,7 @@ final class SyncCodec {
     if (answer instanceof SyncAnswer.Error error) {
       return encode(error);
     }
-    CborWriter out = new CborWriter(1024).map(1).text(name(request));
+    CborWriter out = new CborWriter(expectedSize(answer)).map(1).text(name(request));
     if (answer instanceof SyncAnswer.Roots roots) {
       out.map(3).text("roots").array(roots.roots().size());
       roots.roots().forEach(out::bytes);
@@ -100,17 +97,22 @@ final class SyncCodec {
     } else if (answer instanceof SyncAnswer.Hello hello) {
       out.map(3).text("nonce").bytes(hello.nonce()).text("cutoff").uint(hello.cutoffMs());
       out.text("edge").uint(hello.edgeMs());
-    } else if (answer instanceof SyncAnswer.Days days) {
-      out.map(1).text("days").array(days.days().size());
-      for (DayDigest day : days.days()) {
-        out.array(3).uint(day.day()).uint(day.count()).bytes(day.digest());
-      }
+    } else if (answer instanceof SyncAnswer.Digests digests) {
+      out.map(1).text("digests").array(digests.digests().size());
+      digests.digests().forEach(one -> out.array(2).uint(one.count()).bytes(one.hash()));
     } else if (answer instanceof SyncAnswer.Sketch sketch) {
       out.map(1).text("symbols").bytes(sketch.symbols());
     } else {
       throw new IllegalArgumentException("not an answer for peers: " + answer);
     }
     return out.toArray();
+  }
+
+  /** So that an answer of megabytes is not copied again and again while it grows. */
+  private static int expectedSize(SyncAnswer answer) {
+    return answer instanceof SyncAnswer.Records found
+        ? 64 + found.records().stream().mapToInt(record -> record.length + 5).sum()
+        : 1024;
   }
 
   static byte[] encode(SyncAnswer.Error error) {
@@ -121,6 +123,11 @@ final class SyncCodec {
         .text("message")
         .text(error.message())
         .toArray();
+  }
+
+  /** The name of a request, without reading its fields. */
+  static String requestName(byte[] encoded) {
+    return new SyncFields(encoded).name();
   }
 
   static SyncRequest<?> decodeRequest(byte[] encoded) {
@@ -143,15 +150,14 @@ final class SyncCodec {
           case "Push" -> in.fields(2, () -> new SyncRequest.Push(in.domain(), in.records()));
           case "Hello" ->
               in.fields(2, () -> new SyncRequest.Hello(in.nonce(), in.number("cutoff")));
-          case "Days" -> in.fields(1, () -> new SyncRequest.Days(in.domain()));
-          case "BriefDays" -> in.fields(1, () -> new SyncRequest.BriefDays(in.domain()));
+          case "Digests" -> in.fields(2, () -> new SyncRequest.Digests(in.domain(), in.ranges()));
           case "Sketch" ->
               in.fields(
                   4,
                   () ->
                       new SyncRequest.Sketch(
                           in.domain(),
-                          in.days(),
+                          in.ranges(),
                           in.number("from", Integer.MAX_VALUE - Symbols.MAX),
                           in.number("count", Symbols.MAX)));
           case "Fetch" ->
@@ -159,15 +165,8 @@ final class SyncCodec {
                   3,
                   () ->
                       new SyncRequest.Fetch(
-                          in.domain(), in.days(), in.bytes("short", Long.BYTES * MAX_KEYS)));
-          case "Day" ->
-              in.fields(
-                  3,
-                  () ->
-                      new SyncRequest.Day(
-                          in.domain(),
-                          in.number("day", Integer.MAX_VALUE),
-                          in.bytes("after", MAX_POSITION)));
+                          in.domain(), in.ranges(), in.bytes("short", Long.BYTES * MAX_KEYS)));
+          case "Scan" -> in.fields(2, () -> new SyncRequest.Scan(in.domain(), in.range()));
           default -> throw new Malformed("sync", "no request has this name");
         };
     in.end();
@@ -192,6 +191,15 @@ final class SyncCodec {
 
   private static CborWriter domain(CborWriter out, Domain domain) {
     return out.text("domain").uint(domain.ordinal());
+  }
+
+  private static void ranges(CborWriter out, List<Range> ranges) {
+    out.text("ranges").array(ranges.size());
+    ranges.forEach(range -> range(out, range));
+  }
+
+  private static void range(CborWriter out, Range range) {
+    out.array(2).bytes(Range.encodeBound(range.from())).bytes(Range.encodeBound(range.to()));
   }
 
   private static CborWriter numbers(CborWriter out, List<Integer> numbers) {

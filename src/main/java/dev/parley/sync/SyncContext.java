@@ -1,28 +1,29 @@
 package dev.parley.sync;
 
 import dev.parley.base.Malformed;
-import dev.parley.bus.SyncQuery.Span;
+import dev.parley.bus.SyncAnswer;
+import dev.parley.bus.SyncQuery;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Limits;
+import dev.parley.protocol.Range;
 import dev.parley.replica.Replica;
 import dev.parley.replica.WorkerPool;
+import io.vertx.core.Future;
+import java.math.BigInteger;
 import java.util.List;
 
 /**
  * What the phases of a session of version 2 share.
  *
  * @param salt the salt of the short keys
- * @param span the stamps that are compared
  */
 record SyncContext(
     Replica replica,
     SyncChannel channel,
     WorkerPool workers,
-    Progress progress,
     Domain domain,
     Bytes salt,
-    Span span,
     SessionStats stats) {
 
   /** Answers that are requested or being stored: both nodes stay busy, and memory stays small. */
@@ -36,5 +37,16 @@ record SyncContext(
     if (records.stream().mapToLong(record -> record.length).sum() > MAX_ANSWER_BYTES) {
       throw new Malformed("records", "are more than %d bytes".formatted(MAX_ANSWER_BYTES));
     }
+  }
+
+  /** Reads from this node's store; a failure concerns only the ranges of this query. */
+  <A extends SyncAnswer> Future<A> read(SyncQuery<A> query) {
+    return replica.ask(query).recover(failure -> Future.failedFuture(Unavailable.here(failure)));
+  }
+
+  /** The parts of some ranges that come after the last of some records. */
+  List<Range> after(List<Range> ranges, List<byte[]> records) {
+    BigInteger last = RecordPosition.of(domain, records.get(records.size() - 1)).number();
+    return ranges.stream().map(range -> range.after(last)).filter(rest -> !rest.isEmpty()).toList();
   }
 }

@@ -1,7 +1,6 @@
 package dev.parley.sync;
 
 import dev.parley.base.Malformed;
-import dev.parley.bus.DayDigest;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.CborReader;
@@ -9,7 +8,10 @@ import dev.parley.protocol.Domain;
 import dev.parley.protocol.Fingerprint;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
+import dev.parley.protocol.Range;
+import dev.parley.protocol.RangeDigest;
 import dev.parley.sync.sketch.Symbols;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -49,7 +51,7 @@ final class SyncFields {
       case "Level1" -> hashes(HASHES);
       case "Leaves" -> hashes(SyncCodec.MAX_PARENTS * HASHES);
       case "Items" -> fields(2, () -> new SyncAnswer.Items(items(), more()));
-      case "Records", "Fetch", "Day" -> fields(2, () -> new SyncAnswer.Records(records(), more()));
+      case "Records", "Fetch", "Scan" -> fields(2, () -> new SyncAnswer.Records(records(), more()));
       case "Push" ->
           fields(
               3,
@@ -60,9 +62,7 @@ final class SyncFields {
                       number("refused", SyncCodec.MAX_RECORDS)));
       case "Hello" ->
           fields(3, () -> new SyncAnswer.Hello(nonce(), number("cutoff"), number("edge")));
-      case "Days" -> fields(1, () -> new SyncAnswer.Days(digests(DIGEST)));
-      case "BriefDays" ->
-          fields(1, () -> new SyncAnswer.Days(digests(CompactEncoding.DIGEST_LENGTH)));
+      case "Digests" -> fields(1, () -> new SyncAnswer.Digests(digests()));
       case "Sketch" ->
           fields(1, () -> new SyncAnswer.Sketch(bytes("symbols", MAX_SYMBOL_BYTES).toArray()));
       default -> throw new Malformed("sync", "no answer has this name");
@@ -77,8 +77,27 @@ final class SyncFields {
     return Domain.values()[number("domain", Domain.values().length - 1)];
   }
 
-  List<Integer> days() {
-    return numbers("days", SyncCodec.MAX_DAYS, Integer.MAX_VALUE);
+  /** Ranges in ascending order that do not overlap. */
+  List<Range> ranges() {
+    field("ranges");
+    List<Range> ranges = list(SyncCodec.MAX_RANGES, i -> bounds());
+    for (int i = 1; i < ranges.size(); i++) {
+      require(ranges.get(i - 1).to().compareTo(ranges.get(i).from()) <= 0);
+    }
+    return ranges;
+  }
+
+  Range range() {
+    field("range");
+    return bounds();
+  }
+
+  private Range bounds() {
+    require(in.array() == 2);
+    BigInteger from = Range.decodeBound(in.bytes(Range.POSITION_LENGTH));
+    BigInteger to = Range.decodeBound(in.bytes(Range.POSITION_LENGTH));
+    require(from.compareTo(to) <= 0);
+    return new Range(from, to);
   }
 
   List<Integer> numbers(String name, int maxCount, int max) {
@@ -152,14 +171,15 @@ final class SyncFields {
     return counts;
   }
 
-  List<DayDigest> digests(int length) {
-    field("days");
+  private List<RangeDigest> digests() {
+    field("digests");
     return list(
-        SyncCodec.MAX_DAYS,
+        SyncCodec.MAX_RANGES,
         i -> {
-          require(in.array() == 3);
-          return new DayDigest(
-              in.uint(Integer.MAX_VALUE), in.uint(Integer.MAX_VALUE), digest(length));
+          require(in.array() == 2);
+          long count = in.uint();
+          require(count <= SyncCodec.MAX_COUNT);
+          return new RangeDigest(count, digest(ShortDigests.LENGTH));
         });
   }
 

@@ -8,15 +8,10 @@ import dev.parley.base.Records;
  * @param tickMillis how often a node compares itself with a peer when nothing differs
  * @param offences a peer is banned after this many batches with forged records
  * @param banMillis how long a ban lasts
- * @param progress remembers how far days were streamed; null to keep it in memory only
  */
-public record SyncOptions(long tickMillis, int offences, long banMillis, Progress progress) {
+public record SyncOptions(long tickMillis, int offences, long banMillis) {
 
-  public static final SyncOptions DEFAULT = new SyncOptions(5_000, 3, 3_600_000, null);
-
-  public SyncOptions withProgress(Progress progress) {
-    return Records.with(this, "progress", progress);
-  }
+  public static final SyncOptions DEFAULT = new SyncOptions(5_000, 3, 3_600_000);
 
   public SyncOptions withTickMillis(long tickMillis) {
     return Records.with(this, "tickMillis", tickMillis);

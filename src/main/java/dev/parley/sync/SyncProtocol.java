@@ -2,6 +2,7 @@ package dev.parley.sync;
 
 import dev.parley.bus.PeerDifferences;
 import dev.parley.libp2p.Connection;
+import dev.parley.libp2p.FramedStream;
 import dev.parley.libp2p.FramedStream.Prefix;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.MessageBudget;
@@ -14,7 +15,6 @@ import dev.parley.protocol.Domain;
 import dev.parley.replica.Replica;
 import dev.parley.replica.WorkerPool;
 import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,8 +26,8 @@ final class SyncProtocol {
   /** Version 1, which compares trees. */
   static final String TREES = "/p2p-mes/sync/1.0.0";
 
-  /** Version 2, which compares days. */
-  static final String DAYS = "/p2p-mes/sync/2.0.0";
+  /** Version 2, which compares ranges. */
+  static final String RANGES = "/p2p-mes/sync/2.0.0";
 
   /** Some clients open a stream for each request; 32 is the usual limit of libp2p's libraries. */
   static final StreamLimits LIMITS = new StreamLimits(32, 8);
@@ -46,16 +46,20 @@ final class SyncProtocol {
       new RequestOptions(Prefix.INT32, SyncCodec.MAX_FRAME, 120_000, 2);
 
   /**
-   * Memory for partially received messages of all peers together: 64 MiB, or an eighth of a small
-   * heap, but at least one message.
+   * Memory for the messages of all peers together that are partially received, wait for their
+   * answer, or are not sent yet: 64 MiB, or a fifth of a small heap, but at least one message.
    */
-  static final long PARTIAL_MESSAGE_BYTES =
-      Math.min(64 << 20, Math.max(SyncCodec.MAX_FRAME, Runtime.getRuntime().maxMemory() / 8));
+  static final long MESSAGE_BYTES =
+      Math.min(64 << 20, Math.max(SyncCodec.MAX_FRAME, Runtime.getRuntime().maxMemory() / 5));
+
+  /** An answer takes at most this part of the free memory, so that many peers can fetch at once. */
+  private static final int ANSWER_SHARE = 8;
+
+  private static final int MIN_RECORD_BYTES = 64 << 10;
 
   private final Host host;
-  private final MessageBudget budget = new MessageBudget(PARTIAL_MESSAGE_BYTES);
+  private final MessageBudget budget = new MessageBudget(MESSAGE_BYTES);
   private final Replica replica;
-  private final Progress progress;
   private final WorkerPool workers;
   private final SyncServer.Shared shared;
   private final Map<PeerId, PeerQueue> queues = new HashMap<>();
@@ -66,27 +70,26 @@ final class SyncProtocol {
     private int served;
   }
 
-  /** Without worker threads, and without progress that outlasts this object. */
+  /** Without worker threads. */
   SyncProtocol(Host host, Replica replica) {
-    this(host, replica, new MemoryProgress(), WorkerPool.INLINE, (peer, forged) -> {});
+    this(host, replica, WorkerPool.INLINE, (peer, forged) -> {});
   }
 
   /**
    * @param forgeries takes how many forged records a peer has pushed
    */
-  SyncProtocol(
-      Host host,
-      Replica replica,
-      Progress progress,
-      WorkerPool workers,
-      ObjIntConsumer<PeerId> forgeries) {
+  SyncProtocol(Host host, Replica replica, WorkerPool workers, ObjIntConsumer<PeerId> forgeries) {
     this.host = host;
     this.replica = replica;
-    this.progress = progress;
     this.workers = workers;
-    this.shared = SyncServer.Shared.of(workers, SyncServer.MAX_RECORD_BYTES, forgeries);
+    this.shared = SyncServer.Shared.of(workers, this::maxRecordBytes, forgeries);
     host.handle(TREES, LIMITS, this::accept);
-    host.handle(DAYS, LIMITS, this::accept);
+    host.handle(RANGES, LIMITS, this::accept);
+  }
+
+  private int maxRecordBytes() {
+    long share = (MESSAGE_BYTES - budget.bytes()) / ANSWER_SHARE;
+    return (int) Math.max(MIN_RECORD_BYTES, Math.min(SyncServer.MAX_RECORD_BYTES, share));
   }
 
   private void accept(Stream stream) {
@@ -115,11 +118,12 @@ final class SyncProtocol {
   private Future<Void> serve(Stream stream, PeerId peer) {
     SyncServer server = new SyncServer(replica, peer, host.loop().random(), shared);
     return Requests.answer(
-        stream,
-        host.loop(),
-        ANSWERING,
-        budget,
-        request -> server.answer(request.getBytes()).map(Buffer::buffer));
+            stream,
+            host.loop(),
+            ANSWERING,
+            budget,
+            request -> server.answer(FramedStream.bytes(request)).map(FramedStream::wrap))
+        .onComplete(closed -> server.close());
   }
 
   /** Whether a peer has opened a session with this node. */
@@ -129,21 +133,20 @@ final class SyncProtocol {
         && connection.streams().stream()
             .filter(stream -> !stream.isInitiator())
             .map(Stream::protocol)
-            .anyMatch(protocol -> DAYS.equals(protocol) || TREES.equals(protocol));
+            .anyMatch(protocol -> RANGES.equals(protocol) || TREES.equals(protocol));
   }
 
   /** Opens a stream in the highest version that both nodes support. */
   Future<StreamChannel> open(PeerId peer) {
-    return host.open(peer, DAYS, TREES)
+    return host.open(peer, RANGES, TREES)
         .map(stream -> new StreamChannel(stream, host.loop(), budget));
   }
 
-  /** Compares a domain with a peer and exchanges the records that differ. */
-  Future<SyncReport> compare(StreamChannel channel, Domain domain, SessionStats.Listener listener) {
-    return channel.protocol().equals(DAYS)
-        ? new DaySync(replica, channel, domain, host.loop().random(), progress, workers, listener)
-            .run()
-        : new TreeSync(replica, channel, domain, listener).run();
+  /** Prepares the comparison of a domain, in the version of the stream. */
+  DomainSync sync(StreamChannel channel, Domain domain, SessionStats.Listener listener) {
+    return channel.protocol().equals(RANGES)
+        ? new RangeSync(replica, channel, domain, host.loop().random(), workers, listener)
+        : new TreeSync(replica, channel, domain, listener);
   }
 
   /** Compares this node with a connected peer, and stores nothing. */
@@ -154,6 +157,6 @@ final class SyncProtocol {
 
   void close() {
     host.unhandle(TREES);
-    host.unhandle(DAYS);
+    host.unhandle(RANGES);
   }
 }

@@ -4,6 +4,7 @@ import dev.parley.bus.SyncAnswer;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Range;
 import java.util.List;
 import java.util.Random;
 
@@ -63,34 +64,31 @@ sealed interface SyncRequest<A extends SyncAnswer> {
     }
   }
 
-  /** The digests of all days of a domain. */
-  record Days(Domain domain) implements SyncRequest<SyncAnswer.Days> {}
-
-  /** As {@link Days}; the rest of the session uses the {@link CompactEncoding}. */
-  record BriefDays(Domain domain) implements SyncRequest<SyncAnswer.Days> {}
-
-  /** Coded symbols of the short keys of some days. */
-  record Sketch(Domain domain, List<Integer> days, int from, int count)
-      implements SyncRequest<SyncAnswer.Sketch> {
-
-    public Sketch {
-      days = List.copyOf(days);
+  /** The {@linkplain ShortDigests short digest} of each range. */
+  record Digests(Domain domain, List<Range> ranges) implements SyncRequest<SyncAnswer.Digests> {
+    public Digests {
+      ranges = List.copyOf(ranges);
     }
   }
 
-  /** Records of some days by {@linkplain ShortKeys short key}. */
-  record Fetch(Domain domain, List<Integer> days, Bytes shortKeys)
-      implements SyncRequest<SyncAnswer.Records> {
-
-    public Fetch {
-      days = List.copyOf(days);
+  /** Coded symbols of the short keys of some ranges. */
+  record Sketch(Domain domain, List<Range> ranges, int from, int count)
+      implements SyncRequest<SyncAnswer.Sketch> {
+    public Sketch {
+      ranges = List.copyOf(ranges);
     }
   }
 
   /**
-   * The records of a day in (hlc, key) order.
-   *
-   * @param after the {@linkplain RecordPosition position} after which to begin, empty for none
+   * Records of some ranges by {@linkplain ShortKeys short key}, in the order of their positions.
    */
-  record Day(Domain domain, int day, Bytes after) implements SyncRequest<SyncAnswer.Records> {}
+  record Fetch(Domain domain, List<Range> ranges, Bytes shortKeys)
+      implements SyncRequest<SyncAnswer.Records> {
+    public Fetch {
+      ranges = List.copyOf(ranges);
+    }
+  }
+
+  /** The first records of a range, in the order of their positions. */
+  record Scan(Domain domain, Range range) implements SyncRequest<SyncAnswer.Records> {}
 }

@@ -3,17 +3,19 @@ package dev.parley.sync;
 import dev.parley.base.Malformed;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
-import dev.parley.bus.SyncQuery.Span;
 import dev.parley.libp2p.PeerId;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Range;
 import dev.parley.replica.Replica;
 import dev.parley.replica.WorkerPool;
 import dev.parley.sync.sketch.Sketch;
-import dev.parley.sync.sketch.Symbols;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Random;
+import java.util.function.IntSupplier;
 import java.util.function.ObjIntConsumer;
+import java.util.function.Supplier;
 
 /** Answers the requests of one peer on one stream, in both versions of the protocol. */
 final class SyncServer {
@@ -21,34 +23,47 @@ final class SyncServer {
   /** Gossip may still be delivering newer records, so they are not compared. */
   static final long LIVE_EDGE_MS = 10_000;
 
+  /** The error code for a request that is not understood. */
+  static final String MALFORMED = "malformed";
+
   /** Records of one answer. */
   static final int MAX_RECORD_BYTES = 4 << 20;
 
-  /**
-   * The first answer to a fetch is smaller, because the peer has nothing to do until it arrives.
-   */
-  private static final int FIRST_FETCH_BYTES = 1 << 20;
+  private static final SyncAnswer.Error TOO_MANY =
+      new SyncAnswer.Error(
+          "limit", "the ranges have more than %d records".formatted(SyncQuery.MAX_SCANNED));
 
   /**
    * What the servers of all peers share.
    *
    * @param reads limits how many reads of the store run at the same time
-   * @param maxRecordBytes where answers are cut
+   * @param pushes limits how many pushes are decoded and stored at the same time
+   * @param maxRecordBytes where the next answer is cut
    * @param forgeries takes how many forged records a peer has pushed
    */
   record Shared(
       FairQueue reads,
+      FairQueue pushes,
       SketchCache sketches,
       WorkerPool workers,
-      int maxRecordBytes,
+      IntSupplier maxRecordBytes,
       ObjIntConsumer<PeerId> forgeries) {
 
     /** Half of the usual number of reader verticles: the others are for the users. */
     private static final int MAX_READS = 2;
 
-    static Shared of(WorkerPool workers, int maxRecordBytes, ObjIntConsumer<PeerId> forgeries) {
+    /** One push is verified while another one is written. */
+    private static final int MAX_PUSHES = 2;
+
+    static Shared of(
+        WorkerPool workers, IntSupplier maxRecordBytes, ObjIntConsumer<PeerId> forgeries) {
       return new Shared(
-          new FairQueue(MAX_READS), new SketchCache(), workers, maxRecordBytes, forgeries);
+          new FairQueue(MAX_READS),
+          new FairQueue(MAX_PUSHES),
+          new SketchCache(),
+          workers,
+          maxRecordBytes,
+          forgeries);
     }
   }
 
@@ -57,17 +72,9 @@ final class SyncServer {
   private final Random random;
   private final Shared shared;
   private final int session;
+  private Bytes askerNonce;
   private Bytes salt;
   private Span span;
-
-  /** The days of the last request that named any. */
-  private List<Integer> days = List.of();
-
-  /** Whether the peer asked for the {@link CompactEncoding}. */
-  private boolean compact;
-
-  /** The position at which the last answer to a fetch was cut; the next search begins there. */
-  private Bytes fetchedUpTo = Bytes.EMPTY;
 
   SyncServer(Replica replica, PeerId peer, Random random, Shared shared) {
     this.replica = replica;
@@ -77,31 +84,37 @@ final class SyncServer {
     this.session = shared.sketches().newSession();
   }
 
-  /** Answers an encoded request. Never fails: failures become error answers. */
+  /**
+   * Answers an encoded request. Never fails: failures become error answers. A request is decoded
+   * only when it is its turn, since it takes more memory then.
+   */
   Future<byte[]> answer(byte[] frame) {
-    SyncRequest<?> request;
+    Supplier<Future<byte[]>> task = () -> encoded(SyncCodec.decodeRequest(frame));
     try {
-      request = SyncCodec.decodeRequest(frame);
+      Future<byte[]> answer =
+          switch (SyncCodec.requestName(frame)) {
+            case "Hello" -> task.get();
+            case "Push" -> shared.pushes().run(peer, this, task);
+            default -> shared.reads().run(peer, this, task);
+          };
+      return answer.otherwise(SyncServer::error);
     } catch (Malformed e) {
-      return Future.succeededFuture(malformed(e));
+      return Future.succeededFuture(error(e));
     }
-    // Pushed records wait for the writer anyway.
-    boolean reads = !(request instanceof SyncRequest.Hello || request instanceof SyncRequest.Push);
-    Future<byte[]> answer =
-        reads ? shared.reads().run(peer, () -> encoded(request)) : encoded(request);
-    return answer.otherwise(
-        failure ->
-            failure instanceof Malformed
-                ? malformed(failure)
-                : error("unavailable", "the store cannot answer now"));
   }
 
-  private static byte[] malformed(Throwable failure) {
-    return error("malformed", failure.getMessage());
+  /** Forgets the requests that still wait, and the sketch, after the stream has closed. */
+  void close() {
+    shared.reads().cancel(peer, this);
+    shared.pushes().cancel(peer, this);
+    shared.sketches().remove(session);
   }
 
-  private static byte[] error(String code, String message) {
-    return SyncCodec.encode(new SyncAnswer.Error(code, message));
+  private static byte[] error(Throwable failure) {
+    return SyncCodec.encode(
+        failure instanceof Malformed
+            ? new SyncAnswer.Error(MALFORMED, failure.getMessage())
+            : new SyncAnswer.Error("unavailable", "the store cannot answer now"));
   }
 
   private Future<byte[]> encoded(SyncRequest<?> request) {
@@ -118,8 +131,7 @@ final class SyncServer {
     } else if (request instanceof SyncRequest.Items asked) {
       return replica.ask(new SyncQuery.Items(asked.domain(), asked.buckets(), replica.cutoffMs()));
     } else if (request instanceof SyncRequest.Records asked) {
-      return replica.ask(
-          new SyncQuery.ByKey(asked.domain(), asked.keys(), shared.maxRecordBytes()));
+      return replica.ask(new SyncQuery.ByKey(asked.domain(), asked.keys(), maxRecordBytes()));
     } else if (request instanceof SyncRequest.Push pushed) {
       return store(pushed);
     } else if (request instanceof SyncRequest.Hello hello) {
@@ -150,98 +162,73 @@ final class SyncServer {
   private SyncAnswer.Hello greet(SyncRequest.Hello hello) {
     Bytes nonce = SyncRequest.Hello.newNonce(random);
     long edge = Math.max(0, replica.nowMs() - LIVE_EDGE_MS);
+    askerNonce = hello.nonce();
     salt = ShortKeys.salt(hello.nonce(), nonce);
     // This node's edge applies to both nodes, because the request has none.
     span = new Span(Math.max(hello.cutoffMs(), replica.cutoffMs()), edge);
     shared.sketches().remove(session);
     shared.sketches().expire(replica.nowMs());
-    days = List.of();
-    compact = false;
-    fetchedUpTo = Bytes.EMPTY;
     return new SyncAnswer.Hello(nonce, replica.cutoffMs(), edge);
   }
 
   /** Answers requests that need a {@link SyncRequest.Hello} before them. */
   private Future<? extends SyncAnswer> answerInSession(SyncRequest<?> request) {
-    if (request instanceof SyncRequest.Days asked) {
-      return replica.ask(new SyncQuery.Days(asked.domain(), span.in(asked.domain())));
-    } else if (request instanceof SyncRequest.BriefDays asked) {
-      compact = true;
+    if (request instanceof SyncRequest.Digests asked) {
+      Bytes nonce = askerNonce;
       return replica
-          .ask(new SyncQuery.Days(asked.domain(), span.in(asked.domain())))
-          .map(found -> new SyncAnswer.Days(CompactEncoding.of(found.days(), salt)));
+          .ask(new SyncQuery.Digests(asked.domain(), inSpan(asked.domain(), asked.ranges())))
+          .map(found -> new SyncAnswer.Digests(ShortDigests.of(found.digests(), nonce)));
     } else if (request instanceof SyncRequest.Sketch asked) {
-      boolean compactCounts = compact;
-      return sketch(asked)
-          .compose(sketch -> shared.workers().run(() -> symbols(asked, sketch, compactCounts)));
+      return sketch(asked);
     } else if (request instanceof SyncRequest.Fetch asked) {
-      return fetch(asked);
+      return replica.ask(
+          new SyncQuery.ByShortKey(
+              asked.domain(),
+              inSpan(asked.domain(), asked.ranges()),
+              salt,
+              ShortKeys.decode(asked.shortKeys()),
+              maxRecordBytes()));
     }
-    SyncRequest.Day asked = (SyncRequest.Day) request;
-    return replica.ask(
-        new SyncQuery.Day(
-            asked.domain(),
-            asked.day(),
-            span.in(asked.domain()),
-            asked.after(),
-            shared.maxRecordBytes()));
+    SyncRequest.Scan asked = (SyncRequest.Scan) request;
+    Range range = asked.range().intersect(span.in(asked.domain()));
+    return replica.ask(new SyncQuery.Scan(asked.domain(), range, maxRecordBytes()));
   }
 
-  private Future<SyncAnswer.Records> fetch(SyncRequest.Fetch asked) {
-    int maxBytes = shared.maxRecordBytes();
-    int keyLength = compact ? CompactEncoding.KEY_LENGTH : Long.BYTES;
-    return replica
-        .ask(
-            new SyncQuery.ByShortKey(
-                asked.domain(),
-                daysOf(asked.days()),
-                span.in(asked.domain()),
-                salt,
-                ShortKeys.decode(asked.shortKeys(), keyLength),
-                keyLength * Byte.SIZE,
-                fetchedUpTo,
-                fetchedUpTo.isEmpty() ? Math.min(FIRST_FETCH_BYTES, maxBytes) : maxBytes))
-        .map(
-            found -> {
-              List<byte[]> records = found.records();
-              fetchedUpTo =
-                  found.more() && !records.isEmpty()
-                      ? RecordPosition.of(asked.domain(), records.get(records.size() - 1)).bytes()
-                      : Bytes.EMPTY;
-              return found;
-            });
+  private List<Range> inSpan(Domain domain, List<Range> ranges) {
+    return ranges.stream().map(span.in(domain)::intersect).toList();
   }
 
-  private Future<Sketch> sketch(SyncRequest.Sketch asked) {
-    List<Integer> named = daysOf(asked.days());
-    Sketch cached = shared.sketches().get(session, asked.domain(), named);
+  private int maxRecordBytes() {
+    return shared.maxRecordBytes().getAsInt();
+  }
+
+  private Future<SyncAnswer> sketch(SyncRequest.Sketch asked) {
+    Sketch cached = shared.sketches().get(session, asked.domain(), asked.ranges());
     if (cached != null) {
-      return Future.succeededFuture(cached);
+      return symbols(asked, cached);
     }
+    Bytes saltOfKeys = salt;
     return replica
-        .ask(new SyncQuery.ShortKeys(asked.domain(), named, span.in(asked.domain()), salt))
-        .map(
+        .ask(new SyncQuery.ShortKeys(asked.domain(), inSpan(asked.domain(), asked.ranges()), salt))
+        .compose(
             found -> {
+              if (found.more()) {
+                return Future.succeededFuture(TOO_MANY);
+              }
               Sketch sketch = new Sketch(found.shortKeys());
-              shared.sketches().put(session, asked.domain(), named, sketch, replica.nowMs());
-              return sketch;
+              // Another Hello may have come meanwhile.
+              if (saltOfKeys.equals(salt)) {
+                shared
+                    .sketches()
+                    .put(session, asked.domain(), asked.ranges(), sketch, replica.nowMs());
+              }
+              return symbols(asked, sketch);
             });
   }
 
-  private static SyncAnswer.Sketch symbols(
-      SyncRequest.Sketch asked, Sketch sketch, boolean compactCounts) {
-    Symbols symbols = sketch.symbols(asked.from(), asked.count());
-    if (compactCounts) {
-      symbols.compactCounts(asked.from(), sketch.size());
-    }
-    return new SyncAnswer.Sketch(symbols.encode());
-  }
-
-  /** An empty list stands for the days that were named last. */
-  private List<Integer> daysOf(List<Integer> named) {
-    if (!named.isEmpty()) {
-      days = named;
-    }
-    return days;
+  private Future<SyncAnswer> symbols(SyncRequest.Sketch asked, Sketch sketch) {
+    return shared
+        .workers()
+        .run(() -> new SyncAnswer.Sketch(sketch.symbols(asked.from(), asked.count()).encode()));
   }
 }

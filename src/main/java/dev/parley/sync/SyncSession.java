@@ -1,14 +1,22 @@
 package dev.parley.sync;
 
+import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.PeerId;
 import dev.parley.protocol.Domain;
 import dev.parley.replica.Replica.Stored;
 import io.vertx.core.Future;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.function.ObjIntConsumer;
 
-/** Compares all domains with one peer, one after the other, over one stream. */
+/**
+ * Compares all domains with one peer, one after the other. After a failure in one domain, the next
+ * one gets a new stream.
+ */
 final class SyncSession implements SessionStats.Listener {
 
   /**
@@ -23,6 +31,9 @@ final class SyncSession implements SessionStats.Listener {
 
   private static final int MIN_RECORDS = 16;
 
+  /** After this time a domain makes way for the next, if it has moved records. */
+  private static final long DOMAIN_MILLIS = 25_000;
+
   /** After this time the session ends; the next one continues from there. */
   private static final long MAX_MILLIS = 120_000;
 
@@ -31,8 +42,17 @@ final class SyncSession implements SessionStats.Listener {
   private final SyncCounters counters;
   private final ObjIntConsumer<PeerId> forgeries;
   private final long startedAt;
-  private Loop.Timer timeout;
+  private final Deque<Domain> domains = new ArrayDeque<>();
   private StreamChannel channel;
+  private long domainStartedAt;
+
+  /** The first failure; null if there is none. */
+  private Throwable failure;
+
+  /** Whether the remaining domains are skipped. */
+  private boolean ended;
+
+  private boolean finished = true;
   private long stored;
   private long progressStored;
   private long progressAt;
@@ -54,51 +74,68 @@ final class SyncSession implements SessionStats.Listener {
     return peer;
   }
 
+  /** Fails after all domains were tried, if one of them has failed. */
   Future<Void> run(SyncProtocol protocol) {
-    timeout = loop.schedule(MAX_MILLIS, () -> abort("it took too long"));
-    return protocol
-        .open(peer.peer())
-        .compose(
-            opened -> {
-              channel = opened;
-              return compare(protocol, 0);
-            })
-        .onComplete(
-            done -> {
-              timeout.cancel();
-              count();
-              if (done.succeeded()) {
-                channel.end();
-              } else {
-                abort("the session failed");
-              }
-            });
+    // A domain that failed last time comes last, since it may use up the time of the session.
+    ORDER.stream().sorted(Comparator.comparing(peer::hasFailed)).forEach(domains::add);
+    Loop.Timer timeout = loop.schedule(MAX_MILLIS, () -> abort("it took too long"));
+    return compareNext(protocol).onComplete(done -> timeout.cancel());
   }
 
-  private void count() {
-    if (channel != null) {
-      bytes = channel.bytes();
-      counters.bytes += bytes;
-      counters.roundTrips += channel.roundTrips();
+  private Future<Void> compareNext(SyncProtocol protocol) {
+    if (ended || domains.isEmpty()) {
+      close();
+      return failure == null ? Future.succeededFuture() : Future.failedFuture(failure);
     }
+    Domain domain = domains.poll();
+    Future<StreamChannel> open =
+        channel == null ? protocol.open(peer.peer()) : Future.succeededFuture(channel);
+    return open.compose(opened -> compare(protocol, opened, domain))
+        .compose(done -> compareNext(protocol));
   }
 
-  private Future<Void> compare(SyncProtocol protocol, int index) {
-    if (index == ORDER.size()) {
+  private Future<Void> compare(SyncProtocol protocol, StreamChannel opened, Domain domain) {
+    channel = opened;
+    if (ended) {
       return Future.succeededFuture();
     }
-    Domain domain = ORDER.get(index);
-    return protocol
-        .compare(channel, domain, this)
-        .compose(
-            report -> {
-              counters.compared(report);
-              peer.compared(domain, report, loop.wallClock());
-              equal &= report.equal();
-              pushed += report.pushed();
-              differences += report.missing() + report.surplus();
-              return compare(protocol, index + 1);
+    domainStartedAt = loop.now();
+    DomainSync sync = protocol.sync(channel, domain, this);
+    return sync.run()
+        .transform(
+            done -> {
+              compared(sync.report(), done.cause());
+              return Future.succeededFuture();
             });
+  }
+
+  private void compared(SyncReport report, Throwable cause) {
+    counters.compared(report);
+    peer.compared(report, cause, loop.wallClock());
+    equal &= report.equal();
+    finished &= report.finished();
+    pushed += report.pushed();
+    differences += report.missing() + report.surplus();
+    if (cause != null) {
+      failure = failure == null ? cause : failure;
+      channel.abort("the comparison failed");
+      close();
+    }
+  }
+
+  private void close() {
+    if (channel != null) {
+      bytes += channel.bytes();
+      counters.bytes += channel.bytes();
+      counters.roundTrips += channel.roundTrips();
+      channel.end();
+      channel = null;
+    }
+  }
+
+  @Override
+  public boolean isOverdue() {
+    return loop.now() - domainStartedAt > DOMAIN_MILLIS;
   }
 
   @Override
@@ -110,6 +147,7 @@ final class SyncSession implements SessionStats.Listener {
   public void stored(Stored records) {
     stored += records.stored();
     if (records.forged() > 0) {
+      ended = true;
       forgeries.accept(peer.peer(), records.forged());
     }
   }
@@ -124,6 +162,8 @@ final class SyncSession implements SessionStats.Listener {
 
   /** Ends the session as a failed one. */
   void abort(String reason) {
+    ended = true;
+    failure = failure == null ? new Libp2pException(Reason.TIMEOUT, reason) : failure;
     if (channel != null) {
       channel.abort(reason);
     }
@@ -142,6 +182,11 @@ final class SyncSession implements SessionStats.Listener {
   /** Whether both nodes had the same records from the start. */
   boolean isEqual() {
     return equal;
+  }
+
+  /** Whether all was compared; otherwise the time ran out while records were being moved. */
+  boolean isFinished() {
+    return finished;
   }
 
   /** Bytes sent and received. */

@@ -3,6 +3,8 @@ package dev.parley.sync;
 import dev.parley.base.Malformed;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
+import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
@@ -20,7 +22,7 @@ import java.util.Set;
  * their items. It takes a few kilobytes for each difference, and an attacker can forge its leaves,
  * so it is used only with peers that do not support version 2.
  */
-final class TreeSync {
+final class TreeSync implements DomainSync, Pipeline.Source {
 
   private static final int HASH = 32;
   private static final int CHILDREN = 256;
@@ -31,16 +33,16 @@ final class TreeSync {
   /** Keys of one request; their records are a few megabytes. */
   private static final int MAX_KEYS = 8_192;
 
-  /** The most differences in one session; the next session finds the others. */
-  private static final int MAX_DIFFERENCES = 1 << 20;
-
   private final Replica replica;
   private final SyncChannel channel;
   private final Domain domain;
   private final SessionStats stats;
-  private final Set<Bytes> surplus = new LinkedHashSet<>();
-  private final Set<Bytes> missing = new LinkedHashSet<>();
   private long cutoffMs;
+
+  /** The buckets that differ and were not compared yet, and how many of them to ask for at once. */
+  private List<Integer> buckets = List.of();
+
+  private int step = MAX_BUCKETS;
 
   TreeSync(Replica replica, SyncChannel channel, Domain domain, SessionStats.Listener listener) {
     this.replica = replica;
@@ -49,30 +51,40 @@ final class TreeSync {
     this.stats = new SessionStats(domain, channel, listener);
   }
 
-  /** The result so far, also after a failure. */
-  SyncReport report() {
+  @Override
+  public SyncReport report() {
     return stats.report();
   }
 
-  Future<SyncReport> run() {
+  @Override
+  public Future<SyncReport> run() {
     return channel
         .ask(new SyncRequest.Roots())
         .compose(
             theirs -> replica.ask(new SyncQuery.Roots()).compose(own -> compareRoots(own, theirs)))
-        .map(done -> stats.report());
+        .compose(done -> stats.result());
   }
 
   private Future<Void> compareRoots(SyncAnswer.Roots own, SyncAnswer.Roots theirs) {
     cutoffMs = Math.max(own.cutoffMs(), theirs.cutoffMs());
     int index = domain.ordinal();
     if (own.roots().get(index).equals(theirs.roots().get(index))) {
-      stats.equal();
+      stats.equal(true);
       return Future.succeededFuture();
     }
     return compareLevel1()
         .compose(this::compareLeaves)
-        .compose(buckets -> compareItems(buckets, 0, MAX_BUCKETS))
-        .compose(done -> exchange());
+        .compose(
+            differing -> {
+              buckets = differing;
+              return Pipeline.run(1, this);
+            })
+        .onSuccess(
+            done -> {
+              if (!buckets.isEmpty()) {
+                stats.unfinished();
+              }
+            });
   }
 
   private Future<List<Integer>> compareLevel1() {
@@ -124,48 +136,51 @@ final class TreeSync {
     return differing;
   }
 
-  /** Compares the items of the buckets, {@code step} buckets at a time. */
-  private Future<Void> compareItems(List<Integer> buckets, int from, int step) {
-    if (from >= buckets.size() || missing.size() + surplus.size() > MAX_DIFFERENCES) {
-      return Future.succeededFuture();
-    }
-    int to = Math.min(buckets.size(), from + step);
-    List<Integer> some = buckets.subList(from, to);
+  @Override
+  public boolean hasNext() {
+    return !buckets.isEmpty() && !stats.isOverdue();
+  }
+
+  /** Compares some buckets and exchanges their records, so that memory does not grow with them. */
+  @Override
+  public Future<Future<Void>> next() {
+    List<Integer> some = buckets.subList(0, Math.min(buckets.size(), step));
     return channel
         .ask(new SyncRequest.Items(domain, some))
-        .compose(
+        .map(
             theirs ->
                 replica
                     .ask(new SyncQuery.Items(domain, some, cutoffMs))
-                    .compose(
-                        own -> {
-                          if ((theirs.more() || own.more()) && step > 1) {
-                            return compareItems(buckets, from, step / 2);
-                          }
-                          addDifferences(some, own.items(), theirs.items());
-                          return compareItems(buckets, to, step);
-                        }));
+                    .compose(own -> compareItems(some, own, theirs)));
   }
 
-  private void addDifferences(List<Integer> buckets, List<byte[]> own, List<byte[]> theirs) {
-    Set<Integer> asked = new HashSet<>(buckets);
-    Set<Bytes> here = new LinkedHashSet<>();
-    own.forEach(item -> here.add(Bytes.of(item)));
-    for (byte[] item : theirs) {
+  private Future<Void> compareItems(
+      List<Integer> some, SyncAnswer.Items own, SyncAnswer.Items theirs) {
+    if (theirs.more() || own.more()) {
+      if (some.size() > 1) {
+        step = some.size() / 2;
+        return Future.succeededFuture();
+      }
+      stats.failed(
+          new Libp2pException(Reason.LIMIT, "a bucket has more items than sync 1.0.0 can list"));
+    }
+    buckets = buckets.subList(some.size(), buckets.size());
+    Set<Integer> asked = new HashSet<>(some);
+    Set<Bytes> surplus = new LinkedHashSet<>();
+    Set<Bytes> missing = new LinkedHashSet<>();
+    own.items().forEach(item -> surplus.add(Bytes.of(item)));
+    for (byte[] item : theirs.items()) {
       if (!asked.contains((item[0] & 0xff) << 8 | item[1] & 0xff)) {
         throw new Malformed("items", "are of other buckets than were asked for");
       }
       Bytes there = Bytes.of(item);
-      if (!here.remove(there)) {
+      if (!surplus.remove(there)) {
         missing.add(there);
       }
     }
-    surplus.addAll(here);
-  }
-
-  private Future<Void> exchange() {
     stats.differs(missing.size(), surplus.size());
-    return fetch(keys(missing)).compose(done -> push(keys(surplus)));
+    List<Hash> toPush = keys(surplus);
+    return fetch(keys(missing)).compose(done -> push(toPush));
   }
 
   private static List<Hash> keys(Set<Bytes> items) {
@@ -184,13 +199,10 @@ final class TreeSync {
               if (answer.records().size() > some.size()) {
                 throw new Malformed("records", "are more than were asked for");
               }
-              return replica
-                  .store(domain, answer.records())
-                  .compose(
-                      stored -> {
-                        stats.fetched(stored);
-                        return fetch(rest(keys, some, answer));
-                      });
+              SyncContext.requireSize(answer.records());
+              List<Hash> rest = rest(keys, some, answer);
+              return ChunkedStore.store(replica, domain, answer.records(), stats::fetched)
+                  .compose(stored -> fetch(rest));
             });
   }
 

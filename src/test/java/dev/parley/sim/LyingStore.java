@@ -1,13 +1,13 @@
 package dev.parley.sim;
 
 import dev.parley.base.Malformed;
-import dev.parley.bus.DayDigest;
 import dev.parley.bus.Outcome;
 import dev.parley.bus.PeerClocks;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.RangeDigest;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.Signature;
 import dev.parley.protocol.SignedRecord;
@@ -51,8 +51,8 @@ final class LyingStore implements RecordStore {
       return answer;
     } else if (answer instanceof SyncAnswer.Records found) {
       return records(domainOf(query), found);
-    } else if (answer instanceof SyncAnswer.Days found) {
-      return new SyncAnswer.Days(found.days().stream().map(this::wrong).toList());
+    } else if (answer instanceof SyncAnswer.Digests found) {
+      return new SyncAnswer.Digests(found.digests().stream().map(this::wrong).toList());
     } else if (answer instanceof SyncAnswer.ShortKeys found) {
       return wrong(found);
     } else if (answer instanceof SyncAnswer.Hashes found && found.hashes().length > 0) {
@@ -69,13 +69,13 @@ final class LyingStore implements RecordStore {
     } else if (query instanceof SyncQuery.ByShortKey asked) {
       return asked.domain();
     }
-    return ((SyncQuery.Day) query).domain();
+    return ((SyncQuery.Scan) query).domain();
   }
 
-  private DayDigest wrong(DayDigest day) {
-    byte[] digest = new byte[day.digest().length()];
-    random.nextBytes(digest);
-    return new DayDigest(day.day(), day.count() + random.nextInt(3), Bytes.of(digest));
+  private RangeDigest wrong(RangeDigest truth) {
+    byte[] hash = new byte[truth.hash().length()];
+    random.nextBytes(hash);
+    return new RangeDigest(truth.count() + random.nextInt(3), Bytes.of(hash));
   }
 
   /** Some that are there are not named, and some that are named are not there. */
@@ -84,7 +84,7 @@ final class LyingStore implements RecordStore {
     for (int i = 0; i < 5; i++) {
       keys[random.nextInt(keys.length)] = random.nextLong();
     }
-    return new SyncAnswer.ShortKeys(Arrays.stream(keys).distinct().toArray());
+    return new SyncAnswer.ShortKeys(Arrays.stream(keys).distinct().toArray(), false);
   }
 
   private SyncAnswer.Records records(Domain domain, SyncAnswer.Records found) {

@@ -1,11 +1,11 @@
 package dev.parley.sim;
 
-import dev.parley.bus.DayDigest;
 import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;
+import dev.parley.protocol.RangeDigest;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.sim.Plan.Trait;
 import dev.parley.store.InlineStore;
@@ -226,7 +226,7 @@ public final class Simulation {
         && world.honest().stream().map(this::digests).distinct().count() == 1;
   }
 
-  private List<List<DayDigest>> digests(SimMachine machine) {
+  private List<RangeDigest> digests(SimMachine machine) {
     return StoreSnapshot.digests(machine.store(), machine.records().cutoffMs());
   }
 
@@ -235,10 +235,9 @@ public final class Simulation {
     for (SimMachine machine : world.honest()) {
       text.append(machine).append(" with ").append(machine.host().connections().size());
       text.append(" connections holds");
-      for (List<DayDigest> days : digests(machine)) {
-        int count = days.stream().mapToInt(DayDigest::count).sum();
-        text.append(' ').append(count).append('/');
-        text.append(Integer.toHexString(days.hashCode()));
+      for (RangeDigest digest : digests(machine)) {
+        text.append(' ').append(digest.count()).append('/');
+        text.append(Integer.toHexString(digest.hash().hashCode()));
       }
       text.append("; ");
     }

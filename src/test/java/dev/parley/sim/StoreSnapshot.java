@@ -1,11 +1,11 @@
 package dev.parley.sim;
 
-import dev.parley.bus.DayDigest;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
-import dev.parley.bus.SyncQuery.Span;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.Range;
+import dev.parley.protocol.RangeDigest;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.store.InlineStore;
@@ -20,36 +20,24 @@ final class StoreSnapshot {
 
   private StoreSnapshot() {}
 
-  /** The digests of all days of all domains. */
-  static List<List<DayDigest>> digests(InlineStore store, long cutoffMs) {
-    List<List<DayDigest>> digests = new ArrayList<>();
+  /** The digest of each domain. */
+  static List<RangeDigest> digests(InlineStore store, long cutoffMs) {
+    List<RangeDigest> digests = new ArrayList<>();
     for (Domain domain : Domain.values()) {
-      digests.add(days(store, domain, cutoffMs));
+      SyncQuery<?> query = new SyncQuery.Digests(domain, List.of(kept(domain, cutoffMs)));
+      digests.addAll(((SyncAnswer.Digests) store.answer(query)).digests());
     }
     return digests;
   }
 
-  private static List<DayDigest> days(InlineStore store, Domain domain, long cutoffMs) {
-    SyncQuery<?> query = new SyncQuery.Days(domain, span(domain, cutoffMs));
-    return ((SyncAnswer.Days) store.answer(query)).days();
-  }
-
-  private static Span span(Domain domain, long cutoffMs) {
-    return new Span(cutoffMs, END).in(domain);
+  private static Range kept(Domain domain, long cutoffMs) {
+    return Range.ofMs(domain == Domain.MESSAGES ? cutoffMs : 0, END);
   }
 
   /** All records of a domain as they are encoded, in the order of their stamps. */
   static List<Bytes> export(InlineStore store, Domain domain, long cutoffMs) {
-    List<Bytes> records = new ArrayList<>();
-    for (DayDigest day : days(store, domain, cutoffMs)) {
-      SyncQuery<?> query =
-          new SyncQuery.Day(
-              domain, day.day(), span(domain, cutoffMs), Bytes.EMPTY, Integer.MAX_VALUE);
-      ((SyncAnswer.Records) store.answer(query))
-          .records()
-          .forEach(record -> records.add(Bytes.of(record)));
-    }
-    return records;
+    SyncQuery<?> query = new SyncQuery.Scan(domain, kept(domain, cutoffMs), Integer.MAX_VALUE);
+    return ((SyncAnswer.Records) store.answer(query)).records().stream().map(Bytes::of).toList();
   }
 
   static List<SignedRecord> records(InlineStore store, Domain domain, long cutoffMs) {

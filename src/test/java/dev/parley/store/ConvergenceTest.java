@@ -41,7 +41,7 @@ class ConvergenceTest {
         deliver(records, random, store);
         assertThat(store.verify()).isEmpty();
         assertThat(store.roots(store.trees))
-            .isEqualTo(store.roots(MerkleTrees.load(store.database)));
+            .isEqualTo(store.roots(MerkleTrees.compute(store.database, done -> {})));
         if (rows == null) {
           rows = sameEverywhere(store.dump());
           roots = store.roots(store.trees);

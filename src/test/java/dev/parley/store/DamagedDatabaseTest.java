@@ -249,7 +249,8 @@ class DamagedDatabaseTest {
   void a_damaged_index_costs_no_record() {
     fill().close();
     DamagedFiles.alter(table("seen_msg"), 20_000);
-    assertThatThrownBy(() -> open(directory)).hasMessageContaining("run `parley repair --data");
+    assertThat(verify(directory))
+        .anyMatch(problem -> problem.contains("run `parley repair --data"));
 
     assertThat(Repair.records(StoreOptions.at(directory), false, line -> {})).isTrue();
     try (Store store = open(directory)) {

@@ -94,11 +94,18 @@ class DatabaseTest {
   }
 
   @Test
+  void an_older_format_with_fewer_column_families_is_not_taken_for_damage() {
+    List<Column> older = List.of(Column.values()).subList(0, Column.DIGESTS.ordinal());
+    Database.open(StoreOptions.at(directory), new DatabaseLayout(6, older)).close();
+    assertRefused(directory, "has format 6;");
+  }
+
+  @Test
   void another_format_is_refused() throws RocksDBException {
     try (TestStore store = new TestStore(directory)) {
       store.database.rocks().put(FORMAT, new byte[] {0, 0, 0, 9});
     }
-    assertRefused(directory, "has format 9; this version reads and writes format 6 only");
+    assertRefused(directory, "has format 9; this version reads and writes format 7 only");
   }
 
   @Test

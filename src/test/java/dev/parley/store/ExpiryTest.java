@@ -109,7 +109,7 @@ class ExpiryTest {
   void the_deletions_of_a_failed_write_are_repeated() throws RocksDBException {
     write(3, 1, OLD, SMALL);
     store.nowMs = LATER;
-    try (Batch lost = new Batch(store.database, store.trees, store.days, store.tails)) {
+    try (Batch lost = new Batch(store.database, store.index, store.tails)) {
       store.retention.expire(lost, new InboxRows(store.database, lost), 2);
     }
     store.writes.reset();

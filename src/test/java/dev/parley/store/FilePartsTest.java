@@ -42,7 +42,8 @@ class FilePartsTest {
   @AfterEach
   void close() {
     assertThat(store.verify()).isEmpty();
-    assertThat(store.roots(store.trees)).isEqualTo(store.roots(MerkleTrees.load(store.database)));
+    assertThat(store.roots(store.trees))
+        .isEqualTo(store.roots(MerkleTrees.compute(store.database, records -> {})));
     store.close();
   }
 

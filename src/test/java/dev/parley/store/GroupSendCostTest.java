@@ -35,7 +35,7 @@ class GroupSendCostTest {
 
   @ParameterizedTest
   @ValueSource(ints = {10, 100, 10_000})
-  void a_send_writes_four_rows_however_many_members_there_are(int members) {
+  void a_send_writes_five_rows_however_many_members_there_are(int members) {
     try (TestStore store = new TestStore(directory)) {
       fill(store, members);
       long before = store.database.rocks().getLatestSequenceNumber();
@@ -48,7 +48,7 @@ class GroupSendCostTest {
   }
 
   @Test
-  void a_message_of_a_busy_dialog_writes_four_rows_too() {
+  void a_message_of_a_busy_dialog_writes_five_rows_too() {
     try (TestStore store = new TestStore(directory)) {
       store.local(Records.dialog(alice, user(2), "first", NOW));
       long before = store.database.rocks().getLatestSequenceNumber();

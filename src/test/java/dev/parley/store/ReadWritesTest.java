@@ -26,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
 
 class ReadWritesTest {
 
@@ -165,7 +166,13 @@ class ReadWritesTest {
         Column.TIMELINE,
         Keys.timeline(Domain.READS, mark.hlc(), mark.key()),
         Keys.fingerprint(fingerprint));
-    store.trees.insert(Domain.READS, mark.key().toArray(), fingerprint);
+    try (WriteBatch none = new WriteBatch()) {
+      byte[] key = mark.key().toArray();
+      store.index.write(
+          none, List.of(new RecordChange(Domain.READS, key, mark.hlc(), fingerprint, true)));
+    } catch (RocksDBException e) {
+      throw new AssertionError(e);
+    }
   }
 
   private long position() {

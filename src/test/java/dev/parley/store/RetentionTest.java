@@ -52,7 +52,8 @@ class RetentionTest {
   @AfterEach
   void close() {
     assertThat(store.verify()).isEmpty();
-    assertThat(store.roots(store.trees)).isEqualTo(store.roots(MerkleTrees.load(store.database)));
+    assertThat(store.roots(store.trees))
+        .isEqualTo(store.roots(MerkleTrees.compute(store.database, records -> {})));
     store.close();
   }
 

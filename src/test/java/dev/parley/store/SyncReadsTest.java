@@ -3,19 +3,17 @@ package dev.parley.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.base.SipHash;
-import dev.parley.bus.DayDigest;
 import dev.parley.bus.Submission.Source;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
-import dev.parley.bus.SyncQuery.Span;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Fingerprint;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Range;
+import dev.parley.protocol.RangeDigest;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,11 +34,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class SyncReadsTest {
 
-  private static final Span ALWAYS = new Span(0, Records.NOW * 2);
+  private static final List<Range> ALL = List.of(Range.ALL);
   private static final Bytes SALT = Bytes.of(new byte[SipHash.KEY_LENGTH]);
   private static final int ENOUGH = 4 << 20;
-  private static final int DAY = (int) (Records.NOW / Hlc.DAY_MS);
-
   private TestStore store;
   private final Map<Hash, SignedRecord> held = new LinkedHashMap<>();
 
@@ -51,7 +47,7 @@ class SyncReadsTest {
       store.apply(List.of(record), Source.REPLICA);
     }
     for (Domain domain : Domain.values()) {
-      for (byte[] encoded : day(domain, Bytes.EMPTY, ENOUGH).records()) {
+      for (byte[] encoded : scan(domain, Range.ALL, ENOUGH).records()) {
         SignedRecord record = RecordCodec.decode(domain, encoded);
         held.put(record.key(), record);
       }
@@ -65,7 +61,7 @@ class SyncReadsTest {
 
   @ParameterizedTest
   @EnumSource(Domain.class)
-  void a_day_is_all_that_the_trees_count(Domain domain) {
+  void a_scan_finds_all_that_the_trees_count(Domain domain) {
     assertThat(of(domain)).hasSize((int) store.trees.of(domain).count()).isNotEmpty();
   }
 
@@ -114,15 +110,12 @@ class SyncReadsTest {
   @EnumSource(Domain.class)
   void records_are_found_by_short_key(Domain domain) {
     SipHash hash = new SipHash(SALT.view());
-    SyncAnswer.ShortKeys keys = ask(new SyncQuery.ShortKeys(domain, List.of(DAY), ALWAYS, SALT));
+    SyncAnswer.ShortKeys keys = ask(new SyncQuery.ShortKeys(domain, ALL, SALT));
     assertThat(keys.shortKeys())
         .containsExactlyInAnyOrder(
             of(domain).stream().mapToLong(record -> hash.hash(item(record))).toArray());
     long[] some = LongStream.of(keys.shortKeys()).limit(3).toArray();
-    SyncAnswer.Records found =
-        ask(
-            new SyncQuery.ByShortKey(
-                domain, List.of(DAY), ALWAYS, SALT, some, Long.SIZE, Bytes.EMPTY, ENOUGH));
+    SyncAnswer.Records found = ask(new SyncQuery.ByShortKey(domain, ALL, SALT, some, ENOUGH));
     assertThat(found.records()).hasSize(3);
     assertThat(found.records())
         .allMatch(
@@ -134,96 +127,24 @@ class SyncReadsTest {
 
   @ParameterizedTest
   @EnumSource(Domain.class)
-  void the_newest_record_of_a_span_is_found(Domain domain) {
-    List<Bytes> places = of(domain).stream().map(SyncReadsTest::place).sorted().toList();
-    Bytes newest = places.get(places.size() - 1);
-    SyncAnswer.Newest found = ask(new SyncQuery.Newest(domain, ALWAYS));
-    assertThat(found.position()).isEqualTo(newest);
-    SyncAnswer.Newest none = ask(new SyncQuery.Newest(domain, new SyncQuery.Span(0, 1)));
-    assertThat(none.position()).isEqualTo(Bytes.EMPTY);
-  }
-
-  @Test
-  void records_are_found_by_the_heads_of_short_keys() {
-    SyncAnswer.ShortKeys keys =
-        ask(new SyncQuery.ShortKeys(Domain.MESSAGES, List.of(DAY), ALWAYS, SALT));
-    long[] heads =
-        LongStream.of(keys.shortKeys()).limit(3).map(key -> key & 0xffff_ffff_ffff_0000L).toArray();
-    assertThat(byHeads(heads, 48)).hasSize(3);
-    assertThat(byHeads(heads, Long.SIZE)).isEmpty();
-  }
-
-  private List<byte[]> byHeads(long[] heads, int bits) {
-    SyncAnswer.Records found =
-        ask(
-            new SyncQuery.ByShortKey(
-                Domain.MESSAGES, List.of(DAY), ALWAYS, SALT, heads, bits, Bytes.EMPTY, ENOUGH));
-    return found.records();
-  }
-
-  @Test
-  void an_answer_is_cut_at_its_size_and_goes_on_behind_the_last_record() {
-    List<byte[]> read = new ArrayList<>();
-    Bytes after = Bytes.EMPTY;
-    SyncAnswer.Records page;
-    int pages = 0;
-    do {
-      page = day(Domain.MESSAGES, after, 2_000);
-      read.addAll(page.records());
-      SignedRecord last = RecordCodec.decode(Domain.MESSAGES, read.get(read.size() - 1));
-      after = place(last);
-      pages++;
-    } while (page.more());
-    assertThat(pages).isGreaterThan(5);
-    assertThat(read).containsExactlyElementsOf(encoded(of(Domain.MESSAGES)));
-  }
-
-  @ParameterizedTest
-  @EnumSource(Domain.class)
-  void a_day_goes_on_behind_any_place(Domain domain) {
+  void a_scan_goes_on_after_any_position(Domain domain) {
     List<byte[]> all = encoded(of(domain));
     for (int i = 0; i < all.size(); i++) {
-      Bytes after = place(RecordCodec.decode(domain, all.get(i)));
-      assertThat(day(domain, after, ENOUGH).records())
+      Range rest = after(RecordCodec.decode(domain, all.get(i)));
+      assertThat(scan(domain, rest, ENOUGH).records())
           .containsExactlyElementsOf(all.subList(i + 1, all.size()));
     }
   }
 
   @Test
-  void records_wanted_by_short_key_are_looked_for_behind_a_place_first_and_then_before_it() {
-    SyncAnswer.ShortKeys keys =
-        ask(new SyncQuery.ShortKeys(Domain.MESSAGES, List.of(DAY), ALWAYS, SALT));
-    List<byte[]> all = encoded(of(Domain.MESSAGES));
-    Bytes after = place(RecordCodec.decode(Domain.MESSAGES, all.get(4)));
-    SyncAnswer.Records found =
-        ask(
-            new SyncQuery.ByShortKey(
-                Domain.MESSAGES,
-                List.of(DAY),
-                ALWAYS,
-                SALT,
-                keys.shortKeys(),
-                Long.SIZE,
-                after,
-                ENOUGH));
-    List<byte[]> rotated = new ArrayList<>(all.subList(5, all.size()));
-    rotated.addAll(all.subList(0, 5));
-    assertThat(found.more()).isFalse();
-    assertThat(found.records()).containsExactlyElementsOf(rotated);
-  }
-
-  @Test
   void a_record_that_is_larger_than_an_answer_comes_alone() {
-    assertThat(day(Domain.MESSAGES, Bytes.EMPTY, 1).records()).hasSize(1);
+    assertThat(scan(Domain.MESSAGES, Range.ALL, 1).records()).hasSize(1);
   }
 
   @Test
-  void digests_count_what_the_days_hold() {
-    SyncAnswer.Days found = ask(new SyncQuery.Days(Domain.MEMBERS, ALWAYS));
-    assertThat(found.days())
-        .singleElement()
-        .returns(DAY, DayDigest::day)
-        .returns(of(Domain.MEMBERS).size(), DayDigest::count);
+  void digests_count_the_records() {
+    SyncAnswer.Digests found = ask(new SyncQuery.Digests(Domain.MEMBERS, ALL));
+    assertThat(RangeDigest.count(found.digests())).isEqualTo(of(Domain.MEMBERS).size());
   }
 
   @Test
@@ -239,8 +160,8 @@ class SyncReadsTest {
     assertThat(roots.roots().get(3)).isEqualTo(Bytes.of(store.trees.of(Domain.READS).root()));
   }
 
-  private SyncAnswer.Records day(Domain domain, Bytes after, int maxBytes) {
-    return ask(new SyncQuery.Day(domain, DAY, ALWAYS, after, maxBytes));
+  private SyncAnswer.Records scan(Domain domain, Range rest, int maxBytes) {
+    return ask(new SyncQuery.Scan(domain, rest, maxBytes));
   }
 
   @SuppressWarnings("unchecked")
@@ -260,11 +181,7 @@ class SyncReadsTest {
     return Fingerprint.item(record.key().view(), 0, Fingerprint.of(record));
   }
 
-  private static Bytes place(SignedRecord record) {
-    return Bytes.of(
-        ByteBuffer.allocate(8 + Hash.LENGTH)
-            .putLong(record.hlc())
-            .put(record.key().view())
-            .array());
+  private static Range after(SignedRecord record) {
+    return Range.ALL.after(Range.position(record.hlc(), record.key().view()));
   }
 }

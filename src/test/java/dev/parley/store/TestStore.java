@@ -39,7 +39,7 @@ final class TestStore implements AutoCloseable {
   final StoreOptions options;
   final Database database;
   final MerkleTrees trees;
-  final DayDigests days;
+  final SyncIndex index;
   final HybridClock clock;
   final RecentMessagesCache tails = new RecentMessagesCache();
   final RecordWrites writes;
@@ -71,8 +71,8 @@ final class TestStore implements AutoCloseable {
     InstantSource time = () -> Instant.ofEpochMilli(nowMs);
     database = Database.open(options);
     ArrivalLog.begin(database);
-    trees = MerkleTrees.load(database);
-    days = new DayDigests(database, time::millis);
+    index = SyncIndex.open(database);
+    trees = index.trees();
     clock = new HybridClock(time);
     expiryClock =
         new ExpiryClock(
@@ -82,8 +82,8 @@ final class TestStore implements AutoCloseable {
             Hlc.physicalMs(Keys.newest(database, Domain.MESSAGES, Long.MAX_VALUE)),
             health.warnings());
     retention = new Retention(database, options.retention(), expiryClock);
-    writes = new RecordWrites(database, trees, days, tails, clock, retention);
-    sync = new SyncReads(database, trees, days, retention::cutoffMs, clock);
+    writes = new RecordWrites(database, index, tails, clock, retention);
+    sync = new SyncReads(database, index, retention::cutoffMs, clock);
     reads =
         new StoreReads(
             database, trees, tails, new java.util.concurrent.atomic.AtomicInteger(), health);
@@ -198,7 +198,7 @@ final class TestStore implements AutoCloseable {
   /** Every row that says something of the records, in order: not when they came. */
   Map<String, String> dump() {
     Map<String, String> rows = new LinkedHashMap<>();
-    for (Column column : EnumSet.complementOf(EnumSet.of(Column.ARRIVALS))) {
+    for (Column column : EnumSet.complementOf(EnumSet.of(Column.ARRIVALS, Column.DIGESTS))) {
       try (RocksIterator iterator = database.scan(column)) {
         for (iterator.seekToFirst(); iterator.isValid(); iterator.next()) {
           rows.put(column + " " + Bytes.of(iterator.key()), Bytes.of(iterator.value()).toHex());

@@ -86,7 +86,7 @@ class VerifierTest {
   @EnumSource(
       value = Column.class,
       mode = EnumSource.Mode.EXCLUDE,
-      names = {"REPLAYS", "ARRIVALS"})
+      names = {"REPLAYS", "ARRIVALS", "DIGESTS"})
   void a_missing_row_is_named(Column column) {
     for (Row row : someRows(column)) {
       store.damage(column, row.key(), null);
@@ -100,7 +100,7 @@ class VerifierTest {
   @EnumSource(
       value = Column.class,
       mode = EnumSource.Mode.EXCLUDE,
-      names = {"REPLAYS", "ARRIVALS"})
+      names = {"REPLAYS", "ARRIVALS", "DIGESTS"})
   void an_altered_value_is_named(Column column) {
     for (Row row : someRows(column)) {
       for (byte[] value : alterations(row.value())) {
@@ -118,7 +118,7 @@ class VerifierTest {
   @EnumSource(
       value = Column.class,
       mode = EnumSource.Mode.EXCLUDE,
-      names = {"REPLAYS", "ARRIVALS"})
+      names = {"REPLAYS", "ARRIVALS", "DIGESTS"})
   void a_row_too_many_is_named(Column column) {
     for (Row row : someRows(column)) {
       for (byte[] key : alterations(row.key())) {

@@ -36,7 +36,7 @@ class AgedReplayAttackTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {SyncProtocol.DAYS, SyncProtocol.TREES})
+  @ValueSource(strings = {SyncProtocol.RANGES, SyncProtocol.TREES})
   void aged_messages_are_not_stored_and_cause_no_loop(String version) {
     Impostor liar = attack.impostor(version, dated(-35 * DAY), Impostor.Lie.NONE);
     attack.network.run(SyncAttack.MINUTE);
@@ -48,7 +48,7 @@ class AgedReplayAttackTest {
   void aged_messages_are_not_stored_whatever_cutoff_the_peer_claims() {
     Impostor liar =
         attack.impostor(
-            SyncProtocol.DAYS,
+            SyncProtocol.RANGES,
             dated(-35 * DAY),
             Impostor.Lie.of(
                 (request, truth) ->
@@ -64,7 +64,7 @@ class AgedReplayAttackTest {
   void messages_of_the_future_are_not_stored_and_cause_no_loop() {
     Impostor liar =
         attack.impostor(
-            SyncProtocol.DAYS,
+            SyncProtocol.RANGES,
             dated(DAY),
             Impostor.Lie.of(
                 (request, truth) ->

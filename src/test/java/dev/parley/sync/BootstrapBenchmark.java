@@ -101,11 +101,10 @@ public final class BootstrapBenchmark {
     double stored = report.fetched().stored();
     System.out.printf(
         Locale.ROOT,
-        "stored=%d streamed=%d mismatched=%d requests=%d us/record: all=%.1f"
+        "stored=%d streamed=%d requests=%d us/record: all=%.1f"
             + " read there=%.1f stored here=%.1f session=%.1f, records/s of one core=%.0f, ms=%d%n",
         report.fetched().stored(),
         report.streamed(),
-        report.mismatched(),
         channel.requests,
         all / stored / 1e3,
         there.nanos / stored / 1e3,

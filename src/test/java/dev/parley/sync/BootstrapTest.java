@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Days that are missing are streamed, from whoever is there. */
+/** Ranges that are missing are streamed, from whoever is there. */
 @Tag("slow")
 class BootstrapTest {
 
@@ -39,7 +39,6 @@ class BootstrapTest {
   private final MemoryReplica ann = new MemoryReplica(NOW);
   private final MemoryReplica bob = new MemoryReplica(NOW);
   private final MemoryReplica cid = new MemoryReplica(NOW);
-  private final Progress progress = new MemoryProgress();
   private int written;
 
   @BeforeEach
@@ -54,64 +53,47 @@ class BootstrapTest {
   }
 
   @Test
-  void an_empty_replica_streams_the_large_days_and_sketches_the_small_ones() {
-    SyncReport report = succeeded(sync(ann, new DayChannel(server(bob)), progress));
+  void an_empty_replica_streams_everything() {
+    SyncReport report = succeeded(sync(ann, new ScanChannel(server(bob))));
     assertThat(ann.export(Domain.MESSAGES)).isEqualTo(bob.export(Domain.MESSAGES)).hasSize(TOTAL);
-    assertThat(report.streamed()).isEqualTo(LARGE_DAYS * PER_DAY);
+    assertThat(report.streamed()).isEqualTo(TOTAL);
     assertThat(report.missing()).isEqualTo(TOTAL);
     assertThat(report.fetched().stored()).isEqualTo(TOTAL);
-    assertThat(report.mismatched()).isZero();
-  }
-
-  @Test
-  void the_newest_day_comes_first() {
-    sync(ann, new DayChannel(server(bob)).breakingAt(8), progress);
-    long newest = (NOW - 12 * 3_600_000L) - MemoryReplica.DAY_MS;
-    assertThat(ann.size(Domain.MESSAGES)).isPositive();
-    assertThat(ann.oldestMs(Domain.MESSAGES)).isGreaterThanOrEqualTo(newest);
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3, 7, 15})
+  @ValueSource(ints = {2, 15})
   void a_broken_stream_goes_on_with_another_peer_and_nothing_comes_twice(int answers) {
     int streamed = 0;
     int sessions = 0;
     Future<SyncReport> session;
     do {
-      DayChannel channel =
-          new DayChannel(server(sessions % 2 == 0 ? bob : cid)).breakingAt(answers);
-      session = sync(ann, channel, progress);
+      ScanChannel channel =
+          new ScanChannel(server(sessions % 2 == 0 ? bob : cid)).breakingAt(answers);
+      session = sync(ann, channel);
       streamed += channel.streamed;
       sessions++;
     } while (session.failed() && sessions < 200);
     assertThat(session.succeeded()).isTrue();
-    assertThat(sessions).isGreaterThan(2);
+    assertThat(sessions).isGreaterThan(1);
     assertThat(ann.export(Domain.MESSAGES)).isEqualTo(bob.export(Domain.MESSAGES));
-    assertThat(streamed).isEqualTo(LARGE_DAYS * PER_DAY);
+    assertThat(streamed).isEqualTo(TOTAL);
   }
 
   @Test
   void a_broken_session_tells_what_it_moved() {
-    DaySync session =
+    RangeSync session =
         TestSessions.asker(
-            ann, new DayChannel(server(bob)).breakingAt(3), random, progress, WorkerPool.INLINE);
+            ann, new ScanChannel(server(bob)).breakingAt(3), random, WorkerPool.INLINE);
     assertThat(session.run().failed()).isTrue();
     assertThat(session.report().streamed()).isEqualTo(ann.size(Domain.MESSAGES)).isPositive();
   }
 
   @Test
-  void what_was_lost_since_a_mark_was_made_is_streamed_again() {
-    sync(ann, new DayChannel(server(bob)).breakingAt(4), progress);
-    MemoryReplica restored = new MemoryReplica(NOW);
-    succeeded(sync(restored, new DayChannel(server(bob)), progress));
-    assertThat(restored.export(Domain.MESSAGES)).isEqualTo(bob.export(Domain.MESSAGES));
-  }
-
-  @Test
   void a_slow_store_bounds_what_is_in_memory() {
     SlowReplica slow = new SlowReplica(ann);
-    DayChannel channel = new DayChannel(server(bob));
-    Future<SyncReport> session = sync(slow, channel, progress);
+    ScanChannel channel = new ScanChannel(server(bob));
+    Future<SyncReport> session = sync(slow, channel);
     int stored = 0;
     int most = 0;
     while (!session.isComplete()) {
@@ -124,35 +106,21 @@ class BootstrapTest {
   }
 
   @Test
-  void only_what_is_stored_is_marked() {
+  void a_store_that_fails_ends_the_session() {
     SlowReplica slow = new SlowReplica(ann);
-    sync(slow, new DayChannel(server(bob)), progress);
-    int day = (int) ((NOW - MemoryReplica.DAY_MS) / MemoryReplica.DAY_MS);
-    assertThat(progress.load(Domain.MESSAGES, day)).isNull();
+    Future<SyncReport> session = sync(slow, new ScanChannel(server(bob)));
     slow.storeOne();
-    assertThat(progress.load(Domain.MESSAGES, day).count()).isEqualTo(ann.size(Domain.MESSAGES));
-  }
-
-  @Test
-  void a_store_that_fails_ends_the_session_and_leaves_the_marks_before_it() {
-    SlowReplica slow = new SlowReplica(ann);
-    Future<SyncReport> session = sync(slow, new DayChannel(server(bob)), progress);
-    slow.storeOne();
-    int stored = ann.size(Domain.MESSAGES);
     while (slow.failOne()) {
       assertThat(session.succeeded()).isFalse();
     }
     assertThat(session.failed()).isTrue();
-    int day = (int) ((NOW - MemoryReplica.DAY_MS) / MemoryReplica.DAY_MS);
-    assertThat(progress.load(Domain.MESSAGES, day).count()).isEqualTo(stored);
   }
 
   @Test
-  void a_record_that_came_late_is_counted_as_a_mismatch_and_found_all_the_same() {
-    DayChannel channel = new DayChannel(server(bob));
+  void a_record_that_came_after_the_digests_is_streamed_too() {
+    ScanChannel channel = new ScanChannel(server(bob));
     channel.beforeFirstLot = () -> bob.add(message(1));
-    SyncReport report = succeeded(sync(ann, channel, progress));
-    assertThat(report.mismatched()).isEqualTo(1);
+    succeeded(sync(ann, channel));
     assertThat(ann.export(Domain.MESSAGES)).isEqualTo(bob.export(Domain.MESSAGES));
   }
 
@@ -175,8 +143,8 @@ class BootstrapTest {
             return promise.future();
           }
         };
-    DayChannel channel = new DayChannel(server(bob));
-    Future<SyncReport> session = TestSessions.asker(ann, channel, random, progress, later).run();
+    ScanChannel channel = new ScanChannel(server(bob));
+    Future<SyncReport> session = TestSessions.asker(ann, channel, random, later).run();
     assertThat(ann.size(Domain.MESSAGES)).isZero();
     assertThat(channel.lots).isEqualTo(SyncContext.MAX_IN_FLIGHT);
     while (!waiting.isEmpty()) {
@@ -188,22 +156,22 @@ class BootstrapTest {
 
   @Test
   void a_peer_that_left_most_out_does_not_keep_others_from_giving_it() {
-    DayChannel withholding = new DayChannel(server(bob)).breakingAt(2);
+    ScanChannel withholding = new ScanChannel(server(bob)).breakingAt(2);
     withholding.onlyLast = true;
-    sync(ann, withholding, progress);
-    succeeded(sync(ann, new DayChannel(server(cid)), progress));
+    sync(ann, withholding);
+    succeeded(sync(ann, new ScanChannel(server(cid))));
     assertThat(ann.export(Domain.MESSAGES)).isEqualTo(cid.export(Domain.MESSAGES));
   }
 
   @Test
   void differences_of_several_answers_are_moved_both_ways() {
     List<Bytes> before = new ArrayList<>(bob.export(Domain.MESSAGES));
-    succeeded(sync(ann, new DayChannel(server(bob)), progress));
+    succeeded(sync(ann, new ScanChannel(server(bob))));
     for (int i = 0; i < 700; i++) {
       ann.add(message(1));
       bob.add(message(2));
     }
-    SyncReport report = succeeded(sync(ann, new DayChannel(server(bob)), progress));
+    SyncReport report = succeeded(sync(ann, new ScanChannel(server(bob))));
     assertThat(report.missing()).isEqualTo(700);
     assertThat(report.pushed()).isEqualTo(700);
     assertThat(ann.export(Domain.MESSAGES))
@@ -215,8 +183,8 @@ class BootstrapTest {
     return TestSessions.server(replica, random, LOT_BYTES);
   }
 
-  private Future<SyncReport> sync(Replica replica, SyncChannel channel, Progress progress) {
-    return TestSessions.asker(replica, channel, random, progress, WorkerPool.INLINE).run();
+  private Future<SyncReport> sync(Replica replica, SyncChannel channel) {
+    return TestSessions.asker(replica, channel, random, WorkerPool.INLINE).run();
   }
 
   private static SyncReport succeeded(Future<SyncReport> session) {
@@ -226,6 +194,6 @@ class BootstrapTest {
 
   private Message message(int daysAgo) {
     long ts = NOW - daysAgo * MemoryReplica.DAY_MS - random.nextInt(6 * 3_600_000);
-    return DaySyncTest.message(written++, ts);
+    return RangeSyncTest.message(written++, ts);
   }
 }

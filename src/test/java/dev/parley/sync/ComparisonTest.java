@@ -160,8 +160,8 @@ class ComparisonTest {
                 new SyncChannel() {
                   @Override
                   public <A extends SyncAnswer> Future<A> ask(SyncRequest<A> asked) {
-                    if (asked instanceof SyncRequest.Days days
-                        && days.domain() == Domain.IDENTITY) {
+                    if (asked instanceof SyncRequest.Scan scan
+                        && scan.domain() == Domain.IDENTITY) {
                       bob.put(after);
                     }
                     return channel.ask(asked);
@@ -211,7 +211,8 @@ class ComparisonTest {
     ann.add(message(NOW - HOUR));
     Future<Result> result = with(repeating(channel(bob(message(NOW - 2 * HOUR)))));
     assertThat(result.cause()).isInstanceOf(Libp2pException.class);
-    assertThat(result.cause()).hasMessage("bob: its records are out of order");
+    assertThat(result.cause())
+        .hasMessage("bob: its records are out of order, or of another range than requested");
   }
 
   @Test
@@ -240,7 +241,7 @@ class ComparisonTest {
     Host here = cluster.node(0).host();
     new SyncProtocol(cluster.node(1).host(), ann);
     Host silent = cluster.node(2).host();
-    silent.handle(SyncProtocol.DAYS, StreamLimits.DEFAULT, stream -> stream.handler(bytes -> {}));
+    silent.handle(SyncProtocol.RANGES, StreamLimits.DEFAULT, stream -> stream.handler(bytes -> {}));
     cluster.await(here.connect(cluster.node(1).address()));
     cluster.await(here.connect(cluster.node(2).address()));
     Future<Result> compared = between(cluster, here);
@@ -256,12 +257,12 @@ class ComparisonTest {
         this::note);
   }
 
-  /** Sends the records of a day twice. */
+  /** Sends the records of a range twice. */
   private static SyncChannel repeating(SyncChannel channel) {
     return TestSessions.altered(
         channel,
         (request, answer) -> {
-          if (!(request instanceof SyncRequest.Day)) {
+          if (!(request instanceof SyncRequest.Scan)) {
             return answer;
           }
           SyncAnswer.Records day = (SyncAnswer.Records) answer;
@@ -311,11 +312,11 @@ class ComparisonTest {
   }
 
   private Message message(long ms) {
-    return DaySyncTest.message(written++, ms);
+    return RangeSyncTest.message(written++, ms);
   }
 
   private Identity identity(String blob, long ms) {
     return Identity.of(
-        Bytes.of(blob.getBytes()), DaySyncTest.message(7, ms).signed().withHlc(Hlc.of(ms, 0)));
+        Bytes.of(blob.getBytes()), RangeSyncTest.message(7, ms).signed().withHlc(Hlc.of(ms, 0)));
   }
 }

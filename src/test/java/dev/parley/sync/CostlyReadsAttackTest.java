@@ -7,6 +7,7 @@ import dev.parley.bus.SyncQuery;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.peers.TestPeers;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.Range;
 import dev.parley.replica.Replica;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -62,7 +63,8 @@ class CostlyReadsAttackTest {
   void an_honest_peer_is_next() {
     attack();
     SyncServer honest = greeted(TestPeers.peer(2));
-    Future<byte[]> answer = honest.answer(SyncCodec.encode(new SyncRequest.Days(Domain.READS)));
+    Future<byte[]> answer =
+        honest.answer(SyncCodec.encode(new SyncRequest.Digests(Domain.READS, List.of(Range.ALL))));
     fail(reading.poll());
     fail(reading.poll());
     // What was begun for the honest peer is one of the next two.
@@ -85,13 +87,13 @@ class CostlyReadsAttackTest {
       greeted(TestPeers.peer(1))
           .answer(
               SyncCodec.encode(
-                  new SyncRequest.Sketch(Domain.MESSAGES, List.of(20_000 + i), 0, 65_536)));
+                  new SyncRequest.Sketch(Domain.MESSAGES, List.of(Range.ALL), 0, 65_536)));
     }
   }
 
   private SyncServer greeted(PeerId peer) {
     SyncServer server = new SyncServer(busy, peer, random, shared);
-    server.answer(SyncCodec.encode(new SyncRequest.Hello(DaySyncTest.NONCE, 0)));
+    server.answer(SyncCodec.encode(new SyncRequest.Hello(RangeSyncTest.NONCE, 0)));
     return server;
   }
 

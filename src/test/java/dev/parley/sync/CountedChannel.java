@@ -41,6 +41,9 @@ final class CountedChannel implements SyncChannel {
             answered -> {
               overhead += FRAME_HEAD + answered.length;
               SyncAnswer answer = SyncCodec.decodeAnswer(request, answered);
+              if (answer instanceof SyncAnswer.Error error) {
+                throw Unavailable.of(error);
+              }
               overhead -= recordBytes(answer);
               return (A) answer;
             });
@@ -50,7 +53,7 @@ final class CountedChannel implements SyncChannel {
     return request instanceof SyncRequest.Push
         || request instanceof SyncRequest.Fetch
         || request instanceof SyncRequest.Records
-        || request instanceof SyncRequest.Day;
+        || request instanceof SyncRequest.Scan;
   }
 
   private static long recordBytes(SyncAnswer answer) {

@@ -82,22 +82,22 @@ class EndlessMoreAttackTest {
   @Test
   void the_same_records_over_and_over_end_the_session() {
     List<byte[]> same = List.of(RecordCodec.encode(attack.messages.get(0)));
-    meet(SyncProtocol.DAYS, (request, truth) -> more(truth, same));
+    meet(SyncProtocol.RANGES, (request, truth) -> more(truth, same));
     theSessionsEnd();
   }
 
   @Test
   void answers_without_records_end_the_session() {
-    meet(SyncProtocol.DAYS, (request, truth) -> more(truth, List.of()));
+    meet(SyncProtocol.RANGES, (request, truth) -> more(truth, List.of()));
     theSessionsEnd();
   }
 
   @Test
-  void a_day_that_goes_on_for_ever_ends_the_session() {
+  void a_stream_that_goes_on_for_ever_ends_the_session() {
     int[] written = {0};
     long ts = attack.messages.get(0).signed().originTs();
     meet(
-        SyncProtocol.DAYS,
+        SyncProtocol.RANGES,
         (request, truth) -> {
           byte[] next = RecordCodec.encode(attack.message("more " + written[0]++, ts + written[0]));
           return more(truth, List.of(next));
@@ -109,7 +109,7 @@ class EndlessMoreAttackTest {
   void a_sketch_that_never_suffices_ends_the_session() {
     attack.victim.hold(attack.messages.subList(0, MESSAGES / 2));
     meet(
-        SyncProtocol.DAYS,
+        SyncProtocol.RANGES,
         (request, truth) ->
             request instanceof SyncRequest.Sketch asked ? unsolvable(asked) : truth);
     theSessionsEnd();

@@ -44,6 +44,16 @@ class FairQueueTest {
   }
 
   @Test
+  void a_cancelled_task_never_begins() {
+    for (String name : List.of("a1", "a2", "a3", "a4")) {
+      ask(ANN, name);
+    }
+    turns.cancel(ANN, "a3");
+    begun.get("a1").complete("");
+    assertThat(begun).containsOnlyKeys("a1", "a2", "a4");
+  }
+
+  @Test
   void work_that_fails_gives_its_turn_back() {
     ask(ANN, "a1");
     ask(ANN, "a2");
@@ -53,6 +63,7 @@ class FairQueueTest {
     Future<String> thrown =
         turns.run(
             BOB,
+            this,
             () -> {
               throw new IllegalStateException();
             });
@@ -66,6 +77,7 @@ class FairQueueTest {
     turns
         .run(
             peer,
+            name,
             () -> {
               Promise<String> promise = Promise.promise();
               begun.put(name, promise);

@@ -32,7 +32,7 @@ class HalfArrivedAttackTest {
               attack
                   .network
                   .cluster()
-                  .await(stranger.open(attack.victim.host().peerId(), SyncProtocol.DAYS));
+                  .await(stranger.open(attack.victim.host().peerId(), SyncProtocol.RANGES));
           stream.closeHandler(
               cause -> {
                 open.remove(stream);
@@ -46,8 +46,7 @@ class HalfArrivedAttackTest {
       }
 
       assertThat(closed).isNotEmpty();
-      assertThat((long) open.size() * BEGUN)
-          .isLessThanOrEqualTo(SyncProtocol.PARTIAL_MESSAGE_BYTES);
+      assertThat((long) open.size() * BEGUN).isLessThanOrEqualTo(SyncProtocol.MESSAGE_BYTES);
       attack.meetHonest();
       attack.until("an honest peer has room", SyncAttack.MINUTE, attack.messages.size());
     }

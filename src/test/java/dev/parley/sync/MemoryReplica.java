@@ -2,10 +2,8 @@ package dev.parley.sync;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.SipHash;
-import dev.parley.bus.DayDigest;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
-import dev.parley.bus.SyncQuery.Span;
 import dev.parley.protocol.Admission;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
@@ -13,21 +11,22 @@ import dev.parley.protocol.Domain;
 import dev.parley.protocol.Fingerprint;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Range;
 import dev.parley.protocol.RecordCodec;
+import dev.parley.protocol.ReferenceDigest;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.replica.Replica;
 import io.vertx.core.Future;
 import java.io.ByteArrayOutputStream;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.LongStream;
 
 /**
@@ -42,9 +41,6 @@ final class MemoryReplica implements Replica {
   /** A record with all that sync computes of it. */
   private record Entry(long hlc, Hash key, byte[] encoded, byte[] item) {
 
-    static final Comparator<Entry> IN_ORDER =
-        Comparator.comparingLong(Entry::hlc).thenComparing(Entry::key);
-
     static Entry of(SignedRecord record) {
       byte[] encoded = RecordCodec.encode(record);
       byte[] item = Fingerprint.item(record.key().view(), 0, Fingerprint.ofEncoded(encoded));
@@ -55,24 +51,26 @@ final class MemoryReplica implements Replica {
       return (key.view()[0] & 0xff) << 8 | key.view()[1] & 0xff;
     }
 
-    Bytes place() {
-      return new RecordPosition(hlc, key).bytes();
-    }
-
-    int day() {
-      return (int) (Hlc.physicalMs(hlc) / DAY_MS);
+    BigInteger position() {
+      return Range.position(hlc, key.view());
     }
   }
 
-  private final Map<Domain, TreeSet<Entry>> entries = new EnumMap<>(Domain.class);
+  private final Map<Domain, NavigableMap<BigInteger, Entry>> entries = new EnumMap<>(Domain.class);
   private final Map<Hash, Entry> byKey = new TreeMap<>();
   long nowMs;
   long cutoffMs;
 
+  /** Whether every query fails. */
+  boolean failing;
+
+  /** A query that would return this record fails, as with a damaged table. */
+  Hash unreadable;
+
   MemoryReplica(long nowMs) {
     this.nowMs = nowMs;
     for (Domain domain : Domain.values()) {
-      entries.put(domain, new TreeSet<>(Entry.IN_ORDER));
+      entries.put(domain, new TreeMap<>());
     }
   }
 
@@ -84,10 +82,11 @@ final class MemoryReplica implements Replica {
       return false;
     }
     if (held != null) {
-      entries.get(record.domain()).remove(held);
+      entries.get(record.domain()).remove(held.position());
     }
     byKey.put(record.key(), entry);
-    return entries.get(record.domain()).add(entry);
+    entries.get(record.domain()).put(entry.position(), entry);
+    return true;
   }
 
   /** Keeps a record in place of any other under its key. */
@@ -95,19 +94,19 @@ final class MemoryReplica implements Replica {
     Entry entry = Entry.of(record);
     Entry held = byKey.put(record.key(), entry);
     if (held != null) {
-      entries.get(record.domain()).remove(held);
+      entries.get(record.domain()).remove(held.position());
     }
-    entries.get(record.domain()).add(entry);
+    entries.get(record.domain()).put(entry.position(), entry);
   }
 
   /** All encodings in order: equal replicas are equal here, byte for byte. */
   List<Bytes> export(Domain domain) {
-    return entries.get(domain).stream().map(entry -> Bytes.of(entry.encoded())).toList();
+    return entries.get(domain).values().stream().map(entry -> Bytes.of(entry.encoded())).toList();
   }
 
   /** When the oldest record was stamped. */
   long oldestMs(Domain domain) {
-    return Hlc.physicalMs(entries.get(domain).first().hlc());
+    return Hlc.physicalMs(entries.get(domain).firstEntry().getValue().hlc());
   }
 
   int size(Domain domain) {
@@ -150,47 +149,41 @@ final class MemoryReplica implements Replica {
   @Override
   @SuppressWarnings("unchecked")
   public <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query) {
-    return Future.succeededFuture((A) answer(query));
+    Object answer = answer(query);
+    Entry damaged = unreadable == null ? null : byKey.get(unreadable);
+    boolean hit =
+        damaged != null
+            && answer instanceof SyncAnswer.Records found
+            && found.records().contains(damaged.encoded());
+    return failing || hit
+        ? Future.failedFuture("cannot read the database")
+        : Future.succeededFuture((A) answer);
   }
 
   private Object answer(SyncQuery<?> query) {
-    if (query instanceof SyncQuery.Days asked) {
-      return new SyncAnswer.Days(days(within(asked.domain(), asked.span())));
+    if (query instanceof SyncQuery.Digests asked) {
+      NavigableMap<BigInteger, byte[]> items = new TreeMap<>();
+      within(asked.domain(), asked.ranges())
+          .forEach(entry -> items.put(entry.position(), entry.item()));
+      return new SyncAnswer.Digests(
+          asked.ranges().stream().map(range -> ReferenceDigest.of(items, range)).toList());
     } else if (query instanceof SyncQuery.ShortKeys asked) {
       SipHash hash = new SipHash(asked.salt().view());
       return new SyncAnswer.ShortKeys(
-          within(asked.domain(), asked.span()).stream()
-              .filter(entry -> asked.days().contains(entry.day()))
+          within(asked.domain(), asked.ranges()).stream()
               .mapToLong(entry -> hash.hash(entry.item()))
-              .toArray());
+              .toArray(),
+          false);
     } else if (query instanceof SyncQuery.ByShortKey asked) {
       SipHash hash = new SipHash(asked.salt().view());
-      long known = -1L << Long.SIZE - asked.keyBits();
       long[] wanted = LongStream.of(asked.shortKeys()).sorted().toArray();
       return cut(
-          within(asked.domain(), asked.span()).stream()
-              .filter(entry -> asked.days().contains(entry.day()))
-              .filter(entry -> Arrays.binarySearch(wanted, hash.hash(entry.item()) & known) >= 0)
-              .sorted(
-                  Comparator.comparing(
-                      (Entry entry) -> entry.place().compareTo(asked.after()) <= 0))
+          within(asked.domain(), asked.ranges()).stream()
+              .filter(entry -> Arrays.binarySearch(wanted, hash.hash(entry.item())) >= 0)
               .toList(),
           asked.maxBytes());
-    }
-    if (query instanceof SyncQuery.Newest asked) {
-      return new SyncAnswer.Newest(
-          within(asked.domain(), asked.span()).stream()
-              .map(Entry::place)
-              .max(Comparator.naturalOrder())
-              .orElse(Bytes.EMPTY));
-    }
-    if (query instanceof SyncQuery.Day asked) {
-      return cut(
-          within(asked.domain(), asked.span()).stream()
-              .filter(entry -> entry.day() == asked.day())
-              .filter(entry -> entry.place().compareTo(asked.after()) > 0)
-              .toList(),
-          asked.maxBytes());
+    } else if (query instanceof SyncQuery.Scan asked) {
+      return cut(within(asked.domain(), List.of(asked.range())), asked.maxBytes());
     }
     return query instanceof SyncQuery.Roots ? roots() : answerFromTree(query);
   }
@@ -207,7 +200,7 @@ final class MemoryReplica implements Replica {
       return new SyncAnswer.Hashes(some.toByteArray());
     } else if (query instanceof SyncQuery.Items asked) {
       return new SyncAnswer.Items(
-          entries.get(asked.domain()).stream()
+          entries.get(asked.domain()).values().stream()
               .filter(entry -> asked.buckets().contains(entry.bucket()))
               .filter(entry -> Hlc.physicalMs(entry.hlc()) >= asked.cutoffMs())
               .map(Entry::item)
@@ -233,7 +226,7 @@ final class MemoryReplica implements Replica {
 
   private byte[] leaves(Domain domain) {
     byte[] leaves = new byte[256 * FAMILY];
-    for (Entry entry : entries.get(domain)) {
+    for (Entry entry : entries.get(domain).values()) {
       byte[] element = Fingerprint.element(entry.item());
       for (int i = 0; i < element.length; i++) {
         leaves[32 * entry.bucket() + i] ^= element[i];
@@ -255,25 +248,10 @@ final class MemoryReplica implements Replica {
     return level1;
   }
 
-  private Collection<Entry> within(Domain domain, Span span) {
-    long from = Hlc.of(span.fromMs(), 0);
-    long to = Hlc.of(span.toMs(), 0);
-    return entries.get(domain).stream()
-        .filter(entry -> entry.hlc() >= from && entry.hlc() < to)
+  private List<Entry> within(Domain domain, List<Range> ranges) {
+    return ranges.stream()
+        .flatMap(range -> entries.get(domain).subMap(range.from(), range.to()).values().stream())
         .toList();
-  }
-
-  private static List<DayDigest> days(Collection<Entry> within) {
-    Map<Integer, List<Entry>> days = new TreeMap<>();
-    within.forEach(entry -> days.computeIfAbsent(entry.day(), day -> new ArrayList<>()).add(entry));
-    List<DayDigest> digests = new ArrayList<>();
-    days.forEach(
-        (day, held) -> {
-          Blake3.Hasher hasher = new Blake3.Hasher();
-          held.forEach(entry -> hasher.update(entry.item()));
-          digests.add(new DayDigest(day, held.size(), Bytes.of(hasher.digest())));
-        });
-    return digests;
   }
 
   private static SyncAnswer.Records cut(List<Entry> found, int maxBytes) {

@@ -2,12 +2,12 @@ package dev.parley.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bus.DayDigest;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.node.Author;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Message;
+import dev.parley.protocol.RangeDigest;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.sync.sketch.Symbols;
@@ -47,7 +47,7 @@ class PoisonedAnswerAttackTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {SyncProtocol.DAYS, SyncProtocol.TREES})
+  @ValueSource(strings = {SyncProtocol.RANGES, SyncProtocol.TREES})
   void forged_records_are_not_stored(String version) {
     byte[] forged = RecordCodec.encode(Author.forged(attack.messages.get(0)));
     attack.impostor(version, records(truth -> Collections.nCopies(truth.size(), forged)));
@@ -58,7 +58,7 @@ class PoisonedAnswerAttackTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {SyncProtocol.DAYS, SyncProtocol.TREES})
+  @ValueSource(strings = {SyncProtocol.RANGES, SyncProtocol.TREES})
   void what_is_good_among_the_forged_is_kept(String version) {
     byte[] forged = RecordCodec.encode(Author.forged(attack.messages.get(0)));
     attack.impostor(version, records(truth -> with(truth.subList(1, truth.size()), forged)));
@@ -69,7 +69,7 @@ class PoisonedAnswerAttackTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {SyncProtocol.DAYS, SyncProtocol.TREES})
+  @ValueSource(strings = {SyncProtocol.RANGES, SyncProtocol.TREES})
   void records_of_another_domain_are_not_stored(String version) {
     SignedRecord identity = Author.stamped(attack.alice.identity("key", attack.network.nowMs()));
     byte[] other = RecordCodec.encode(identity);
@@ -83,7 +83,7 @@ class PoisonedAnswerAttackTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {SyncProtocol.DAYS, SyncProtocol.TREES})
+  @ValueSource(strings = {SyncProtocol.RANGES, SyncProtocol.TREES})
   void what_is_no_record_is_not_stored(String version) {
     byte[] noise = new byte[300];
     random.nextBytes(noise);
@@ -95,7 +95,7 @@ class PoisonedAnswerAttackTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {SyncProtocol.DAYS, SyncProtocol.TREES})
+  @ValueSource(strings = {SyncProtocol.RANGES, SyncProtocol.TREES})
   void records_that_nobody_asked_for_lead_to_no_loop(String version) {
     List<byte[]> others = new ArrayList<>();
     for (int i = 0; i < MESSAGES; i++) {
@@ -112,7 +112,7 @@ class PoisonedAnswerAttackTest {
   void symbols_of_no_set_end_a_session_and_no_more() {
     Impostor liar =
         attack.impostor(
-            SyncProtocol.DAYS,
+            SyncProtocol.RANGES,
             Impostor.Lie.of(
                 (request, truth) ->
                     request instanceof SyncRequest.Sketch asked ? noise(asked.count()) : truth));
@@ -129,29 +129,28 @@ class PoisonedAnswerAttackTest {
     attack.victim.hold(attack.messages);
     Impostor liar =
         attack.impostor(
-            SyncProtocol.DAYS,
+            SyncProtocol.RANGES,
             Impostor.Lie.of(
-                (request, truth) -> truth instanceof SyncAnswer.Days days ? lie(days) : truth));
+                (request, truth) ->
+                    truth instanceof SyncAnswer.Digests found ? lie(found) : truth));
     attack.network.run(10 * SyncAttack.MINUTE);
     assertThat(attack.held()).isEqualTo(MESSAGES);
     assertThat(liar.sessions()).hasSizeLessThan(SyncAttack.SESSIONS_IN_TEN_MINUTES);
   }
 
-  @Test
-  void days_that_cannot_be_do_no_harm() {
-    int[] strange = {0, 1, Integer.MAX_VALUE, 19_000, 19_000, 19_000};
-    List<DayDigest> days = new ArrayList<>();
-    for (int day : strange) {
-      days.add(new DayDigest(day, Integer.MAX_VALUE, digest()));
-    }
-    for (int day = 0; day < SyncCodec.MAX_DAYS - strange.length; day++) {
-      days.add(new DayDigest(day, day, digest()));
-    }
+  @ParameterizedTest
+  @ValueSource(longs = {0, 1, 100_000, Long.MAX_VALUE})
+  void counts_that_cannot_be_do_no_harm(long count) {
+    attack.victim.hold(attack.messages.subList(0, 1));
     attack.impostor(
-        SyncProtocol.DAYS,
+        SyncProtocol.RANGES,
         Impostor.Lie.of(
             (request, truth) ->
-                truth instanceof SyncAnswer.Days ? new SyncAnswer.Days(days) : truth));
+                truth instanceof SyncAnswer.Digests found
+                    ? new SyncAnswer.Digests(
+                        Collections.nCopies(
+                            found.digests().size(), new RangeDigest(count, digest())))
+                    : truth));
     attack.network.run(SyncAttack.MINUTE);
     theHonestPeerIsStillAsked();
   }
@@ -160,7 +159,7 @@ class PoisonedAnswerAttackTest {
   @ValueSource(longs = {0, Long.MAX_VALUE})
   void a_greeting_that_cannot_be_does_no_harm(long moment) {
     attack.impostor(
-        SyncProtocol.DAYS,
+        SyncProtocol.RANGES,
         Impostor.Lie.of(
             (request, truth) ->
                 truth instanceof SyncAnswer.Hello hello
@@ -201,15 +200,13 @@ class PoisonedAnswerAttackTest {
     return new SyncAnswer.Sketch(symbols.encode());
   }
 
-  private SyncAnswer.Days lie(SyncAnswer.Days truth) {
-    return new SyncAnswer.Days(
-        truth.days().stream()
-            .map(day -> new DayDigest(day.day(), day.count() + 1, digest()))
-            .toList());
+  private SyncAnswer.Digests lie(SyncAnswer.Digests truth) {
+    return new SyncAnswer.Digests(
+        truth.digests().stream().map(one -> new RangeDigest(one.count() + 1, digest())).toList());
   }
 
   private Bytes digest() {
-    byte[] digest = new byte[CompactEncoding.DIGEST_LENGTH];
+    byte[] digest = new byte[ShortDigests.LENGTH];
     random.nextBytes(digest);
     return Bytes.of(digest);
   }

@@ -118,7 +118,7 @@ class PushFloodAttackTest {
   }
 
   private Future<Stream> open() {
-    return flooder.open(victim.host().peerId(), SyncProtocol.DAYS);
+    return flooder.open(victim.host().peerId(), SyncProtocol.RANGES);
   }
 
   private void flood(Stream stream) {

@@ -42,7 +42,7 @@ class ReadPositionAttackTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {SyncProtocol.DAYS, SyncProtocol.TREES})
+  @ValueSource(strings = {SyncProtocol.RANGES, SyncProtocol.TREES})
   void a_peer_cannot_bring_it_by_sync(String version) {
     MemoryReplica replica = new MemoryReplica(attack.network.nowMs());
     replica.add(Author.stamped(mark(Long.MAX_VALUE, attack.network.nowMs() - SyncAttack.MINUTE)));

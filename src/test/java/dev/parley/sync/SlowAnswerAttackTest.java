@@ -33,7 +33,7 @@ class SlowAnswerAttackTest {
 
   @Test
   void a_peer_that_never_answers_does_not_keep_a_node_from_another() {
-    attack.impostor(SyncProtocol.DAYS, never());
+    attack.impostor(SyncProtocol.RANGES, never());
     attack.network.run(SyncAttack.SECOND);
     attack.meetHonest();
     attack.until("the other peer is asked", 20 * SyncAttack.SECOND, MESSAGES);
@@ -42,7 +42,7 @@ class SlowAnswerAttackTest {
   @Test
   void peers_that_never_answer_do_not_take_all_places_for_ever() {
     for (int i = 0; i < 6; i++) {
-      attack.impostor(SyncProtocol.DAYS, never());
+      attack.impostor(SyncProtocol.RANGES, never());
     }
     attack.network.run(30 * SyncAttack.SECOND);
     attack.meetHonest();
@@ -51,7 +51,7 @@ class SlowAnswerAttackTest {
 
   @Test
   void a_peer_that_trickles_does_not_keep_a_node_from_another() {
-    attack.impostor(SyncProtocol.DAYS, trickle(4 * SyncAttack.SECOND));
+    attack.impostor(SyncProtocol.RANGES, trickle(4 * SyncAttack.SECOND));
     attack.network.run(10 * SyncAttack.SECOND);
     int trickled = attack.held();
     attack.meetHonest();
@@ -61,7 +61,7 @@ class SlowAnswerAttackTest {
 
   @Test
   void a_session_has_an_end_however_slowly_it_goes_on() {
-    Impostor slow = attack.impostor(SyncProtocol.DAYS, trickle(4 * SyncAttack.SECOND));
+    Impostor slow = attack.impostor(SyncProtocol.RANGES, trickle(4 * SyncAttack.SECOND));
     attack.network.run(3 * SyncAttack.MINUTE);
     assertThat(slow.sessions()).hasSizeGreaterThan(1);
     assertThat(attack.held()).isGreaterThan(20);
@@ -69,7 +69,7 @@ class SlowAnswerAttackTest {
 
   @Test
   void peers_that_never_answer_are_asked_ever_less() {
-    Impostor silent = attack.impostor(SyncProtocol.DAYS, never());
+    Impostor silent = attack.impostor(SyncProtocol.RANGES, never());
     attack.network.run(30 * SyncAttack.MINUTE);
     assertThat(silent.sessions()).hasSizeLessThan(30);
   }

@@ -36,8 +36,9 @@ class SyncBombAttackTest {
     "Push, 2, records",
     "Records, 2, keys",
     "Items, 2, buckets",
-    "Sketch, 4, days",
-    "Fetch, 3, days",
+    "Sketch, 4, ranges",
+    "Fetch, 3, ranges",
+    "Digests, 2, ranges",
   })
   void a_request_with_millions_of_nothings_is_refused_cheaply(
       String name, int entries, String field) {
@@ -52,8 +53,8 @@ class SyncBombAttackTest {
     "Records, 2, records",
     "Items, 2, items",
     "Fetch, 2, records",
-    "Day, 2, records",
-    "Days, 1, days",
+    "Scan, 2, records",
+    "Digests, 1, digests",
   })
   void an_answer_with_millions_of_nothings_is_refused_cheaply(
       String name, int entries, String field) {
@@ -119,7 +120,7 @@ class SyncBombAttackTest {
     return attack
         .network
         .cluster()
-        .await(stranger.open(attack.victim.host().peerId(), SyncProtocol.DAYS));
+        .await(stranger.open(attack.victim.host().peerId(), SyncProtocol.RANGES));
   }
 
   private static CborWriter request(String name, int entries) {

@@ -4,14 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.base.Malformed;
-import dev.parley.bus.DayDigest;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.CborWriter;
 import dev.parley.protocol.DecoderFuzzTest;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Range;
+import dev.parley.protocol.RangeDigest;
 import dev.parley.sync.sketch.Symbols;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -40,11 +42,10 @@ class SyncCodecTest {
         new SyncRequest.Records(Domain.IDENTITY, List.of(key, key)),
         new SyncRequest.Push(Domain.MESSAGES, List.of(RECORD, new byte[0])),
         new SyncRequest.Hello(NONCE, 1_700_000_000_000L),
-        new SyncRequest.Days(Domain.MESSAGES),
-        new SyncRequest.BriefDays(Domain.MESSAGES),
-        new SyncRequest.Sketch(Domain.MESSAGES, List.of(20_000, 20_001), 64, 128),
-        new SyncRequest.Fetch(Domain.MESSAGES, List.of(20_000), Bytes.of(new byte[24])),
-        new SyncRequest.Day(Domain.MESSAGES, 20_000, Bytes.EMPTY));
+        new SyncRequest.Digests(Domain.MESSAGES, List.of(Range.ALL)),
+        new SyncRequest.Sketch(Domain.MESSAGES, Range.ofMs(5, 90_000).split(), 64, 128),
+        new SyncRequest.Fetch(Domain.MESSAGES, List.of(Range.ofMs(0, 0)), Bytes.of(new byte[24])),
+        new SyncRequest.Scan(Domain.MESSAGES, Range.ALL.after(BigInteger.TEN)));
   }
 
   /** An answer to each of the requests, and an error. */
@@ -58,8 +59,7 @@ class SyncCodecTest {
             new SyncAnswer.Records(List.of(RECORD), false),
             new SyncAnswer.Push(3, 2, 1),
             new SyncAnswer.Hello(NONCE, 5, 6),
-            new SyncAnswer.Days(List.of(new DayDigest(20_000, 7, DIGEST))),
-            new SyncAnswer.Days(List.of(new DayDigest(20_000, 7, Bytes.of(new byte[8])))),
+            new SyncAnswer.Digests(List.of(new RangeDigest(1L << 40, Bytes.of(new byte[8])))),
             new SyncAnswer.Sketch(new byte[26]),
             new SyncAnswer.Records(List.of(RECORD), true),
             new SyncAnswer.Records(List.of(), false),
@@ -111,9 +111,9 @@ class SyncCodecTest {
     List<byte[]> wrong =
         List.of(
             new CborWriter(64).map(1).text("Nothing").map(0).toArray(),
-            new CborWriter(64).map(1).text("Days").map(0).toArray(),
-            new CborWriter(64).map(1).text("Days").map(1).text("domain").uint(4).toArray(),
-            new CborWriter(64).map(1).text("Days").map(1).text("day").uint(1).toArray(),
+            new CborWriter(64).map(1).text("Level1").map(0).toArray(),
+            new CborWriter(64).map(1).text("Level1").map(1).text("domain").uint(4).toArray(),
+            new CborWriter(64).map(1).text("Level1").map(1).text("day").uint(1).toArray(),
             new CborWriter(64).map(2).text("Roots").map(0).text("Roots").map(0).toArray());
     for (byte[] encoded : wrong) {
       assertThatThrownBy(() -> SyncCodec.decodeRequest(encoded)).isInstanceOf(Malformed.class);
@@ -122,9 +122,26 @@ class SyncCodecTest {
 
   @Test
   void more_symbols_than_an_answer_holds_cannot_be_asked_for() {
-    SyncRequest<?> greedy = new SyncRequest.Sketch(Domain.MESSAGES, List.of(1), 0, Symbols.MAX + 1);
+    SyncRequest<?> greedy =
+        new SyncRequest.Sketch(Domain.MESSAGES, List.of(Range.ALL), 0, Symbols.MAX + 1);
     byte[] encoded = SyncCodec.encode(greedy);
     assertThatThrownBy(() -> SyncCodec.decodeRequest(encoded)).isInstanceOf(Malformed.class);
+  }
+
+  @Test
+  void ranges_that_overlap_descend_or_are_too_many_are_refused() {
+    Range early = Range.ofMs(0, 10);
+    Range late = Range.ofMs(10, 20);
+    List<List<Range>> wrong =
+        List.of(
+            List.of(late, early),
+            List.of(early, early),
+            List.of(new Range(late.to(), late.from())),
+            Collections.nCopies(SyncCodec.MAX_RANGES + 1, Range.ofMs(0, 0)));
+    for (List<Range> ranges : wrong) {
+      byte[] encoded = SyncCodec.encode(new SyncRequest.Digests(Domain.READS, ranges));
+      assertThatThrownBy(() -> SyncCodec.decodeRequest(encoded)).isInstanceOf(Malformed.class);
+    }
   }
 
   @Test

@@ -14,6 +14,7 @@ import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
 import dev.parley.libp2p.sim.Cluster;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.Range;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ class SyncProtocolTest {
   void two_hosts_end_with_the_same() {
     new SyncProtocol(bobHost, bob);
     for (int i = 0; i < 3_000; i++) {
-      (i % 3 == 0 ? ann : bob).add(DaySyncTest.message(i, NOW - MINUTE - i * 1_000L));
+      (i % 3 == 0 ? ann : bob).add(RangeSyncTest.message(i, NOW - MINUTE - i * 1_000L));
     }
     SyncReport report = cluster.await(compare());
     assertThat(report.missing()).isEqualTo(2_000);
@@ -57,23 +58,22 @@ class SyncProtocolTest {
   }
 
   @Test
-  void an_empty_host_streams_the_days_of_another() {
+  void an_empty_host_streams_the_records_of_another() {
     new SyncProtocol(bobHost, bob);
     for (int i = 0; i < 20_000; i++) {
-      bob.add(DaySyncTest.message(i, NOW - MINUTE - i * 6_000L));
+      bob.add(RangeSyncTest.message(i, NOW - MINUTE - i * 6_000L));
     }
     SyncReport report = cluster.await(compare());
     assertThat(report.streamed()).isEqualTo(20_000);
-    assertThat(report.mismatched()).isZero();
     assertThat(ann.export(Domain.MESSAGES)).isEqualTo(bob.export(Domain.MESSAGES));
   }
 
   @Test
   void a_peer_that_speaks_of_trees_only_is_compared_by_trees() {
     new SyncProtocol(bobHost, bob);
-    bobHost.unhandle(SyncProtocol.DAYS);
+    bobHost.unhandle(SyncProtocol.RANGES);
     for (int i = 0; i < 30; i++) {
-      (i % 3 == 0 ? ann : bob).add(DaySyncTest.message(i, NOW - MINUTE - i * 1_000L));
+      (i % 3 == 0 ? ann : bob).add(RangeSyncTest.message(i, NOW - MINUTE - i * 1_000L));
     }
     assertThat(cluster.await(compare()).missing()).isEqualTo(20);
     assertThat(ann.export(Domain.MESSAGES)).isEqualTo(bob.export(Domain.MESSAGES)).hasSize(30);
@@ -111,12 +111,12 @@ class SyncProtocolTest {
   @Test
   void requests_on_one_stream_are_answered_in_their_order() {
     new SyncProtocol(bobHost, bob);
-    Stream stream = cluster.await(annHost.open(bobHost.peerId(), SyncProtocol.DAYS));
+    Stream stream = cluster.await(annHost.open(bobHost.peerId(), SyncProtocol.RANGES));
     List<SyncRequest<?>> requests =
         List.of(
             new SyncRequest.Roots(),
-            new SyncRequest.Hello(DaySyncTest.NONCE, 0),
-            new SyncRequest.Days(Domain.READS));
+            new SyncRequest.Hello(RangeSyncTest.NONCE, 0),
+            new SyncRequest.Digests(Domain.READS, List.of(Range.ALL)));
     List<SyncAnswer> answers = new ArrayList<>();
     FramedStream frames = new FramedStream(stream, Prefix.INT32, SyncCodec.MAX_FRAME);
     frames.handler(
@@ -129,16 +129,18 @@ class SyncProtocolTest {
     cluster.run(5_000);
     assertThat(answers)
         .extracting(Object::getClass)
-        .isEqualTo(List.of(SyncAnswer.Error.class, SyncAnswer.Hello.class, SyncAnswer.Days.class));
+        .isEqualTo(
+            List.of(SyncAnswer.Error.class, SyncAnswer.Hello.class, SyncAnswer.Digests.class));
   }
 
   @Test
-  void days_before_a_greeting_are_an_error_and_the_stream_stays_usable() {
+  void digests_before_a_greeting_are_an_error_and_the_stream_stays_usable() {
     new SyncProtocol(bobHost, bob);
-    Stream stream = cluster.await(annHost.open(bobHost.peerId(), SyncProtocol.DAYS));
+    Stream stream = cluster.await(annHost.open(bobHost.peerId(), SyncProtocol.RANGES));
     StreamChannel channel = new StreamChannel(stream, annHost.loop());
-    Future<SyncAnswer.Days> early = channel.ask(new SyncRequest.Days(Domain.READS));
-    Future<SyncAnswer.Hello> hello = channel.ask(new SyncRequest.Hello(DaySyncTest.NONCE, 0));
+    Future<SyncAnswer.Digests> early =
+        channel.ask(new SyncRequest.Digests(Domain.READS, List.of(Range.ALL)));
+    Future<SyncAnswer.Hello> hello = channel.ask(new SyncRequest.Hello(RangeSyncTest.NONCE, 0));
     cluster.run(5_000);
     assertThat(early.failed()).isTrue();
     assertThat(hello.succeeded()).isTrue();
@@ -146,7 +148,8 @@ class SyncProtocolTest {
 
   @Test
   void a_peer_that_never_answers_fails_the_session_in_time() {
-    bobHost.handle(SyncProtocol.DAYS, StreamLimits.DEFAULT, stream -> stream.handler(bytes -> {}));
+    bobHost.handle(
+        SyncProtocol.RANGES, StreamLimits.DEFAULT, stream -> stream.handler(bytes -> {}));
     Future<SyncReport> session = compare();
     cluster.run(2 * MINUTE);
     assertThat(reason(session)).isEqualTo(Reason.TIMEOUT);
@@ -154,7 +157,7 @@ class SyncProtocolTest {
 
   @Test
   void a_peer_that_goes_away_fails_the_session() {
-    bobHost.handle(SyncProtocol.DAYS, StreamLimits.DEFAULT, Stream::reset);
+    bobHost.handle(SyncProtocol.RANGES, StreamLimits.DEFAULT, Stream::reset);
     Future<SyncReport> session = compare();
     cluster.run(5_000);
     assertThat(session.failed()).isTrue();
@@ -165,7 +168,7 @@ class SyncProtocolTest {
     SyncRequest.Push push = new SyncRequest.Push(Domain.READS, List.of());
     byte[] answer = SyncCodec.encode(push, new SyncAnswer.Push(0, 0, 0));
     bobHost.handle(
-        SyncProtocol.DAYS,
+        SyncProtocol.RANGES,
         StreamLimits.DEFAULT,
         stream -> {
           FramedStream frames = new FramedStream(stream, Prefix.INT32, 1_024);
@@ -180,7 +183,8 @@ class SyncProtocolTest {
         .compose(
             channel ->
                 annSync
-                    .compare(channel, Domain.MESSAGES, SessionStats.Listener.NONE)
+                    .sync(channel, Domain.MESSAGES, SessionStats.Listener.NONE)
+                    .run()
                     .onComplete(done -> channel.end()));
   }
 

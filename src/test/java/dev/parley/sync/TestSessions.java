@@ -22,17 +22,16 @@ final class TestSessions {
   }
 
   static SyncServer.Shared shared(int maxRecordBytes) {
-    return SyncServer.Shared.of(WorkerPool.INLINE, maxRecordBytes, (peer, forged) -> {});
+    return SyncServer.Shared.of(WorkerPool.INLINE, () -> maxRecordBytes, (peer, forged) -> {});
   }
 
-  static DaySync asker(Replica replica, SyncChannel channel, Random random) {
-    return asker(replica, channel, random, new MemoryProgress(), WorkerPool.INLINE);
+  static RangeSync asker(Replica replica, SyncChannel channel, Random random) {
+    return asker(replica, channel, random, WorkerPool.INLINE);
   }
 
-  static DaySync asker(
-      Replica replica, SyncChannel channel, Random random, Progress progress, WorkerPool workers) {
-    return new DaySync(
-        replica, channel, Domain.MESSAGES, random, progress, workers, SessionStats.Listener.NONE);
+  static RangeSync asker(Replica replica, SyncChannel channel, Random random, WorkerPool workers) {
+    return new RangeSync(
+        replica, channel, Domain.MESSAGES, random, workers, SessionStats.Listener.NONE);
   }
 
   /** A channel whose answers are replaced by others of the same type. */

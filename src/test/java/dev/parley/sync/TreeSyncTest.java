@@ -79,6 +79,6 @@ class TreeSyncTest {
   }
 
   private Message next() {
-    return DaySyncTest.message(written, NOW - 60_000 - 1_000L * written++);
+    return RangeSyncTest.message(written, NOW - 60_000 - 1_000L * written++);
   }
 }

@@ -71,7 +71,7 @@ class TwoStampsAttackTest {
   @ValueSource(ints = {0, 1})
   void replicas_that_got_one_copy_each_agree_on_one(int version) {
     if (version == 1) {
-      network.cluster().nodes().forEach(node -> node.host().unhandle(SyncProtocol.DAYS));
+      network.cluster().nodes().forEach(node -> node.host().unhandle(SyncProtocol.RANGES));
     }
     for (List<SignedRecord> ofOne : copies()) {
       for (int node = 0; node < NODES; node++) {
@@ -100,7 +100,7 @@ class TwoStampsAttackTest {
     Impostor stubborn =
         new Impostor(
             host,
-            SyncProtocol.DAYS,
+            SyncProtocol.RANGES,
             worse,
             Impostor.Lie.of(
                 (request, truth) ->

@@ -2,13 +2,14 @@ package dev.parley.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bus.DayDigest;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.RangeDigest;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 class WithholdingAttackTest {
 
   private static final int MESSAGES = 300;
-  private static final int DAY = 19_000;
 
   @TempDir Path directory;
 
@@ -39,7 +39,7 @@ class WithholdingAttackTest {
 
   @Test
   void what_one_peer_claims_and_withholds_comes_from_another() {
-    attack.impostor(SyncProtocol.DAYS, Impostor.Lie.of((request, truth) -> withheld(truth)));
+    attack.impostor(SyncProtocol.RANGES, Impostor.Lie.of((request, truth) -> withheld(truth)));
     attack.network.run(10 * SyncAttack.SECOND);
     assertThat(attack.held()).isZero();
     attack.meetHonest();
@@ -49,7 +49,7 @@ class WithholdingAttackTest {
   @Test
   void what_one_peer_hides_comes_from_another() {
     attack.impostor(
-        SyncProtocol.DAYS, new MemoryReplica(attack.network.nowMs()), Impostor.Lie.NONE);
+        SyncProtocol.RANGES, new MemoryReplica(attack.network.nowMs()), Impostor.Lie.NONE);
     attack.network.run(10 * SyncAttack.SECOND);
     attack.meetHonest();
     attack.until("the other peer is asked", 20 * SyncAttack.SECOND, MESSAGES);
@@ -58,7 +58,7 @@ class WithholdingAttackTest {
   @Test
   void claims_that_are_never_kept_are_no_reason_to_hurry() {
     Impostor liar =
-        attack.impostor(SyncProtocol.DAYS, Impostor.Lie.of((request, truth) -> withheld(truth)));
+        attack.impostor(SyncProtocol.RANGES, Impostor.Lie.of((request, truth) -> withheld(truth)));
     attack.network.run(10 * SyncAttack.MINUTE);
     assertThat(liar.sessions()).hasSizeBetween(20, SyncAttack.SESSIONS_IN_TEN_MINUTES);
   }
@@ -74,14 +74,14 @@ class WithholdingAttackTest {
 
   @Test
   void differences_that_always_get_less_do_not_make_a_node_hurry_for_ever() {
-    int[] claimed = {1_000_000};
+    int[] claimed = {100_000};
     Impostor liar =
         attack.impostor(
-            SyncProtocol.DAYS,
+            SyncProtocol.RANGES,
             Impostor.Lie.of(
                 (request, truth) -> {
-                  if (truth instanceof SyncAnswer.Days) {
-                    return days(--claimed[0]);
+                  if (truth instanceof SyncAnswer.Digests found) {
+                    return digests(found.digests().size(), --claimed[0]);
                   }
                   return withheld(truth);
                 }));
@@ -95,7 +95,7 @@ class WithholdingAttackTest {
     MemoryReplica replica = new MemoryReplica(attack.network.nowMs());
     Impostor spammer =
         attack.impostor(
-            SyncProtocol.DAYS,
+            SyncProtocol.RANGES,
             replica,
             Impostor.Lie.of(
                 (request, truth) -> {
@@ -116,7 +116,7 @@ class WithholdingAttackTest {
     MemoryReplica replica = new MemoryReplica(attack.network.nowMs());
     int[] written = {0};
     attack.impostor(
-        SyncProtocol.DAYS,
+        SyncProtocol.RANGES,
         replica,
         Impostor.Lie.of(
             (request, truth) -> {
@@ -137,9 +137,10 @@ class WithholdingAttackTest {
     return truth instanceof SyncAnswer.Records ? new SyncAnswer.Records(List.of(), false) : truth;
   }
 
-  private static SyncAnswer days(int count) {
+  private static SyncAnswer digests(int ranges, int count) {
     byte[] hash = Blake3.hash(ByteBuffer.allocate(4).putInt(count).array());
-    byte[] digest = Arrays.copyOf(hash, CompactEncoding.DIGEST_LENGTH);
-    return new SyncAnswer.Days(List.of(new DayDigest(DAY, count, Bytes.of(digest))));
+    byte[] digest = Arrays.copyOf(hash, ShortDigests.LENGTH);
+    return new SyncAnswer.Digests(
+        Collections.nCopies(ranges, new RangeDigest(count, Bytes.of(digest))));
   }
 }

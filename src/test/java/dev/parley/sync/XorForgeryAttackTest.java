@@ -102,8 +102,8 @@ class XorForgeryAttackTest {
 
   @Test
   void version_1_takes_replicas_for_equal_that_are_not() {
-    holder.host().unhandle(SyncProtocol.DAYS);
-    victim.host().unhandle(SyncProtocol.DAYS);
+    holder.host().unhandle(SyncProtocol.RANGES);
+    victim.host().unhandle(SyncProtocol.RANGES);
     network.connect(victim.host(), holder.host());
     network.run(10 * MINUTE);
     assertThat(forged).hasSizeGreaterThan(10);

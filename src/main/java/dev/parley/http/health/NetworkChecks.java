@@ -24,8 +24,8 @@ final class NetworkChecks {
           Finding.of(
               Code.OPEN_TO_STRANGERS,
               "The node accepts or dials peers on other machines, and p2p.allow_peers is empty. Any"
-                  + " such peer can copy names, groups, channels and who writes to whom, fill the"
-                  + " disk, and stop replication."));
+                  + " such peer can copy names, groups, channels and who writes to whom, and fill"
+                  + " the disk."));
     }
   }
 

@@ -99,6 +99,12 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "The clock has jumped",
         "Set it if it is wrong. If it is right, wait: the clocks of the peers confirm it.",
         "run/network#clock"),
+    SYNC_FAILING(
+        Level.WARNING,
+        "Some records cannot be synced",
+        "Look at the health and the log of the node that is named: its disk may be full or damaged."
+            + " Sync of the other records goes on.",
+        "run/problems#sync-keeps-failing"),
     PEERS_DIFFER(
         Level.WARNING,
         "No peer holds the same records",

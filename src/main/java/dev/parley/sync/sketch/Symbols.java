@@ -68,32 +68,6 @@ public final class Symbols {
     return (int) (mixed >>> 32);
   }
 
-  /**
-   * Replaces each count by the zigzag encoding of {@code count - expected}, which is short.
-   *
-   * @param from the number of the first symbol
-   * @param elements how many elements the set has
-   */
-  public void compactCounts(int from, int elements) {
-    for (int i = 0; i < size(); i++) {
-      int difference = counts[i] - expectedCount(from + i, elements);
-      counts[i] = difference << 1 ^ difference >> 31;
-    }
-  }
-
-  /** Reverses {@link #compactCounts}. Symbol 0 contains all elements, so it says how many. */
-  public void restoreCounts(int from, int elements) {
-    int all = from > 0 || counts.length == 0 ? elements : counts[0] >>> 1;
-    for (int i = 0; i < size(); i++) {
-      int difference = counts[i] >>> 1 ^ -(counts[i] & 1);
-      counts[i] = difference + expectedCount(from + i, all);
-    }
-  }
-
-  private static int expectedCount(int index, int elements) {
-    return index == 0 ? 0 : (int) (2L * elements / (index + 2L));
-  }
-
   /** {@code sum[8] check[4] varint(count)} of each symbol, big-endian. */
   public byte[] encode() {
     ByteArrayOutputStream out = new ByteArrayOutputStream(size() * (FIXED_BYTES + 1));

@@ -107,6 +107,21 @@ class ForeignRecordsIT {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void every_vector_of_digests_comes_out_the_same(JsStack stack) throws IOException {
+    JsonObject vectors = new JsonObject(Files.readString(SYNC_VECTORS));
+    try (Foreigner foreigner = Foreigner.join(stack)) {
+      for (Object one : vectors.getJsonArray("digests")) {
+        JsonObject vector = (JsonObject) one;
+        JsonObject made =
+            foreigner.describeDigest(vector.copy().put("asker", vectors.getString("asker")));
+        assertThat(made.getString("digest")).isEqualTo(vector.getString("digest"));
+        assertThat(made.getString("short")).isEqualTo(vector.getString("short"));
+      }
+    }
+  }
+
   private static void assertEncoded(Domain domain, JsonObject made) {
     byte[] encoded = HexFormat.of().parseHex(made.getString("encoded"));
     SignedRecord record = RecordCodec.decode(domain, encoded);

@@ -7,21 +7,24 @@ import dev.parley.TestSize;
 import dev.parley.libp2p.interop.JsStack;
 import dev.parley.node.interop.Foreigner.Session;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.SignedRecord;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node and a foreigner compare what they hold: each asks, each answers, in both versions. */
 @Tag("slow")
@@ -29,8 +32,28 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ForeignSyncIT {
 
   private static final long HOUR = 3_600_000;
-  private static final long DAY = 24 * HOUR;
   private static final String ROOTS = "a165526f6f7473a0";
+
+  /** A request for digests of messages, up to the array of its ranges. */
+  private static final String DIGESTS = "a16744696765737473a266646f6d61696e006672616e676573";
+
+  private static final String EVERYTHING = "82404180";
+
+  /** A Hello and a Push of one identity, as a node sent them. These bytes must never change. */
+  private static final String HELLO =
+      "a16548656c6c6fa2656e6f6e636550abe888c7d6cf5aae8f8a13a86da90211666375746f66661b000001"
+          + "a21526e400";
+
+  private static final String PUSH =
+      "a16450757368a266646f6d61696e02677265636f7264738158b9a764626c6f62427b7d66617574686f72"
+          + "541a642f0e3c3af545e7acbd38b07251b3990914f16274731b0000019b76daa800666f726967696e5827"
+          + "00250802122102f034259ae9fc293db736629d63388c463acdd091fce2468547e9333a4ed8d067627376"
+          + "0163736967584127d80edf4950a884996964b992ea2e2debe61340e68d5f547a815c4a1d63f74d2deb75"
+          + "1c78f6b76d49d8e9acf44ced647b0cafdbb675ca4f59e950372ae2b86b0063686c631b019b76daa80000"
+          + "00";
+
+  /** Enough that a node splits a range in which both sides have as many records. */
+  private static final int SHARED = 4_200;
 
   private final Users users = new Users();
 
@@ -69,27 +92,44 @@ class ForeignSyncIT {
     }
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void a_foreigner_that_asks_briefly_ends_with_the_same(JsStack stack) {
-    try (Foreigner foreigner = Foreigner.join(stack)) {
-      fill(foreigner, 100, 40);
+  @Test
+  void a_foreigner_narrows_thousands_of_records_down_to_those_that_differ() {
+    try (Foreigner foreigner = Foreigner.join(JsStack.JS3)) {
+      shareAllBut(foreigner, 4);
       foreigner.dial(node);
 
-      Session session = foreigner.syncBriefly(node, Domain.MESSAGES);
-      assertThat(session.fetched()).isEqualTo(100);
-      assertThat(session.pushed()).isEqualTo(40);
-      Session again = foreigner.syncBriefly(node, Domain.MESSAGES);
-      assertThat(again.missing() + again.surplus()).isZero();
-      assertThat(again.rounds()).isEqualTo(1);
+      Session session = foreigner.sync(node, "2.0.0", Domain.MESSAGES);
+      assertThat(session.fetched()).isEqualTo(4);
+      assertThat(session.pushed()).isEqualTo(4);
+      // It sketches ranges of at most 100 records, so the digests of all other ranges were equal.
+      assertThat(session.sketched()).isBetween(4, 8 * 100);
+      assertThat(foreigner.records(Domain.MESSAGES, SHARED + 8))
+          .isEqualTo(node.records(Domain.MESSAGES));
+      assertThat(foreigner.sync(node, "2.0.0", Domain.MESSAGES).rounds()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void a_node_narrows_thousands_of_records_down_to_those_that_differ() {
+    try (Foreigner foreigner = Foreigner.join(JsStack.JS2, "2.0.0")) {
+      shareAllBut(foreigner, 4);
+      foreigner.dial(node);
+
+      eventually(
+          () -> assertThat(foreigner.answered()).contains(new JsonObject().put("Digests", 1)));
+      JsonObject first = foreigner.answered().get(0);
+      assertThat(first.fieldNames())
+          .containsExactlyInAnyOrder("Digests", "Sketch", "Fetch", "Push");
+      assertThat(first.getInteger("Digests")).isGreaterThan(1);
+      assertThat(foreigner.records(Domain.MESSAGES, SHARED + 8))
+          .isEqualTo(node.records(Domain.MESSAGES));
     }
   }
 
   @ParameterizedTest
-  @CsvSource({"JS2, 1.0.0, ''", "JS3, 1.0.0, ''", "JS2, 2.0.0, BriefDays", "JS3, 2.0.0, ''"})
-  void a_node_that_asks_a_foreigner_ends_with_the_same(
-      JsStack stack, String version, String optional) {
-    try (Foreigner foreigner = Foreigner.join(stack, List.of(version), names(optional))) {
+  @CsvSource({"JS2, 1.0.0", "JS3, 1.0.0", "JS2, 2.0.0", "JS3, 2.0.0"})
+  void a_node_that_asks_a_foreigner_ends_with_the_same(JsStack stack, String version) {
+    try (Foreigner foreigner = Foreigner.join(stack, version)) {
       fill(foreigner, 40, 90);
       foreigner.dial(node);
 
@@ -102,18 +142,17 @@ class ForeignSyncIT {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"", "Day"})
-  void a_node_that_lacks_a_whole_day_gets_it_whether_or_not_days_can_be_asked_for(String request) {
+  @Test
+  void an_empty_node_scans_records_that_all_have_the_same_hlc() {
     int records = 1_100;
-    long noonOfYesterday = Math.floorDiv(System.currentTimeMillis(), DAY) * DAY - DAY / 2;
-    try (Foreigner foreigner = Foreigner.join(JsStack.JS3, List.of("2.0.0"), names(request))) {
-      for (int i = 0; i < records; i++) {
-        long age = System.currentTimeMillis() - noonOfYesterday - i;
-        foreigner.write(users.ann, Domain.MESSAGES, users.message("number " + i), age);
-      }
+    long ts = System.currentTimeMillis() - HOUR;
+    try (Foreigner foreigner = Foreigner.join(JsStack.JS3, "2.0.0")) {
+      foreigner.hold(Domain.MESSAGES, messages("number ", records, i -> ts));
       foreigner.dial(node);
 
+      eventually(() -> assertThat(foreigner.answered()).isNotEmpty());
+      // The foreigner cuts its answers after 500 records.
+      assertThat(foreigner.answered().get(0).getInteger("Scan")).isEqualTo(3);
       eventually(() -> assertThat(node.records(Domain.MESSAGES)).hasSize(records));
       assertThat(node.records(Domain.MESSAGES))
           .isEqualTo(foreigner.records(Domain.MESSAGES, records));
@@ -130,12 +169,15 @@ class ForeignSyncIT {
         .limit(TestSize.of(2, 4));
   }
 
+  /** In 2.0.0, an empty foreigner asks with Scan, and one that has a record with Fetch. */
   @ParameterizedTest
-  @MethodSource("stacksAndVersions")
-  void more_than_fits_into_an_answer_comes_in_several(JsStack stack, String version) {
+  @CsvSource({"JS3, 1.0.0, 0, 0", "JS2, 2.0.0, 0, 80", "JS3, 2.0.0, 1, 0"})
+  void more_than_fits_into_an_answer_comes_in_several(
+      JsStack stack, String version, int own, int scanned) {
     int records = 80;
     String text = "x".repeat(60_000);
     try (Foreigner foreigner = Foreigner.join(stack)) {
+      fill(foreigner, 0, own);
       for (int i = 0; i < records; i++) {
         String numbered = text + i;
         node.hold(users.ann, HOUR + i, signed -> users.message(numbered, signed));
@@ -144,7 +186,8 @@ class ForeignSyncIT {
 
       Session session = foreigner.sync(node, version, Domain.MESSAGES);
       assertThat(session.fetched()).isEqualTo(records);
-      assertThat(foreigner.records(Domain.MESSAGES, records))
+      assertThat(session.scanned()).isEqualTo(scanned);
+      assertThat(foreigner.records(Domain.MESSAGES, records + own))
           .isEqualTo(node.records(Domain.MESSAGES));
     }
   }
@@ -209,8 +252,8 @@ class ForeignSyncIT {
                 // The length of the map in a form that is not the shortest.
                 "b80165526f6f7473a0",
                 ROOTS + "00",
-                // Days before a Hello.
-                "a16444617973a166646f6d61696e00",
+                // Digests before a Hello.
+                DIGESTS + "81" + EVERYTHING,
                 // Level1 of a domain that there is not.
                 "a1664c6576656c31a166646f6d61696e04",
                 // A request that there is not.
@@ -235,8 +278,93 @@ class ForeignSyncIT {
     }
   }
 
-  private static List<String> names(String name) {
-    return name.isEmpty() ? List.of() : List.of(name);
+  @Test
+  void requests_about_ranges_need_a_hello_first() {
+    String domainAndRanges = "66646f6d61696e006672616e67657381" + EVERYTHING;
+    String[] requests = {
+      DIGESTS + "81" + EVERYTHING,
+      "a166536b65746368a4" + domainAndRanges + "6466726f6d0065636f756e7410",
+      "a1654665746368a3" + domainAndRanges + "6573686f7274480102030405060708",
+      "a1645363616ea266646f6d61696e006572616e6765" + EVERYTHING
+    };
+    try (Foreigner foreigner = Foreigner.join(JsStack.JS3)) {
+      foreigner.dial(node);
+
+      assertThat(exchange(foreigner, requests)).containsExactly("order", "order", "order", "order");
+      assertThat(exchange(foreigner, HELLO, requests[0], requests[1], requests[2], requests[3]))
+          .containsExactly("Hello", "Digests", "Sketch", "Fetch", "Scan");
+    }
+  }
+
+  @Test
+  void ranges_that_break_the_rules_get_an_error() {
+    try (Foreigner foreigner = Foreigner.join(JsStack.JS3)) {
+      foreigner.dial(node);
+
+      List<String> answers =
+          exchange(
+              foreigner,
+              HELLO,
+              // An empty range, one that ends above all positions, and no range.
+              DIGESTS + "81" + "8241014101",
+              DIGESTS + "81" + "824041ff",
+              DIGESTS + "80",
+              // From is above to, two ranges overlap, and a bound has 41 bytes.
+              DIGESTS + "81" + "8241024101",
+              DIGESTS + "82" + EVERYTHING + EVERYTHING,
+              DIGESTS + "81" + "82405829" + "01".repeat(41),
+              // 257 ranges.
+              DIGESTS + "990101" + "824040".repeat(257));
+      assertThat(answers)
+          .containsExactly(
+              "Hello",
+              "Digests",
+              "Digests",
+              "Digests",
+              "malformed",
+              "malformed",
+              "malformed",
+              "malformed");
+    }
+  }
+
+  @Test
+  void hello_and_push_keep_their_form() {
+    try (Foreigner foreigner = Foreigner.join(JsStack.JS3)) {
+      foreigner.dial(node);
+
+      assertThat(exchange(foreigner, HELLO, PUSH)).containsExactly("Hello", "Push");
+      assertThat(node.records(Domain.IDENTITY)).singleElement().matches(PUSH::endsWith);
+      assertThat(exchange(foreigner, PUSH)).containsExactly("Push");
+    }
+  }
+
+  private List<String> exchange(Foreigner foreigner, String... frames) {
+    return foreigner.exchange(
+        node, "2.0.0", Stream.of(frames).map(HexFormat.of()::parseHex).toList());
+  }
+
+  /** Gives both sides the same thousands of messages, and each a few more among them. */
+  private void shareAllBut(Foreigner foreigner, int few) {
+    long now = System.currentTimeMillis();
+    // A third has one hlc, a third is a millisecond apart, and a third is spread over ten days.
+    long[] steps = {0, 1, 200_000};
+    IntToLongFunction ts = i -> now - HOUR - i * steps[i % steps.length];
+    List<SignedRecord> shared = messages("number ", SHARED, ts);
+    node.hold(shared);
+    node.hold(messages("of the node ", few, i -> ts.applyAsLong(1_000 * i + 500)));
+    foreigner.hold(Domain.MESSAGES, shared);
+    foreigner.hold(
+        Domain.MESSAGES, messages("of the foreigner ", few, i -> ts.applyAsLong(1_000 * i)));
+  }
+
+  private List<SignedRecord> messages(String text, int count, IntToLongFunction ts) {
+    return IntStream.range(0, count)
+        .mapToObj(
+            i ->
+                node.written(
+                    users.ann, ts.applyAsLong(i), signed -> users.message(text + i, signed)))
+        .toList();
   }
 
   /** Messages of the last days, some on both sides, some on one. */

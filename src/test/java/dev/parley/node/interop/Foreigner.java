@@ -6,6 +6,8 @@ import dev.parley.libp2p.interop.JsPeer;
 import dev.parley.libp2p.interop.JsStack;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.RecordCodec;
+import dev.parley.protocol.SignedRecord;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -16,8 +18,19 @@ final class Foreigner implements AutoCloseable {
 
   private final JsPeer peer;
 
-  /** What a session found and moved, and what it cost without the records. */
-  record Session(int missing, int surplus, int fetched, int pushed, long bytes, int rounds) {}
+  /**
+   * What a session found and moved, and what it cost. {@code sketched} counts its own records in
+   * sketches, and {@code scanned} the records that came by Scan.
+   */
+  record Session(
+      int missing,
+      int surplus,
+      int fetched,
+      int pushed,
+      int sketched,
+      int scanned,
+      long bytes,
+      int rounds) {}
 
   private Foreigner(JsPeer peer) {
     this.peer = peer;
@@ -25,14 +38,8 @@ final class Foreigner implements AutoCloseable {
 
   /** One that joins the network and answers these versions of sync. */
   static Foreigner join(JsStack stack, String... versions) {
-    return join(stack, List.of(versions), List.of());
-  }
-
-  /** One that also answers the requests of 2.0.0 that a peer may do without. */
-  static Foreigner join(JsStack stack, List<String> versions, List<String> optional) {
     Foreigner joined = new Foreigner(JsPeer.start(JsOptions.of(stack)));
-    JsonObject options = new JsonObject().put("versions", new JsonArray(versions));
-    joined.tell("join", options.put("optional", new JsonArray(optional)));
+    joined.tell("join", new JsonObject().put("versions", new JsonArray(List.of(versions))));
     return joined;
   }
 
@@ -61,6 +68,15 @@ final class Foreigner implements AutoCloseable {
     return (String) tell("write", record);
   }
 
+  /** Gives it records to keep as they are. */
+  void hold(Domain domain, List<SignedRecord> records) {
+    List<String> encoded =
+        records.stream().map(record -> Bytes.of(RecordCodec.encode(record)).toHex()).toList();
+    tell(
+        "hold",
+        new JsonObject().put("domain", domain.ordinal()).put("records", new JsonArray(encoded)));
+  }
+
   /** All that it makes of a record on the way to its signature and its encoding. */
   JsonObject describe(Domain domain, JsonObject author, JsonObject fields) {
     JsonObject record = new JsonObject().put("domain", domain.ordinal()).put("fields", fields);
@@ -70,6 +86,17 @@ final class Foreigner implements AutoCloseable {
   /** All that it makes of items in a session of 2.0.0. */
   JsonObject describeSketch(JsonObject given) {
     return (JsonObject) tell("describeSketch", given);
+  }
+
+  /** The digests of the set that a vector describes. */
+  JsonObject describeDigest(JsonObject given) {
+    return (JsonObject) tell("describeDigest", given);
+  }
+
+  /** For each sync stream that it has answered: how often each request was asked about messages. */
+  List<JsonObject> answered() {
+    JsonArray streams = (JsonArray) tell("answered", new JsonObject());
+    return streams.stream().map(JsonObject.class::cast).toList();
   }
 
   /** Publishes a record that it holds. */
@@ -108,21 +135,15 @@ final class Foreigner implements AutoCloseable {
 
   /** Compares a domain with a node and moves what differs, both ways. */
   Session sync(WholeNode node, String version, Domain domain) {
-    return sync(session(node, version).put("domain", domain.ordinal()));
-  }
-
-  /** The same by 2.0.0, with the requests that a peer need not know. */
-  Session syncBriefly(WholeNode node, Domain domain) {
-    return sync(session(node, "2.0.0").put("domain", domain.ordinal()).put("brief", true));
-  }
-
-  private Session sync(JsonObject session) {
+    JsonObject session = session(node, version).put("domain", domain.ordinal());
     JsonObject report = (JsonObject) tell("sync", session);
     return new Session(
         report.getInteger("missing"),
         report.getInteger("surplus"),
         report.getInteger("fetched"),
         report.getInteger("pushed"),
+        report.getInteger("sketched", 0),
+        report.getInteger("scanned", 0),
         report.getLong("bytes"),
         report.getInteger("rounds"));
   }

@@ -86,12 +86,20 @@ final class WholeNode implements AutoCloseable {
 
   /** Puts a record into the store as if it had been written here a while ago. */
   void hold(SigningKey author, long age, Function<Signed, ? extends SignedRecord> content) {
-    long ts = System.currentTimeMillis() - age;
-    SignedRecord record =
-        new Author(author, SigningString.PLAIN, parley.peerId())
-            .record(ts, content::apply)
-            .stamped(Hlc.of(ts, 0));
-    Submission submission = new Submission(List.of(record), Source.REPLICA, false);
+    hold(List.of(written(author, System.currentTimeMillis() - age, content)));
+  }
+
+  /** A record as if it had been written here at that time. It is not stored. */
+  SignedRecord written(
+      SigningKey author, long ts, Function<Signed, ? extends SignedRecord> content) {
+    return new Author(author, SigningString.PLAIN, parley.peerId())
+        .record(ts, content::apply)
+        .stamped(Hlc.of(ts, 0));
+  }
+
+  /** Puts records into the store as they are. */
+  void hold(List<SignedRecord> records) {
+    Submission submission = new Submission(records, Source.REPLICA, false);
     Future<Message<Outcomes>> stored =
         vertx.eventBus().request(parley.addresses().writer(), submission);
     await(stored);

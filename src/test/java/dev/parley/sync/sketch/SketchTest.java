@@ -67,35 +67,6 @@ class SketchTest {
   }
 
   @Test
-  void compact_counts_are_restored_and_take_fewer_bytes() {
-    Sketch sketch = new Sketch(draw(100_000));
-    for (int[] range : new int[][] {{0, 150}, {150, 40}, {0, 1}}) {
-      Symbols symbols = sketch.symbols(range[0], range[1]);
-      int[] counts = symbols.counts.clone();
-      int length = symbols.encode().length;
-      symbols.compactCounts(range[0], sketch.size());
-      byte[] compact = symbols.encode();
-      Symbols read = Symbols.decode(compact, range[1]);
-      read.restoreCounts(range[0], range[0] == 0 ? 0 : sketch.size());
-      assertThat(read.counts).isEqualTo(counts);
-      assertThat(compact.length).isLessThanOrEqualTo(length - range[1] / 3);
-    }
-  }
-
-  @Test
-  void any_counts_are_restored() {
-    Symbols symbols = new Symbols(1_000);
-    for (int i = 0; i < symbols.size(); i++) {
-      symbols.counts[i] = random.nextInt(1 << random.nextInt(1, 24));
-    }
-    int[] counts = symbols.counts.clone();
-    symbols.compactCounts(7, 1_000_000);
-    Symbols read = Symbols.decode(symbols.encode(), 1_000);
-    read.restoreCounts(7, 1_000_000);
-    assertThat(read.counts).isEqualTo(counts);
-  }
-
-  @Test
   void other_bytes_than_symbols_are_refused() {
     byte[] encoded = new Sketch(draw(3)).symbols(0, 4).encode();
     assertThatThrownBy(() -> Symbols.decode(encoded, 5)).isInstanceOf(Malformed.class);

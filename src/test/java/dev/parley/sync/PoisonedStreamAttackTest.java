@@ -7,7 +7,6 @@ import dev.parley.bus.SyncAnswer;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.RecordCodec;
-import dev.parley.replica.WorkerPool;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,9 +17,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A peer that streams days other than it should is caught, and costs little until then. */
+/** A peer that streams other records than it should is caught, and costs little until then. */
 @Tag("slow")
-class PoisonedDayAttackTest {
+class PoisonedStreamAttackTest {
 
   private static final long NOW = 1_767_225_600_000L + 12 * 3_600_000L;
   private static final long YESTERDAY = NOW - MemoryReplica.DAY_MS;
@@ -30,7 +29,6 @@ class PoisonedDayAttackTest {
   private final Random random = new Random(1);
   private final MemoryReplica ann = new MemoryReplica(NOW);
   private final MemoryReplica mallory = new MemoryReplica(NOW);
-  private final Progress progress = new MemoryProgress();
   private int asked;
   private int written;
 
@@ -44,10 +42,10 @@ class PoisonedDayAttackTest {
   @Test
   void records_out_of_order_end_the_session() {
     caught(
-        day -> {
-          List<byte[]> records = new ArrayList<>(day.records());
+        answer -> {
+          List<byte[]> records = new ArrayList<>(answer.records());
           Collections.swap(records, 3, 4);
-          return new SyncAnswer.Records(records, day.more());
+          return new SyncAnswer.Records(records, answer.more());
         });
     assertThat(ann.size(Domain.MESSAGES)).isZero();
   }
@@ -56,8 +54,8 @@ class PoisonedDayAttackTest {
   void the_same_answer_again_and_again_ends_the_session() {
     List<SyncAnswer.Records> first = new ArrayList<>();
     caught(
-        day -> {
-          first.add(day);
+        answer -> {
+          first.add(answer);
           return first.get(0);
         });
     assertThat(asked).isLessThanOrEqualTo(SyncContext.MAX_IN_FLIGHT);
@@ -65,17 +63,17 @@ class PoisonedDayAttackTest {
 
   @Test
   void an_answer_without_records_that_goes_on_ends_the_session() {
-    caught(day -> new SyncAnswer.Records(List.of(), true));
+    caught(answer -> new SyncAnswer.Records(List.of(), true));
     assertThat(asked).isEqualTo(1);
   }
 
   @Test
-  void records_of_another_day_end_the_session() {
-    byte[] tomorrow = RecordCodec.encode(message(NOW - 3_600_000));
+  void records_after_the_range_end_the_session() {
+    byte[] later = RecordCodec.encode(message(NOW));
     caught(
-        day -> {
-          List<byte[]> records = new ArrayList<>(day.records());
-          records.add(tomorrow);
+        answer -> {
+          List<byte[]> records = new ArrayList<>(answer.records());
+          records.add(later);
           return new SyncAnswer.Records(records, false);
         });
   }
@@ -85,10 +83,10 @@ class PoisonedDayAttackTest {
     ann.cutoffMs = YESTERDAY - 1;
     byte[] aged = RecordCodec.encode(message(YESTERDAY - 2));
     caught(
-        day -> {
-          List<byte[]> records = new ArrayList<>(day.records());
+        answer -> {
+          List<byte[]> records = new ArrayList<>(answer.records());
           records.add(0, aged);
-          return new SyncAnswer.Records(records, day.more());
+          return new SyncAnswer.Records(records, answer.more());
         });
   }
 
@@ -96,28 +94,26 @@ class PoisonedDayAttackTest {
   void an_answer_larger_than_a_lot_ends_the_session() {
     byte[] record = RecordCodec.encode(message(YESTERDAY));
     List<byte[]> flood = Collections.nCopies((6 << 20) / record.length, record);
-    caught(day -> new SyncAnswer.Records(flood, true));
+    caught(answer -> new SyncAnswer.Records(flood, true));
     assertThat(asked).isEqualTo(1);
   }
 
   @Test
-  void records_that_nobody_would_send_end_the_session_and_leave_no_mark() {
+  void records_that_nobody_would_send_end_the_session() {
     caught(
-        day -> {
-          List<byte[]> records = new ArrayList<>(day.records());
-          records.replaceAll(PoisonedDayAttackTest::spoiled);
-          return new SyncAnswer.Records(records, day.more());
+        answer -> {
+          List<byte[]> records = new ArrayList<>(answer.records());
+          records.replaceAll(PoisonedStreamAttackTest::spoiled);
+          return new SyncAnswer.Records(records, answer.more());
         });
-    int day = (int) (YESTERDAY / MemoryReplica.DAY_MS);
-    assertThat(progress.load(Domain.MESSAGES, day)).isNull();
     assertThat(asked).isLessThanOrEqualTo(2);
   }
 
   @Test
-  void a_day_without_an_end_is_left_where_it_had_to_end() {
+  void a_stream_without_an_end_is_left_where_it_had_to_end() {
     Future<SyncReport> session =
         session(
-            day -> {
+            answer -> {
               List<byte[]> records = new ArrayList<>();
               for (int i = 0; i < 5_000; i++) {
                 records.add(RecordCodec.encode(message(YESTERDAY + written)));
@@ -148,16 +144,16 @@ class PoisonedDayAttackTest {
         TestSessions.altered(
             new CountedChannel(honest),
             (request, answer) -> {
-              if (!(request instanceof SyncRequest.Day)) {
+              if (!(request instanceof SyncRequest.Scan)) {
                 return answer;
               }
               asked++;
               return lie.apply((SyncAnswer.Records) answer);
             });
-    return TestSessions.asker(ann, channel, random, progress, WorkerPool.INLINE).run();
+    return TestSessions.asker(ann, channel, random).run();
   }
 
   private Message message(long ts) {
-    return DaySyncTest.message(written++, ts);
+    return RangeSyncTest.message(written++, ts);
   }
 }

@@ -1,9 +1,9 @@
 package dev.parley.sync;
 
 import dev.parley.bus.PeerDifferences.DayCounts;
-import dev.parley.bus.SyncQuery.Span;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Range;
 import dev.parley.sync.ComparedNode.HashedCopy;
 import dev.parley.sync.Comparison.Copy;
 import dev.parley.sync.Comparison.Difference;
@@ -16,18 +16,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Merges the records that two nodes have of a day, and reports those that differ. Each suspect is
+ * Merges the records that two nodes have in a range, and reports those that differ. Each suspect is
  * requested again by its key, because the other node may have it with another stamp, and because it
  * may have changed during the comparison.
  */
-final class DayMerge {
+final class RangeMerge {
 
   private static final int MAX_SUSPECTS = 512;
 
   private final ComparedNode left;
   private final ComparedNode right;
   private final Domain domain;
-  private final Span span;
+  private final Range span;
   private final Listener listener;
   private final int enough;
   private final List<RecordPosition> suspects = new ArrayList<>();
@@ -38,11 +38,11 @@ final class DayMerge {
   /**
    * @param enough the rest is skipped after this many differences
    */
-  DayMerge(
+  RangeMerge(
       ComparedNode left,
       ComparedNode right,
       Domain domain,
-      Span span,
+      Range span,
       Listener listener,
       int enough) {
     this.left = left;
@@ -53,8 +53,8 @@ final class DayMerge {
     this.enough = enough;
   }
 
-  /** Counts a day whose records are not compared. */
-  void unread(int left, int right) {
+  /** Counts a range whose records are not compared. */
+  void unread(long left, long right) {
     leftCount += left;
     rightCount += right;
   }
@@ -70,20 +70,20 @@ final class DayMerge {
     return new Total(domain, leftCount, rightCount, reported, days, !hasEnough());
   }
 
-  /** Compares the records of a day. */
-  Future<Void> day(DayCounts day) {
-    DayPages one = new DayPages(left, domain, day.day(), span);
-    DayPages other = new DayPages(right, domain, day.day(), span);
+  /** Compares the records of a range. */
+  Future<Void> compare(RangeCounts counted) {
+    RangePages one = new RangePages(left, domain, counted.range());
+    RangePages other = new RangePages(right, domain, counted.range());
     return merge(one, other)
         .compose(done -> checkSuspects())
         .onSuccess(
             done -> {
-              leftCount += hasEnough() ? day.here() : one.visited();
-              rightCount += hasEnough() ? day.there() : other.visited();
+              leftCount += hasEnough() ? counted.left() : one.visited();
+              rightCount += hasEnough() ? counted.right() : other.visited();
             });
   }
 
-  private Future<Void> merge(DayPages one, DayPages other) {
+  private Future<Void> merge(RangePages one, RangePages other) {
     if (hasEnough()) {
       return Future.succeededFuture();
     }
@@ -100,7 +100,7 @@ final class DayMerge {
         .compose(filled -> merge(one, other));
   }
 
-  private void step(DayPages one, DayPages other) {
+  private void step(RangePages one, RangePages other) {
     int order = compare(one.position(), other.position());
     if (order != 0) {
       suspects.add(order < 0 ? one.position() : other.position());
@@ -119,7 +119,7 @@ final class DayMerge {
     if (one == null || other == null) {
       return one == null ? 1 : -1;
     }
-    return one.bytes().compareTo(other.bytes());
+    return one.number().compareTo(other.number());
   }
 
   private Future<Void> checkSuspects() {
@@ -157,7 +157,8 @@ final class DayMerge {
 
   /** Whether it was written during the comparison, or may expire. */
   private boolean isChanging(HashedCopy found) {
-    return found != null && !span.contains(found.copy().hlc());
+    return found != null
+        && !span.contains(Range.position(found.copy().hlc(), new byte[Hash.LENGTH]));
   }
 
   private static long stamp(HashedCopy found) {

@@ -1,32 +1,31 @@
 package dev.parley.sync;
 
 import dev.parley.base.Malformed;
-import dev.parley.bus.SyncQuery.Span;
-import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.Range;
 import io.vertx.core.Future;
 import java.util.Iterator;
 import java.util.List;
 
-/** Iterates over a node's records of a day, with one answer at a time in memory. */
-final class DayPages {
+/** Iterates over a node's records of a range, with one answer at a time in memory. */
+final class RangePages {
 
   private final ComparedNode node;
   private final Domain domain;
-  private final int day;
-  private final Span span;
+
+  /** The part after the last record that was read. */
+  private Range rest;
+
   private Iterator<byte[]> page = List.<byte[]>of().iterator();
   private boolean more = true;
-  private Bytes last = Bytes.EMPTY;
   private RecordPosition position;
   private byte[] record;
   private long visited;
 
-  DayPages(ComparedNode node, Domain domain, int day, Span span) {
+  RangePages(ComparedNode node, Domain domain, Range range) {
     this.node = node;
     this.domain = domain;
-    this.day = day;
-    this.span = span;
+    this.rest = range;
   }
 
   /** Whether the next record must be requested by {@link #fill}. */
@@ -39,11 +38,11 @@ final class DayPages {
     if (!needsFill()) {
       return Future.succeededFuture();
     }
-    return node.ask(new SyncRequest.Day(domain, day, last))
+    return node.ask(new SyncRequest.Scan(domain, rest))
         .map(
             answer -> {
               if (answer.more() && answer.records().isEmpty()) {
-                throw node.violation("a day continues after an answer without records");
+                throw node.violation("a range continues after an answer without records");
               }
               page = answer.records().iterator();
               more = answer.more();
@@ -66,15 +65,8 @@ final class DayPages {
     return visited;
   }
 
-  /** Moves to the next record of the span. */
+  /** Moves to the next record. */
   void advance() {
-    do {
-      read();
-    } while (position != null && !span.contains(position.hlc()));
-    visited += position == null ? 0 : 1;
-  }
-
-  private void read() {
     position = null;
     if (!page.hasNext()) {
       return;
@@ -85,10 +77,10 @@ final class DayPages {
     } catch (Malformed e) {
       throw node.violation("it has a malformed record: " + e.getMessage());
     }
-    Bytes current = position.bytes();
-    if (current.compareTo(last) <= 0) {
-      throw node.violation("its records are out of order");
+    if (!rest.contains(position.number())) {
+      throw node.violation("its records are out of order, or of another range than requested");
     }
-    last = current;
+    rest = rest.after(position.number());
+    visited++;
   }
 }

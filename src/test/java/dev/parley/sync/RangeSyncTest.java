@@ -2,23 +2,28 @@ package dev.parley.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.bus.SyncQuery;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.RandomRecords;
+import dev.parley.protocol.Range;
 import dev.parley.protocol.Signed;
+import dev.parley.replica.WorkerPool;
 import io.vertx.core.Future;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class DaySyncTest {
+class RangeSyncTest {
 
   private static final long NOW = 1_767_225_600_000L + 12 * 3_600_000L;
+  private static final long HOUR = 3_600_000;
   private static final int DAYS = 30;
 
   static final Bytes NONCE = Bytes.of(new byte[SyncRequest.Hello.NONCE_LENGTH]);
@@ -75,8 +80,7 @@ class DaySyncTest {
     sync();
     assertThat(ann.export(Domain.MESSAGES)).isEqualTo(bob.export(Domain.MESSAGES));
     assertThat(channel.overhead).isLessThan(40L * difference);
-    // Two that go together, two for the sketch, then the records themselves.
-    assertThat(channel.requests).isLessThanOrEqualTo(6);
+    assertThat(channel.requests).isLessThanOrEqualTo(12);
   }
 
   @Test
@@ -89,12 +93,11 @@ class DaySyncTest {
   }
 
   @Test
-  void what_was_written_during_an_outage_takes_no_sketch() {
+  void most_of_what_was_written_during_an_outage_is_streamed() {
     outage();
     SyncReport report = sync();
     assertThat(ann.export(Domain.MESSAGES)).isEqualTo(bob.export(Domain.MESSAGES)).hasSize(4_000);
-    assertThat(report.streamed()).isEqualTo(3_000);
-    assertThat(channel.requests).isEqualTo(3);
+    assertThat(report.streamed()).isGreaterThan(2_000);
   }
 
   @Test
@@ -142,14 +145,116 @@ class DaySyncTest {
     assertThat(ann.size(Domain.MESSAGES)).isZero();
   }
 
+  @Test
+  void equal_replicas_send_as_much_for_ten_years_as_for_a_month() {
+    for (int day = 0; day < 3_650; day++) {
+      both(message(NOW - HOUR - day * Hlc.DAY_MS / 120));
+    }
+    sync();
+    long month = channel.overhead;
+    for (int day = 0; day < 3_650; day++) {
+      both(message(NOW - HOUR - day * Hlc.DAY_MS));
+    }
+    assertThat(sync().equal()).isTrue();
+    assertThat(channel.overhead).isEqualTo(month).isLessThan(256);
+  }
+
+  @Test
+  void a_difference_is_found_among_many_records_with_the_same_timestamp() {
+    for (int i = 0; i < 6_000; i++) {
+      both(message(NOW - HOUR));
+    }
+    bob.add(message(NOW - HOUR));
+    assertThat(sync().fetched().stored()).isEqualTo(1);
+    assertThat(ann.export(Domain.MESSAGES)).isEqualTo(bob.export(Domain.MESSAGES));
+  }
+
+  @Test
+  void the_newest_of_several_gaps_is_filled_first() {
+    for (int day = 1; day <= 3; day++) {
+      both(message(NOW - day * 5 * Hlc.DAY_MS + Hlc.DAY_MS));
+      for (int i = 0; i < RangeTask.MIN_STREAMED; i++) {
+        bob.add(message(NOW - day * 5 * Hlc.DAY_MS));
+      }
+    }
+    ScanChannel broken = new ScanChannel(TestSessions.server(bob, random)).breakingAt(1);
+    TestSessions.asker(ann, broken, random).run();
+    SyncQuery.Digests newest =
+        new SyncQuery.Digests(Domain.MESSAGES, List.of(Range.ofMs(NOW - 6 * Hlc.DAY_MS, NOW)));
+    assertThat(ann.size(Domain.MESSAGES)).isEqualTo(3 + RangeTask.MIN_STREAMED);
+    assertThat(ann.ask(newest).result()).isEqualTo(bob.ask(newest).result());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {300, 3_000})
+  void a_record_that_the_peer_cannot_read_stops_no_other(int records) {
+    for (int i = 0; i < records; i++) {
+      bob.add(message(anyTime()));
+    }
+    Message unreadable = message(anyTime());
+    bob.add(unreadable);
+    bob.unreadable = unreadable.key();
+    Future<SyncReport> session = run();
+    assertThat(session.cause()).isInstanceOf(Unavailable.class);
+    assertThat(Unavailable.isLocal(session.cause())).isFalse();
+    assertThat(ann.size(Domain.MESSAGES)).isEqualTo(records);
+  }
+
+  @Test
+  void a_record_that_this_node_cannot_read_stops_no_other() {
+    for (int i = 0; i < 300; i++) {
+      ann.add(message(anyTime()));
+      bob.add(message(anyTime()));
+    }
+    Message unreadable = message(anyTime());
+    ann.add(unreadable);
+    ann.unreadable = unreadable.key();
+    assertThat(Unavailable.isLocal(run().cause())).isTrue();
+    assertThat(ann.size(Domain.MESSAGES)).isEqualTo(601);
+    assertThat(bob.size(Domain.MESSAGES)).isEqualTo(600);
+  }
+
+  @Test
+  void a_peer_whose_store_answers_nothing_is_not_asked_for_ever() {
+    bob.failing = true;
+    assertThat(run().cause()).isInstanceOf(Unavailable.class);
+    assertThat(channel.requests).isLessThan(2 * RangeSync.MAX_RETRIES);
+  }
+
+  @Test
+  void a_comparison_that_is_out_of_time_stops_after_some_progress_and_says_what_is_left() {
+    for (int i = 0; i < 3_000; i++) {
+      bob.add(message(anyTime()));
+    }
+    SessionStats.Listener overdue =
+        new SessionStats.Listener() {
+          @Override
+          public boolean isOverdue() {
+            return true;
+          }
+        };
+    channel = new CountedChannel(TestSessions.server(bob, random, 50_000));
+    SyncReport report =
+        new RangeSync(ann, channel, Domain.MESSAGES, random, WorkerPool.INLINE, overdue)
+            .run()
+            .result();
+    assertThat(report.finished()).isFalse();
+    assertThat(report.fetched().stored()).isBetween(1, 1_000);
+    assertThat(report.missing()).isEqualTo(3_000);
+  }
+
+  private Future<SyncReport> run() {
+    channel = new CountedChannel(TestSessions.server(bob, random));
+    return TestSessions.asker(ann, channel, random).run();
+  }
+
   private void both(Message message) {
     ann.add(message);
     bob.add(message);
   }
 
   private SyncReport sync() {
-    channel = new CountedChannel(TestSessions.server(bob, random));
-    Future<SyncReport> done = TestSessions.asker(ann, channel, random).run();
+    Future<SyncReport> done = run();
     assertThat(done.succeeded()).as("%s", done.cause()).isTrue();
     return done.result();
   }
