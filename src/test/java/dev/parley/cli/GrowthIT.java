@@ -1,0 +1,50 @@
+package dev.parley.cli;
+
+import static dev.parley.cli.Writing.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.sync.HostileAsker;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The story of {@link GrowthBenchmark} at a small size, and without its timings. */
+@Tag("slow")
+class GrowthIT {
+
+  /** More than one sketch may cover. */
+  private static final int RECORDS = 150_000;
+
+  private static LargeStore large;
+  private static LargeNodes nodes;
+
+  @BeforeAll
+  static void fill(@TempDir Path directory) throws IOException {
+    large = LargeStore.in(directory.resolve("large"), RECORDS, written -> {});
+    nodes = new LargeNodes(large, directory);
+  }
+
+  @Test
+  void ten_records_in_ten_days_are_found_in_one_session_after_strangers_have_asked_for_everything()
+      throws Exception {
+    Path ahead = nodes.copy("ahead");
+    nodes.addTen(ahead);
+    Vertx vertx = Vertx.vertx();
+    HostileAsker strangers = new HostileAsker();
+    try (JarNode first = nodes.start(ahead)) {
+      await(strangers.attack(vertx, first.address()));
+      assertThat(strangers.errors()).anyMatch(error -> error.contains("more than 131072 records"));
+      try (JarNode second = nodes.start(nodes.copy("behind"), first)) {
+        assertThat(LargeNodes.sessions(first, second).get(0)).contains("differences=10 ");
+        assertThat(second.messages()).isEqualTo(RECORDS + LargeNodes.MISSING);
+        assertThat(first.log() + second.log()).doesNotContain("rebuil", "OutOfMemory");
+      }
+    } finally {
+      await(strangers.close().eventually(vertx::close));
+    }
+  }
+}
