@@ -25,8 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class GroupSendCostTest {
 
-  /** The message, its id, its place in time, and its arrival. */
-  private static final int ROWS_OF_A_MESSAGE = 4;
+  /** The message, its id, its place in time, its arrival, and its entry in the journal. */
+  private static final int ROWS_OF_A_MESSAGE = 5;
 
   @TempDir Path directory;
 
