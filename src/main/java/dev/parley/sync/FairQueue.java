@@ -22,6 +22,7 @@ final class FairQueue {
   private final int maxRunning;
   private final Map<PeerId, Deque<Task>> waiting = new LinkedHashMap<>();
   private int running;
+  private boolean starting;
 
   FairQueue(int maxRunning) {
     this.maxRunning = maxRunning;
@@ -49,7 +50,20 @@ final class FairQueue {
     }
   }
 
+  /** A loop instead of a recursion, because tasks may end at once. */
   private void startNext() {
+    if (starting) {
+      return;
+    }
+    starting = true;
+    try {
+      startAll();
+    } finally {
+      starting = false;
+    }
+  }
+
+  private void startAll() {
     while (running < maxRunning && !waiting.isEmpty()) {
       PeerId peer = waiting.keySet().iterator().next();
       Deque<Task> ofPeer = waiting.remove(peer);

@@ -54,6 +54,18 @@ class FairQueueTest {
   }
 
   @Test
+  void many_tasks_that_end_at_once_do_not_overflow_the_stack() {
+    ask(ANN, "a1");
+    ask(ANN, "a2");
+    List<Future<String>> waiting = new ArrayList<>();
+    for (int i = 0; i < 20_000; i++) {
+      waiting.add(turns.run(BOB, this, Future::succeededFuture));
+    }
+    begun.get("a1").complete("");
+    assertThat(waiting).allMatch(Future::succeeded);
+  }
+
+  @Test
   void work_that_fails_gives_its_turn_back() {
     ask(ANN, "a1");
     ask(ANN, "a2");
