@@ -16,6 +16,7 @@ final class Cable {
   private final NetClient client;
   private final Set<NetSocket> open = ConcurrentHashMap.newKeySet();
   private final AtomicLong downloaded = new AtomicLong();
+  private final AtomicLong uploaded = new AtomicLong();
   private final int target;
   private volatile boolean cut;
 
@@ -38,6 +39,11 @@ final class Cable {
   /** The bytes that have come from the port since the last call. */
   long takeDownloaded() {
     return downloaded.getAndSet(0);
+  }
+
+  /** The bytes that have gone to the port since the last call. */
+  long takeUploaded() {
+    return uploaded.getAndSet(0);
   }
 
   void cut() {
@@ -66,17 +72,21 @@ final class Cable {
     open.add(to);
     from.closeHandler(closed -> end(from, to));
     to.closeHandler(closed -> end(to, from));
-    from.pipeTo(to);
-    to.handler(
-        bytes -> {
-          downloaded.addAndGet(bytes.length());
-          to.pause();
-          from.write(bytes).onComplete(written -> to.resume());
-        });
+    forward(from, to, uploaded);
+    forward(to, from, downloaded);
     from.resume();
     if (cut) {
       from.close();
     }
+  }
+
+  private static void forward(NetSocket from, NetSocket to, AtomicLong counter) {
+    from.handler(
+        bytes -> {
+          counter.addAndGet(bytes.length());
+          from.pause();
+          to.write(bytes).onComplete(written -> from.resume());
+        });
   }
 
   private void end(NetSocket ended, NetSocket other) {

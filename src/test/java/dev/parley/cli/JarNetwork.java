@@ -153,6 +153,14 @@ final class JarNetwork implements AutoCloseable {
     places.get(index).node.kill();
   }
 
+  /** The bytes that have passed all cables since the last call. */
+  long takeTraffic() {
+    return places.stream()
+        .flatMap(place -> place.cables.values().stream())
+        .mapToLong(cable -> cable.takeDownloaded() + cable.takeUploaded())
+        .sum();
+  }
+
   /** Cuts all cables between some nodes and the others. */
   void partition(Set<Integer> some) {
     eachBetween(some, Cable::cut);

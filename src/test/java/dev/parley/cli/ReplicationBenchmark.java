@@ -22,12 +22,14 @@ import dev.parley.protocol.SigningString;
 import dev.parley.store.InlineStore;
 import dev.parley.store.Store;
 import dev.parley.store.StoreOptions;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.ConcurrentHistogram;
@@ -42,7 +45,7 @@ import org.HdrHistogram.ConcurrentHistogram;
 /**
  * How fast records get from process to process, all on this machine. Arguments: {@code latency
  * [writes a second]}, {@code catchup [messages]}, {@code outage [messages]}, {@code bootstrap
- * [messages]}.
+ * [messages]}, {@code cost [nodes]}.
  */
 final class ReplicationBenchmark {
 
@@ -51,6 +54,9 @@ final class ReplicationBenchmark {
   private static final int BATCH = 1_000;
   private static final long DAY_MS = 86_400_000;
   private static final int OUTAGES = 8;
+
+  /** The size of a short text when it is encrypted. */
+  private static final int ENCRYPTED_BYTES = 196;
 
   /** Sync leaves what is younger to gossip, so a shorter outage takes several sessions. */
   private static final int EDGE_MS = 20_000;
@@ -69,7 +75,7 @@ final class ReplicationBenchmark {
     String what = arguments.length == 0 ? "latency" : arguments[0];
     int number = arguments.length < 2 ? 0 : Integer.parseInt(arguments[1]);
     if (System.getProperty(Jar.FLAGS) == null) {
-      System.setProperty(Jar.FLAGS, "-Xmx512m -XX:+UseSerialGC");
+      System.setProperty(Jar.FLAGS, "-Xmx160m -XX:+UseSerialGC");
     }
     Path directory = Files.createTempDirectory("replication");
     ReplicationBenchmark benchmark = new ReplicationBenchmark(directory);
@@ -79,6 +85,7 @@ final class ReplicationBenchmark {
         case "catchup" -> benchmark.catchUp(number == 0 ? 10_000 : number);
         case "outage" -> benchmark.outages(number == 0 ? 10_000 : number);
         case "bootstrap" -> benchmark.bootstrap(number == 0 ? 1_000_000 : number);
+        case "cost" -> benchmark.cost(number == 0 ? 3 : number);
         default -> throw new IllegalArgumentException(what);
       }
     } finally {
@@ -167,6 +174,52 @@ final class ReplicationBenchmark {
             });
   }
 
+  /**
+   * What each node spends at several rates of the whole network, spread over all nodes. The first
+   * rounds warm up. More nodes get lower rates, since they share the machine.
+   */
+  private void cost(int nodes) throws Exception {
+    try (JarNetwork network = new JarNetwork(vertx, directory, nodes)) {
+      network.hide();
+      network.startAll();
+      List<ParleyClient> writers = new ArrayList<>();
+      for (int i = 0; i < nodes; i++) {
+        writers.add(
+            ParleyClient.create(vertx, ClientOptions.of(network.url(i), SigningKey.random())));
+      }
+      for (int rate :
+          nodes > 3 ? List.of(8, 8, 8) : List.of(300, 600, 1_000, 1_000, 1_000, 100, 1, 0)) {
+        cost(network, writers, rate);
+      }
+      network.terminateAll();
+    }
+  }
+
+  private void cost(JarNetwork network, List<ParleyClient> writers, int rate) throws Exception {
+    int nodes = writers.size();
+    double cpu = cpuSeconds(network, nodes);
+    network.takeTraffic();
+    Random random = new Random(rate);
+    List<Future<?>> sends = new ArrayList<>();
+    long start = System.nanoTime();
+    for (int i = 0; i < rate * SECONDS; i++) {
+      LockSupport.parkNanos(start + i * 1_000_000_000L / rate - System.nanoTime());
+      byte[] control = new byte[ENCRYPTED_BYTES];
+      random.nextBytes(control);
+      Address to = Address.of(Arrays.copyOf(new byte[] {(byte) i}, Address.LENGTH));
+      Draft draft = Draft.control(1, Bytes.of(control));
+      sends.add(writers.get(i % nodes).send(new Recipient.Peer(to), draft, WriteConcern.COMMITTED));
+    }
+    await(Future.join(sends).otherwiseEmpty());
+    Thread.sleep(Math.max(0, SECONDS * 1_000L - (System.nanoTime() - start) / 1_000_000));
+    double seconds = (System.nanoTime() - start) / 1e9;
+    System.out.printf(
+        "messages/s=%.0f each node: cpu=%.1f %% of a core, sent to peers=%.0f bytes/s%n",
+        sends.stream().filter(Future::succeeded).count() / seconds,
+        100 * (cpuSeconds(network, nodes) - cpu) / nodes / seconds,
+        network.takeTraffic() / seconds / nodes);
+  }
+
   /** A node that was down while others wrote so many messages within the last minutes. */
   private void catchUp(int count) throws Exception {
     try (JarNetwork network = new JarNetwork(vertx, directory, 2)) {
@@ -187,7 +240,7 @@ final class ReplicationBenchmark {
             new Writing(vertx, WriteConcern.COMMITTED, 250, new CountDownLatch(0))
                 .until(network.url(0), count));
         Thread.sleep(EDGE_MS);
-        double cpu = cpuSeconds(network);
+        double cpu = cpuSeconds(network, 2);
         network.heal(Set.of(1));
         long before = System.nanoTime();
         while (network.node(1).messages() < (long) round * count) {
@@ -195,7 +248,7 @@ final class ReplicationBenchmark {
         }
         System.out.printf(
             "outage=%d messages=%d healed to equal=%.2f s cpu of both=%.2f s%n",
-            round, count, (System.nanoTime() - before) / 1e9, cpuSeconds(network) - cpu);
+            round, count, (System.nanoTime() - before) / 1e9, cpuSeconds(network, 2) - cpu);
         Thread.sleep(3_000);
       }
       System.out.println(network.node(0).log());
@@ -234,12 +287,12 @@ final class ReplicationBenchmark {
         (first - start) / 1_000_000,
         (end - start) / 1e9,
         Math.round(count / ((end - start) / 1e9)),
-        (cpuSeconds(network.node(0)) + cpuSeconds(network.node(1))));
+        cpuSeconds(network, 2));
     System.out.println(network.node(node).log());
   }
 
-  private static double cpuSeconds(JarNetwork network) {
-    return cpuSeconds(network.node(0)) + cpuSeconds(network.node(1));
+  private static double cpuSeconds(JarNetwork network, int nodes) {
+    return IntStream.range(0, nodes).mapToDouble(i -> cpuSeconds(network.node(i))).sum();
   }
 
   static double cpuSeconds(JarNode node) {
