@@ -60,10 +60,10 @@ final class RecordValidator {
 
   private Future<Validation> validate(PubSubMessage message, Decoder decoder) {
     counters.received++;
-    byte[] data = message.data().getBytes();
     return verifier
         .workers()
-        .run(() -> decoder.decode(data))
+        // The worker makes the copy, so that a waiting message is in memory only once.
+        .run(() -> decoder.decode(message.data().getBytes()))
         .compose(Supplier::get)
         .recover(
             failure -> {

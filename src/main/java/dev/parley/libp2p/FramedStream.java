@@ -42,6 +42,7 @@ public final class FramedStream {
   private int maxSkipped;
   private Handler<Void> endHandler;
   private MessageBudget shared;
+  private Runnable dropped;
   private ByteBuf unread = Unpooled.EMPTY_BUFFER;
 
   /** The part of the current message that has arrived; the array doubles when it is full. */
@@ -74,6 +75,15 @@ public final class FramedStream {
    */
   public FramedStream within(MessageBudget shared) {
     this.shared = shared;
+    return this;
+  }
+
+  /**
+   * When the shared budget is exhausted, skips the partial message instead of resetting the stream,
+   * and calls the handler.
+   */
+  public FramedStream dropHandler(Runnable handler) {
+    this.dropped = handler;
     return this;
   }
 
@@ -178,8 +188,14 @@ public final class FramedStream {
     stream.reset();
   }
 
-  /** Resets the stream because the memory budget is exhausted. */
+  /** Frees the stream's memory because the budget is exhausted. */
   void giveUp(String why) {
+    if (dropped != null) {
+      toSkip = length - filled;
+      message = null;
+      dropped.run();
+      return;
+    }
     reset();
     failed.handle(new Libp2pException(Reason.LIMIT, why));
   }

@@ -5,7 +5,7 @@ import java.util.Map;
 
 /**
  * Shared memory budget for messages: those that are partially received, requests that wait, and
- * responses that are not sent yet. Above it, the stream that has held its memory longest is reset,
+ * responses that are not sent yet. Above it, the stream that has held its memory longest loses it,
  * so peers that never finish or never read cannot block the others. Only for the loop's thread.
  */
 public final class MessageBudget {

@@ -23,7 +23,11 @@ public final class Multiaddr {
 
   private static final int MAX_PARTS = 16;
 
-  private final List<Part> parts;
+  /**
+   * Null for a long address, which is decoded at each use: its parts would take several times its
+   * length, and peers can make a host keep thousands of addresses.
+   */
+  private final List<Part> shortParts;
 
   /** The canonical form, used for equality. */
   private final byte[] encoded;
@@ -41,8 +45,8 @@ public final class Multiaddr {
     if (parts.isEmpty() || parts.size() > MAX_PARTS) {
       throw new Malformed("an address names 1 to " + MAX_PARTS + " protocols");
     }
-    this.parts = List.copyOf(parts);
-    this.encoded = encode(this.parts);
+    this.encoded = encode(parts);
+    this.shortParts = parts.size() <= 3 && encoded.length <= 100 ? List.copyOf(parts) : null;
     if (encoded.length > MAX_LENGTH) {
       throw new Malformed("an address has at most " + MAX_LENGTH + " bytes");
     }
@@ -73,6 +77,10 @@ public final class Multiaddr {
     if (encoded.length > MAX_LENGTH) {
       throw new Malformed("an address has at most " + MAX_LENGTH + " bytes");
     }
+    return new Multiaddr(decodeParts(encoded));
+  }
+
+  private static List<Part> decodeParts(byte[] encoded) {
     ByteBuf source = Unpooled.wrappedBuffer(encoded);
     List<Part> parts = new ArrayList<>();
     while (source.isReadable() && parts.size() <= MAX_PARTS) {
@@ -85,7 +93,7 @@ public final class Multiaddr {
       source.readBytes(value);
       parts.add(new Part(protocol, protocol.takesValue() ? protocol.read(value) : ""));
     }
-    return new Multiaddr(parts);
+    return parts;
   }
 
   private static long number(ByteBuf source) {
@@ -128,12 +136,12 @@ public final class Multiaddr {
   }
 
   public List<Part> parts() {
-    return parts;
+    return shortParts != null ? shortParts : List.copyOf(decodeParts(encoded));
   }
 
   /** The value of the first part in a protocol; null if there is none. */
   public String value(AddressProtocol protocol) {
-    for (Part part : parts) {
+    for (Part part : parts()) {
       if (part.protocol() == protocol) {
         return part.value();
       }
@@ -143,12 +151,14 @@ public final class Multiaddr {
 
   /** The peer at the end of the address; null if it names none. */
   public PeerId peer() {
+    List<Part> parts = parts();
     Part last = parts.get(parts.size() - 1);
     return last.protocol() == AddressProtocol.P2P ? PeerId.parse(last.value()) : null;
   }
 
   /** The address without the peer at its end. */
   public Multiaddr withoutPeer() {
+    List<Part> parts = parts();
     boolean named =
         parts.size() > 1 && parts.get(parts.size() - 1).protocol() == AddressProtocol.P2P;
     return named ? new Multiaddr(parts.subList(0, parts.size() - 1)) : this;
@@ -156,14 +166,14 @@ public final class Multiaddr {
 
   /** The address with a peer at its end, instead of another. */
   public Multiaddr withPeer(PeerId peer) {
-    List<Part> named = new ArrayList<>(withoutPeer().parts);
+    List<Part> named = new ArrayList<>(withoutPeer().parts());
     named.add(new Part(AddressProtocol.P2P, peer.toString()));
     return new Multiaddr(named);
   }
 
   /** Whether the address is an IP address or DNS name with a TCP port, and at most a peer id. */
   public boolean isTcp() {
-    List<Part> bare = withoutPeer().parts;
+    List<Part> bare = withoutPeer().parts();
     return bare.size() == 2
         && bare.get(0).protocol().isHost()
         && bare.get(1).protocol() == AddressProtocol.TCP;
@@ -171,7 +181,7 @@ public final class Multiaddr {
 
   /** The IP address or DNS name at the beginning; null if there is none. */
   public String host() {
-    Part first = parts.get(0);
+    Part first = parts().get(0);
     return first.protocol().isHost() ? first.value() : null;
   }
 
@@ -193,6 +203,6 @@ public final class Multiaddr {
 
   @Override
   public String toString() {
-    return parts.stream().map(Part::toString).collect(Collectors.joining());
+    return parts().stream().map(Part::toString).collect(Collectors.joining());
   }
 }

@@ -11,7 +11,8 @@ package dev.parley.libp2p;
  * @param duplicates duplicates received
  * @param rejected invalid messages
  * @param ignored messages that were not forwarded, without a penalty
- * @param throttled messages dropped because too many waited for validation
+ * @param throttled messages dropped because too many waited for validation, and partially received
+ *     RPCs dropped for lack of memory
  * @param forwarded copies of others' messages queued for peers
  * @param droppedOutbound copies dropped because a peer read too slowly
  * @param malformed RPCs that could not be read

@@ -30,6 +30,9 @@ final class IdentifyMessage {
   /** The negotiation allows longer names, but nobody uses any. */
   static final int MAX_PROTOCOL = 128;
 
+  /** For all names together, since they are kept as long as the connection; more are ignored. */
+  static final int MAX_PROTOCOLS_BYTES = 4_096;
+
   private static final int MAX_VERSION = 128;
   private static final int MAX_BYTES_PER_LETTER = 4;
 
@@ -48,6 +51,7 @@ final class IdentifyMessage {
   String protocolVersion;
   String agentVersion;
   byte[] signedPeerRecord;
+  private int protocolsBytes;
 
   static IdentifyMessage decode(byte[] frame) {
     IdentifyMessage message = new IdentifyMessage();
@@ -83,6 +87,10 @@ final class IdentifyMessage {
     if (protocols.size() == MAX_PROTOCOLS || utf8.length == 0 || utf8.length > MAX_PROTOCOL) {
       return;
     }
+    if (protocolsBytes + utf8.length > MAX_PROTOCOLS_BYTES) {
+      return;
+    }
+    protocolsBytes += utf8.length;
     try {
       String name = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(utf8)).toString();
       if (name.chars().noneMatch(Character::isISOControl)) {

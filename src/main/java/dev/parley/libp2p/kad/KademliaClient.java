@@ -7,6 +7,7 @@ import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.MessageBudget;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.Stream;
@@ -33,6 +34,7 @@ final class KademliaClient {
   private final ReportedAddresses reported;
   private final KademliaCounters counters;
   private final Set<Request> pending = new LinkedHashSet<>();
+  private final MessageBudget partialAnswers = new MessageBudget(8L * KademliaMessage.MAX_READ);
   private boolean closed;
 
   KademliaClient(
@@ -105,11 +107,16 @@ final class KademliaClient {
       stream = opened;
       FramedStream frames =
           new FramedStream(stream, FramedStream.Prefix.VARINT, KademliaMessage.MAX_READ)
+              .within(partialAnswers)
               .handler(this::received)
               .failureHandler(this::fail);
       stream.exceptionHandler(this::fail);
       stream.endHandler(end -> fail(ended()));
-      stream.closeHandler(this::streamClosed);
+      stream.closeHandler(
+          cause -> {
+            frames.reset();
+            streamClosed(cause);
+          });
       byte[] request = KademliaMessage.findNode(name).encode();
       counters.sentBytes += request.length;
       frames.write(Buffer.buffer(request));

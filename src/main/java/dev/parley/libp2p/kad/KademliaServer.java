@@ -5,6 +5,7 @@ import dev.parley.base.TokenBucket;
 import dev.parley.base.TokenBuckets;
 import dev.parley.libp2p.FramedStream;
 import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.MessageBudget;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.Stream;
 import io.vertx.core.buffer.Buffer;
@@ -14,7 +15,7 @@ import io.vertx.core.buffer.Buffer;
  */
 final class KademliaServer {
 
-  /** No valid request is longer. A thousand streams use at most 16 MiB. */
+  /** No valid request is longer. */
   private static final int MAX_REQUEST = 16 << 10;
 
   private static final int MAX_STREAMS = 1_000;
@@ -30,6 +31,10 @@ final class KademliaServer {
   private final KademliaCounters counters;
   private final TokenBucket total;
   private final TokenBuckets<PeerId> accounts;
+
+  /** Honest requests are short, and arrive in one piece. */
+  private final MessageBudget partialRequests = new MessageBudget(512 << 10);
+
   private int streams;
 
   KademliaServer(Loop loop, RequestRate rate, Responder responder, KademliaCounters counters) {
@@ -68,10 +73,11 @@ final class KademliaServer {
       this.stream = stream;
       idle = loop.schedule(IDLE_MILLIS, this::checkIdle);
       stream.exceptionHandler(failure -> {});
+      frames =
+          new FramedStream(stream, FramedStream.Prefix.VARINT, MAX_REQUEST).within(partialRequests);
       stream.closeHandler(cause -> closed());
       stream.drainHandler(room -> resume());
       stream.endHandler(end -> ended());
-      frames = new FramedStream(stream, FramedStream.Prefix.VARINT, MAX_REQUEST);
       frames.failureHandler(failure -> counters.refusedRequests++);
       frames.handler(this::received);
     }
@@ -109,7 +115,6 @@ final class KademliaServer {
     private void refuse() {
       counters.refusedRequests++;
       closed();
-      stream.reset();
     }
 
     private void resume() {
@@ -131,7 +136,6 @@ final class KademliaServer {
       long left = activeAt + IDLE_MILLIS - loop.now();
       if (left <= 0) {
         closed();
-        stream.reset();
       } else {
         idle = loop.schedule(left, this::checkIdle);
       }
@@ -142,6 +146,7 @@ final class KademliaServer {
         closed = true;
         streams--;
         idle.cancel();
+        frames.reset();
       }
     }
   }

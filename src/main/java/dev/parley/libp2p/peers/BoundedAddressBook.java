@@ -16,9 +16,11 @@ import java.util.Map;
  */
 public final class BoundedAddressBook implements AddressBook {
 
-  private static final int DEFAULT_MAX_PEERS = 10_000;
+  /** So many that the longest addresses take about a twentieth of the heap. */
+  private static final int DEFAULT_MAX_PEERS =
+      (int) Math.min(10_000, Runtime.getRuntime().maxMemory() / 50_000);
 
-  /** At most 25 MB with the longest DNS names, a quarter of it with IP addresses. */
+  /** An address takes up to about 600 bytes. */
   private static final int MAX_ADDRESSES_PER_PEER_ON_AVERAGE = 4;
 
   /** Eviction sorts all peers, so it removes many at once. */

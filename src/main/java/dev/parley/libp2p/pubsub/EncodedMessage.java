@@ -35,6 +35,9 @@ final class EncodedMessage implements PubSubMessage {
   private MessageId id;
   private Predicate<PeerId> alreadySent = peer -> false;
 
+  /** How often it is queued; for {@link OutboxBudget}. */
+  int outboxes;
+
   /**
    * The fields of a message without its topic; null if absent.
    *

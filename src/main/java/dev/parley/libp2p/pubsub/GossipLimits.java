@@ -11,6 +11,9 @@ import dev.parley.base.Records;
  * @param pendingPerPeer the most pending validations of one peer; at half of it the peer isn't read
  *     any more, beyond it messages are dropped
  * @param pendingTotal the most pending validations of all peers
+ * @param budgetBytes the size of each of three budgets that all peers share: for partially received
+ *     RPCs, for pending validations and for outboxes. They are separate so that filling one, which
+ *     may be cheap, takes nothing from the others.
  * @param seenIds the most ids in the seen cache; the oldest are removed early
  * @param cacheMessages the most cached messages; the oldest are removed
  * @param cacheBytes the most bytes of cached messages
@@ -22,6 +25,7 @@ public record GossipLimits(
     int outboxMessages,
     int pendingPerPeer,
     int pendingTotal,
+    int budgetBytes,
     int seenIds,
     int cacheMessages,
     int cacheBytes,
@@ -40,6 +44,7 @@ public record GossipLimits(
           16_384,
           1_024,
           8_192,
+          (int) Math.min(64 << 20, Math.max(4 << 20, Runtime.getRuntime().maxMemory() / 40)),
           500_000,
           100_000,
           (int) Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 10),
@@ -51,6 +56,9 @@ public record GossipLimits(
     }
     if (outboxBytes < maxRpcSize || outboxMessages < 1) {
       throw new IllegalArgumentException("an outbox has room for at least one RPC");
+    }
+    if (budgetBytes < 2 * maxRpcSize) {
+      throw new IllegalArgumentException("a budget has room for at least two RPCs");
     }
     if (pendingPerPeer < 1 || pendingTotal < pendingPerPeer || seenIds < 1_000) {
       throw new IllegalArgumentException(
@@ -67,6 +75,10 @@ public record GossipLimits(
 
   public GossipLimits withPending(int pendingPerPeer, int pendingTotal) {
     return Records.with(this, "pendingPerPeer", pendingPerPeer, "pendingTotal", pendingTotal);
+  }
+
+  public GossipLimits withBudgetBytes(int budgetBytes) {
+    return Records.with(this, "budgetBytes", budgetBytes);
   }
 
   public GossipLimits withIdontwantThreshold(int idontwantThreshold) {

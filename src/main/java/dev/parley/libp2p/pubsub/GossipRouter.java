@@ -30,6 +30,7 @@ final class GossipRouter {
   private final Scores scores;
   private final SeenCache seen;
   private final MessageCache cache;
+  private final OutboxBudget outboxes;
   private final MessageSender sender;
   private final LazyPush gossip;
   private final Authenticity authenticity;
@@ -51,7 +52,9 @@ final class GossipRouter {
     this.scores = new Scores(options.scores(), table, loop);
     this.seen = new SeenCache(options.timing().seen(), options.limits().seenIds(), loop.now());
     this.cache = new MessageCache(options.mesh(), options.limits());
-    this.sender = new MessageSender(options, scores, counters, loop);
+    this.outboxes =
+        new OutboxBudget(options.limits().budgetBytes(), table, peers.values(), counters);
+    this.sender = new MessageSender(options, outboxes, scores, counters, loop);
     this.gossip = new LazyPush(options, cache, seen, scores, counters, loop, sender::wake);
     this.authenticity = new Authenticity(options.signing(), key, loop);
     this.receiver =
@@ -82,6 +85,7 @@ final class GossipRouter {
             new RpcReader(table, idHash),
             options.scores().thresholds(),
             topics,
+            peers.values(),
             receiver,
             gossip,
             scores,
@@ -100,6 +104,7 @@ final class GossipRouter {
     Outbox outbox =
         new Outbox(
             options.limits(),
+            outboxes,
             options.timing().stale(),
             () -> {
               counters.dropped++;
@@ -145,6 +150,7 @@ final class GossipRouter {
     peers.remove(peer.id, peer);
     receiver.validations().remove(peer);
     topics.forget(peer);
+    peer.outbox.clear();
     scores.disconnected(peer.stats);
   }
 
@@ -156,6 +162,16 @@ final class GossipRouter {
   /** Handles an RPC, without its length prefix. */
   void received(Peer peer, byte[] encoded) {
     incoming.received(peer, encoded);
+    if (outboxes.isExceeded()) {
+      // At once, since the RPCs of all peers may arrive in one turn of the loop.
+      sender.flush();
+    }
+  }
+
+  /** A partially received RPC was dropped for lack of memory, which other peers may have caused. */
+  void rpcDropped(Peer peer) {
+    counters.throttled++;
+    peer.excusedAt = loop.now();
   }
 
   /** An RPC above the size limit was skipped. */
@@ -231,6 +247,10 @@ final class GossipRouter {
 
   MessageCache cache() {
     return cache;
+  }
+
+  OutboxBudget outboxes() {
+    return outboxes;
   }
 
   LazyPush gossip() {

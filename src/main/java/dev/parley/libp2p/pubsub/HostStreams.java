@@ -3,6 +3,7 @@ package dev.parley.libp2p.pubsub;
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
+import dev.parley.libp2p.MessageBudget;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.PeerListener;
@@ -37,6 +38,7 @@ final class HostStreams implements PeerListener, Network {
   private final Host host;
   private final GossipRouter router;
   private final int maxRpcSize;
+  private final MessageBudget partialRpcs;
   private final Map<PeerId, PeerStreams> streams = new LinkedHashMap<>();
   private int dials;
   private boolean closed;
@@ -44,6 +46,7 @@ final class HostStreams implements PeerListener, Network {
   HostStreams(Host host, GossipOptions options) {
     this.host = host;
     this.maxRpcSize = options.limits().maxRpcSize();
+    this.partialRpcs = new MessageBudget(options.limits().budgetBytes());
     this.router = new GossipRouter(host.key(), host.loop(), options, this);
   }
 
@@ -72,7 +75,8 @@ final class HostStreams implements PeerListener, Network {
 
   private PeerStreams with(Connection connection) {
     return streams.computeIfAbsent(
-        connection.remotePeer(), peer -> new PeerStreams(host, router, maxRpcSize, connection));
+        connection.remotePeer(),
+        peer -> new PeerStreams(host, router, maxRpcSize, partialRpcs, connection));
   }
 
   @Override

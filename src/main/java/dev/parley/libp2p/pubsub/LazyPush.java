@@ -20,6 +20,10 @@ final class LazyPush {
 
   private final MeshOptions options;
   private final double threshold;
+
+  /** The longest time from a promise until it is found broken. */
+  private final long excuseMillis;
+
   private final MessageCache cache;
   private final SeenCache seen;
   private final Scores scores;
@@ -38,6 +42,7 @@ final class LazyPush {
       Consumer<Peer> wake) {
     this.options = options.mesh();
     this.threshold = options.scores().thresholds().gossip();
+    this.excuseMillis = options.timing().promise() + options.timing().heartbeat();
     this.cache = cache;
     this.seen = seen;
     this.scores = scores;
@@ -115,8 +120,10 @@ final class LazyPush {
     promises.expire(
         loop.now(),
         peer -> {
-          counters.brokenPromises++;
-          scores.penalize(peer.stats, 1);
+          if (peer.excusedAt < loop.now() - excuseMillis) {
+            counters.brokenPromises++;
+            scores.penalize(peer.stats, 1);
+          }
         });
   }
 

@@ -1,5 +1,6 @@
 package dev.parley.libp2p.pubsub;
 
+import dev.parley.base.BoundedMap;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -15,12 +16,16 @@ final class MessageCache {
   /** The specification's gossip_retransmission: how often a peer can request the same message. */
   static final int MAX_RETRANSMISSIONS = 3;
 
+  /** Counted requests of all peers. The oldest is forgotten, so that peer may ask again. */
+  static final int MAX_REQUESTS = 16_384;
+
   private static final int MAX_SETTLED = 32;
 
   private final int maxMessages;
   private final long maxBytes;
   private final int gossipWindows;
-  private final Map<MessageId, Cached> byId = new HashMap<>();
+  private final Map<MessageId, EncodedMessage> byId = new HashMap<>();
+  private final Map<Request, Integer> requests = new BoundedMap<>(MAX_REQUESTS);
   private final Deque<EncodedMessage> inOrder = new ArrayDeque<>();
 
   /** The number of messages in each of the last heartbeats, the current one first. */
@@ -28,14 +33,7 @@ final class MessageCache {
 
   private long bytes;
 
-  private static final class Cached {
-    private final EncodedMessage message;
-    private Map<Peer, Integer> sent;
-
-    private Cached(EncodedMessage message) {
-      this.message = message;
-    }
-  }
+  private record Request(long idHash, int peerNumber) {}
 
   MessageCache(MeshOptions options, GossipLimits limits) {
     maxMessages = limits.cacheMessages();
@@ -45,7 +43,7 @@ final class MessageCache {
   }
 
   void put(EncodedMessage message) {
-    if (byId.putIfAbsent(message.messageId(), new Cached(message)) != null) {
+    if (byId.putIfAbsent(message.messageId(), message) != null) {
       return;
     }
     inOrder.addLast(message);
@@ -58,21 +56,18 @@ final class MessageCache {
 
   /** Returns a message for a peer; null if it isn't cached, or was sent to this peer too often. */
   EncodedMessage take(MessageId id, Peer peer) {
-    Cached cached = byId.get(id);
+    EncodedMessage cached = byId.get(id);
     if (cached == null) {
       return null;
     }
-    if (cached.sent == null) {
-      cached.sent = new HashMap<>(2);
-    }
-    int times = cached.sent.merge(peer, 1, Integer::sum);
-    return times > MAX_RETRANSMISSIONS ? null : cached.message;
+    int times = requests.merge(new Request(id.hash(), peer.number), 1, Integer::sum);
+    return times > MAX_RETRANSMISSIONS ? null : cached;
   }
 
   /** Whether a message is cached and short enough for a peer. */
   boolean has(MessageId id, Peer peer) {
-    Cached cached = byId.get(id);
-    return cached != null && peer.outbox.takes(cached.message);
+    EncodedMessage cached = byId.get(id);
+    return cached != null && peer.outbox.takes(cached);
   }
 
   /**

@@ -1,10 +1,8 @@
 package dev.parley.libp2p.pubsub;
 
-import java.util.Arrays;
-
 /**
- * A queue of messages with the time at which each was added: two ring buffers, released when it is
- * empty.
+ * A queue of messages with the time at which each was added: two ring buffers, which shrink with
+ * it.
  */
 final class MessageQueue {
 
@@ -19,7 +17,7 @@ final class MessageQueue {
 
   void add(EncodedMessage message, long now) {
     if (size == messages.length) {
-      grow();
+      resize(Math.max(SMALLEST, 2 * size));
     }
     int at = first + size & messages.length - 1;
     messages[at] = message;
@@ -43,23 +41,36 @@ final class MessageQueue {
     messages[first] = null;
     first = first + 1 & messages.length - 1;
     size--;
+    shrink();
+  }
+
+  EncodedMessage removeLast() {
+    int at = first + --size & messages.length - 1;
+    EncodedMessage last = messages[at];
+    messages[at] = null;
+    shrink();
+    return last;
+  }
+
+  private void shrink() {
     if (size == 0) {
       messages = NONE;
       since = NEVER;
       first = 0;
+    } else if (messages.length > 8 * SMALLEST && size <= messages.length / 4) {
+      resize(messages.length / 2);
     }
   }
 
-  private void grow() {
-    int capacity = Math.max(SMALLEST, 2 * size);
-    EncodedMessage[] larger = new EncodedMessage[capacity];
-    long[] longer = Arrays.copyOf(NEVER, capacity);
+  private void resize(int capacity) {
+    EncodedMessage[] newMessages = new EncodedMessage[capacity];
+    long[] newSince = new long[capacity];
     for (int i = 0; i < size; i++) {
-      larger[i] = messages[first + i & size - 1];
-      longer[i] = since[first + i & size - 1];
+      newMessages[i] = messages[first + i & messages.length - 1];
+      newSince[i] = since[first + i & messages.length - 1];
     }
-    messages = larger;
-    since = longer;
+    messages = newMessages;
+    since = newSince;
     first = 0;
   }
 }

@@ -131,7 +131,7 @@ final class MessageReceiver {
 
   private void unknown(Peer peer, EncodedMessage message) {
     JoinedTopic topic = message.joinedTopic();
-    if (!validations.hasRoom(peer) && topic.validator() != null) {
+    if (!validations.hasRoom(peer, message) && topic.validator() != null) {
       // Not added to the seen cache, so another copy or an IHAVE can bring it again.
       counters.throttled++;
       return;

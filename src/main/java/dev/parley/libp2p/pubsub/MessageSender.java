@@ -11,14 +11,21 @@ final class MessageSender {
   private static final int SPARE_COPIES = 2;
 
   private final GossipOptions options;
+  private final OutboxBudget budget;
   private final double publishThreshold;
   private final Scores scores;
   private final PubSubCounters counters;
   private final Loop loop;
   private List<Peer> awake = new ArrayList<>();
 
-  MessageSender(GossipOptions options, Scores scores, PubSubCounters counters, Loop loop) {
+  MessageSender(
+      GossipOptions options,
+      OutboxBudget budget,
+      Scores scores,
+      PubSubCounters counters,
+      Loop loop) {
     this.options = options;
+    this.budget = budget;
     this.publishThreshold = options.scores().thresholds().publish();
     this.scores = scores;
     this.counters = counters;
@@ -36,10 +43,12 @@ final class MessageSender {
     }
   }
 
+  /** Sends what the streams have room for, so that only slow peers lose messages to the budget. */
   void flush() {
     List<Peer> flushed = awake;
     awake = new ArrayList<>();
     flushed.forEach(this::flush);
+    budget.enforce(loop.now());
   }
 
   void flush(Peer peer) {

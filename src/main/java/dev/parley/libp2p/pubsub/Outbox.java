@@ -20,6 +20,9 @@ final class Outbox {
   /** The memory of a queued message beside its bytes. */
   private static final int OVERHEAD = 32;
 
+  /** The memory of a queued id beside its bytes. */
+  private static final int ID_OVERHEAD = 48;
+
   /** This host's messages may wait longer by this factor, since no other peer has them. */
   private static final int OWN_EXPIRY_FACTOR = 6;
 
@@ -31,17 +34,19 @@ final class Outbox {
   private static final long NEVER = Long.MIN_VALUE / 2;
 
   private final GossipLimits limits;
+  private final OutboxBudget budget;
   private final long staleMillis;
   private final Runnable dropped;
   private final Map<String, Boolean> subscriptions = new LinkedHashMap<>(0);
   private final Map<JoinedTopic, PruneOrder> meshChanges = new LinkedHashMap<>(0);
   private final List<Announcement> announcements = new ArrayList<>(0);
-  private final List<MessageId> wanted = new ArrayList<>(0);
-  private final List<MessageId> unwanted = new ArrayList<>(0);
+  private final ArrayList<MessageId> wanted = new ArrayList<>(0);
+  private final ArrayList<MessageId> unwanted = new ArrayList<>(0);
   private final MessageQueue own = new MessageQueue();
   private final MessageQueue forwarded = new MessageQueue();
   private int announced;
   private int queuedBytes;
+  private int idBytes;
   private boolean scheduled;
 
   /** When the last message was sent that some implementations refuse. */
@@ -52,8 +57,9 @@ final class Outbox {
   /** A queued PRUNE; null means GRAFT. */
   private record PruneOrder(long backoffSeconds, List<PeerHint> peers) {}
 
-  Outbox(GossipLimits limits, long staleMillis, Runnable dropped) {
+  Outbox(GossipLimits limits, OutboxBudget budget, long staleMillis, Runnable dropped) {
     this.limits = limits;
+    this.budget = budget;
     this.staleMillis = staleMillis;
     this.dropped = dropped;
   }
@@ -100,18 +106,54 @@ final class Outbox {
   }
 
   void want(List<MessageId> ids) {
-    addUpToLimit(wanted, ids);
+    ids.forEach(id -> addUpToLimit(wanted, id));
   }
 
   void dontWant(MessageId id) {
-    if (unwanted.size() < RpcReader.MAX_IDS) {
-      unwanted.add(id);
+    addUpToLimit(unwanted, id);
+  }
+
+  private void addUpToLimit(List<MessageId> target, MessageId id) {
+    if (target.size() < RpcReader.MAX_IDS) {
+      target.add(id);
+      idBytes += id.bytes().length + ID_OVERHEAD;
+      budget.add(id.bytes().length + ID_OVERHEAD);
     }
   }
 
-  private static void addUpToLimit(List<MessageId> target, List<MessageId> ids) {
-    int room = RpcReader.MAX_IDS - target.size();
-    target.addAll(ids.subList(0, Math.min(room, ids.size())));
+  /** Removes the queued IWANTs and IDONTWANTs; false if there were none. */
+  boolean dropIds() {
+    if (idBytes == 0) {
+      return false;
+    }
+    wanted.clear();
+    wanted.trimToSize();
+    unwanted.clear();
+    unwanted.trimToSize();
+    budget.add(-idBytes);
+    idBytes = 0;
+    return true;
+  }
+
+  /**
+   * Removes a message; false if there is none. The old ones stay, so a peer that never reads still
+   * loses score when they expire.
+   */
+  boolean dropNewest() {
+    MessageQueue queue = forwarded.size() > 0 ? forwarded : own;
+    if (queue.size() == 0) {
+      return false;
+    }
+    release(queue.removeLast());
+    return true;
+  }
+
+  /** Releases the memory when the peer has disconnected. */
+  void clear() {
+    dropIds();
+    while (queuedMessages() > 0) {
+      dropNewest();
+    }
   }
 
   /** Queues a message of this host; false if the queue is full. */
@@ -158,6 +200,8 @@ final class Outbox {
     }
     queue.add(message, now);
     queuedBytes += size;
+    budget.add(OVERHEAD);
+    budget.retain(message);
     return true;
   }
 
@@ -170,6 +214,11 @@ final class Outbox {
 
   int queuedBytes() {
     return queuedBytes;
+  }
+
+  /** The bytes of queued messages and ids. */
+  int memory() {
+    return queuedBytes + idBytes;
   }
 
   int queuedMessages() {
@@ -215,8 +264,7 @@ final class Outbox {
     writer.endControl();
     subscriptions.clear();
     meshChanges.clear();
-    unwanted.clear();
-    wanted.clear();
+    dropIds();
     announcements.clear();
   }
 
@@ -240,7 +288,13 @@ final class Outbox {
   private EncodedMessage remove(MessageQueue queue) {
     EncodedMessage message = queue.peek();
     queue.remove();
-    queuedBytes -= message.field().length + OVERHEAD;
+    release(message);
     return message;
+  }
+
+  private void release(EncodedMessage message) {
+    queuedBytes -= message.field().length + OVERHEAD;
+    budget.add(-OVERHEAD);
+    budget.release(message);
   }
 }

@@ -43,8 +43,14 @@ final class Peer {
   /** The number of its pending validations. */
   int pending;
 
+  /** The bytes of these messages. */
+  int pendingBytes;
+
+  /** When this host last dropped an RPC of the peer, or an IWANT for it, for lack of memory. */
+  long excusedAt = Long.MIN_VALUE;
+
   boolean gone;
-  private final int number;
+  final int number;
   private int holds;
 
   Peer(
@@ -80,6 +86,11 @@ final class Peer {
   /** Whether it gets all messages outside of the mesh. */
   boolean isBesideMeshes() {
     return direct || !protocol.hasMesh();
+  }
+
+  /** Whether it comes first when memory is short. */
+  boolean isPreferredIn(JoinedTopic topic) {
+    return direct || topic.mesh().peers().contains(this);
   }
 
   /** Deterministic, unlike the identity hash, so that simulations are reproducible. */

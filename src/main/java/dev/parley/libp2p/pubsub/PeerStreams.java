@@ -8,6 +8,7 @@ import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.MessageBudget;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.Stream;
 import io.netty.buffer.ByteBuf;
@@ -48,6 +49,7 @@ final class PeerStreams implements PeerLink {
   private final Host host;
   private final GossipRouter router;
   private final int maxRpcSize;
+  private final MessageBudget partialRpcs;
   private final PeerId id;
   private final Peer peer;
   private final Map<Connection, FramedStream> inbound = new LinkedHashMap<>();
@@ -65,10 +67,16 @@ final class PeerStreams implements PeerLink {
   private boolean paused;
   private boolean closed;
 
-  PeerStreams(Host host, GossipRouter router, int maxRpcSize, Connection connection) {
+  PeerStreams(
+      Host host,
+      GossipRouter router,
+      int maxRpcSize,
+      MessageBudget partialRpcs,
+      Connection connection) {
     this.host = host;
     this.router = router;
     this.maxRpcSize = maxRpcSize;
+    this.partialRpcs = partialRpcs;
     this.id = connection.remotePeer();
     this.peer =
         router.connected(id, connection.remoteAddress().host(), connection.isInitiator(), this);
@@ -184,15 +192,21 @@ final class PeerStreams implements PeerLink {
   /** Accepts an inbound stream; it replaces the last one of the same connection. */
   void accept(Stream stream) {
     Connection connection = stream.connection();
-    FramedStream framed = new FramedStream(stream, Prefix.VARINT, maxRpcSize);
+    FramedStream framed = new FramedStream(stream, Prefix.VARINT, maxRpcSize).within(partialRpcs);
     FramedStream last = inbound.put(connection, framed);
     if (last != null) {
       last.stream().reset();
     }
     framed.failureHandler(failure -> unreadable(framed, failure));
+    // No reset: after a few of them, an honest peer would not open its stream again.
+    framed.dropHandler(() -> router.rpcDropped(peer));
     framed.skipLonger(GossipLimits.LARGEST_RPC, length -> router.tooLong(peer, length));
     stream.exceptionHandler(failure -> LOG.debug("the stream from {} failed", id, failure));
-    stream.closeHandler(cause -> inbound.remove(connection, framed));
+    stream.closeHandler(
+        cause -> {
+          inbound.remove(connection, framed);
+          framed.reset();
+        });
     if (paused) {
       framed.pause();
     }

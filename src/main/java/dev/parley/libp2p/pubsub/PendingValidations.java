@@ -13,19 +13,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Messages that wait for the application's validation. Their number is limited for each peer and in
- * total; backpressure stops peers with many.
+ * Messages that wait for the application's validation. Their number and their bytes are limited for
+ * each peer and in total; backpressure stops peers with many.
  */
 final class PendingValidations {
 
   private static final Logger LOG = LoggerFactory.getLogger(PendingValidations.class);
 
+  /** Further peers that send a copy are not noted: they get it again, and no penalty for it. */
+  private static final int MAX_COPIES = 32;
+
   private final GossipLimits limits;
+
+  /** A peer with this many pending bytes is not read. */
+  private final int peerBytes;
+
   private final long timeoutMillis;
   private final Loop loop;
   private final Verdict verdict;
   private final Map<MessageId, Pending> pending = new LinkedHashMap<>();
   private final Set<Peer> paused = new LinkedHashSet<>();
+  private long bytes;
 
   /** Gets the result, and the other peers that sent the message in the meantime. */
   interface Verdict {
@@ -47,13 +55,23 @@ final class PendingValidations {
 
   PendingValidations(GossipLimits limits, long timeoutMillis, Loop loop, Verdict verdict) {
     this.limits = limits;
+    this.peerBytes = limits.budgetBytes() / 32;
     this.timeoutMillis = timeoutMillis;
     this.loop = loop;
     this.verdict = verdict;
   }
 
-  boolean hasRoom(Peer peer) {
-    return peer.pending < limits.pendingPerPeer() && pending.size() < limits.pendingTotal();
+  /**
+   * Half of the bytes are reserved for mesh peers that have little pending. So a flood from other
+   * peers doesn't get their messages dropped.
+   */
+  boolean hasRoom(Peer peer, EncodedMessage message) {
+    int length = message.field().length;
+    boolean mayUseReserve =
+        peer.pendingBytes + length <= 2 * peerBytes && peer.isPreferredIn(message.joinedTopic());
+    return bytes + length <= (mayUseReserve ? limits.budgetBytes() : limits.budgetBytes() / 2)
+        && peer.pending < limits.pendingPerPeer()
+        && pending.size() < limits.pendingTotal();
   }
 
   int size() {
@@ -69,7 +87,11 @@ final class PendingValidations {
     Pending entry = new Pending(message, peer, loop.now() + timeoutMillis);
     pending.put(message.messageId(), entry);
     peer.pending++;
-    if (peer.pending >= limits.pendingPerPeer() / 2 || isCrowded()) {
+    peer.pendingBytes += message.field().length;
+    bytes += message.field().length;
+    if (peer.pending >= limits.pendingPerPeer() / 2
+        || peer.pendingBytes >= peerBytes
+        || isCrowded()) {
       pause(peer);
     }
     judgement.onComplete(
@@ -106,7 +128,7 @@ final class PendingValidations {
     if (entry.others.isEmpty()) {
       entry.others = new ArrayList<>(2);
     }
-    if (entry.peer != peer && !entry.others.contains(peer)) {
+    if (entry.peer != peer && entry.others.size() < MAX_COPIES && !entry.others.contains(peer)) {
       entry.others.add(peer);
     }
     return true;
@@ -115,6 +137,8 @@ final class PendingValidations {
   private void settle(Pending entry, Validation validation) {
     if (pending.remove(entry.message.messageId(), entry)) {
       entry.peer.pending--;
+      entry.peer.pendingBytes -= entry.message.field().length;
+      bytes -= entry.message.field().length;
       verdict.on(entry.message, entry.peer, entry.others, validation);
       resumeSome();
     }
@@ -152,7 +176,9 @@ final class PendingValidations {
       return;
     }
     for (Peer peer : List.copyOf(paused)) {
-      if (peer.pending <= limits.pendingPerPeer() / 4 && paused.remove(peer)) {
+      if (peer.pending <= limits.pendingPerPeer() / 4
+          && peer.pendingBytes < peerBytes
+          && paused.remove(peer)) {
         peer.release();
       }
     }

@@ -3,6 +3,7 @@ package dev.parley.libp2p.pubsub;
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.pubsub.Rpc.Prune;
+import java.util.Collection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +30,7 @@ final class RpcHandler {
   private final RpcReader reader;
   private final ScoreOptions.Thresholds thresholds;
   private final Topics topics;
+  private final Collection<Peer> peers;
   private final MessageReceiver receiver;
   private final LazyPush gossip;
   private final Scores scores;
@@ -37,10 +39,17 @@ final class RpcHandler {
   private final Loop loop;
   private boolean closed;
 
+  /**
+   * Whether an RPC waits for the next turn. Only one may, since a decoded RPC can take megabytes;
+   * meanwhile others are handled in one piece.
+   */
+  private boolean deferring;
+
   RpcHandler(
       RpcReader reader,
       ScoreOptions.Thresholds thresholds,
       Topics topics,
+      Collection<Peer> peers,
       MessageReceiver receiver,
       LazyPush gossip,
       Scores scores,
@@ -50,6 +59,7 @@ final class RpcHandler {
     this.reader = reader;
     this.thresholds = thresholds;
     this.topics = topics;
+    this.peers = peers;
     this.receiver = receiver;
     this.gossip = gossip;
     this.scores = scores;
@@ -94,15 +104,21 @@ final class RpcHandler {
 
   /** Handles messages from an index on; reading from the peer is paused until all are done. */
   private void take(Peer peer, Rpc rpc, int from) {
-    int to = Math.min(from + MESSAGES_IN_A_TURN, rpc.messages.size());
+    int all = rpc.messages.size();
+    int to = deferring ? all : Math.min(from + MESSAGES_IN_A_TURN, all);
     for (int i = from; i < to && acceptsRpcsFrom(peer); i++) {
       receiver.receive(peer, rpc.messages.get(i));
     }
-    if (to < rpc.messages.size() && acceptsRpcsFrom(peer)) {
+    if (to < all && acceptsRpcsFrom(peer)) {
       if (from == 0) {
         peer.hold();
       }
-      loop.execute(() -> take(peer, rpc, to));
+      deferring = true;
+      loop.execute(
+          () -> {
+            deferring = false;
+            take(peer, rpc, to);
+          });
       return;
     }
     if (acceptsRpcsFrom(peer)) {
@@ -136,7 +152,7 @@ final class RpcHandler {
       prune.topic().mesh().pruned(peer, prune);
     }
     for (MessageId id : rpc.unwanted) {
-      counters.refused += peer.unwanted.add(id.hash()) ? 0 : 1;
+      counters.refused += peer.unwanted.add(id.hash(), peers.size()) ? 0 : 1;
     }
   }
 

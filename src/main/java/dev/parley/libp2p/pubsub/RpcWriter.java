@@ -130,6 +130,11 @@ final class RpcWriter {
     if (length == 0) {
       return;
     }
+    int needed = target.writerIndex() + Varint.length(length) + length;
+    if (length > GossipLimits.COMMON_RPC && needed > target.capacity()) {
+      // The buffer would double, and it may wait long for a slow reader.
+      target.capacity(needed);
+    }
     Varint.write(target, length);
     fields.forEach(target::writeBytes);
     fields.clear();

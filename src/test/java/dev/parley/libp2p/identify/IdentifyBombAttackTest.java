@@ -51,6 +51,18 @@ class IdentifyBombAttackTest {
   }
 
   @Test
+  void long_protocol_names_are_kept_only_up_to_a_total_length() {
+    ProtoWriter message = introduction();
+    for (int i = 0; i < 50; i++) {
+      message.text(3, "/" + "x".repeat(120) + i);
+    }
+    pair.answerWith(frames(message.toBytes(), 8));
+
+    assertThat(String.join("", pair.identified().protocols()))
+        .hasSizeBetween(3_000, IdentifyMessage.MAX_PROTOCOLS_BYTES);
+  }
+
+  @Test
   void a_frame_above_the_limit_is_refused() {
     ProtoWriter message = introduction().bytes(99, new byte[IdentifyMessage.MAX_FRAME]);
     pair.answerWith(message.toBytes());

@@ -38,6 +38,7 @@ class CachesTest {
             d.outboxMessages(),
             d.pendingPerPeer(),
             d.pendingTotal(),
+            d.budgetBytes(),
             d.seenIds(),
             messages,
             bytes,
@@ -62,7 +63,7 @@ class CachesTest {
     cache.put(message(topic, 1));
     for (int heartbeat = 1; heartbeat <= 5; heartbeat++) {
       assertThat(announced(cache)).hasSize(heartbeat <= 3 ? 1 : 0);
-      assertThat(cache.take(id(1), null)).isNotNull();
+      assertThat(cache.take(id(1), peer)).isNotNull();
       cache.shift();
       if (heartbeat == 3) {
         assertThat(announced(cache)).isEmpty();

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Heap;
 import dev.parley.libp2p.sim.VirtualTime;
+import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -125,6 +127,27 @@ class GossipSpamAttackTest {
 
     assertThat(kept).isLessThan(1L << 20);
     assertThat(peer.news()).filteredOn(word -> word.startsWith("MESSAGE")).isEmpty();
+  }
+
+  @Test
+  void counting_the_requests_of_many_peers_takes_bounded_memory() {
+    String[] ids = ids(0, 3_000);
+    Arrays.stream(ids).forEach(id -> peer.say(Say.message("news", id)));
+    List<TestPeer> askers = IntStream.range(0, 100).mapToObj(i -> TestPeer.of(node)).toList();
+
+    long kept =
+        Heap.keptBy(
+            () -> {
+              for (TestPeer asker : askers) {
+                asker.full = true;
+                asker.say(Say.want(ids));
+                asker.drain();
+                asker.news();
+              }
+              return askers;
+            });
+
+    assertThat(kept).isLessThan(5L << 20);
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.parley.Heap;
 import dev.parley.libp2p.Validation;
 import dev.parley.libp2p.sim.VirtualTime;
 import io.vertx.core.Promise;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,6 +44,21 @@ class IdontwantSpamAttackTest {
     // Two generations of 4096 numbers each.
     assertThat(kept).isLessThan(1L << 20);
     assertThat(node.router.stats().refused()).isEqualTo(200 * 5_000 - UnwantedIds.MAX_IDS);
+  }
+
+  @Test
+  void what_is_remembered_of_300_peers_is_bounded() {
+    List<TestPeer> peers = IntStream.range(0, 300).mapToObj(i -> TestPeer.of(node)).toList();
+    byte[] spam = Say.dontWant(ids(0, UnwantedIds.MAX_IDS));
+
+    long kept =
+        Heap.keptBy(
+            () -> {
+              peers.forEach(one -> one.say(spam));
+              return peers;
+            });
+
+    assertThat(kept).isLessThan(3L << 20);
   }
 
   @Test
