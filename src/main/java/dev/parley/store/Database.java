@@ -277,6 +277,18 @@ public final class Database implements AutoCloseable {
 
   /** The values of several keys, null for missing ones. */
   List<byte[]> getAll(Family family, List<byte[]> keys) {
+    List<byte[]> values = new ArrayList<>(getReadable(family, keys));
+    for (int i = 0; i < values.size(); i++) {
+      if (values.get(i) == null) {
+        // Only the read of a single key tells a damaged row from a missing one.
+        values.set(i, get(family, keys.get(i)));
+      }
+    }
+    return values;
+  }
+
+  /** The same, with null also for values that cannot be read. */
+  List<byte[]> getReadable(Family family, List<byte[]> keys) {
     if (keys.isEmpty()) {
       return List.of();
     }

@@ -27,7 +27,7 @@ final class ReadPositions {
    */
   List<ReadPosition> at(List<byte[]> keys) {
     List<ReadPosition> positions = new ArrayList<>(keys.size());
-    for (byte[] encoded : database.getAll(Column.READS, keys)) {
+    for (byte[] encoded : database.getReadable(Column.READS, keys)) {
       positions.add(decode(encoded));
     }
     return positions;

@@ -7,6 +7,7 @@ import dev.parley.bus.SyncQuery;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.Message;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,9 +16,12 @@ final class ReaderVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(ReaderVerticle.class);
 
+  private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(10);
+
   private final Addresses addresses;
   private final StoreReads reads;
   private final SyncReads sync;
+  private long quietUntilNanos = System.nanoTime();
 
   ReaderVerticle(Addresses addresses, StoreReads reads, SyncReads sync) {
     this.addresses = addresses;
@@ -37,8 +41,19 @@ final class ReaderVerticle extends VerticleBase {
     } catch (RefusedQuery e) {
       message.fail(e.refusal().ordinal(), e.getMessage());
     } catch (RuntimeException e) {
-      LOG.error("cannot answer {}", message.body().getClass().getSimpleName(), e);
+      log(message.body(), e);
       message.fail(Refusal.UNAVAILABLE.ordinal(), "the store cannot read; the node's log says why");
+    }
+  }
+
+  /** Only a bug needs a stack trace. Damage is met again and again, so it is logged rarely. */
+  private void log(Query query, RuntimeException failure) {
+    String name = query.getClass().getSimpleName();
+    if (!(failure instanceof StoreException)) {
+      LOG.error("cannot answer {}", name, failure);
+    } else if (System.nanoTime() - quietUntilNanos >= 0) {
+      quietUntilNanos = System.nanoTime() + QUIET_NANOS;
+      LOG.error("cannot answer {}: {}", name, failure.getMessage());
     }
   }
 }

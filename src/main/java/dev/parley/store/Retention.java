@@ -79,7 +79,7 @@ final class Retention {
   Expired expire(Batch batch, InboxRows inbox, int limit) throws RocksDBException {
     List<byte[]> rows = nextExpired(limit);
     List<byte[]> entries =
-        database.getAll(Column.SEEN_MSG, rows.stream().map(row -> idOf(row).view()).toList());
+        database.getReadable(Column.SEEN_MSG, rows.stream().map(row -> idOf(row).view()).toList());
     Set<Hash> chats = new HashSet<>();
     long bytes = 0;
     for (int i = 0; i < rows.size(); i++) {
@@ -89,9 +89,14 @@ final class Retention {
       // the expiry.
       if (entries.get(i) != null) {
         byte[] key = delete(batch, cursor, IndexEntry.of(entries.get(i)));
-        inbox.expired(key);
         chats.add(MessageKeys.chatOf(key));
-        bytes += estimateBytes(key);
+        try {
+          inbox.expired(key);
+          bytes += estimateBytes(key);
+        } catch (StoreException damaged) {
+          // The node warns of the table, and its repair rebuilds the inboxes.
+          bytes += INDEX_BYTES;
+        }
       }
     }
     // Before the batch is written: after a crash the waste is rather too high than too low.

@@ -63,7 +63,10 @@ final class SyncIndex {
     String problem = "a table is damaged";
     if (!database.damage().columns().contains(Column.DIGESTS.columnName())) {
       try {
-        return load(database);
+        SyncIndex index = load(database);
+        // A crash may have interrupted a save, which must end before anything else changes.
+        index.saveIfDue();
+        return index;
       } catch (Malformed | StoreException e) {
         problem = e.getMessage();
       }
@@ -123,7 +126,10 @@ final class SyncIndex {
 
   private static SyncIndex rebuild(Database database, String problem) throws RocksDBException {
     long start = System.nanoTime();
-    long expected = database.property(Column.TIMELINE, "rocksdb.estimate-num-keys");
+    long expected =
+        Math.max(
+            database.recovery().acknowledged().records(),
+            database.property(Column.TIMELINE, "rocksdb.estimate-num-keys"));
     boolean isNew = isEmpty(database, Column.TIMELINE) && isEmpty(database, Column.DIGESTS);
     if (!isNew) {
       LOG.warn(

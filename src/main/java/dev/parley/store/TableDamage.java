@@ -41,13 +41,12 @@ final class TableDamage {
     if (column == null || !database.damage().addTable(column, table)) {
       return;
     }
-    LOG.error(
-        "the table {} of {} is damaged; stop the node and run {}: {}",
-        table,
-        column,
-        Repair.command(database.directory()),
-        problem);
     Family family = database.layout().family(column);
+    String advice =
+        family == Column.DIGESTS
+            ? "it holds no records, and is rebuilt when the node starts"
+            : "stop the node and run " + Repair.command(database.directory());
+    LOG.error("the table {} of {} is damaged; {}: {}", table, column, advice, problem);
     if (family != null) {
       disableCompaction(family);
     }

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.bus.Submission.Source;
+import dev.parley.bus.SyncQuery;
 import dev.parley.bus.Warning;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Range;
 import dev.parley.protocol.SignedRecord;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.RocksDBException;
 
 /** Accidents that happen to a node's database: what was acknowledged is there, or missed aloud. */
 @Tag("slow")
@@ -242,6 +245,30 @@ class DamagedDatabaseTest {
       assertThat(store.reads().stats().warnings())
           .extracting(Warning::code)
           .containsExactly(Warning.Code.TABLE_DAMAGED);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"messages", "seen_msg"})
+  void a_peer_is_not_told_that_unreadable_records_do_not_exist(String column) {
+    fill().close();
+    DamagedFiles.alter(table(column), 20_000);
+    try (InlineStore store = open(directory).inline()) {
+      SyncQuery.Scan all = new SyncQuery.Scan(Domain.MESSAGES, Range.ALL, Integer.MAX_VALUE);
+      assertThatThrownBy(() -> store.answer(all)).isInstanceOf(StoreException.class);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"messages", "seen_msg"})
+  void a_damaged_block_does_not_stop_the_expiry_of_other_messages(String column)
+      throws RocksDBException {
+    fill().close();
+    DamagedFiles.alter(table(column), 20_000);
+    try (TestStore store = new TestStore(directory)) {
+      store.nowMs += 40 * Hlc.DAY_MS;
+      assertThat(store.writes.expire(MESSAGES + 1)).isEqualTo(MESSAGES);
+      assertThat(store.trees.count()).isLessThan(MESSAGES / 4);
     }
   }
 

@@ -129,7 +129,8 @@ class SyncIndexTest {
   private void assertRebuilt(Told before, String reason) {
     restart(directory.resolve("db"));
     assertThat(told()).isEqualTo(before);
-    assertThat(log.list.get(0).getFormattedMessage()).contains(reason, "rebuilt from about");
+    assertThat(log.list.get(0).getFormattedMessage())
+        .contains(reason, "rebuilt from about 2000 records");
     assertThat(store.verify()).isEmpty();
     log.list.clear();
     write(10);

@@ -54,7 +54,8 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
     TABLE_DAMAGED(
         Level.WARNING,
         "A part of the database is damaged",
-        "Stop the node when it suits you, run `parley repair`, and start it again. Check the disk.",
+        "Stop the node soon, run `parley repair`, and start it again. Until then, expired messages may"
+            + " stay and keep their space. Check the disk.",
         "run/problems#the-database-is-damaged"),
     GROUP_FROZEN(
         Level.WARNING,
@@ -103,7 +104,7 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         Level.WARNING,
         "Some records cannot be synced",
         "Look at the health and the log of the node that is named: its disk may be full or damaged."
-            + " Sync of the other records goes on.",
+            + " Records that can be read are still synced.",
         "run/problems#sync-keeps-failing"),
     PEERS_DIFFER(
         Level.WARNING,
