@@ -141,18 +141,6 @@ final class DomainComparison {
 
   /** Takes one item after the other, until there is none; a step may add more. */
   private static <T> Future<Void> drain(Deque<T> open, Function<T, Future<Void>> step) {
-    return Pipeline.run(
-        1,
-        new Pipeline.Source() {
-          @Override
-          public boolean hasNext() {
-            return !open.isEmpty();
-          }
-
-          @Override
-          public Future<Future<Void>> next() {
-            return Future.succeededFuture(step.apply(open.poll()));
-          }
-        });
+    return Pipeline.repeat(() -> !open.isEmpty(), () -> step.apply(open.poll()));
   }
 }

@@ -2,6 +2,8 @@ package dev.parley.sync;
 
 import dev.parley.bus.NetworkState.DomainState;
 import dev.parley.bus.PeerClocks;
+import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.PeerId;
 import dev.parley.protocol.Domain;
 import java.util.ArrayList;
@@ -16,11 +18,17 @@ final class PeerSync {
   /**
    * @param failure why the last session failed in this domain; null if it did not
    * @param failures how many sessions in a row have failed in it
+   * @param waits in how many sessions in a row the peer has not fetched what it lacks
    */
   private record Compared(
-      long equalAt, long missingHere, long missingThere, Throwable failure, int failures) {
+      long equalAt,
+      long missingHere,
+      long missingThere,
+      Throwable failure,
+      int failures,
+      int waits) {
 
-    static final Compared NEVER = new Compared(0, 0, 0, null, 0);
+    static final Compared NEVER = new Compared(0, 0, 0, null, 0, 0);
   }
 
   private static final long FIRST_DELAY_MILLIS = 20;
@@ -29,10 +37,16 @@ final class PeerSync {
   /** Fewer failed sessions in a row are normal, for example when a peer restarts. */
   private static final int LASTING_FAILURES = 3;
 
+  private static final int WAITS_BEFORE_PUSH = 6;
+
   private final PeerId peer;
   private final Map<Domain, Compared> domains = new EnumMap<>(Domain.class);
   private final boolean dialled;
   private final boolean tellsTime;
+  private final boolean speaksTrees;
+
+  /** Whether it announces version 2, but does not answer all its requests. */
+  private boolean needsTrees;
 
   /** How far its clock is ahead of the loop's monotonic clock; null if unknown. */
   private Long clockOffset;
@@ -47,11 +61,13 @@ final class PeerSync {
   /**
    * @param dialled whether this node chose the peer
    * @param tellsTime whether the peer supports version 2, which reports the time
+   * @param speaksTrees whether it supports version 1
    */
-  PeerSync(PeerId peer, boolean dialled, boolean tellsTime) {
+  PeerSync(PeerId peer, boolean dialled, boolean tellsTime, boolean speaksTrees) {
     this.peer = peer;
     this.dialled = dialled;
     this.tellsTime = tellsTime;
+    this.speaksTrees = speaksTrees;
   }
 
   PeerId peer() {
@@ -62,9 +78,15 @@ final class PeerSync {
    * @param failure null if the comparison succeeded
    */
   void compared(SyncReport report, Throwable failure, long wallClock) {
+    needsTrees |=
+        speaksTrees
+            && failure instanceof Libp2pException error
+            && error.reason() == Reason.UNSUPPORTED;
     Compared before = last(report.domain());
     // A slow line may end each session early, and still bring all records.
     boolean slow = !(failure instanceof Unavailable) && report.fetched().stored() > 0;
+    boolean fetches = report.pushed() == 0 && report.surplus() < before.missingThere();
+    boolean waiting = report.surplus() > 0 && !fetches;
     domains.put(
         report.domain(),
         new Compared(
@@ -72,11 +94,27 @@ final class PeerSync {
             report.missing(),
             report.surplus(),
             failure,
-            failure == null || slow ? 0 : Math.min(before.failures() + 1, LASTING_FAILURES)));
+            failure == null || slow ? 0 : Math.min(before.failures() + 1, LASTING_FAILURES),
+            waiting ? Math.min(before.waits() + 1, WAITS_BEFORE_PUSH) : 0));
   }
 
   private Compared last(Domain domain) {
     return domains.getOrDefault(domain, Compared.NEVER);
+  }
+
+  /** Whether the peer does not fetch what it lacks: it only answers, or others keep it busy. */
+  boolean needsPush(Domain domain) {
+    return last(domain).waits() == WAITS_BEFORE_PUSH;
+  }
+
+  /** Whether sessions must use version 1. */
+  boolean needsTrees() {
+    return needsTrees;
+  }
+
+  /** Whether this node chose the peer. Anybody can make a node a peer by dialling it. */
+  boolean isDialled() {
+    return dialled;
   }
 
   /** Whether the last session failed in this domain. */

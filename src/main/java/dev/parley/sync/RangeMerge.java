@@ -74,7 +74,9 @@ final class RangeMerge {
   Future<Void> compare(RangeCounts counted) {
     RangePages one = new RangePages(left, domain, counted.range());
     RangePages other = new RangePages(right, domain, counted.range());
-    return merge(one, other)
+    return Pipeline.repeat(
+            () -> !hasEnough() && !(one.hasEnded() && other.hasEnded()),
+            () -> mergePages(one, other))
         .compose(done -> checkSuspects())
         .onSuccess(
             done -> {
@@ -83,21 +85,17 @@ final class RangeMerge {
             });
   }
 
-  private Future<Void> merge(RangePages one, RangePages other) {
-    if (hasEnough()) {
-      return Future.succeededFuture();
-    }
+  /** Merges the records that are in memory, and then requests the next ones. */
+  private Future<Void> mergePages(RangePages one, RangePages other) {
     while (!one.needsFill() && !other.needsFill() && suspects.size() < MAX_SUSPECTS) {
-      if (one.position() == null && other.position() == null) {
+      if (one.hasEnded() && other.hasEnded()) {
         return Future.succeededFuture();
       }
       step(one, other);
     }
     Future<Void> checked =
         suspects.size() < MAX_SUSPECTS ? Future.succeededFuture() : checkSuspects();
-    return checked
-        .compose(done -> Future.all(one.fill(), other.fill()))
-        .compose(filled -> merge(one, other));
+    return checked.compose(done -> Future.all(one.fill(), other.fill())).mapEmpty();
   }
 
   private void step(RangePages one, RangePages other) {

@@ -33,6 +33,11 @@ final class RangePages {
     return position == null && more;
   }
 
+  /** Whether all records were visited. */
+  boolean hasEnded() {
+    return position == null && !more;
+  }
+
   /** Requests the next records, if there are none in memory. */
   Future<Void> fill() {
     if (!needsFill()) {

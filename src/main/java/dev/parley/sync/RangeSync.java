@@ -22,7 +22,7 @@ import java.util.Random;
  * Memory does not depend on the size of the store or of the difference. A session that ends early
  * loses nothing, since the next one finds the finished ranges equal.
  */
-final class RangeSync implements DomainSync, Pipeline.Source {
+final class RangeSync implements DomainSync {
 
   /** How often failed ranges are tried again in smaller parts, to reach what is near the damage. */
   static final int MAX_RETRIES = 256;
@@ -72,7 +72,9 @@ final class RangeSync implements DomainSync, Pipeline.Source {
         channel.ask(new SyncRequest.Digests(domain, List.of(Range.ALL)));
     return hello
         .compose(greeted -> begin(cutoffMs, greeted, all))
-        .compose(compared -> Pipeline.run(1, this))
+        .compose(
+            compared ->
+                Pipeline.repeat(() -> !tasks.isEmpty() && !stats.isOverdue(), this::runNext))
         .compose(done -> finish());
   }
 
@@ -96,16 +98,10 @@ final class RangeSync implements DomainSync, Pipeline.Source {
     return stats.result();
   }
 
-  @Override
-  public boolean hasNext() {
-    return !tasks.isEmpty() && !stats.isOverdue();
-  }
-
-  @Override
-  public Future<Future<Void>> next() {
+  private Future<Void> runNext() {
     List<RangeTask> taken = tasks.take();
     List<RangeTask> batch = taken.get(0).action() == Action.SPLIT ? parts(taken) : taken;
-    return Future.succeededFuture(run(batch).recover(failure -> retry(batch, failure)));
+    return run(batch).recover(failure -> retry(batch, failure));
   }
 
   private Future<Void> run(List<RangeTask> batch) {
@@ -113,10 +109,7 @@ final class RangeSync implements DomainSync, Pipeline.Source {
       case COMPARE, SPLIT -> compare(ascending(batch));
       case SKETCH -> sketch(batch);
       case STREAM -> stream(batch);
-      case LEAVE -> {
-        batch.forEach(task -> stats.differs(0, task.own()));
-        yield Future.succeededFuture();
-      }
+      case OFFER -> offer(batch.get(0));
     };
   }
 
@@ -180,6 +173,15 @@ final class RangeSync implements DomainSync, Pipeline.Source {
     List<RangeStream> streams = batch.stream().map(task -> new RangeStream(context, task)).toList();
     return Pipeline.run(SyncContext.MAX_IN_FLIGHT, RangeStream.all(streams, stats::isOverdue))
         .onSuccess(done -> streams.forEach(stream -> stream.rest().ifPresent(tasks::add)));
+  }
+
+  /** A peer that streams the range itself never gets it from several nodes at once. */
+  private Future<Void> offer(RangeTask task) {
+    Future<Void> pushed =
+        listener.needsPush(domain)
+            ? PushPhase.ofRange(context, task.range())
+            : Future.succeededFuture();
+    return pushed.onSuccess(done -> stats.differs(0, task.own()));
   }
 
   /**

@@ -23,8 +23,8 @@ record RangeTask(Action action, Range range, long own, long theirs, boolean alon
     SKETCH,
     /** This node has nothing in it: ask for all its records. */
     STREAM,
-    /** The peer has nothing in it and will stream it, which costs less than a push. */
-    LEAVE
+    /** The peer has nothing in it: wait until the peer streams it, or push all its records. */
+    OFFER
   }
 
   /** The records of both nodes in one sketch, so that its keys and symbols fit in memory. */
@@ -57,7 +57,7 @@ record RangeTask(Action action, Range range, long own, long theirs, boolean alon
       boolean isLong = theirs > MAX_SKETCHED && range.millis() > STREAMED_MILLIS;
       return isLong ? Action.SPLIT : Action.STREAM;
     }
-    return theirs == 0 ? Action.LEAVE : Action.SPLIT;
+    return theirs == 0 ? Action.OFFER : Action.SPLIT;
   }
 
   /**

@@ -52,10 +52,11 @@ final class RangeTasks {
   }
 
   private int batchSize(Action action) {
-    if (action != Action.SPLIT) {
-      return SyncCodec.MAX_RANGES;
-    }
-    return open.size() > MANY ? 1 : SyncCodec.MAX_RANGES / Range.PARTS;
+    return switch (action) {
+      case COMPARE, SKETCH, STREAM -> SyncCodec.MAX_RANGES;
+      case SPLIT -> open.size() > MANY ? 1 : SyncCodec.MAX_RANGES / Range.PARTS;
+      case OFFER -> 1;
+    };
   }
 
   /** Streams may take long, so they never overtake a newer range. */

@@ -19,6 +19,11 @@ final class SessionStats {
     /** Takes the result of storing some records of the peer. */
     default void stored(Stored records) {}
 
+    /** Whether the peer has left large gaps in a domain unfilled for several sessions. */
+    default boolean needsPush(Domain domain) {
+      return false;
+    }
+
     /** Whether the domain has had its share of the session's time. */
     default boolean isOverdue() {
       return false;

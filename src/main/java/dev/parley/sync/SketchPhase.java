@@ -13,9 +13,6 @@ import java.util.List;
 /** Finds the differences of some ranges by a sketch, then exchanges the records. */
 final class SketchPhase {
 
-  /** The peer works on two pushes, one is on its way, and one is being read. */
-  private static final int MAX_PUSHES = 4;
-
   /**
    * A sketch needs about 1.4 symbols for each difference. One that needs more than this many, plus
    * {@link #SYMBOLS_PER_RECORD} for each record, is of a set that has changed, or it is made up.
@@ -90,7 +87,7 @@ final class SketchPhase {
     long[] surplus = peeler.surplus();
     peeler = null;
     return Pipeline.run(SyncContext.MAX_IN_FLIGHT, new FetchPhase(context, ranges, missing))
-        .compose(done -> Pipeline.run(MAX_PUSHES, new PushPhase(context, ranges, surplus)))
+        .compose(done -> PushPhase.ofKeys(context, ranges, surplus))
         // A range that fails is compared again, and must not be counted twice.
         .onSuccess(done -> context.stats().differs(missing.length, surplus.length));
   }

@@ -7,7 +7,6 @@ import dev.parley.libp2p.FramedStream.Prefix;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.MessageBudget;
 import dev.parley.libp2p.Stream;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -20,7 +19,12 @@ import java.util.List;
 /** Sends requests over a libp2p stream. For its loop only. */
 final class StreamChannel implements SyncChannel {
 
-  /** Enough for an answer of 16 MiB over a slow line, or from a busy store. */
+  /**
+   * The longest valid answer has 4 MiB of records. There are few sessions, so they need no budget.
+   */
+  private static final int MAX_ANSWER_BYTES = 5 << 20;
+
+  /** Enough for the longest answer over a slow line, or from a busy store. */
   private static final long TIMEOUT_MILLIS = 60_000;
 
   /** The length in front of each frame. */
@@ -53,15 +57,8 @@ final class StreamChannel implements SyncChannel {
   private Throwable ended;
 
   StreamChannel(Stream stream, Loop loop) {
-    this(stream, loop, new MessageBudget(Long.MAX_VALUE));
-  }
-
-  /**
-   * @param budget memory for partially received answers, shared by all streams
-   */
-  StreamChannel(Stream stream, Loop loop, MessageBudget budget) {
     this.loop = loop;
-    frames = new FramedStream(stream, Prefix.INT32, SyncCodec.MAX_FRAME).within(budget);
+    frames = new FramedStream(stream, Prefix.INT32, MAX_ANSWER_BYTES);
     frames.failureHandler(this::fail);
     frames.handler(this::received);
     stream.closeHandler(this::closed);

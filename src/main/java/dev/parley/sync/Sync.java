@@ -11,6 +11,7 @@ import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.PeerListener;
 import dev.parley.replica.RecordVerifier;
 import io.vertx.core.Future;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,7 +31,10 @@ public final class Sync implements PeerListener {
   /** The first session begins after a random delay, so that two nodes do not begin together. */
   private static final int MAX_FIRST_DELAY_MILLIS = 250;
 
-  /** The most concurrent sessions: one that makes progress, plus stalled ones. */
+  /**
+   * The most concurrent sessions: one that makes progress, plus stalled ones. Those with peers that
+   * have dialled this node do not count when a peer that it chose is next.
+   */
   private static final int MAX_SESSIONS = 3;
 
   private final Host host;
@@ -84,7 +88,12 @@ public final class Sync implements PeerListener {
     boolean supported = info.speaks(SyncProtocol.RANGES) || info.speaks(SyncProtocol.TREES);
     PeerId id = connection.remotePeer();
     if (supported && !peers.containsKey(id)) {
-      PeerSync peer = new PeerSync(id, connection.isInitiator(), info.speaks(SyncProtocol.RANGES));
+      PeerSync peer =
+          new PeerSync(
+              id,
+              connection.isInitiator(),
+              info.speaks(SyncProtocol.RANGES),
+              info.speaks(SyncProtocol.TREES));
       peers.put(id, peer);
       scheduleUrgent(peer, loop.random().nextInt(MAX_FIRST_DELAY_MILLIS));
     }
@@ -123,10 +132,13 @@ public final class Sync implements PeerListener {
     }
     compareClocks();
     tickDue = true;
-    startSessions();
-    if (tickDue && sessions.size() == MAX_SESSIONS && allStalled()) {
+    boolean full = sessions.size() >= MAX_SESSIONS;
+    if (full
+        && sessions.values().stream().allMatch(SyncSession::isStalled)
+        && peers.values().stream().anyMatch(this::mayBeAsked)) {
       sessions.values().iterator().next().abort("it stalled, and other peers wait");
     }
+    startSessions();
     scheduleTick();
   }
 
@@ -135,24 +147,34 @@ public final class Sync implements PeerListener {
   }
 
   private void startSessions() {
-    while (active && (tickDue || !urgent.isEmpty()) && mayStart()) {
-      PeerSync next = tickDue ? leastRecent() : firstUrgent();
-      tickDue = false;
-      if (next != null) {
-        startSession(next);
-      }
+    for (PeerSync next = next(); next != null; next = next()) {
+      startSession(next);
     }
   }
 
-  private PeerSync leastRecent() {
-    return peers.values().stream().filter(this::mayBeAsked).findFirst().orElse(null);
+  /** The peer whose session may start now; null if there is none. */
+  private PeerSync next() {
+    if (!active) {
+      return null;
+    }
+    if (tickDue) {
+      PeerSync leastRecent = first(peers.values());
+      // While sessions run, the tick waits for the peers that they hold up.
+      tickDue = leastRecent == null && !sessions.isEmpty();
+      if (leastRecent != null) {
+        return leastRecent;
+      }
+    }
+    urgent.removeIf(id -> !mayBeAsked(peers.get(id)));
+    return first(urgent.stream().map(peers::get).toList());
   }
 
-  private PeerSync firstUrgent() {
-    PeerId first = urgent.iterator().next();
-    urgent.remove(first);
-    PeerSync peer = peers.get(first);
-    return peer != null && mayBeAsked(peer) ? peer : null;
+  private PeerSync first(Collection<PeerSync> candidates) {
+    return candidates.stream()
+        .filter(this::mayStart)
+        .filter(this::mayBeAsked)
+        .findFirst()
+        .orElse(null);
   }
 
   /** A session exchanges records in both directions, so two nodes need only one. */
@@ -162,13 +184,17 @@ public final class Sync implements PeerListener {
         && !protocol.isServing(peer.peer());
   }
 
-  /** One session makes progress at a time, else several peers would send the same records. */
-  private boolean mayStart() {
-    return sessions.size() < MAX_SESSIONS && allStalled();
-  }
-
-  private boolean allStalled() {
-    return sessions.values().stream().allMatch(SyncSession::isStalled);
+  /**
+   * One session makes progress at a time, else several peers would send the same records. But a
+   * peer that this node chose never waits for one that has dialled it: strangers could take turns
+   * for ever, each with a few new records.
+   */
+  private boolean mayStart(PeerSync peer) {
+    List<SyncSession> before =
+        sessions.values().stream()
+            .filter(session -> session.peer().isDialled() || !peer.isDialled())
+            .toList();
+    return before.size() < MAX_SESSIONS && before.stream().allMatch(SyncSession::isStalled);
   }
 
   private void startSession(PeerSync peer) {

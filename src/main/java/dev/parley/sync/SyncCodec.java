@@ -167,7 +167,7 @@ final class SyncCodec {
                       new SyncRequest.Fetch(
                           in.domain(), in.ranges(), in.bytes("short", Long.BYTES * MAX_KEYS)));
           case "Scan" -> in.fields(2, () -> new SyncRequest.Scan(in.domain(), in.range()));
-          default -> throw new Malformed("sync", "no request has this name");
+          default -> throw new Malformed("sync", "has no request with this name");
         };
     in.end();
     return request;

@@ -46,11 +46,11 @@ final class SyncProtocol {
       new RequestOptions(Prefix.INT32, SyncCodec.MAX_FRAME, 120_000, 2);
 
   /**
-   * Memory for the messages of all peers together that are partially received, wait for their
-   * answer, or are not sent yet: 64 MiB, or a fifth of a small heap, but at least one message.
+   * Memory for requests that are partially received or wait, and for answers that are not sent yet,
+   * of all peers together: 64 MiB, or an eighth of a small heap, but at least one message.
    */
   static final long MESSAGE_BYTES =
-      Math.min(64 << 20, Math.max(SyncCodec.MAX_FRAME, Runtime.getRuntime().maxMemory() / 5));
+      Math.min(64 << 20, Math.max(SyncCodec.MAX_FRAME, Runtime.getRuntime().maxMemory() / 8));
 
   /** An answer takes at most this part of the free memory, so that many peers can fetch at once. */
   private static final int ANSWER_SHARE = 8;
@@ -138,8 +138,12 @@ final class SyncProtocol {
 
   /** Opens a stream in the highest version that both nodes support. */
   Future<StreamChannel> open(PeerId peer) {
-    return host.open(peer, RANGES, TREES)
-        .map(stream -> new StreamChannel(stream, host.loop(), budget));
+    return host.open(peer, RANGES, TREES).map(stream -> new StreamChannel(stream, host.loop()));
+  }
+
+  /** Opens a stream in version 1. */
+  Future<StreamChannel> openTrees(PeerId peer) {
+    return host.open(peer, TREES).map(stream -> new StreamChannel(stream, host.loop()));
   }
 
   /** Prepares the comparison of a domain, in the version of the stream. */

@@ -29,6 +29,8 @@ final class SyncServer {
   /** Records of one answer. */
   static final int MAX_RECORD_BYTES = 4 << 20;
 
+  private static final int FIRST_RECORD_BYTES = 256 << 10;
+
   private static final SyncAnswer.Error TOO_MANY =
       new SyncAnswer.Error(
           "limit", "the ranges have more than %d records".formatted(SyncQuery.MAX_SCANNED));
@@ -75,6 +77,7 @@ final class SyncServer {
   private Bytes askerNonce;
   private Bytes salt;
   private Span span;
+  private int recordBytes = FIRST_RECORD_BYTES;
 
   SyncServer(Replica replica, PeerId peer, Random random, Shared shared) {
     this.replica = replica;
@@ -131,7 +134,7 @@ final class SyncServer {
     } else if (request instanceof SyncRequest.Items asked) {
       return replica.ask(new SyncQuery.Items(asked.domain(), asked.buckets(), replica.cutoffMs()));
     } else if (request instanceof SyncRequest.Records asked) {
-      return replica.ask(new SyncQuery.ByKey(asked.domain(), asked.keys(), maxRecordBytes()));
+      return replica.ask(new SyncQuery.ByKey(asked.domain(), asked.keys(), nextRecordBytes()));
     } else if (request instanceof SyncRequest.Push pushed) {
       return store(pushed);
     } else if (request instanceof SyncRequest.Hello hello) {
@@ -187,19 +190,22 @@ final class SyncServer {
               inSpan(asked.domain(), asked.ranges()),
               salt,
               ShortKeys.decode(asked.shortKeys()),
-              maxRecordBytes()));
+              nextRecordBytes()));
     }
     SyncRequest.Scan asked = (SyncRequest.Scan) request;
     Range range = asked.range().intersect(span.in(asked.domain()));
-    return replica.ask(new SyncQuery.Scan(asked.domain(), range, maxRecordBytes()));
+    return replica.ask(new SyncQuery.Scan(asked.domain(), range, nextRecordBytes()));
   }
 
   private List<Range> inSpan(Domain domain, List<Range> ranges) {
     return ranges.stream().map(span.in(domain)::intersect).toList();
   }
 
-  private int maxRecordBytes() {
-    return shared.maxRecordBytes().getAsInt();
+  /** Answers begin small and grow, so that a peer on a slow line makes progress from the start. */
+  private int nextRecordBytes() {
+    int bytes = Math.min(recordBytes, shared.maxRecordBytes().getAsInt());
+    recordBytes = Math.min(MAX_RECORD_BYTES, 2 * recordBytes);
+    return bytes;
   }
 
   private Future<SyncAnswer> sketch(SyncRequest.Sketch asked) {

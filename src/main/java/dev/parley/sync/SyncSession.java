@@ -7,6 +7,7 @@ import dev.parley.libp2p.PeerId;
 import dev.parley.protocol.Domain;
 import dev.parley.replica.Replica.Stored;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -43,6 +44,7 @@ final class SyncSession implements SessionStats.Listener {
   private final ObjIntConsumer<PeerId> forgeries;
   private final long startedAt;
   private final Deque<Domain> domains = new ArrayDeque<>();
+  private final Promise<Void> result = Promise.promise();
   private StreamChannel channel;
   private long domainStartedAt;
 
@@ -79,7 +81,8 @@ final class SyncSession implements SessionStats.Listener {
     // A domain that failed last time comes last, since it may use up the time of the session.
     ORDER.stream().sorted(Comparator.comparing(peer::hasFailed)).forEach(domains::add);
     Loop.Timer timeout = loop.schedule(MAX_MILLIS, () -> abort("it took too long"));
-    return compareNext(protocol).onComplete(done -> timeout.cancel());
+    compareNext(protocol).onComplete(done -> result.tryComplete(), result::tryFail);
+    return result.future().onComplete(done -> timeout.cancel());
   }
 
   private Future<Void> compareNext(SyncProtocol protocol) {
@@ -88,10 +91,16 @@ final class SyncSession implements SessionStats.Listener {
       return failure == null ? Future.succeededFuture() : Future.failedFuture(failure);
     }
     Domain domain = domains.poll();
-    Future<StreamChannel> open =
-        channel == null ? protocol.open(peer.peer()) : Future.succeededFuture(channel);
-    return open.compose(opened -> compare(protocol, opened, domain))
+    return open(protocol)
+        .compose(opened -> compare(protocol, opened, domain))
         .compose(done -> compareNext(protocol));
+  }
+
+  private Future<StreamChannel> open(SyncProtocol protocol) {
+    if (channel != null) {
+      return Future.succeededFuture(channel);
+    }
+    return peer.needsTrees() ? protocol.openTrees(peer.peer()) : protocol.open(peer.peer());
   }
 
   private Future<Void> compare(SyncProtocol protocol, StreamChannel opened, Domain domain) {
@@ -134,6 +143,11 @@ final class SyncSession implements SessionStats.Listener {
   }
 
   @Override
+  public boolean needsPush(Domain domain) {
+    return peer.needsPush(domain);
+  }
+
+  @Override
   public boolean isOverdue() {
     return loop.now() - domainStartedAt > DOMAIN_MILLIS;
   }
@@ -167,6 +181,8 @@ final class SyncSession implements SessionStats.Listener {
     if (channel != null) {
       channel.abort(reason);
     }
+    // Frees the session's place, whatever it still waits for.
+    result.tryFail(failure);
   }
 
   /** How many new records arrived. */

@@ -10,8 +10,10 @@ import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.replica.Replica;
 import io.vertx.core.Future;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,7 +24,7 @@ import java.util.Set;
  * their items. It takes a few kilobytes for each difference, and an attacker can forge its leaves,
  * so it is used only with peers that do not support version 2.
  */
-final class TreeSync implements DomainSync, Pipeline.Source {
+final class TreeSync implements DomainSync {
 
   private static final int HASH = 32;
   private static final int CHILDREN = 256;
@@ -77,7 +79,8 @@ final class TreeSync implements DomainSync, Pipeline.Source {
         .compose(
             differing -> {
               buckets = differing;
-              return Pipeline.run(1, this);
+              return Pipeline.repeat(
+                  () -> !buckets.isEmpty() && !stats.isOverdue(), this::compareBuckets);
             })
         .onSuccess(
             done -> {
@@ -136,18 +139,12 @@ final class TreeSync implements DomainSync, Pipeline.Source {
     return differing;
   }
 
-  @Override
-  public boolean hasNext() {
-    return !buckets.isEmpty() && !stats.isOverdue();
-  }
-
   /** Compares some buckets and exchanges their records, so that memory does not grow with them. */
-  @Override
-  public Future<Future<Void>> next() {
+  private Future<Void> compareBuckets() {
     List<Integer> some = buckets.subList(0, Math.min(buckets.size(), step));
     return channel
         .ask(new SyncRequest.Items(domain, some))
-        .map(
+        .compose(
             theirs ->
                 replica
                     .ask(new SyncQuery.Items(domain, some, cutoffMs))
@@ -179,19 +176,21 @@ final class TreeSync implements DomainSync, Pipeline.Source {
       }
     }
     stats.differs(missing.size(), surplus.size());
-    List<Hash> toPush = keys(surplus);
-    return fetch(keys(missing)).compose(done -> push(toPush));
+    Deque<Hash> toFetch = keys(missing);
+    Deque<Hash> toPush = keys(surplus);
+    return Pipeline.repeat(() -> !toFetch.isEmpty(), () -> fetch(toFetch))
+        .compose(done -> Pipeline.repeat(() -> !toPush.isEmpty(), () -> push(toPush)));
   }
 
-  private static List<Hash> keys(Set<Bytes> items) {
-    return items.stream().map(item -> Hash.of(Arrays.copyOf(item.view(), Hash.LENGTH))).toList();
+  private static Deque<Hash> keys(Set<Bytes> items) {
+    Deque<Hash> keys = new ArrayDeque<>();
+    items.forEach(item -> keys.add(Hash.of(Arrays.copyOf(item.view(), Hash.LENGTH))));
+    return keys;
   }
 
-  private Future<Void> fetch(List<Hash> keys) {
-    if (keys.isEmpty()) {
-      return Future.succeededFuture();
-    }
-    List<Hash> some = keys.subList(0, Math.min(keys.size(), MAX_KEYS));
+  /** Fetches the records of the first keys, and removes these keys. */
+  private Future<Void> fetch(Deque<Hash> keys) {
+    List<Hash> some = keys.stream().limit(MAX_KEYS).toList();
     return channel
         .ask(new SyncRequest.Records(domain, some))
         .compose(
@@ -200,36 +199,31 @@ final class TreeSync implements DomainSync, Pipeline.Source {
                 throw new Malformed("records", "are more than were asked for");
               }
               SyncContext.requireSize(answer.records());
-              List<Hash> rest = rest(keys, some, answer);
-              return ChunkedStore.store(replica, domain, answer.records(), stats::fetched)
-                  .compose(stored -> fetch(rest));
-            });
+              removeAnswered(keys, some, answer);
+              return ChunkedStore.store(replica, domain, answer.records(), stats::fetched);
+            })
+        .mapEmpty();
   }
 
-  private Future<Void> push(List<Hash> keys) {
-    if (keys.isEmpty()) {
-      return Future.succeededFuture();
-    }
-    List<Hash> some = keys.subList(0, Math.min(keys.size(), MAX_KEYS));
+  /** Pushes the records of the first keys, and removes these keys. */
+  private Future<Void> push(Deque<Hash> keys) {
+    List<Hash> some = keys.stream().limit(MAX_KEYS).toList();
     return replica
-        .ask(new SyncQuery.ByKey(domain, some, SyncServer.MAX_RECORD_BYTES))
+        .ask(new SyncQuery.ByKey(domain, some, PushPhase.MAX_BYTES))
         .compose(
-            found ->
-                channel
-                    .ask(new SyncRequest.Push(domain, found.records()))
-                    .compose(
-                        answer -> {
-                          stats.pushed(answer.stored());
-                          return push(rest(keys, some, found));
-                        }));
+            found -> {
+              removeAnswered(keys, some, found);
+              return channel.ask(new SyncRequest.Push(domain, found.records()));
+            })
+        .onSuccess(answer -> stats.pushed(answer.stored()))
+        .mapEmpty();
   }
 
-  /**
-   * The keys that remain after an answer for some of them. Records are in the order of their keys;
-   * of a cut answer, at least one key is done, even if its record does not exist any more.
-   */
-  private static List<Hash> rest(List<Hash> keys, List<Hash> some, SyncAnswer.Records answer) {
-    int done = answer.more() ? Math.max(1, answer.records().size()) : some.size();
-    return keys.subList(done, keys.size());
+  /** Records are in the order of their keys. An answer without any is the last for these keys. */
+  private static void removeAnswered(Deque<Hash> keys, List<Hash> some, SyncAnswer.Records answer) {
+    boolean cut = answer.more() && !answer.records().isEmpty();
+    for (int done = cut ? answer.records().size() : some.size(); done > 0; done--) {
+      keys.remove();
+    }
   }
 }

@@ -26,7 +26,7 @@ final class Unavailable extends RuntimeException {
 
   /** The failure for an error answer: of this class, unless the peer did not understand. */
   static RuntimeException of(SyncAnswer.Error error) {
-    String message = "the peer says: " + error.message();
+    String message = "the peer says: " + error.message().replaceAll("\\p{C}", "?");
     return error.code().equals(SyncServer.MALFORMED)
         ? new Libp2pException(Reason.UNSUPPORTED, message)
         : new Unavailable(message, null);

@@ -7,10 +7,12 @@ import dev.parley.protocol.Domain;
 import dev.parley.protocol.Fingerprint;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.sync.sketch.Symbols;
+import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -77,6 +79,21 @@ class EndlessMoreAttackTest {
         (request, truth) ->
             truth instanceof SyncAnswer.Records ? new SyncAnswer.Records(List.of(), true) : truth);
     theSessionsEnd();
+  }
+
+  @Test
+  void thousands_of_answers_of_version_1_do_not_overflow_the_stack() {
+    int records = 6_000;
+    MemoryReplica full = new MemoryReplica(attack.network.nowMs());
+    MemoryReplica empty = new MemoryReplica(attack.network.nowMs());
+    for (int i = 0; i < records; i++) {
+      full.add(RangeSyncTest.message(i, attack.network.nowMs() - SyncAttack.MINUTE));
+    }
+    // Each answer has one record, and all of them are asked for in a few requests for items.
+    SyncChannel oneByOne = new CountedChannel(TestSessions.server(full, new Random(1), 1));
+    Future<SyncReport> done =
+        new TreeSync(empty, oneByOne, Domain.MESSAGES, SessionStats.Listener.NONE).run();
+    assertThat(done.result().fetched().stored()).isEqualTo(records);
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.Warning;
+import dev.parley.libp2p.Host;
 import dev.parley.protocol.Domain;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -54,6 +55,23 @@ class FailingDomainTest {
   void messages_arrive_although_ops_are_never_answered() {
     breakOps(() -> Promise.<SyncAnswer>promise().future());
     attack.until("the messages arrive", 2 * SyncAttack.MINUTE, MESSAGES);
+  }
+
+  @Test
+  void a_peer_that_only_greets_in_version_2_is_compared_by_trees() {
+    MemoryReplica replica = new MemoryReplica(attack.network.nowMs());
+    attack.messages.forEach(replica::add);
+    Host host = attack.network.stranger();
+    SyncAnswer unknown = new SyncAnswer.Error("malformed", "unknown request");
+    new Impostor(host, SyncProtocol.TREES, replica, Impostor.Lie.NONE);
+    new Impostor(
+        host,
+        SyncProtocol.RANGES,
+        replica,
+        Impostor.Lie.of(
+            (request, truth) -> request instanceof SyncRequest.Hello ? truth : unknown));
+    attack.network.connect(attack.victim.host(), host);
+    attack.until("the messages arrive", 5 * SyncAttack.SECOND, MESSAGES);
   }
 
   @Test
