@@ -2,6 +2,7 @@ package dev.parley.store;
 
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.Fingerprint;
 import dev.parley.protocol.Range;
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
@@ -126,10 +127,7 @@ final class SyncIndex {
 
   private static SyncIndex rebuild(Database database, String problem) throws RocksDBException {
     long start = System.nanoTime();
-    long expected =
-        Math.max(
-            database.recovery().acknowledged().records(),
-            database.property(Column.TIMELINE, "rocksdb.estimate-num-keys"));
+    long expected = expectedRecords(database);
     boolean isNew = isEmpty(database, Column.TIMELINE) && isEmpty(database, Column.DIGESTS);
     if (!isNew) {
       LOG.warn(
@@ -152,6 +150,13 @@ final class SyncIndex {
       LOG.info("rebuilt the digests of {} records in {} s", trees.count(), seconds);
     }
     return index;
+  }
+
+  /** The count of the last run, or else an estimate from the size of the timeline. */
+  private static long expectedRecords(Database database) {
+    long counted = database.recovery().acknowledged().records();
+    long bytes = database.property(Column.TIMELINE, "rocksdb.live-sst-files-size");
+    return counted > 0 ? counted : bytes / (Keys.TIMELINE + Fingerprint.LENGTH);
   }
 
   private static boolean isEmpty(Database database, Column column) {

@@ -3,30 +3,41 @@ package dev.parley.cli;
 import static dev.parley.cli.ReplicationBenchmark.cpuSeconds;
 import static dev.parley.cli.Writing.await;
 
+import dev.parley.bus.Submission.Source;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Message;
+import dev.parley.store.InlineStore;
 import dev.parley.sync.HostileAsker;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Nodes with a heap of 160 MB on a store that has grown for years: their start, their sync, and the
  * expiry of a large day. Arguments: how many messages (30 000 000), a directory that keeps the
- * store for the next run (a temporary one), and the parts to run (start, sync, expiry).
+ * store for the next run (a temporary one), and the parts to run (start, sync, late, expiry).
  */
 final class GrowthBenchmark {
 
   private static final int STARTS = 5;
+  private static final int LATE_BATCHES = 40;
+  private static final int BATCH = 1_000;
   private static final int SEND_INTERVAL_MS = 20;
   private static final int SENDS_PER_ROUND = 50;
   private static final int QUIET_ROUNDS = 30;
@@ -48,7 +59,7 @@ final class GrowthBenchmark {
     long records = arguments.length < 1 ? 30_000_000 : Long.parseLong(arguments[0]);
     Path directory =
         arguments.length < 2 ? Files.createTempDirectory("growth") : Path.of(arguments[1]);
-    String parts = arguments.length < 3 ? "start,sync,expiry" : arguments[2];
+    String parts = arguments.length < 3 ? "start,sync,late,expiry" : arguments[2];
     System.setProperty(Jar.FLAGS, "-Xmx160m -XX:+UseSerialGC -XX:+ExitOnOutOfMemoryError");
     LargeStore large = LargeStore.in(directory.resolve("large"), records, GrowthBenchmark::written);
     print("store: %d messages, %d MB", records, LargeStore.bytesIn(large.data()) >> 20);
@@ -73,6 +84,7 @@ final class GrowthBenchmark {
       switch (part) {
         case "start" -> start();
         case "sync" -> sync();
+        case "late" -> late();
         case "expiry" -> expiry();
         default -> throw new IllegalArgumentException("there is no part " + part);
       }
@@ -119,6 +131,37 @@ final class GrowthBenchmark {
     } finally {
       await(strangers.close());
     }
+  }
+
+  /**
+   * Writes batches of new messages, of those of an outage a year ago, and of any time, in turns.
+   */
+  private void late() throws IOException {
+    Random random = new Random(2);
+    long now = System.currentTimeMillis() - Hlc.DAY_MS / 100;
+    long[] written = {0};
+    List<LongSupplier> times =
+        List.of(
+            () -> now + written[0]++,
+            () -> now - 365 * Hlc.DAY_MS + written[0]++,
+            () -> now - random.nextLong(LargeStore.DAYS * Hlc.DAY_MS));
+    List<List<Double>> micros = List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    try (InlineStore store = LargeStore.open(nodes.copy("late"))) {
+      for (int i = 0; i < 3 * LATE_BATCHES; i++) {
+        LongSupplier time = times.get(i % 3);
+        List<Message> batch =
+            Stream.generate(() -> LargeStore.message(random.nextLong(), time.getAsLong(), random))
+                .limit(BATCH)
+                .toList();
+        long before = threads.getCurrentThreadCpuTime();
+        store.apply(batch, Source.REPLICA);
+        micros.get(i % 3).add((threads.getCurrentThreadCpuTime() - before) / 1e3 / BATCH);
+      }
+    }
+    print(
+        "late: microseconds of the writer for a message: new %.0f, after an outage %.0f, scattered %.0f",
+        median(micros.get(0)), median(micros.get(1)), median(micros.get(2)));
   }
 
   private void expiry() throws Exception {

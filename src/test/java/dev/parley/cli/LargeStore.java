@@ -39,6 +39,7 @@ record LargeStore(Path data, long records, int firstDay) {
   static final int DAYS = 3_000;
   static final int RETENTION_DAYS = 3_650;
 
+  private static final Signed TEMPLATE = new RandomRecords(1).signed();
   private static final int BATCH = 1_000;
 
   /** The number of dialogs at a time. */
@@ -74,11 +75,10 @@ record LargeStore(Path data, long records, int firstDay) {
 
   private void fill(LongConsumer progress) {
     Random random = new Random(1);
-    Signed template = new RandomRecords(1).signed();
     List<Message> batch = new ArrayList<>(BATCH);
-    try (InlineStore store = open(data)) {
+    try (InlineStore store = openForFilling(data)) {
       for (long i = 0; i < records; i++) {
-        batch.add(message(i, template, random));
+        batch.add(message(i / IN_A_ROW, timeOf(i), random));
         if (batch.size() == BATCH || i == records - 1) {
           store.apply(batch, Source.REPLICA);
           batch.clear();
@@ -102,35 +102,48 @@ record LargeStore(Path data, long records, int firstDay) {
     return firstDay * Hlc.DAY_MS + (long) (days * Hlc.DAY_MS);
   }
 
-  private Message message(long number, Signed template, Random random) {
-    long ts = timeOf(number);
-    byte[] signature = template.signature().toArray();
+  /**
+   * A message with a made-up signature.
+   *
+   * @param turn chooses the dialog
+   */
+  static Message message(long turn, long ts, Random random) {
+    byte[] signature = TEMPLATE.signature().toArray();
     for (int i = 1; i < 64; i++) {
       // The first byte of each half stays, so that both numbers remain in their range.
       signature[i] = i == 32 ? signature[i] : (byte) random.nextInt();
     }
     Signed signed =
         new Signed(
-            template.author(),
+            TEMPLATE.author(),
             ts,
-            template.origin(),
-            template.version(),
+            TEMPLATE.origin(),
+            TEMPLATE.version(),
             Signature.of(signature),
             Hlc.of(ts, 0));
     // Half of the dialogs go on for all the years, the others for a month.
-    int dialog = new SplittableRandom(number / IN_A_ROW).nextInt(DIALOGS);
+    int dialog = new SplittableRandom(turn).nextInt(DIALOGS);
     long month = dialog % 2 == 0 ? 0 : ts / (30 * Hlc.DAY_MS);
     byte[] peer = ByteBuffer.allocate(Address.LENGTH).putInt(dialog).putLong(month).array();
-    return Message.dialog(Address.of(peer), 0, "message " + number, Bytes.EMPTY, signed);
+    return Message.dialog(
+        Address.of(peer), 0, "message " + random.nextInt(100_000_000), Bytes.EMPTY, signed);
   }
 
   /** Opens a data directory with the retention that keeps all days. */
   static InlineStore open(Path data) {
-    StoreOptions options = StoreOptions.at(ParleyOptions.database(data));
-    options = Records.with(options, "retention", Duration.ofDays(RETENTION_DAYS));
-    // More memory than a node has, which makes filling faster and changes nothing on the disk.
-    options = Records.with(options, "cacheBytes", 1L << 30, "writeBufferBytes", 256L << 20);
+    return Store.open(options(data), InstantSource.system()).inline();
+  }
+
+  /** The same with more memory than a node has, which only makes filling faster. */
+  private static InlineStore openForFilling(Path data) {
+    StoreOptions options =
+        Records.with(options(data), "cacheBytes", 1L << 30, "writeBufferBytes", 256L << 20);
     return Store.open(options, InstantSource.system()).inline();
+  }
+
+  private static StoreOptions options(Path data) {
+    StoreOptions options = StoreOptions.at(ParleyOptions.database(data));
+    return Records.with(options, "retention", Duration.ofDays(RETENTION_DAYS));
   }
 
   /** Copies the database as a checkpoint does: tables never change, so they are only linked. */
