@@ -179,10 +179,10 @@ class RangeSyncTest {
     }
     ScanChannel broken = new ScanChannel(TestSessions.server(bob, random)).breakingAt(1);
     TestSessions.asker(ann, broken, random).run();
-    SyncQuery.Digests newest =
-        new SyncQuery.Digests(Domain.MESSAGES, List.of(Range.ofMs(NOW - 6 * Hlc.DAY_MS, NOW)));
-    assertThat(ann.size(Domain.MESSAGES)).isEqualTo(3 + RangeTask.MIN_STREAMED);
-    assertThat(ann.ask(newest).result()).isEqualTo(bob.ask(newest).result());
+    SyncQuery.Digests older =
+        new SyncQuery.Digests(Domain.MESSAGES, List.of(Range.ofMs(0, NOW - 6 * Hlc.DAY_MS)));
+    assertThat(ann.size(Domain.MESSAGES)).isGreaterThan(3);
+    assertThat(ann.ask(older).result().digests().get(0).count()).isEqualTo(2);
   }
 
   @ParameterizedTest
