@@ -147,7 +147,8 @@ public final class IntegrityVerticle extends VerticleBase {
               if (state.peers().stream().anyMatch(peer -> holdsTheSame(peer, startedMs))) {
                 vertx.cancelTimer(timer);
                 database.damage().setComplete();
-                LOG.info("a peer has the same records, so the warning ends; records that no peer had are only in your backups");
+                LOG.info(
+                    "a peer has the same records, so the warning ends; records that no peer had are only in your backups");
               }
             });
   }
