@@ -137,7 +137,7 @@
       <!-- Below dev/parley, so that they don't collide with the files of a program that embeds a node. -->
       <resource>
         <directory>src/main/resources</directory><targetPath>dev/parley</targetPath>
-        <excludes><exclude>client/**</exclude><exclude>META-INF/**</exclude><exclude>version.txt</exclude></excludes>
+        <excludes><exclude>META-INF/**</exclude><exclude>version.txt</exclude></excludes>
       </resource>
       <resource><directory>src/main/resources</directory><includes><include>version.txt</include></includes><targetPath>dev/parley</targetPath><filtering>true</filtering></resource>
       <resource><directory>src/main/resources</directory><includes><include>META-INF/**</include></includes></resource>
@@ -368,7 +368,7 @@
             <configuration>
               <skip>${parley.web.skip}</skip>
               <target>
-                <exec executable="node" dir="src/main/resources/client" resultproperty="built" failifexecutionfails="false">
+                <exec executable="node" dir="src/main/web" resultproperty="built" failifexecutionfails="false">
                   <arg value="build.mjs"/>
                   <arg file="${project.build.outputDirectory}/dev/parley/web/client"/>
                 </exec>

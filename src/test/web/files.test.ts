@@ -8,7 +8,7 @@ import { openPart, sealPart } from 'engine/e2ee/parts';
 import { dialogId, messageContent } from 'engine/records';
 import { keySigner, newPrivateKey } from 'engine/signing';
 import type { Chat, FileState, Parley } from 'model';
-import { pictureIn } from '../../main/resources/client/src/picture';
+import { pictureIn } from '../../main/web/src/picture';
 import { closeAll, dialog, nodes, person, until } from './people';
 import { vectors } from './vectors';
 

@@ -6,7 +6,7 @@ import { basename, dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
 const here = dirname(fileURLToPath(import.meta.url));
-const client = join(here, '../../main/resources/client');
+const client = join(here, '../../main/web');
 const { checkTypes, install } = await import(pathToFileURL(join(client, 'build.mjs')).href);
 
 install();

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
 const here = dirname(fileURLToPath(import.meta.url));
-const build = join(here, '../../../main/resources/client/build.mjs');
+const build = join(here, '../../../main/web/build.mjs');
 const { install } = await import(pathToFileURL(build).href);
 install();
 install(here);

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
 const here = dirname(fileURLToPath(import.meta.url));
-const client = join(here, '../../../main/resources/client');
+const client = join(here, '../../../main/web');
 
 export const POLICY = [
   "default-src 'none'",
@@ -50,7 +50,7 @@ export async function serveSample() {
   const files = await bundle();
   files.set('/', await readFile(join(client, 'public/index.html')));
   files.set('/client/manifest.webmanifest', await readFile(join(client, 'public/manifest.webmanifest')));
-  files.set('/favicon.svg', await readFile(join(client, '../web/favicon.svg')));
+  files.set('/favicon.svg', await readFile(join(client, '../resources/web/favicon.svg')));
   const server = createServer((request, response) => {
     const path = new URL(request.url, 'http://localhost').pathname;
     const file = files.get(path);

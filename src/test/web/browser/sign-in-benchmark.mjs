@@ -17,7 +17,7 @@ const QUIET_MS = 3_000;
 const QUIET_CPU_S = 0.02;
 
 const here = dirname(fileURLToPath(import.meta.url));
-const client = join(here, '../../../main/resources/client');
+const client = join(here, '../../../main/web');
 const { install } = await import(pathToFileURL(join(client, 'build.mjs')).href);
 install();
 install(here);

@@ -21,7 +21,7 @@ class LimitsPageTest {
 
   private static final Path PAGE = Path.of("src/main/resources/docs/reference/limits.md");
   private static final Path JAVA = Path.of("src/main/java");
-  private static final Path WEB = Path.of("src/main/resources/client/src");
+  private static final Path WEB = Path.of("src/main/web/src");
 
   private static final Pattern DECLARATION =
       Pattern.compile("(?:static final (?:int|long)|const) ([A-Z][A-Z_]*) =\\s+([^;]+);");
