@@ -3,7 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { loadTogether } from './later.mjs';
+import { loadTogether } from './lazy-bundle.mjs';
 
 const home = dirname(fileURLToPath(import.meta.url));
 
@@ -45,7 +45,7 @@ function licences({ inputs }) {
 
 async function build(directory) {
   const list = join(directory, 'files.txt');
-  const sources = ['src', 'public', 'package-lock.json', 'build.mjs', 'later.mjs', 'tsconfig.json'].map(name => join(home, name));
+  const sources = ['src', 'public', 'package-lock.json', 'build.mjs', 'lazy-bundle.mjs', 'tsconfig.json'].map(name => join(home, name));
   if (existsSync(list) && Math.max(...sources.map(newest)) < statSync(list).mtimeMs) return;
   install();
   checkTypes(home);

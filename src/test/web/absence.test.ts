@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
-import { Api } from 'engine/api';
+import { Api } from 'engine/node/api';
 import { random } from 'engine/bytes';
 import { next } from 'engine/e2ee/keys';
 import { secretOf } from 'engine/keys/words';
 import { keySigner, newPrivateKey } from 'engine/signing';
-import { cable } from './cable';
+import { cable } from './proxy';
 import { announce, fill, sender } from './dialogs';
 import { browser, closeAll, nodes, person, texts, until } from './people';
 

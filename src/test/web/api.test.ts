@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { createServer, type IncomingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { test } from 'node:test';
-import { Api } from 'engine/api';
-import { NodeOperator } from 'engine/operator';
+import { Api } from 'engine/node/api';
+import { NodeOperator } from 'engine/node/operator';
 import { keySigner, newPrivateKey } from 'engine/signing';
 
 const HOUR = 3_600_000;

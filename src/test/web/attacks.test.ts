@@ -6,12 +6,12 @@ import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { x25519 } from '@noble/curves/ed25519.js';
 import { signal } from '@preact/signals';
 import { AccountActions } from 'engine/actions/account';
-import { Api } from 'engine/api';
+import { Api } from 'engine/node/api';
 import { base64, concat, hex, Malformed, unbase64, utf8 } from 'engine/bytes';
 import { Device } from 'engine/device';
 import { agree, derive } from 'engine/e2ee/keys';
 import { parse } from 'engine/e2ee/sealed';
-import { readEvents } from 'engine/events';
+import { readEvents } from 'engine/node/events';
 import { encodeIdentity, NO_IDENTITY, withName } from 'engine/identity';
 import { parseCode } from 'engine/keys/link';
 import { secretOf, signingKey } from 'engine/keys/words';
@@ -20,7 +20,7 @@ import { dialogId, identityContent, messageContent, messageId } from 'engine/rec
 import { keySigner, newPrivateKey } from 'engine/signing';
 import { checkIdentity, checkMessage, checkOp, type WireConversation, type WireIdentity, type WireMessage, type WireOp } from 'engine/wire';
 import type { Address, Chat, Parley, Refusal } from 'model';
-import { cable } from './cable';
+import { cable } from './proxy';
 import { browser, closeAll, dialog, nodes, person, texts, until } from './people';
 
 after(closeAll);

@@ -1,5 +1,5 @@
 /** Fills a node with the encrypted dialogs of one user, without a browser. */
-import { Api } from 'engine/api';
+import { Api } from 'engine/node/api';
 import { base64, random } from 'engine/bytes';
 import { inboxKey, type InboxKey, type UserSecret } from 'engine/e2ee/keys';
 import { pairKey, pairSource, seal } from 'engine/e2ee/sealed';

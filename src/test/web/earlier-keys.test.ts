@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
-import { Api } from 'engine/api';
+import { Api } from 'engine/node/api';
 import { unbase64 } from 'engine/bytes';
 import { messageContent } from 'engine/records';
 import { keySigner, newPrivateKey } from 'engine/signing';

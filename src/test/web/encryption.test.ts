@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { hex, Malformed, unhex } from 'engine/bytes';
-import { encodePeriod, parsePeriod } from 'engine/e2ee/earlier';
+import { encodePeriod, parsePeriod } from 'engine/e2ee/key-messages';
 import { agree, type InboxKey, inboxKey, isUsable, next, type UserSecret } from 'engine/e2ee/keys';
 import { safetyNumber } from 'engine/e2ee/safety';
 import {

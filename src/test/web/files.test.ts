@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
 import { sha256 } from '@noble/hashes/sha2.js';
-import { Api } from 'engine/api';
+import { Api } from 'engine/node/api';
 import { base64, hex, random, unhex } from 'engine/bytes';
 import { encodeFileItem, decodeFileItem, type FileItem, fileName, PART, PART_BYTES, partsOf } from 'engine/content';
 import { openPart, sealPart } from 'engine/e2ee/parts';

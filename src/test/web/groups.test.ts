@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
-import { Api } from 'engine/api';
+import { Api } from 'engine/node/api';
 import { secretOf, signingKey } from 'engine/keys/words';
 import { keySigner } from 'engine/signing';
 import type { Chat, Parley } from 'model';
-import { cable } from './cable';
+import { cable } from './proxy';
 import { browser, closeAll, dialog, nodes, person, texts, until } from './people';
 
 after(closeAll);

@@ -9,7 +9,7 @@ import { parseCode, showCode } from 'engine/keys/link';
 import { newPassphrase, secretOf, signingKey, wordsOf } from 'engine/keys/words';
 import { addressOf, newPrivateKey } from 'engine/signing';
 import { type Parley, Refusal } from 'model';
-import { cable } from './cable';
+import { cable } from './proxy';
 import { browser, closeAll, dialog, nodes, person, texts, until } from './people';
 import { vectors } from './vectors';
 

@@ -10,7 +10,7 @@ import { GroupWriter } from 'engine/group-writer';
 import { dialogId, readContent } from 'engine/records';
 import type { WireMessage } from 'engine/wire';
 import type { Conversation } from 'model';
-import { cable } from './cable';
+import { cable } from './proxy';
 import { fill, sender } from './dialogs';
 import { browser, closeAll, nodes, person, until } from './people';
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { after, beforeEach, describe, test } from 'node:test';
-import { cable } from './cable';
+import { cable } from './proxy';
 import { browser, closeAll, nodes, person, until } from './people';
 
 /** The push service of a browser, with one subscription at most. */

@@ -3,7 +3,7 @@ import type { Address, Arrival, ChatId } from '../model';
 import type { People } from './people';
 import type { Message } from './store/documents';
 import type { WriteNotice } from './store/store';
-import type { Tabs } from './tabs';
+import type { Tabs } from './browser/tabs';
 import type { Conversations } from './views/conversations';
 import { messageOf } from './views/contents';
 

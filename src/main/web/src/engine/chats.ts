@@ -1,11 +1,11 @@
 /** The list of conversations, with their details, newest messages and read positions. */
 import { effect } from '@preact/signals';
 import type { Address, ChatId, Role } from '../model';
-import { ASKS_FOR_KEYS, GIVES_KEYS } from './e2ee/earlier';
+import { ASKS_FOR_KEYS, GIVES_KEYS } from './e2ee/key-messages';
 import { membersOf } from './group';
 import { attachmentIn } from './content';
 import type { Groups } from './groups';
-import { requestsAfter } from './key-requests';
+import { requestsAfter } from './e2ee/key-requests';
 import { clean } from './names';
 import { compareHlc, dialogId, pathOf, readContent, timeOf } from './records';
 import type { Session } from './session';

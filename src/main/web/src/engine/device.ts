@@ -3,12 +3,12 @@ import { effect, type Signal, signal } from '@preact/signals';
 import { deleteDB } from 'idb';
 import type { Arrival } from '../model';
 import { Refusal } from '../model';
-import { forgetPage } from './offline';
+import { forgetPage } from './browser/offline';
 import { Database } from './store/database';
 import type { Account } from './store/documents';
 import { Store, type WriteNotice } from './store/store';
 import { type Lock, lockedVault, newVaultKey, openVault } from './store/vault';
-import { Tabs } from './tabs';
+import { Tabs } from './browser/tabs';
 import { User } from './user';
 
 export type Phase = 'loading' | 'welcome' | 'locked' | 'ready' | 'removed';
@@ -121,7 +121,7 @@ export class Device {
   private async endPush(): Promise<void> {
     const api = this.user.peek()?.session.api;
     const id = this.store.tables.account.at('me').peek()?.push;
-    if (api && id) await import('./push').then(push => push.end(api, id)).catch(() => undefined);
+    if (api && id) await import('./node/push').then(push => push.end(api, id)).catch(() => undefined);
   }
 
   private gone(): void {

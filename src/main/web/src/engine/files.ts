@@ -2,7 +2,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { type FileState, type NewFile, Refusal, type Time } from '../model';
 import { pictureIn } from '../picture';
-import { ApiError, Unreachable } from './api';
+import { ApiError, Unreachable } from './node/api';
 import { base64, hex, random, unhex } from './bytes';
 import { type FileItem, fileName, PART, PART_BYTES, partsOf } from './content';
 import { openPart, sealPart } from './e2ee/parts';

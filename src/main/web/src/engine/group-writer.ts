@@ -1,6 +1,6 @@
 /** Signs changes of groups, and sends them until the node has answered. */
 import { type ChatId, Refusal } from '../model';
-import { ApiError, type OpResult, Unreachable } from './api';
+import { ApiError, type OpResult, Unreachable } from './node/api';
 import { type GroupState, MAX_HEADS, type Op } from './group';
 import type { Groups } from './groups';
 import { type OpFields, opContent, opId } from './records';

@@ -1,7 +1,7 @@
 /** The message history of a chat on this device; missing messages are fetched from the node. */
 import type { ChatId } from '../model';
 import { type Chats, previewOf } from './chats';
-import type { Opener } from './opener';
+import type { Opener } from './e2ee/opener';
 import type { Reader } from './reader';
 import { pathOf } from './records';
 import type { Session } from './session';

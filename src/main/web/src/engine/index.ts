@@ -5,9 +5,9 @@ import { AccountActions } from './actions/account';
 import { PeopleActions } from './actions/people';
 import { Search } from './actions/search';
 import { Device } from './device';
-import { keepPage } from './offline';
-import { originOf } from './place';
-import { CONNECTING } from './status';
+import { keepPage } from './browser/offline';
+import { originOf } from './browser/location';
+import { CONNECTING } from './node/status';
 
 const DEFAULTS: Settings = {
   language: '',
@@ -73,12 +73,12 @@ export async function openParley(page = new URL(location.href), name = 'parley')
       leave: async (...args) => (await groups()).leave(...args),
       moveOn: async (...args) => (await groups()).moveOn(...args),
     },
-    operate: async () => new (await import('./operator')).NodeOperator(user()!.session.api),
+    operate: async () => new (await import('./node/operator')).NodeOperator(user()!.session.api),
     open: async id => user()?.open(id),
     close: () => user()?.close(),
     search: text => search.search(text),
     change: settings => void tables.settings.change('settings', old => ({ ...DEFAULTS, ...old, ...settings })),
-    notifyClosed: async on => (await import('./push'))[on ? 'start' : 'stop'](user()!.session),
+    notifyClosed: async on => (await import('./node/push'))[on ? 'start' : 'stop'](user()!.session),
     onArrival(listener) {
       listeners.add(listener);
       return () => listeners.delete(listener);

@@ -1,12 +1,12 @@
 /** The outbox: sends the user's messages, even much later, and never twice. */
 import type { Problem } from '../model';
 import { Refusal } from '../model';
-import { ApiError, Unreachable } from './api';
+import { ApiError, Unreachable } from './node/api';
 import { base64, concat, unbase64 } from './bytes';
 import type { Chats } from './chats';
 import { encodeReplyTo, encodeFileItem, type FileItem } from './content';
 import { messageContent, messageId, pathOf } from './records';
-import type { Sealer } from './sealer';
+import type { Sealer } from './e2ee/sealer';
 import type { Session } from './session';
 import type { Chat, Outgoing, OutgoingFile, Signed } from './store/documents';
 

@@ -2,7 +2,7 @@
 import type { Problem } from '../model';
 import { base64 } from './bytes';
 import { encodeIdentity, type Identity, keyOf, NO_IDENTITY, withName } from './identity';
-import { follow, forgetOld, newLine, presentKey, RENEW_AFTER, renewed } from './keyring';
+import { follow, forgetOld, newLine, presentKey, RENEW_AFTER, renewed } from './e2ee/keyring';
 import { identityOf, type People } from './people';
 import { hlcAt, identityContent, isNewerIdentity } from './records';
 import type { Session } from './session';

@@ -1,7 +1,7 @@
 /** This device's knowledge of other users. It trusts only what they signed, never the node's claims. */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Address, Person } from '../model';
-import { ApiError } from './api';
+import { ApiError } from './node/api';
 import { Malformed, unbase64 } from './bytes';
 import { Cache } from './cache';
 import { type Identity, keyOf, nameOf, parseIdentity } from './identity';

@@ -4,7 +4,7 @@ import { PART } from './content';
 import { isSealed } from './e2ee/sealed';
 import { mayWrite } from './group';
 import type { Groups } from './groups';
-import type { Opener } from './opener';
+import type { Opener } from './e2ee/opener';
 import { keepValid } from './pace';
 import type { Kind } from './records';
 import type { Session } from './session';

@@ -1,5 +1,5 @@
 import type { Address } from '../model';
-import type { Api } from './api';
+import type { Api } from './node/api';
 import type { Store } from './store/store';
 
 /** The context that all parts of the engine share once the user's keys are loaded. */

@@ -1,28 +1,28 @@
 /** Wires up all parts of the engine for one user, from the keys to the views. */
 import { computed, effect, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { Address, Arrival, ChatId, Me } from '../model';
-import { Api } from './api';
+import { Api } from './node/api';
 import { unhex } from './bytes';
 import { Search } from './actions/search';
 import { Arrivals } from './arrivals';
 import { Chats } from './chats';
-import type { EarlierKeys } from './earlier-keys';
+import type { EarlierKeys } from './e2ee/earlier-keys';
 import { Groups } from './groups';
 import { History } from './history';
 import { nameOf } from './identity';
-import { Opener } from './opener';
+import { Opener } from './e2ee/opener';
 import { Outbox } from './outbox';
 import { OwnIdentity } from './own-identity';
 import { identityOf, People } from './people';
-import { invitationOf } from './place';
+import { invitationOf } from './browser/location';
 import { Reader } from './reader';
-import { Sealer } from './sealer';
+import { Sealer } from './e2ee/sealer';
 import type { Session } from './session';
 import { keySigner } from './signing';
-import { CONNECTING, type Status } from './status';
+import { CONNECTING, type Status } from './node/status';
 import type { Account } from './store/documents';
 import type { Store } from './store/store';
-import { Sync } from './sync';
+import { Sync } from './node/sync';
 import { ChatView } from './views/chat';
 import { Conversations } from './views/conversations';
 import { GroupView } from './views/group';
@@ -59,12 +59,12 @@ export class User {
     const reader = new Reader(session, this.groups, opener);
     this.chats = new Chats(session, this.groups);
     this.history = new History(session, reader, opener, this.chats);
-    this.earlierKeys = async () => new (await import('./earlier-keys')).EarlierKeys(session, opener, this.history);
+    this.earlierKeys = async () => new (await import('./e2ee/earlier-keys')).EarlierKeys(session, opener, this.history);
     this.identity = new OwnIdentity(session, this.people);
     this.conversations = new Conversations(session, this.people, this.groups);
     const outbox = new Outbox(session, new Sealer(session, this.people, this.groups), this.chats);
     const arrivals = new Arrivals(session.self, session.store.tabs, this.people, this.conversations, arrived);
-    const list = async () => new (await import('./chat-list')).ChatList(session, this.chats, this.people, this.history, reader, opener);
+    const list = async () => new (await import('./node/chat-list')).ChatList(session, this.chats, this.people, this.history, reader, opener);
     this.sync = new Sync(
       { session, people: this.people, groups: this.groups, chats: this.chats, history: this.history, list, outbox, identity: this.identity },
       status => this.tell(status),
@@ -129,7 +129,7 @@ export class User {
     const stop = effect(() => {
       if (!awaitsKeys && tables.outgoing.ids.value.some(id => tables.outgoing.get(id)!.problem?.code === 'no_key')) {
         awaitsKeys = true;
-        this.session.background(import('./awaited-keys').then(({ sendWhenKeysCome }) => sendWhenKeysCome(this, this.end.signal)));
+        this.session.background(import('./e2ee/awaited-keys').then(({ sendWhenKeysCome }) => sendWhenKeysCome(this, this.end.signal)));
       }
       const waits = tables.outgoing.ids.value.some(id => !tables.outgoing.get(id)!.problem);
       if (waits && this.status.value.state === 'live') queueMicrotask(() => this.session.background(this.sync.send()));

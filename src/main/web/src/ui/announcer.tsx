@@ -1,11 +1,11 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Arrival, ChatId, Parley } from '../model';
-import { useParley } from './context';
-import { nameOf, titleOf } from './person';
-import { go } from './route';
-import { t } from './texts';
-import { line } from './words';
+import { useParley } from './shared/context';
+import { nameOf, titleOf } from './shared/person';
+import { go } from './shared/route';
+import { t } from './shared/texts';
+import { line } from './shared/descriptions';
 
 /** On phones the service worker must show notifications, and open the conversation when one is pressed. */
 async function showNotification(title: string, body: string, chat: ChatId): Promise<void> {

@@ -2,14 +2,14 @@ import { effect } from '@preact/signals';
 import { type JSX, render } from 'preact';
 import type { Parley } from '../model';
 import { Announcer } from './announcer';
-import { ParleyContext } from './context';
+import { ParleyContext } from './shared/context';
 import { MainLayout } from './main-layout';
-import { later } from './later';
-import { replace } from './route';
-import { preferred, setLanguage, t } from './texts';
-import { Welcome } from './welcome';
+import { later } from './shared/lazy';
+import { replace } from './shared/route';
+import { preferred, setLanguage, t } from './shared/texts';
+import { Welcome } from './welcome/welcome';
 
-const Unlock = later(async () => (await import('./unlock')).Unlock);
+const Unlock = later(async () => (await import('./welcome/unlock')).Unlock);
 
 function App({ parley }: { parley: Parley }): JSX.Element | null {
   switch (parley.phase.value) {

@@ -1,21 +1,21 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { ChatPane } from './chat';
-import { useParley } from './context';
-import { Logo } from './flag';
-import { later } from './later';
-import { List } from './list';
-import { route } from './route';
+import { ChatPane } from './chat/chat';
+import { useParley } from './shared/context';
+import { Logo } from './shared/flag';
+import { later } from './shared/lazy';
+import { List } from './list/list';
+import { route } from './shared/route';
 import { listenToKeys } from './shortcuts';
-import { t } from './texts';
+import { t } from './shared/texts';
 
-const NewChat = later(async () => (await import('./new-chat')).NewChat);
-const Create = later(async () => (await import('./create')).Create);
-const Invited = later(async () => (await import('./new-chat')).Invited);
-const Details = later(async () => (await import('./details')).Details);
-const Settings = later(async () => (await import('./settings')).Settings);
+const NewChat = later(async () => (await import('./new-chat/new-chat')).NewChat);
+const Create = later(async () => (await import('./new-chat/create-group')).Create);
+const Invited = later(async () => (await import('./new-chat/new-chat')).Invited);
+const Details = later(async () => (await import('./details/details')).Details);
+const Settings = later(async () => (await import('./settings/settings')).Settings);
 const Operator = later(async () => (await import('./operator')).Operator);
-const Keyboard = later(async () => (await import('./keyboard')).Keyboard);
+const Keyboard = later(async () => (await import('./shortcut-help')).Keyboard);
 
 /** List and conversation side by side, or one of them where there is no room for two. */
 export function MainLayout(): JSX.Element {

@@ -1,6 +1,6 @@
 import type { ChatId, Parley } from '../model';
-import { focusSearch } from './focus';
-import { back, go, replace, route } from './route';
+import { focusSearch } from './shared/focus';
+import { back, go, replace, route } from './shared/route';
 
 /** The conversation before or after the open one; with `unread`, the next one with unread messages. */
 function neighbour(parley: Parley, step: 1 | -1, unread: boolean): ChatId | undefined {

@@ -3,7 +3,7 @@ import { Refusal } from '../../model';
 import { hex, random } from '../bytes';
 import type { Device } from '../device';
 import type { UserSecret } from '../e2ee/keys';
-import { lineOf, newLine } from '../keyring';
+import { lineOf, newLine } from '../e2ee/keyring';
 import { clean } from '../names';
 import { addressOf } from '../signing';
 import type { Account as Stored } from '../store/documents';

@@ -1,9 +1,9 @@
 import type { Address, ChatId, People, Person } from '../../model';
-import { Api } from '../api';
+import { Api } from '../node/api';
 import { safetyNumber } from '../e2ee/safety';
 import { nameOf } from '../identity';
 import { identityOf } from '../people';
-import { addressIn } from '../place';
+import { addressIn } from '../browser/location';
 import { hlcAt } from '../records';
 import { keySigner, newPrivateKey } from '../signing';
 import type { User } from '../user';

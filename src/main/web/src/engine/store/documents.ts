@@ -1,8 +1,8 @@
 /** The documents that a device stores. Everything is JSON: bytes are hex or base64. */
 import type { Address, Attachment, ChatId, MessageId, Problem, Settings, Time } from '../../model';
-import type { SignedWrite } from '../api';
+import type { SignedWrite } from '../node/api';
 import type { FileItem } from '../content';
-import type { Period } from '../e2ee/earlier';
+import type { Period } from '../e2ee/key-messages';
 import type { Op } from '../group';
 import type { Kind } from '../records';
 

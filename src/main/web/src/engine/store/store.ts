@@ -1,8 +1,8 @@
 /** This device's data: stored on disk, mirrored in memory as signals, and synchronized between tabs. */
 import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { ChatId } from '../../model';
-import type { Status } from '../status';
-import type { Tabs } from '../tabs';
+import type { Status } from '../node/status';
+import type { Tabs } from '../browser/tabs';
 import { Database, type Edit, type Found } from './database';
 import type { Documents, DocumentType, Message } from './documents';
 

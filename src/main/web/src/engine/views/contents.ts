@@ -3,7 +3,7 @@ import type { Attachment, Content, Message, Quote } from '../../model';
 import { hex, unbase64 } from '../bytes';
 import { MOVED } from '../chats';
 import { attachmentIn } from '../content';
-import { ASKS_FOR_KEYS, GIVES_KEYS } from '../e2ee/earlier';
+import { ASKS_FOR_KEYS, GIVES_KEYS } from '../e2ee/key-messages';
 import type { People } from '../people';
 import { timeOf } from '../records';
 import type { Message as Stored } from '../store/documents';

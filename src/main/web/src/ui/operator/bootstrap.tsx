@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useId, useState } from 'preact/hooks';
 import type { Bootstrap as Way, NodeState, Operator } from '../../operator';
-import { useAction } from '../action';
+import { useAction } from '../shared/action';
 import { Collapsible } from './collapsible';
 import { NodeFlag, ShortId } from './node-name';
 import { Refused } from './refused';

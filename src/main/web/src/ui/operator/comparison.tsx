@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import type { Comparison } from '../../operator';
-import { locale } from '../texts';
-import { exact } from '../time';
+import { locale } from '../shared/texts';
+import { exact } from '../shared/time';
 import { t } from './texts';
 
 const ID_DIGITS = 12;

@@ -1,6 +1,6 @@
 /** Numbers with their units, in the user's language. */
-import { locale } from '../texts';
-import { clock, date, isSameDay } from '../time';
+import { locale } from '../shared/texts';
+import { clock, date, isSameDay } from '../shared/time';
 
 const SECOND = 1_000;
 const MINUTE = 60 * SECOND;

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
-import { Logo } from '../flag';
-import { replace } from '../route';
+import { Logo } from '../shared/flag';
+import { replace } from '../shared/route';
 import { t } from './texts';
 
 /** The same header as on the documentation pages. */

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Operator as Controls, View } from '../../operator';
-import { useParley } from '../context';
+import { useParley } from '../shared/context';
 import { duration, moment } from './figures';
 import { SiteHeader } from './header';
 import { NodePage } from './node-page';

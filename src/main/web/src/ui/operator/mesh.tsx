@@ -1,7 +1,7 @@
 import type { CSSProperties, JSX } from 'preact';
 import type { Peer } from '../../operator';
 import { NodeFlag } from './node-name';
-import { WORDS } from './peer-words';
+import { WORDS } from './peer-descriptions';
 import { t } from './texts';
 
 /** The maximum number of peers in the picture; more labels would not fit. */

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { FlagOf } from '../flag';
+import { FlagOf } from '../shared/flag';
 
 const BASE58 = '123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz';
 const TAIL = 8;

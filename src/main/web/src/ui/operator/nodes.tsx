@@ -5,7 +5,7 @@ import { milliseconds } from './figures';
 import { Mesh } from './mesh';
 import { NodeFlag, ShortId } from './node-name';
 import { PeerDetails } from './peer-details';
-import { clockError, connected, nodesOf, summary, WORDS } from './peer-words';
+import { clockError, connected, nodesOf, summary, WORDS } from './peer-descriptions';
 import { t } from './texts';
 
 /** The number of rows shown at first. */

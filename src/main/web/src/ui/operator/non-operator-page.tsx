@@ -1,9 +1,9 @@
 import type { JSX } from 'preact';
 import { useId, useState } from 'preact/hooks';
 import type { Operator } from '../../operator';
-import { useAction } from '../action';
-import { useParley } from '../context';
-import { CopyButton } from '../copy-button';
+import { useAction } from '../shared/action';
+import { useParley } from '../shared/context';
+import { CopyButton } from '../shared/copy-button';
 import { Refused } from './refused';
 import { t } from './texts';
 

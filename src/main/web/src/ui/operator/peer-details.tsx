@@ -1,12 +1,12 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Comparison, NodeState, Operator, Peer } from '../../operator';
-import { useAction } from '../action';
-import { Dialog } from '../dialog';
+import { useAction } from '../shared/action';
+import { Dialog } from '../shared/dialog';
 import { ComparisonResult } from './comparison';
 import { milliseconds, moment } from './figures';
 import { shortId } from './node-name';
-import { clockError, explain } from './peer-words';
+import { clockError, explain } from './peer-descriptions';
 import { Refused } from './refused';
 import { t } from './texts';
 

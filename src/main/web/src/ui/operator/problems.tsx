@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import type { NodeProblem } from '../../operator';
 import german from '../../texts/problems.de.json';
-import { fill, type Language, language } from '../texts';
+import { fill, type Language, language } from '../shared/texts';
 import { bytes, duration, moment } from './figures';
 import { t } from './texts';
 

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { Problem } from '../../model';
-import { describeProblem } from '../words';
+import { describeProblem } from '../shared/descriptions';
 import { t } from './texts';
 
 const REASONS = ['wrong_code', 'exists', 'peer_failed', 'not_found', 'in_settings'] as const;

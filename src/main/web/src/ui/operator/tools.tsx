@@ -1,10 +1,10 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useId, useState } from 'preact/hooks';
 import { LOG_LEVELS, type LogLevel, type NodeState, type Operator } from '../../operator';
-import { useAction } from '../action';
-import { CopyButton } from '../copy-button';
-import { download } from '../download';
-import { clock } from '../time';
+import { useAction } from '../shared/action';
+import { CopyButton } from '../shared/copy-button';
+import { download } from '../shared/download';
+import { clock } from '../shared/time';
 import { duration, moment } from './figures';
 import { Bootstrap } from './bootstrap';
 import { Collapsible } from './collapsible';

@@ -1,0 +1,20 @@
+import type { Address, Connection } from '../../model';
+import { isAddress } from '../wire';
+
+const THIS_MACHINE = ['127.0.0.1', 'localhost', '[::1]'];
+
+/** Where the page comes from. */
+export function originOf({ protocol, hostname }: Pick<URL, 'protocol' | 'hostname'>): Connection['origin'] {
+  if (THIS_MACHINE.includes(hostname)) return 'this_machine';
+  return protocol === 'https:' ? 'https' : 'exposed';
+}
+
+/** The user's invitation: a link, or only the address if the link would point to localhost. */
+export const invitationOf = (address: Address, page: URL): string =>
+  originOf(page) === 'this_machine' ? address : `${page.origin}/#${address}`;
+
+/** The first address in a text, undefined if there is none. */
+export function addressIn(text: string): Address | undefined {
+  const found = /(?<![0-9a-z])0x[0-9a-f]{40}(?![0-9a-z])/.exec(text.toLowerCase())?.[0];
+  return isAddress(found) ? found : undefined;
+}

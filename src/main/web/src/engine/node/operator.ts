@@ -1,0 +1,82 @@
+/** The node's state and controls, for its operators. */
+import { type Signal, signal } from '@preact/signals';
+import { type Problem, Refusal } from '../../model';
+import type { Comparison, LogLevel, NodeState, Operator, View } from '../../operator';
+import { type Api, ApiError, Unreachable } from './api';
+
+export class NodeOperator implements Operator {
+  readonly view: Signal<View> = signal({ access: 'unknown' });
+
+  constructor(private readonly api: Api) {}
+
+  async refresh(): Promise<void> {
+    try {
+      this.view.value = { access: 'operator', state: await this.api.get<NodeState>('/operator') };
+    } catch (e) {
+      if (e instanceof ApiError && e.code === 'not_operator') {
+        this.view.value = { access: e.members['claimable'] === true ? 'claimable' : 'stranger' };
+      } else if (e instanceof Refusal && e.problem.code === 'clock') {
+        this.view.value = { access: 'unknown', clockAheadMs: e.problem.ms };
+      } else {
+        this.view.value = { silentSince: Date.now(), ...this.view.peek() };
+      }
+    }
+  }
+
+  enterCode(code: string): Promise<void> {
+    return this.change('POST', '/operator/code', { code });
+  }
+
+  compare(peer_id: string): Promise<Comparison> {
+    return this.ask('POST', '/operator/comparison', { peer_id }).then(response => response.json());
+  }
+
+  addBootstrap(address: string): Promise<void> {
+    return this.change('POST', '/operator/bootstrap', { address });
+  }
+
+  removeBootstrap(peer: string): Promise<void> {
+    return this.change('DELETE', `/operator/bootstrap/${peer}`);
+  }
+
+  block(peer_id: string): Promise<void> {
+    return this.change('POST', '/operator/blocked', { peer_id });
+  }
+
+  unblock(peer: string): Promise<void> {
+    return this.change('DELETE', `/operator/blocked/${peer}`);
+  }
+
+  checkStore(): Promise<void> {
+    return this.change('POST', '/operator/check', {});
+  }
+
+  log(level: LogLevel, minutes: number): Promise<void> {
+    return this.change('POST', '/operator/log', { level, minutes });
+  }
+
+  report(): Promise<string> {
+    return this.ask('GET', '/operator/report').then(response => response.text());
+  }
+
+  /** Sends a change, then refreshes the view. */
+  private async change(method: 'POST' | 'DELETE', path: string, body?: object): Promise<void> {
+    await this.ask(method, path, body);
+    await this.refresh();
+  }
+
+  private async ask(method: 'GET' | 'POST' | 'DELETE', path: string, body?: object): Promise<Response> {
+    try {
+      return await this.api.request(method, path, body && JSON.stringify(body));
+    } catch (e) {
+      throw new Refusal(problemOf(e));
+    }
+  }
+}
+
+function problemOf(e: unknown): Problem {
+  if (e instanceof Refusal) return e.problem;
+  if (e instanceof Unreachable) return { code: 'offline' };
+  if (!(e instanceof ApiError)) return { code: 'refused', detail: String(e) };
+  return { code: 'refused', reason: e.code, detail: e.detail };
+}

@@ -1,0 +1,288 @@
+/** Keeps this device up to date with one node. Only one tab does it. */
+import type { ChatId, Problem } from '../../model';
+import { ApiError, Unreachable } from './api';
+import { hex, random } from '../bytes';
+import type { ChatList } from './chat-list';
+import { type Chats, isShown } from '../chats';
+import { Connection } from './connection';
+import { readEvents, type ServerEvent } from './events';
+import { GIVES_KEYS } from '../e2ee/key-messages';
+import type { Groups } from '../groups';
+import type { History } from '../history';
+import { isRetryable, isTemporary, type Outbox, problemOf } from '../outbox';
+import type { OwnIdentity } from '../own-identity';
+import type { People } from '../people';
+import type { Session } from '../session';
+import { CONNECTING, equalSince, type Status } from './status';
+import type { Message } from '../store/documents';
+import type { WireIdentity, WireMember, WireMessage } from '../wire';
+
+const CHECK_AGAIN_MS = 5_000;
+/** How often to ask for the state of the node's network, about which there are no events. */
+const CHECK_NODE_MS = 15_000;
+const FIRST_LIST_PAUSE_MS = 1_000;
+const LONGEST_LIST_PAUSE_MS = 120_000;
+
+export interface Parts {
+  readonly session: Session;
+  readonly people: People;
+  readonly groups: Groups;
+  readonly chats: Chats;
+  readonly history: History;
+  /** Loaded lazily, since most page loads only resume the event stream. */
+  readonly list: () => Promise<ChatList>;
+  readonly outbox: Outbox;
+  readonly identity: OwnIdentity;
+}
+
+export class Sync {
+  private status = CONNECTING;
+  private readonly problems = new Map<Problem['code'], Problem>();
+  private readonly connection = new Connection(
+    (signal, heard) => this.listen(signal, heard),
+    e => this.lost(e),
+  );
+  private subscribed = false;
+  private sending = false;
+  private sendAgain = false;
+  private checkingKeys: ReturnType<typeof setTimeout> | undefined;
+  /** The problems that were reported because the node refused a check of the user's key. */
+  private readonly keyRefusals = new Set<Problem['code']>();
+  private listing = false;
+  private listingAgain: ReturnType<typeof setTimeout> | undefined;
+  private listPauseMs = FIRST_LIST_PAUSE_MS;
+  /** The problem that was reported because the list could not be read. */
+  private listProblem: Problem['code'][] = [];
+  /** The chats whose latest event has failed temporarily. */
+  private readonly failing = new Set<ChatId | undefined>();
+  private end: AbortSignal | undefined;
+
+  constructor(
+    private readonly parts: Parts,
+    private readonly tell: (status: Status) => void,
+    private readonly arrived: (chat: ChatId, messages: readonly Message[]) => void,
+  ) {}
+
+  private get node() {
+    return this.parts.session.store.tables.node;
+  }
+
+  /** Stays connected until `end`. */
+  async run(end: AbortSignal): Promise<void> {
+    this.end = end;
+    const checking = setInterval(() => {
+      // The event stream decides whether the node is reachable.
+      if (this.status.state === 'live') this.checkNode().catch(() => undefined);
+    }, CHECK_NODE_MS);
+    end.addEventListener('abort', () => {
+      clearInterval(checking);
+      clearTimeout(this.listingAgain);
+    });
+    await this.connection.run(end);
+  }
+
+  /** Connects at once if there is no connection. */
+  retry(): void {
+    this.connection.retry();
+  }
+
+  private lost(e: unknown): void {
+    if (!(e instanceof Unreachable)) this.report(problemOf(e));
+    this.change({ state: 'offline', catchingUp: false });
+  }
+
+  private change(status: Partial<Status>): void {
+    this.status = { ...this.status, ...status, problems: [...this.problems.values()] };
+    this.tell(this.status);
+  }
+
+  /** Adds a problem, after removing the `solved` ones. */
+  private report(problem: Problem | undefined, ...solved: Problem['code'][]): void {
+    solved.forEach(code => this.problems.delete(code));
+    if (problem) this.problems.set(problem.code, problem);
+  }
+
+  private async listen(signal: AbortSignal, heard: () => void): Promise<void> {
+    const { peer_id: peer } = await this.checkNode();
+    const known = this.node.at('current').peek();
+    const cursor = known?.peer === peer ? known.cursor : undefined;
+    if (!cursor) await this.beginEra(peer);
+    const path = cursor ? `/events?after=${cursor}` : '/events';
+    const response = await this.parts.session.api.request('GET', path, '', { signal, headers: { Accept: 'text/event-stream' } });
+    for await (const event of readEvents(response.body!, heard)) {
+      if (event.type === 'end') return;
+      await this.take(event, peer);
+      if (event.id) await this.node.change('current', old => old && { ...old, cursor: event.id });
+    }
+  }
+
+  /** Starts a new era: everything that was compared with the node must be compared again. */
+  private async beginEra(peer: string): Promise<void> {
+    this.subscribed = false;
+    await this.node.change('current', () => ({ peer, era: hex(random(8)) }));
+  }
+
+  private async take({ type, data }: ServerEvent, peer: string): Promise<void> {
+    if (!data) return;
+    if (type === 'ready') return this.parts.session.background(this.ready());
+    if (type === 'resync') return this.beginEra(peer);
+    let chat: ChatId | undefined;
+    try {
+      const record = JSON.parse(data);
+      chat = record.chat_id;
+      if (type === 'message') await this.takeMessage(record);
+      if (type === 'member') await this.takeMember(record);
+      if (type === 'read') await this.parts.chats.read(record);
+      if (type === 'identity') await this.takeIdentity(record);
+      this.failing.delete(chat);
+    } catch (e) {
+      // Invalid events of a hostile node must not end the stream.
+      if (!isTemporary(e)) return;
+      // A temporary failure ends it, so that the next stream repeats the event.
+      if (!this.failing.has(chat)) {
+        this.failing.add(chat);
+        throw e;
+      }
+      // A chat that keeps failing must not hold up the others. The event is skipped, and the list brings it later.
+      await this.beginEra(peer);
+      this.readListLater();
+    }
+  }
+
+  private async takeMessage(wire: WireMessage): Promise<void> {
+    const { session, people, chats, history } = this.parts;
+    const { chat_id: id, kind, author, peer } = wire;
+    if (author !== session.self) await people.ask(author).catch(() => undefined);
+    const chat = kind === 'dm' ? await chats.dialog(author === session.self ? peer! : author) : await chats.group(id);
+    if (chat?.id !== id) return;
+    const added = await history.take(id, [wire]);
+    // Old messages that were only decrypted now don't count as new.
+    const opensOthers = added.some(({ type }) => type === GIVES_KEYS);
+    await chats.received(id, added, !opensOthers);
+    const news = added.filter(message => message.author !== session.self && isShown(message) && (!opensOthers || message.id === wire.msg_id));
+    if (news.length > 0) this.arrived(id, news);
+  }
+
+  private async takeMember({ chat_id: id, standing, ...op }: WireMember): Promise<void> {
+    const { groups, chats, session } = this.parts;
+    const { ops } = await groups.add(id, [op]);
+    if (!groups.resolve(ops)?.counting.has(op.op_id) && standing !== null) await groups.fetch(id);
+    const chat = await chats.group(id);
+    if (standing !== null && op.author === session.self && ops.some(({ op_id }) => op_id === op.op_id)) await chats.accept(id);
+    // A new reader of a channel can read its earlier messages.
+    if (standing !== null && op.target === session.self && op.op === 'add' && chat?.kind === 'channel') await (await this.parts.list()).fetchLast(chat);
+    if (standing === null && op.target === session.self) await session.store.tables.chat.change(id, old => old && { ...old, role: undefined });
+  }
+
+  private async takeIdentity(identity: WireIdentity): Promise<void> {
+    await this.parts.people.learn(identity);
+    if (identity.address === this.parts.session.self) await this.checkKeys();
+  }
+
+  /** Called when the stream has delivered all missed events. */
+  private async ready(): Promise<void> {
+    // Publishes the user's key before anything is sent, so that recipients can encrypt their replies.
+    await this.attempt(() => this.checkKeys());
+    this.change({ state: 'live' });
+    if (!this.subscribed) {
+      const { session } = this.parts;
+      if (session.store.tables.account.at('me').peek()?.push) session.background(import('./push').then(push => push.renew(session)));
+      this.subscribed = true;
+    }
+    await this.readList();
+    await this.attempt(() => this.parts.chats.tellReads());
+    this.change({});
+  }
+
+  /** Runs work that can be retried on the next connection; returns whether it succeeded. */
+  private async attempt(work: () => Promise<void>): Promise<boolean> {
+    try {
+      await work();
+      return true;
+    } catch (e) {
+      if (!(e instanceof Unreachable)) this.report(problemOf(e));
+      return false;
+    }
+  }
+
+  /** Reads the list of conversations, once in an era. Retries with backoff until all of it is here. */
+  private async readList(): Promise<void> {
+    const { era, listed } = this.node.at('current').peek()!;
+    if (listed || this.listing) return;
+    this.listing = true;
+    try {
+      await (await this.parts.list()).read();
+      await this.node.change('current', old => (old?.era === era ? { ...old, listed: true } : old));
+      this.report(undefined, ...this.listProblem.splice(0));
+      this.listPauseMs = FIRST_LIST_PAUSE_MS;
+    } catch (e) {
+      const problem = e instanceof Unreachable ? undefined : problemOf(e);
+      this.report(problem, ...this.listProblem);
+      this.listProblem = problem ? [problem.code] : [];
+      this.listPauseMs = Math.min(LONGEST_LIST_PAUSE_MS, Math.max(2 * this.listPauseMs, e instanceof ApiError ? e.retryAfterMs : 0));
+    }
+    this.listing = false;
+    this.change({});
+    // A new era may also have begun meanwhile.
+    if (!this.node.at('current').peek()?.listed) this.readListLater();
+  }
+
+  private readListLater(): void {
+    if (this.end?.aborted) return;
+    this.listingAgain ??= setTimeout(() => {
+      this.listingAgain = undefined;
+      // Otherwise the next connection reads it.
+      if (this.status.state === 'live') this.parts.session.background(this.readList());
+    }, this.listPauseMs * (0.5 + Math.random() / 2));
+  }
+
+  async checkKeys(): Promise<void> {
+    clearTimeout(this.checkingKeys);
+    try {
+      this.report(await this.parts.identity.check(), 'keys_replaced', 'keys_unknown', ...this.keyRefusals);
+      this.keyRefusals.clear();
+      if (this.parts.identity.isPostponed) this.checkKeysIn(CHECK_AGAIN_MS);
+    } catch (e) {
+      if (!(e instanceof ApiError && isRetryable(e))) throw e;
+      // Tries again: while the key is not published, others can write to the user only in plain text.
+      const problem = problemOf(e);
+      this.report(problem);
+      this.keyRefusals.add(problem.code);
+      this.checkKeysIn(e.retryAfterMs);
+    }
+    await this.parts.history.openAgain();
+    this.change({});
+  }
+
+  private checkKeysIn(ms: number): void {
+    clearTimeout(this.checkingKeys);
+    this.checkingKeys = setTimeout(() => this.parts.session.background(this.attempt(() => this.checkKeys())), ms);
+  }
+
+  private async checkNode() {
+    const info = await this.parts.session.api.node(true);
+    this.change({ catchingUp: info.network.catching_up, equal: equalSince(info, Date.now()) });
+    return info;
+  }
+
+  /** Sends the outbox until it is empty or the node is unreachable. */
+  async send(): Promise<void> {
+    this.sendAgain = true;
+    if (this.sending) return;
+    this.sending = true;
+    while (this.sendAgain) {
+      this.sendAgain = false;
+      const outcome = await this.parts.outbox.send();
+      this.report(undefined, 'busy', 'node_unavailable', 'clock');
+      if (outcome === 'unreachable') this.connection.renew();
+      if (typeof outcome === 'object') {
+        this.report(outcome.problem);
+        this.change({});
+        await new Promise(resolve => setTimeout(resolve, outcome.retryMs));
+        this.sendAgain = true;
+      }
+    }
+    this.sending = false;
+    this.change({});
+  }
+}

@@ -1,0 +1,81 @@
+/** Prepares a chosen file for sending. */
+import { type NewFile, Refusal } from '../../model';
+import { gifBlocks, gifStart, pictureIn } from '../../picture';
+
+const MAX_BYTES = 2 * 1024 * 1024;
+/** The size limit of a picture before it is scaled down. */
+const MAX_PICTURE_BYTES = 100 * 1024 * 1024;
+/** Higher than the limit for received pictures, since phone cameras take very large photos. */
+const MAX_PIXELS = 200_000_000;
+/** Enough for a large screen, in a few hundred kilobytes. */
+const MAX_SIDE = 1600;
+/** Drawings and screenshots stay lossless (PNG) up to this size. */
+const MAX_EXACT_BYTES = 400 * 1024;
+const QUALITY = 0.85;
+
+const ENDINGS: Record<string, string> = { 'image/jpeg': '.jpg', 'image/png': '.png', 'image/webp': '.webp' };
+
+/** Pictures are scaled down and re-encoded. That also strips their metadata, such as when and where they were taken. */
+export async function prepare(file: File): Promise<NewFile> {
+  if (file.size > MAX_PICTURE_BYTES) throw new Refusal({ code: 'file_too_large' });
+  const bytes = await read(file);
+  const picture = pictureIn(bytes, MAX_PIXELS);
+  if (picture?.type === 'image/gif' && bytes.length <= MAX_BYTES) {
+    return { name: file.name, bytes: framesOf(bytes), width: picture.width, height: picture.height };
+  }
+  const drawn = picture || (file.type.startsWith('image/') && file.type !== 'image/svg+xml') ? await draw(file) : undefined;
+  if (drawn) return drawn;
+  if (bytes.length > MAX_BYTES) throw new Refusal({ code: 'file_too_large' });
+  return { name: file.name, bytes, width: 0, height: 0 };
+}
+
+async function read(file: File): Promise<Uint8Array> {
+  // A folder cannot be read either.
+  const bytes = new Uint8Array(await file.arrayBuffer().catch(() => new ArrayBuffer(0)));
+  if (bytes.length === 0) throw new Refusal({ code: 'file_unreadable' });
+  return bytes;
+}
+
+/** Re-encodes a picture with a canvas; undefined if this browser cannot decode it. */
+async function draw(file: File): Promise<NewFile | undefined> {
+  const bitmap = await createImageBitmap(file).catch(() => undefined);
+  if (!bitmap) return undefined;
+  const scale = Math.min(1, MAX_SIDE / Math.max(bitmap.width, bitmap.height));
+  const canvas = document.createElement('canvas');
+  canvas.width = Math.max(1, Math.round(bitmap.width * scale));
+  canvas.height = Math.max(1, Math.round(bitmap.height * scale));
+  const context = canvas.getContext('2d')!;
+  context.imageSmoothingQuality = 'high';
+  context.drawImage(bitmap, 0, 0, canvas.width, canvas.height);
+  bitmap.close();
+  const blob = await encode(canvas, context, file.type === 'image/jpeg');
+  const name = file.name.replace(/\.[^.]*$/, '') + (ENDINGS[blob.type] ?? '');
+  return { name, bytes: new Uint8Array(await blob.arrayBuffer()), width: canvas.width, height: canvas.height };
+}
+
+async function encode(canvas: HTMLCanvasElement, context: CanvasRenderingContext2D, isPhoto: boolean): Promise<Blob> {
+  const as = (type: string): Promise<Blob> =>
+    new Promise((resolve, reject) => canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Refusal({ code: 'file_unreadable' }))), type, QUALITY));
+  if (!isPhoto) {
+    const exact = await as('image/png');
+    if (exact.size <= MAX_EXACT_BYTES) return exact;
+    const webp = await as('image/webp');
+    // Some browsers write PNG instead.
+    if (webp.type === 'image/webp') return webp;
+    context.globalCompositeOperation = 'destination-over';
+    context.fillStyle = '#fff';
+    context.fillRect(0, 0, canvas.width, canvas.height);
+  }
+  return as('image/jpeg');
+}
+
+/** Strips the metadata of a GIF: keeps only its frames, their timing and the loop count. */
+function framesOf(bytes: Uint8Array): Uint8Array {
+  const isNeeded = (label: number | undefined, start: number): boolean =>
+    label === undefined || label === 0xf9 || (label === 0xff && String.fromCharCode(...bytes.subarray(start + 3, start + 14)) === 'NETSCAPE2.0');
+  const blocks = [...gifBlocks(bytes)].filter(({ label, start }) => isNeeded(label, start));
+  const parts = [bytes.subarray(0, gifStart(bytes)), ...blocks.map(({ start, end }) => bytes.subarray(start, end)), Uint8Array.of(0x3b)];
+  const frames = new Uint8Array(parts.reduce((length, part) => length + part.length, 0));
+  parts.reduce((at, part) => (frames.set(part, at), at + part.length), 0);
+  return frames;
+}

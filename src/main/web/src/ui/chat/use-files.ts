@@ -1,0 +1,68 @@
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { type NewFile, type Problem, Refusal } from '../../model';
+
+const MOST = 10;
+
+interface Files {
+  readonly files: readonly NewFile[];
+  /** Whether some files are still being prepared. */
+  readonly busy: boolean;
+  readonly problem: Problem | null;
+  add(chosen: Iterable<File> | null | undefined): void;
+  remove(file: NewFile): void;
+  /** Waits until all files are prepared, then removes and returns them. */
+  take(): Promise<readonly NewFile[]>;
+  putBack(files: readonly NewFile[]): void;
+}
+
+/** The files attached to the next message: chosen, pasted, or dropped anywhere on the page. */
+export function useFiles(): Files {
+  const [files, setFiles] = useState<readonly NewFile[]>([]);
+  const [preparing, setPreparing] = useState(0);
+  const [problem, setProblem] = useState<Problem | null>(null);
+  const now = useRef({ files, ready: Promise.resolve() }).current;
+  const set = (next: readonly NewFile[]): void => setFiles((now.files = next.slice(-MOST)));
+
+  const add = (chosen: Iterable<File> | null | undefined): void => {
+    const news = [...(chosen ?? [])].slice(0, MOST);
+    if (news.length === 0) return;
+    const prepareAll = async (): Promise<void> => {
+      const { prepare } = await import('./prepare-file');
+      for (const file of news) set([...now.files, await prepare(file)]);
+    };
+    setPreparing((count) => count + 1);
+    setProblem(null);
+    now.ready = now.ready
+      .then(prepareAll)
+      .catch((error) => setProblem(error instanceof Refusal ? error.problem : { code: 'offline' }))
+      .finally(() => setPreparing((count) => count - 1));
+  };
+  useEffect(() => {
+    const drag = (event: DragEvent): void => {
+      if (!event.dataTransfer?.types.includes('Files')) return;
+      // Else the browser would leave the page, and show the file.
+      event.preventDefault();
+      if (event.type === 'drop') add(event.dataTransfer.files);
+    };
+    addEventListener('dragover', drag);
+    addEventListener('drop', drag);
+    return () => {
+      removeEventListener('dragover', drag);
+      removeEventListener('drop', drag);
+    };
+  }, []);
+  return {
+    files,
+    busy: preparing > 0,
+    problem,
+    add,
+    remove: (file) => set(now.files.filter((other) => other !== file)),
+    take: async () => {
+      await now.ready;
+      const taken = now.files;
+      set([]);
+      return taken;
+    },
+    putBack: (taken) => set([...taken, ...now.files]),
+  };
+}

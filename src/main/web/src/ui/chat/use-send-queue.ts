@@ -1,0 +1,53 @@
+import { useRef, useState } from 'preact/hooks';
+import type { Chat, MessageId, NewFile, Problem } from '../../model';
+import { problemOf } from '../shared/action';
+import { useParley } from '../shared/context';
+
+/** What did not get into the outbox, in the order in which it was written. */
+interface Unsent {
+  readonly texts: string[];
+  readonly files: NewFile[];
+}
+
+interface SendQueue {
+  /** Set after a failure, until the next message. */
+  readonly problem: Problem | null;
+  /** Sends the text with the first file, and each other file as a message of its own. */
+  add(text: string, replyTo: MessageId | undefined, files: Promise<readonly NewFile[]>): void;
+}
+
+/**
+ * Hands messages to the outbox one after the other, since the user may send the next one while the last one is being stored. Calls
+ * `giveBack` when the queue is empty and something has failed.
+ */
+export function useSendQueue(chat: Chat, giveBack: (unsent: Unsent) => void): SendQueue {
+  const parley = useParley();
+  const [problem, setProblem] = useState<Problem | null>(null);
+  const queue = useRef({ last: Promise.resolve(), texts: [] as string[], files: [] as NewFile[] }).current;
+
+  const send = async (text: string, replyTo: MessageId | undefined, files: NewFile[]): Promise<void> => {
+    // The chosen files could not be read.
+    if (!text.trim() && files.length === 0) return;
+    try {
+      if (parley.newPeople.value.some((other) => other.id === chat.id)) await parley.people.accept(chat.id);
+      await chat.send({ text, ...(replyTo && { replyTo }), ...(files[0] && { file: files[0] }) });
+      text = '';
+      for (files.shift(); files[0]; files.shift()) await chat.send({ text: '', file: files[0] });
+      if (chat.later.value) await chat.showNewest();
+    } catch (error) {
+      setProblem(problemOf(error));
+      if (text) queue.texts.push(text);
+      queue.files.push(...files);
+    }
+  };
+  const add: SendQueue['add'] = (text, replyTo, files) => {
+    if (queue.texts.length + queue.files.length === 0) setProblem(null);
+    const turn = queue.last.then(async () => {
+      await send(text, replyTo, [...(await files)]);
+      const failed = queue.texts.length + queue.files.length > 0;
+      if (failed && queue.last === turn) giveBack({ texts: queue.texts.splice(0), files: queue.files.splice(0) });
+    });
+    queue.last = turn;
+  };
+  return { problem, add };
+}

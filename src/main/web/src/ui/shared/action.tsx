@@ -1,0 +1,42 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { type Problem, Refusal } from '../../model';
+import { describeProblem } from './descriptions';
+
+export interface Action {
+  readonly busy: boolean;
+  readonly problem: Problem | null;
+  /** Returns true on success. After a failure, `problem` is set until the next run. */
+  run(work: () => Promise<unknown>): Promise<boolean>;
+}
+
+export const problemOf = (error: unknown): Problem => (error instanceof Refusal ? error.problem : { code: 'refused', detail: String(error) });
+
+/** The state of an async action that may fail. Only one runs at a time. */
+export function useAction(): Action {
+  const [busy, setBusy] = useState(false);
+  const [problem, setProblem] = useState<Problem | null>(null);
+  const run = async (work: () => Promise<unknown>): Promise<boolean> => {
+    if (busy) return false;
+    setBusy(true);
+    setProblem(null);
+    try {
+      await work();
+      return true;
+    } catch (error) {
+      setProblem(problemOf(error));
+      return false;
+    } finally {
+      setBusy(false);
+    }
+  };
+  return { busy, problem, run };
+}
+
+export function ErrorMessage({ of }: { of: Problem | null }): JSX.Element {
+  return (
+    <p class="trouble alarm" role="alert">
+      {of && describeProblem(of)}
+    </p>
+  );
+}

@@ -1,0 +1,35 @@
+import type { JSX } from 'preact';
+import { Dialog } from './shared/dialog';
+import { type Key, t } from './shared/texts';
+
+const KEYS: readonly (readonly [keys: readonly string[], does: Key])[] = [
+  [['/', 'Ctrl K'], 'keys.find'],
+  [['N'], 'keys.new'],
+  [['Esc'], 'keys.back'],
+  [['Alt ↑', 'Alt ↓'], 'keys.next'],
+  [['Alt Shift ↑', 'Alt Shift ↓'], 'keys.unread'],
+  [['↑'], 'keys.choose'],
+  [['R'], 'keys.reply'],
+  [['C'], 'keys.copy'],
+  [['I'], 'keys.details'],
+  [['?'], 'keys.help'],
+];
+
+export function Keyboard({ onClose }: { onClose: () => void }): JSX.Element {
+  return (
+    <Dialog title={t('keys')} onClose={onClose}>
+      <dl class="keys">
+        {KEYS.map(([keys, does]) => (
+          <div key={does}>
+            <dt>
+              {keys.map((key) => (
+                <kbd key={key}>{key}</kbd>
+              ))}
+            </dt>
+            <dd>{t(does)}</dd>
+          </div>
+        ))}
+      </dl>
+    </Dialog>
+  );
+}
