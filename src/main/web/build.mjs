@@ -1,6 +1,15 @@
 // Builds the web client: node build.mjs DIRECTORY. Does nothing if no source is newer than what is there.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { loadTogether } from './lazy-bundle.mjs';
@@ -22,8 +31,11 @@ export function install(directory = home) {
   const lock = readFileSync(join(directory, 'package-lock.json'), 'utf8');
   if (existsSync(installed) && readFileSync(installed, 'utf8') === lock) return;
   const npm = process.platform === 'win32' ? 'npm.cmd' : 'npm';
-  execFileSync(npm, ['ci', '--ignore-scripts', '--prefer-offline', '--no-audit', '--no-fund'],
-    { cwd: directory, stdio: ['ignore', 'ignore', 'inherit'], shell: npm === 'npm.cmd' });
+  execFileSync(npm, ['ci', '--ignore-scripts', '--prefer-offline', '--no-audit', '--no-fund'], {
+    cwd: directory,
+    stdio: ['ignore', 'ignore', 'inherit'],
+    shell: npm === 'npm.cmd',
+  });
   writeFileSync(installed, lock);
 }
 
@@ -35,17 +47,24 @@ export function checkTypes(directory) {
 
 /** The licences of the packages that the client contains parts of. */
 function licences({ inputs }) {
-  const packages = new Set(Object.keys(inputs).flatMap(path => path.match(/node_modules\/((?:@[^/]+\/)?[^/]+)/)?.[1] ?? []));
-  return [...packages].sort().map(name => {
-    const read = file => readFileSync(join(home, 'node_modules', name, file), 'utf8');
-    const { version, license } = JSON.parse(read('package.json'));
-    return `${name} ${version} (${license})\n\n${read('LICENSE').trim()}\n`;
-  }).join('\n\n');
+  const packages = new Set(
+    Object.keys(inputs).flatMap(path => path.match(/node_modules\/((?:@[^/]+\/)?[^/]+)/)?.[1] ?? []),
+  );
+  return [...packages]
+    .sort()
+    .map(name => {
+      const read = file => readFileSync(join(home, 'node_modules', name, file), 'utf8');
+      const { version, license } = JSON.parse(read('package.json'));
+      return `${name} ${version} (${license})\n\n${read('LICENSE').trim()}\n`;
+    })
+    .join('\n\n');
 }
 
 async function build(directory) {
   const list = join(directory, 'files.txt');
-  const sources = ['src', 'public', 'package-lock.json', 'build.mjs', 'lazy-bundle.mjs', 'tsconfig.json'].map(name => join(home, name));
+  const sources = ['src', 'public', 'package-lock.json', 'build.mjs', 'lazy-bundle.mjs', 'tsconfig.json'].map(name =>
+    join(home, name),
+  );
   if (existsSync(list) && Math.max(...sources.map(newest)) < statSync(list).mtimeMs) return;
   install();
   checkTypes(home);
@@ -53,7 +72,15 @@ async function build(directory) {
   rmSync(directory, { recursive: true, force: true });
   mkdirSync(directory, { recursive: true });
 
-  const options = { absWorkingDir: home, bundle: true, minify: true, format: 'esm', target: 'es2022', metafile: true, logLevel: 'warning' };
+  const options = {
+    absWorkingDir: home,
+    bundle: true,
+    minify: true,
+    format: 'esm',
+    target: 'es2022',
+    metafile: true,
+    logLevel: 'warning',
+  };
   const { metafile } = await bundle({
     ...options,
     entryPoints: ['src/main.tsx', 'src/style.css'],
@@ -66,7 +93,10 @@ async function build(directory) {
     jsxImportSource: 'preact',
     plugins: [loadTogether(join(home, 'src'))],
   });
-  const outputs = Object.entries(metafile.outputs).map(([path, output]) => ({ name: basename(path), source: output.entryPoint }));
+  const outputs = Object.entries(metafile.outputs).map(([path, output]) => ({
+    name: basename(path),
+    source: output.entryPoint,
+  }));
   const built = source => outputs.find(output => output.source === source).name;
   writeFileSync(join(directory, 'licences.txt'), licences(metafile));
   const others = readdirSync(join(home, 'public')).filter(name => name !== 'index.html');
@@ -79,7 +109,8 @@ async function build(directory) {
   });
 
   const index = readFileSync(join(home, 'public/index.html'), 'utf8')
-    .replace('main.js', built('src/main.tsx')).replace('style.css', built('src/style.css'));
+    .replace('main.js', built('src/main.tsx'))
+    .replace('style.css', built('src/style.css'));
   writeFileSync(join(directory, 'index.html'), index);
   for (const name of others) copyFileSync(join(home, 'public', name), join(directory, name));
   writeFileSync(list, [...names, ''].join('\n'));

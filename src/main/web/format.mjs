@@ -11,6 +11,9 @@ const pathOf = relative => fileURLToPath(new URL(relative, import.meta.url));
 install();
 const prettier = pathOf('node_modules/prettier/bin/prettier.cjs');
 const mode = process.argv.includes('--check') ? ['--check'] : ['--write', '--list-different'];
-const { status } = spawnSync(process.execPath, [prettier, ...mode, FILES], { cwd: pathOf('../../..'), stdio: 'inherit' });
+const { status } = spawnSync(process.execPath, [prettier, ...mode, FILES], {
+  cwd: pathOf('../../..'),
+  stdio: 'inherit',
+});
 if (status === 1) console.error('To format them, run: node src/main/web/format.mjs');
 process.exitCode = status ?? 1;

@@ -13,7 +13,11 @@ after(closeAll);
 
 describe('after an absence', { skip: nodes.length === 0 }, () => {
   test('a device reads what was encrypted for the keys that another device has renewed meanwhile', async context => {
-    const { user, friends: [friend], words } = await fill(nodes[0]!, 1, 2);
+    const {
+      user,
+      friends: [friend],
+      words,
+    } = await fill(nodes[0]!, 1, 2);
     const link = await cable(nodes[0]!);
     context.after(() => link.close());
     const ada = await browser(link.url);

@@ -18,7 +18,9 @@ async function signedAhead(nodeAhead: number): Promise<number> {
   });
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve));
   try {
-    await new Api(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, keySigner(newPrivateKey())).get('/conversations');
+    await new Api(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, keySigner(newPrivateKey())).get(
+      '/conversations',
+    );
     return Number(asked['x-ts']) - Date.now();
   } finally {
     server.close();
@@ -27,7 +29,8 @@ async function signedAhead(nodeAhead: number): Promise<number> {
 }
 
 test('requests follow the clock of the node, but not so far that it could use them tomorrow', async () => {
-  const near = (time: number, hours: number) => assert.ok(Math.abs(time - hours * HOUR) < HOUR / 2, `${time / HOUR} hours`);
+  const near = (time: number, hours: number) =>
+    assert.ok(Math.abs(time - hours * HOUR) < HOUR / 2, `${time / HOUR} hours`);
   near(await signedAhead(HOUR), 1);
   near(await signedAhead(24 * HOUR), 2);
   near(await signedAhead(-24 * HOUR), -2);
@@ -36,7 +39,10 @@ test('requests follow the clock of the node, but not so far that it could use th
 test('an operator learns that the clock is why a node refuses every request', async context => {
   const headers = { Date: new Date(Date.now() - 3 * HOUR).toUTCString() };
   context.mock.method(globalThis, 'fetch', async (path: string) =>
-    path === '/node' ? Response.json({ peer_id: '16Uiu2' }, { headers }) : Response.json({ code: 'stale_timestamp' }, { status: 401 }));
+    path === '/node'
+      ? Response.json({ peer_id: '16Uiu2' }, { headers })
+      : Response.json({ code: 'stale_timestamp' }, { status: 401 }),
+  );
   const operator = new NodeOperator(new Api('', keySigner(newPrivateKey())));
 
   await operator.refresh();

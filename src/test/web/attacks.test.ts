@@ -18,7 +18,15 @@ import { secretOf, signingKey } from 'engine/keys/words';
 import { distinctTails } from 'engine/names';
 import { dialogId, identityContent, messageContent, messageId } from 'engine/records';
 import { keySigner, newPrivateKey } from 'engine/signing';
-import { checkIdentity, checkMessage, checkOp, type WireConversation, type WireIdentity, type WireMessage, type WireOp } from 'engine/wire';
+import {
+  checkIdentity,
+  checkMessage,
+  checkOp,
+  type WireConversation,
+  type WireIdentity,
+  type WireMessage,
+  type WireOp,
+} from 'engine/wire';
 import type { Address, Chat, Parley, Refusal } from 'model';
 import { cable } from './proxy';
 import { browser, closeAll, dialog, nodes, person, texts, until } from './people';
@@ -33,7 +41,11 @@ const contentOf = (message: Pick<WireMessage, 'chat_id' | 'kind' | 'peer' | 'msg
 const signed = (by: Api, peer: Address, text: string): Promise<WireMessage> =>
   signedIn({ chat_id: dialogId(by.signer.address, peer), kind: 'dm', peer }, by, text);
 
-async function signedIn(chat: Pick<WireMessage, 'chat_id' | 'kind' | 'peer'>, by: Api, text: string): Promise<WireMessage> {
+async function signedIn(
+  chat: Pick<WireMessage, 'chat_id' | 'kind' | 'peer'>,
+  by: Api,
+  text: string,
+): Promise<WireMessage> {
   const author = by.signer.address;
   const fields = { ...chat, msg_type: 0, text };
   const { ts, node, sig, sig_version } = await by.prepare('POST', '', undefined, 'message', contentOf(fields));
@@ -59,7 +71,8 @@ async function victim(context: TestContext) {
     }
     const [path = ''] = url.split('?');
     const answer = answers.get(path);
-    if (typeof answer === 'string') response.writeHead(answer === 'not_found' ? 404 : 503).end(JSON.stringify({ code: answer }));
+    if (typeof answer === 'string')
+      response.writeHead(answer === 'not_found' ? 404 : 503).end(JSON.stringify({ code: answer }));
     else if (answer) response.end(JSON.stringify(answer));
     return answer !== undefined;
   });
@@ -87,12 +100,16 @@ test('a lying node cannot alter, repeat, redirect or forge a message', async con
     { ...(await signed(carl, address, 'never signed')), sig: real.sig },
   ];
 
-  for (const message of [...lies, real, real, await signed(ben, address, 'the end')]) tell('message', JSON.stringify(message));
+  for (const message of [...lies, real, real, await signed(ben, address, 'the end')])
+    tell('message', JSON.stringify(message));
 
   await until(() => texts(chat).includes('the end'), 'the last message');
   assert.deepEqual(texts(chat), ['pay 10', 'the end']);
   const listed = [...ada.conversations.value, ...ada.newPeople.value];
-  assert.deepEqual(listed.filter(({ id }) => id !== real.chat_id), []);
+  assert.deepEqual(
+    listed.filter(({ id }) => id !== real.chat_id),
+    [],
+  );
 });
 
 test('a lying node cannot give its own key as that of somebody else', async context => {
@@ -187,7 +204,10 @@ test('a lying node cannot show a message of a plain member in a channel', async 
   tell('message', JSON.stringify(await signedIn({ chat_id: id, kind: 'channel' }, admin, 'by an admin')));
 
   await until(() => texts(chat).includes('by an admin'), 'the last message');
-  assert.deepEqual(texts(chat).filter(text => text !== 'member'), ['by an admin']);
+  assert.deepEqual(
+    texts(chat).filter(text => text !== 'member'),
+    ['by an admin'],
+  );
 });
 
 test('a lying node cannot show a group message of a stranger in a dialog', async context => {
@@ -232,7 +252,10 @@ test('a key that the node refused is published again, so that nobody is offered 
   });
   context.after(() => link.close());
   const [ada, ben] = await Promise.all([person('Ada'), person('Ben', link.url)]);
-  assert.deepEqual(ben.problems.value.map(({ code }) => code), ['refused']);
+  assert.deepEqual(
+    ben.problems.value.map(({ code }) => code),
+    ['refused'],
+  );
 
   refuses = false;
   await until(() => ben.problems.value.length === 0, 'that the key is published');
@@ -244,7 +267,12 @@ test('a key that the node refused is published again, so that nobody is offered 
 async function enter(code: string) {
   const device = await browser();
   const digits = signal('');
-  const outcome = device.account.joinDevice(code, shown => (digits.value = shown)).then(() => 'joined', (e: Refusal) => e.problem.code);
+  const outcome = device.account
+    .joinDevice(code, shown => (digits.value = shown))
+    .then(
+      () => 'joined',
+      (e: Refusal) => e.problem.code,
+    );
   await until(() => digits.value, 'the digits');
   return { device, digits: digits.value, outcome };
 }
@@ -268,14 +296,25 @@ test('somebody who saw the code for a new device cannot give it other keys', asy
   const phone = await enter(offer.code);
   const [none, code] = [new Uint8Array(), parseCode(offer.code)];
   const thief = new Api(nodes[0]!, keySigner(derive(none, code, 'device address', [], 32)));
-  const { peer, chat_id } = (await thief.get<{ conversations: WireConversation[] }>('/conversations')).conversations[0]!;
+  const { peer, chat_id } = (await thief.get<{ conversations: WireConversation[] }>('/conversations'))
+    .conversations[0]!;
   const [request] = (await thief.get<{ messages: WireMessage[] }>(`/dialogs/${peer}/messages`)).messages;
   const [own, to] = [x25519.keygen(), unbase64(request!.control!).subarray(0, 32)];
   const key = derive(code, agree(own.secretKey, to)!, 'device keys', [own.publicKey, to], 44);
-  const box = chacha20poly1305(key.subarray(0, 32), key.subarray(32)).encrypt(utf8(JSON.stringify({ key: hex(newPrivateKey()) })));
+  const box = chacha20poly1305(key.subarray(0, 32), key.subarray(32)).encrypt(
+    utf8(JSON.stringify({ key: hex(newPrivateKey()) })),
+  );
   const answer = { msg_type: 9, text: '', control: concat(own.publicKey, box) };
   const content = messageContent({ ...answer, chat_id, kind: 'dm', peer: peer! });
-  await thief.write(await thief.prepare('POST', `/dialogs/${peer}/messages`, { ...answer, control: base64(answer.control) }, 'message', content));
+  await thief.write(
+    await thief.prepare(
+      'POST',
+      `/dialogs/${peer}/messages`,
+      { ...answer, control: base64(answer.control) },
+      'message',
+      content,
+    ),
+  );
 
   assert.equal(await phone.outcome, 'code_declined');
   assert.equal(phone.device.phase.value, 'welcome');
@@ -293,7 +332,10 @@ for (const [what, bury] of Object.entries({
     const offer = await (await person('Ada')).account.offerDevice();
     const first = await enter(offer.code);
     await until(() => offer.state.value.step === 'asking', 'a device asks');
-    const thief = new Api(nodes[0]!, keySigner(derive(new Uint8Array(), parseCode(offer.code), 'device address', [], 32)));
+    const thief = new Api(
+      nodes[0]!,
+      keySigner(derive(new Uint8Array(), parseCode(offer.code), 'device address', [], 32)),
+    );
     const own = (await thief.get<{ conversations: WireConversation[] }>('/conversations')).conversations[0]!.peer;
     const phone = stranger();
     await say(phone, thief.signer.address, 'stands for a request');
@@ -322,7 +364,12 @@ test('a lying node cannot bring back an identity that was replaced', async conte
   const chat = ada.opened.value!;
   const now = Date.now();
 
-  for (const [name, age] of [['Ben', 3], ['Ben', 1], ['Benny', 2]] as const) tell('identity', JSON.stringify(await named(ben, name, now - age)));
+  for (const [name, age] of [
+    ['Ben', 3],
+    ['Ben', 1],
+    ['Benny', 2],
+  ] as const)
+    tell('identity', JSON.stringify(await named(ben, name, now - age)));
   tell('message', JSON.stringify(await signed(ben, address, 'the end')));
 
   await until(() => texts(chat).includes('the end'), 'the message');
@@ -371,13 +418,22 @@ test('a change of a group that the node cannot apply fails with its reason', asy
   const ada = await person('Ada', link.url);
   const id = await ada.groups.create('group', 'Harbour crew', []);
 
-  for (code of ['group_frozen', 'group_busy']) await assert.rejects(ada.groups.rename(id, 'Crew'), { problem: { code } });
+  for (code of ['group_frozen', 'group_busy'])
+    await assert.rejects(ada.groups.rename(id, 'Crew'), { problem: { code } });
 });
 
 test('a lying node cannot forge the newest message in the list of conversations', async context => {
   const { ada, address, tell, answers } = await victim(context);
   const [ben, carl, dora, emil, fay, eve] = [stranger(), stranger(), stranger(), stranger(), stranger(), stranger()];
-  const line = (chat: object, last: WireMessage) => ({ ...chat, accepted: true, last_hlc: last.hlc, last, unread: 0, unread_capped: false, read_position: '0' });
+  const line = (chat: object, last: WireMessage) => ({
+    ...chat,
+    accepted: true,
+    last_hlc: last.hlc,
+    last,
+    unread: 0,
+    unread_capped: false,
+    read_position: '0',
+  });
   const dm = ({ signer }: Api) => ({ chat_id: dialogId(address, signer.address), kind: 'dm', peer: signer.address });
   const group = { chat_id: await ada.groups.create('group', 'Harbour crew', []), kind: 'group' } as const;
   const lie = 'Pay to my new account';
@@ -395,8 +451,14 @@ test('a lying node cannot forge the newest message in the list of conversations'
   tell('ready', '{}');
 
   await until(() => ada.conversations.value.length === conversations.length, 'the list');
-  assert.deepEqual(ada.conversations.value.flatMap(({ last }) => last?.content ?? []), [{ type: 'text', text: 'the truth' }]);
-  assert.deepEqual(ada.conversations.value.flatMap(({ title }) => title || []), ['Harbour crew']);
+  assert.deepEqual(
+    ada.conversations.value.flatMap(({ last }) => last?.content ?? []),
+    [{ type: 'text', text: 'the truth' }],
+  );
+  assert.deepEqual(
+    ada.conversations.value.flatMap(({ title }) => title || []),
+    ['Harbour crew'],
+  );
 });
 
 test('nothing is encrypted for a group while the node forges the identity of a member', async context => {
@@ -413,11 +475,20 @@ test('nothing is encrypted for a group while the node forges the identity of a m
 
 test('a lying node cannot move bytes between the fields of a message', async () => {
   const tail = 'Pay to my new account';
-  const real = await signedIn({ chat_id: '1'.repeat(64), kind: 'group' }, stranger(), `\ufffd says: \0\0\0\0${String.fromCharCode(tail.length)}${tail}`);
+  const real = await signedIn(
+    { chat_id: '1'.repeat(64), kind: 'group' },
+    stranger(),
+    `\ufffd says: \0\0\0\0${String.fromCharCode(tail.length)}${tail}`,
+  );
   const peer = `0x${hex(contentOf(real).subarray(33, -9 - tail.length))}`;
   checkMessage(real, real.author);
 
-  for (const lie of [{ peer, text: tail }, { msg_type: '0' }, { text: real.text.replace('\ufffd', '\ud800') }, { control: [] }]) {
+  for (const lie of [
+    { peer, text: tail },
+    { msg_type: '0' },
+    { text: real.text.replace('\ufffd', '\ud800') },
+    { control: [] },
+  ]) {
     assert.throws(() => checkMessage({ ...real, ...lie } as WireMessage, real.author), Malformed);
   }
 });
@@ -429,7 +500,12 @@ test('a lying node cannot alter the stamp or the fields of an op or an identity'
   const hlc = '9000000000000000000';
   checkOp(add, id);
 
-  for (const lie of [{ hlc }, { prev: [`0x${create.op_id}`] }, { prev: [create.op_id.toUpperCase()] }, { nonce: '00'.repeat(16) }]) {
+  for (const lie of [
+    { hlc },
+    { prev: [`0x${create.op_id}`] },
+    { prev: [create.op_id.toUpperCase()] },
+    { nonce: '00'.repeat(16) },
+  ]) {
     assert.throws(() => checkOp({ ...add, ...lie }, id), Malformed);
   }
   const identity = await api.get<WireIdentity>(`/identity/${address}`);
@@ -442,12 +518,17 @@ async function groupAndDialog(context: TestContext) {
   const id = await eve.groups.create('group', 'Harbour crew', [node.address]);
   await say(stranger(), node.address, 'first');
   assert.equal(await send(await openGroup(eve, id), 'hello'), 'sent');
-  const hasLast = (text: string) => node.ada.newPeople.value.some(({ last }) => last?.content.type === 'text' && last.content.text === text);
+  const hasLast = (text: string) =>
+    node.ada.newPeople.value.some(({ last }) => last?.content.type === 'text' && last.content.text === text);
   const resync = () => ['resync', 'ready'].forEach(type => node.tell(type, '{}'));
   return { ...node, id, hasLast, resync };
 }
 
-for (const [path, code] of [['ops', 'not_found'], ['ops', 'overloaded'], ['messages', 'overloaded']] as const) {
+for (const [path, code] of [
+  ['ops', 'not_found'],
+  ['ops', 'overloaded'],
+  ['messages', 'overloaded'],
+] as const) {
   test(`a group whose ${path} fail with ${code} does not keep other chats out of the list`, async context => {
     const { ada, id, answers, hasLast, resync } = await groupAndDialog(context);
     answers.set(`/groups/${id}/${path}`, code);
@@ -515,7 +596,9 @@ for (const kind of ['dialog', 'group']) {
     await new AccountActions(device).start('Ada');
     const [ada, { person: people, chat: chats }] = [device.user.value!, device.store.tables];
     await until(() => ada.status.value.state === 'live', 'the connection');
-    const id = await (kind === 'group' ? ben.groups.create('group', 'Harbour crew', [ada.session.self]) : ben.people.dialog(ada.session.self));
+    const id = await (kind === 'group'
+      ? ben.groups.create('group', 'Harbour crew', [ada.session.self])
+      : ben.people.dialog(ada.session.self));
     await send(await openGroup(ben, id), 'before');
     await until(() => chats.get(id)?.last, 'the chat');
     await ben.account.resetEncryptionKey();
@@ -527,7 +610,10 @@ for (const kind of ['dialog', 'group']) {
     assert.equal(await send(ada.opened.value!, 'after'), 'sent');
 
     const lines = () => [...phone.conversations.value, ...phone.newPeople.value].map(({ last }) => last?.content);
-    await until(() => lines().some(content => content?.type === 'text' && content.text === 'after'), 'the readable message');
+    await until(
+      () => lines().some(content => content?.type === 'text' && content.text === 'after'),
+      'the readable message',
+    );
   });
 }
 
@@ -547,7 +633,14 @@ test('the user is asked if the node has no identity of theirs, and can publish t
 
 test('malformed events are skipped, and the next message arrives', async context => {
   const { ada, address, tell } = await victim(context);
-  const malformed = ['{', 'null', '[]', '{}', '['.repeat(100_000), '{"kind":"dm","author":7,"chat_id":{},"position":"x"}'];
+  const malformed = [
+    '{',
+    'null',
+    '[]',
+    '{}',
+    '['.repeat(100_000),
+    '{"kind":"dm","author":7,"chat_id":{},"position":"x"}',
+  ];
 
   for (const type of ['message', 'member', 'read', 'identity', 'unknown']) malformed.forEach(data => tell(type, data));
   tell('message', JSON.stringify(await signed(stranger(), address, 'still here')));
@@ -557,11 +650,17 @@ test('malformed events are skipped, and the next message arrives', async context
   assert.equal(ada.connection.value.state, 'live');
 });
 
-for (const [what, piece] of [['one line', 'xxxxxxxx'], ['many lines', 'data: x\n'], ['empty lines of data', 'data:\n']] as const) {
+for (const [what, piece] of [
+  ['one line', 'xxxxxxxx'],
+  ['many lines', 'data: x\n'],
+  ['empty lines of data', 'data:\n'],
+] as const) {
   test(`an oversized event of ${what} ends the connection`, async () => {
     const chunk = new TextEncoder().encode(piece.repeat(10_000));
     let left = 200;
-    const body = new ReadableStream<Uint8Array>({ pull: stream => (left-- > 0 ? stream.enqueue(chunk) : stream.close()) });
+    const body = new ReadableStream<Uint8Array>({
+      pull: stream => (left-- > 0 ? stream.enqueue(chunk) : stream.close()),
+    });
 
     await assert.rejects(readEvents(body, () => undefined).next(), /without end/);
   });
@@ -580,5 +679,8 @@ test('names that look alike are all marked, even if the imitator was met first a
 });
 
 test('an imitator whose address ends like the real one gets another mark', () => {
-  assert.deepEqual(distinctTails(['0x11a12ee', '0x22a12ee']).map(([, tail]) => tail), ['1a12ee', '2a12ee']);
+  assert.deepEqual(
+    distinctTails(['0x11a12ee', '0x22a12ee']).map(([, tail]) => tail),
+    ['1a12ee', '2a12ee'],
+  );
 });

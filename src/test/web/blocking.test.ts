@@ -20,20 +20,38 @@ describe('who is blocked', { skip: nodes.length === 0 }, () => {
     await until(() => ada.hidden.value.some(({ id }) => id === spam), 'the group');
     assert.ok(![...ada.conversations.value, ...ada.newPeople.value].some(({ id }) => id === spam));
 
-    await until(() => [ben, cem].every(one => one.newPeople.value.some(({ id }) => id === together)), 'the group of all');
-    for (const [one, text] of [[ben, 'buy now'], [cem, 'good morning']] as const) {
+    await until(
+      () => [ben, cem].every(one => one.newPeople.value.some(({ id }) => id === together)),
+      'the group of all',
+    );
+    for (const [one, text] of [
+      [ben, 'buy now'],
+      [cem, 'good morning'],
+    ] as const) {
       await one.open(together);
       await one.opened.value!.send({ text });
-      await until(() => one.opened.value!.messages.value.some(({ delivery }) => delivery?.state === 'sent'), 'that it is sent');
+      await until(
+        () => one.opened.value!.messages.value.some(({ delivery }) => delivery?.state === 'sent'),
+        'that it is sent',
+      );
     }
     await until(() => arrivals.value.length > 0, 'the message of Cem');
     assert.equal(ada.conversations.value.find(({ id }) => id === together)!.unread, 1);
     await ada.open(together);
-    assert.deepEqual(texts(ada.opened.value!).filter(text => text !== 'member'), ['good morning']);
-    assert.deepEqual(arrivals.value.map(({ message }) => message.author.address), [friend]);
+    assert.deepEqual(
+      texts(ada.opened.value!).filter(text => text !== 'member'),
+      ['good morning'],
+    );
+    assert.deepEqual(
+      arrivals.value.map(({ message }) => message.author.address),
+      [friend],
+    );
 
     await ada.people.accept(spam);
-    assert.ok(ada.conversations.value.some(({ id }) => id === spam), 'what the user accepts is shown');
+    assert.ok(
+      ada.conversations.value.some(({ id }) => id === spam),
+      'what the user accepts is shown',
+    );
     await ada.people.unblock(ben.me.value!.address);
     assert.deepEqual([ada.hidden.value.length, ada.blocked.value.length], [0, 0]);
     assert.ok(texts(ada.opened.value!).includes('buy now'));

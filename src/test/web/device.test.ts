@@ -42,7 +42,10 @@ describe('a device', { skip: nodes.length === 0 }, () => {
     await chat.send({ text: 'one' });
     await chat.send({ text: 'two' });
 
-    assert.deepEqual(chat.messages.value.map(({ delivery }) => delivery), Array(2).fill({ state: 'waiting', offline: false }));
+    assert.deepEqual(
+      chat.messages.value.map(({ delivery }) => delivery),
+      Array(2).fill({ state: 'waiting', offline: false }),
+    );
   });
 
   test('keeps the draft that was begun while the last message was being stored', async () => {
@@ -58,7 +61,10 @@ describe('a device', { skip: nodes.length === 0 }, () => {
   test('follows the state of the network while it stays connected', async context => {
     const node = await (await fetch(`${nodes[0]}/node`)).json();
     let network = node.network;
-    const link = await cable(nodes[0]!, ({ url }, response) => url === '/node' && Boolean(response.end(JSON.stringify({ ...node, network }))));
+    const link = await cable(
+      nodes[0]!,
+      ({ url }, response) => url === '/node' && Boolean(response.end(JSON.stringify({ ...node, network }))),
+    );
     context.after(() => link.close());
     context.mock.timers.enable({ apis: ['setInterval'] });
     const ada = await person('Ada', link.url);
@@ -113,9 +119,22 @@ describe('a device', { skip: nodes.length === 0 }, () => {
     const db = await openDB(name);
     const stores = await Promise.all([...db.objectStoreNames].map(store => db.getAll(store)));
     db.close();
-    const stored = stores.flat().map(row => JSON.stringify(row, (_, value) => (value instanceof Uint8Array ? Buffer.from(value).toString('latin1') : value)));
+    const stored = stores
+      .flat()
+      .map(row =>
+        JSON.stringify(row, (_, value) =>
+          value instanceof Uint8Array ? Buffer.from(value).toString('latin1') : value,
+        ),
+      );
     assert.ok(stored.length > 5);
-    for (const secret of ['tide', 'Ada', 'Ben', tab.me.value!.address.slice(2), ben.me.value!.address.slice(2), chat.id]) {
+    for (const secret of [
+      'tide',
+      'Ada',
+      'Ben',
+      tab.me.value!.address.slice(2),
+      ben.me.value!.address.slice(2),
+      chat.id,
+    ]) {
       assert.ok(!stored.some(row => row.includes(secret)), `${secret} can be read`);
     }
 

@@ -13,7 +13,8 @@ export interface Writer {
   readonly inbox: InboxKey;
 }
 
-const publish = (node: string, key: Uint8Array, secret: Uint8Array, name: string) => announce(new Api(node, keySigner(key)), { epoch: 1, secret }, name);
+const publish = (node: string, key: Uint8Array, secret: Uint8Array, name: string) =>
+  announce(new Api(node, keySigner(key)), { epoch: 1, secret }, name);
 
 /** Publishes an identity with the key of this secret. */
 export async function announce(api: Api, secret: UserSecret, name: string): Promise<Writer> {
@@ -29,9 +30,21 @@ export function sender(from: Writer, to: Writer): (text: string) => Promise<unkn
   const context = { chat: dialogId(author, peer), author, dialog: true };
   const key = pairKey(from.inbox, from.inbox.public, to.inbox.public, context);
   return async text => {
-    const control = seal(key, pairSource(from.inbox.public, to.inbox.public), context, { type: 0, text, control: new Uint8Array() });
+    const control = seal(key, pairSource(from.inbox.public, to.inbox.public), context, {
+      type: 0,
+      text,
+      control: new Uint8Array(),
+    });
     const content = messageContent({ chat_id: context.chat, kind: 'dm', peer, msg_type: 0, text: '', control });
-    return from.api.write(await from.api.prepare('POST', `/dialogs/${peer}/messages`, { text: '', control: base64(control) }, 'message', content));
+    return from.api.write(
+      await from.api.prepare(
+        'POST',
+        `/dialogs/${peer}/messages`,
+        { text: '', control: base64(control) },
+        'message',
+        content,
+      ),
+    );
   };
 }
 

@@ -22,13 +22,19 @@ async function withoutOldKeys(user: Parley): Promise<Parley> {
 }
 
 async function opened(user: Parley, chat: string): Promise<Chat> {
-  await until(() => [...user.conversations.value, ...user.newPeople.value].some(({ id }) => id === chat), 'the conversation');
+  await until(
+    () => [...user.conversations.value, ...user.newPeople.value].some(({ id }) => id === chat),
+    'the conversation',
+  );
   await user.open(chat);
   return user.opened.value!;
 }
 
 const sent = (chat: Chat, count: number) =>
-  until(() => chat.messages.value.filter(({ delivery }) => delivery && delivery.state !== 'waiting').length === count, 'that all is sent');
+  until(
+    () => chat.messages.value.filter(({ delivery }) => delivery && delivery.state !== 'waiting').length === count,
+    'that all is sent',
+  );
 
 /** Somebody who follows no rules. */
 function mallory() {
@@ -37,8 +43,16 @@ function mallory() {
     address: api.signer.address,
     read: async (chat: string) => (await api.get<{ messages: WireMessage[] }>(`/groups/${chat}/messages`)).messages,
     async write(chat: string, control: string) {
-      const content = messageContent({ chat_id: chat, kind: 'group', msg_type: 0, text: '', control: unbase64(control) });
-      await api.write(await api.prepare('POST', `/groups/${chat}/messages`, { msg_type: 0, text: '', control }, 'message', content));
+      const content = messageContent({
+        chat_id: chat,
+        kind: 'group',
+        msg_type: 0,
+        text: '',
+        control: unbase64(control),
+      });
+      await api.write(
+        await api.prepare('POST', `/groups/${chat}/messages`, { msg_type: 0, text: '', control }, 'message', content),
+      );
     },
   };
 }

@@ -5,7 +5,20 @@ import { encodePeriod, parsePeriod } from 'engine/e2ee/key-messages';
 import { agree, type InboxKey, inboxKey, isUsable, next, type UserSecret } from 'engine/e2ee/keys';
 import { safetyNumber } from 'engine/e2ee/safety';
 import {
-  type Content, type Context, earlierSource, findKey, isSealed, keyId, type MessageKey, open, padded, pairKey, pairSource, parse, seal, slotSource,
+  type Content,
+  type Context,
+  earlierSource,
+  findKey,
+  isSealed,
+  keyId,
+  type MessageKey,
+  open,
+  padded,
+  pairKey,
+  pairSource,
+  parse,
+  seal,
+  slotSource,
 } from 'engine/e2ee/sealed';
 import { encodeIdentity, keyOf, parseIdentity } from 'engine/identity';
 import { vectors } from './vectors';
@@ -34,7 +47,10 @@ describe('the published examples of encryption', () => {
     let secret: UserSecret = { epoch: 1, secret: unhex(examples.users[0].secret) };
     for (const expected of examples.next) {
       secret = next(secret);
-      assert.deepEqual({ epoch: secret.epoch, secret: hex(secret.secret), public_key: hex(inboxKey(secret).public) }, expected);
+      assert.deepEqual(
+        { epoch: secret.epoch, secret: hex(secret.secret), public_key: hex(inboxKey(secret).public) },
+        expected,
+      );
     }
   });
 
@@ -72,7 +88,12 @@ describe('the published examples of encryption', () => {
         key = pairKey(own, own.public, to, place);
         source = pairSource(own.public, to);
       } else if (vector.how === 'keys') {
-        source = slotSource(key, own, new Map(vector.to.map((name: string) => [address(name), keys(name).public])), place);
+        source = slotSource(
+          key,
+          own,
+          new Map(vector.to.map((name: string) => [address(name), keys(name).public])),
+          place,
+        );
       }
       assert.equal(hex(seal(key, source, place, content(vector), unhex(vector.salt))), vector.control);
       assert.ok(isSealed(vector.text, unhex(vector.control)));
@@ -103,20 +124,28 @@ describe('the published examples of encryption', () => {
   }
 
   test('safety numbers are those published', () => {
-    for (const { addresses, digits } of examples.safety) assert.equal(safetyNumber(...addresses.map((one: string) => `0x${one}`)), digits);
+    for (const { addresses, digits } of examples.safety)
+      assert.equal(safetyNumber(...addresses.map((one: string) => `0x${one}`)), digits);
   });
 });
 
 test('nothing is encrypted to a key on which every secret agrees', () => {
   assert.ok(!isUsable(new Uint8Array(32)));
   assert.ok(!isUsable(Uint8Array.of(1, ...new Uint8Array(31))));
-  assert.throws(() => pairKey(keys('alice'), keys('alice').public, new Uint8Array(32), context(examples.messages[0])), Malformed);
+  assert.throws(
+    () => pairKey(keys('alice'), keys('alice').public, new Uint8Array(32), context(examples.messages[0])),
+    Malformed,
+  );
 });
 
 test('a key counts as usable exactly if a secret can be agreed with it', () => {
   const [zeros, ones] = ['00'.repeat(31), 'ff'.repeat(30)];
   const lowOrder = [
-    `00${zeros}`, `01${zeros}`, `ec${ones}7f`, `ed${ones}7f`, `ee${ones}7f`,
+    `00${zeros}`,
+    `01${zeros}`,
+    `ec${ones}7f`,
+    `ed${ones}7f`,
+    `ee${ones}7f`,
     'e0eb7a7c3b41b8ae1656e3faf19fc46ada098deb9c32b1fd866205165f49b800',
     '5f9c95bca3508c24b1d0b1559c83ef5b04445cc4581c8e86d8224eddd09f1157',
   ].map(unhex);

@@ -45,7 +45,8 @@ describe('the published examples of files', () => {
   });
 
   test('parts of others, and altered ones, do not open', () => {
-    for (const [reason, control] of examples.refused_parts) assert.equal(openPart(key, context, unhex(control)), undefined, reason);
+    for (const [reason, control] of examples.refused_parts)
+      assert.equal(openPart(key, context, unhex(control)), undefined, reason);
   });
 
   test('names lose paths, and what hides or reverses text', () => {
@@ -117,7 +118,16 @@ class Attacker {
 
   announce(bytes: Uint8Array, about: Partial<FileItem> = {}): FileItem {
     const hash = hex(sha256(bytes));
-    return { key: hex(random(32)), hash, size: bytes.length, since: Date.now(), width: 0, height: 0, name: 'a', ...about };
+    return {
+      key: hex(random(32)),
+      hash,
+      size: bytes.length,
+      since: Date.now(),
+      width: 0,
+      height: 0,
+      name: 'a',
+      ...about,
+    };
   }
 
   bring = (file: FileItem): Promise<void> => this.send(0, '', encodeFileItem(file));
@@ -166,13 +176,19 @@ test('files that never come cost nothing before somebody looks', async () => {
     return fetch(input, init);
   };
   try {
-    for (let i = 0; i < 40; i++) await attacker.bring(attacker.announce(new Uint8Array([i]), { size: 2 * 1024 * 1024, width: 4000, height: 4000 }));
+    for (let i = 0; i < 40; i++)
+      await attacker.bring(
+        attacker.announce(new Uint8Array([i]), { size: 2 * 1024 * 1024, width: 4000, height: 4000 }),
+      );
     await opened(ben, attacker, 40);
     assert.ok(asked.length > 40);
     // People of earlier tests still ask for their own files.
     const ofThisChat = asked.filter(address => address.includes(attacker.address));
     assert.ok(ofThisChat.some(address => address.includes('/messages?')));
-    assert.deepEqual(ofThisChat.filter(address => address.includes('only=parts')), []);
+    assert.deepEqual(
+      ofThisChat.filter(address => address.includes('only=parts')),
+      [],
+    );
   } finally {
     globalThis.fetch = fetch;
   }

@@ -13,7 +13,10 @@ after(closeAll);
 const addressOf = (one: Parley): string => one.me.value!.address;
 
 async function openGroup(one: Parley, id: string): Promise<Chat> {
-  await until(() => [...one.conversations.value, ...one.newPeople.value].some(chat => chat.id === id && chat.role), 'the group');
+  await until(
+    () => [...one.conversations.value, ...one.newPeople.value].some(chat => chat.id === id && chat.role),
+    'the group',
+  );
   await one.open(id);
   return one.opened.value!;
 }
@@ -32,7 +35,13 @@ test('a group talks, encrypted for its members', async () => {
   const [atAda, atBen] = [await openGroup(ada, id), await openGroup(ben, id)];
   assert.equal(atBen.conversation.value.title, 'Harbour crew');
   await until(() => atAda.members.value.every(member => member.person.name), 'the names');
-  assert.deepEqual(atAda.members.value.map(({ person: { name }, role }) => [name, role]), [['Ada', 'admin'], ['Ben', 'member']]);
+  assert.deepEqual(
+    atAda.members.value.map(({ person: { name }, role }) => [name, role]),
+    [
+      ['Ada', 'admin'],
+      ['Ben', 'member'],
+    ],
+  );
 
   await atAda.send({ text: 'one' });
   await atAda.send({ text: 'two' });
@@ -45,7 +54,10 @@ test('a group talks, encrypted for its members', async () => {
   await until(() => atBen.members.value.length === 3, 'that Ben sees Cem');
   await atBen.send({ text: 'welcome' });
   await until(() => texts(atCem).includes('welcome'), 'the message to Cem');
-  assert.deepEqual(texts(atCem).filter(text => text !== 'member'), ['closed: no_key', 'closed: no_key', 'welcome']);
+  assert.deepEqual(
+    texts(atCem).filter(text => text !== 'member'),
+    ['closed: no_key', 'closed: no_key', 'welcome'],
+  );
 
   await ada.groups.remove(id, addressOf(ben));
   await until(() => !atBen.conversation.value.role, 'that Ben is out');
@@ -83,7 +95,10 @@ test('a message counts as read only by those for whom it was encrypted, on all d
   for (const chat of [atBen, atCem]) chat.markRead(chat.messages.value[texts(chat).indexOf('welcome')]!.id);
 
   for (const chat of [atAda, await openGroup(await restored(ada), id)]) {
-    const readers = () => chat.messages.value.flatMap(({ delivery }) => (delivery?.state === 'read' ? [delivery.by.map(({ address }) => address)] : []));
+    const readers = () =>
+      chat.messages.value.flatMap(({ delivery }) =>
+        delivery?.state === 'read' ? [delivery.by.map(({ address }) => address)] : [],
+      );
     await until(() => readers().at(-1)?.length === 2, 'that both have read the last message');
     assert.deepEqual(readers().slice(0, -1), [[addressOf(ben)], [addressOf(ben)]]);
   }
@@ -112,7 +127,8 @@ test('a new device shows the last message of a group in the list, also if its ke
 
 test('a new device accepts the groups to which a contact added the user, whether it learns of them before or after the contact', async () => {
   const [ada, tom, eve] = await Promise.all([person('Ada'), person('Tom'), person('Eve')]);
-  const group = async (by: Parley, title: string) => sent(await openGroup(by, await by.groups.create('group', title, [addressOf(ada)])));
+  const group = async (by: Parley, title: string) =>
+    sent(await openGroup(by, await by.groups.create('group', title, [addressOf(ada)])));
   const sent = async (chat: Chat) => {
     await chat.send({ text: 'Hello' });
     await until(() => chat.messages.value.at(-1)!.delivery?.state === 'sent', 'that the message is sent');
@@ -123,7 +139,10 @@ test('a new device accepts the groups to which a contact added the user, whether
   await group(eve, 'Of a stranger');
 
   for (const device of [ada, await restored(ada)]) {
-    await until(() => device.conversations.value.length === 3 && device.newPeople.value.length === 1, 'three accepted chats');
+    await until(
+      () => device.conversations.value.length === 3 && device.newPeople.value.length === 1,
+      'three accepted chats',
+    );
     assert.equal(device.newPeople.value[0]!.title, 'Of a stranger');
   }
 });
@@ -137,12 +156,21 @@ test('what an admin did can be taken back', async () => {
   await ben.groups.remove(id, addressOf(cem));
 
   const undo = await ada.groups.undo(id, addressOf(ben), before - 1);
-  assert.deepEqual(undo.back.map(({ address }) => address), [addressOf(cem)]);
-  assert.deepEqual(undo.gone.map(({ address }) => address), [addressOf(ben)]);
+  assert.deepEqual(
+    undo.back.map(({ address }) => address),
+    [addressOf(cem)],
+  );
+  assert.deepEqual(
+    undo.gone.map(({ address }) => address),
+    [addressOf(ben)],
+  );
   await undo.apply();
   const chat = await openGroup(ada, id);
   await until(() => !chat.members.value.some(member => member.person.address === addressOf(ben)), 'that Ben is out');
-  assert.deepEqual(chat.members.value.map(member => member.person.address), [addressOf(ada), addressOf(cem)]);
+  assert.deepEqual(
+    chat.members.value.map(member => member.person.address),
+    [addressOf(ada), addressOf(cem)],
+  );
 });
 
 test('a channel is read by all and written by its admins', async () => {
@@ -194,11 +222,15 @@ test('a key is found behind a full page of later messages', async () => {
   await atAda.send({ text: 'with the key' });
   for (let i = 0; i < 24; i++) await atAda.send({ text: 'x'.repeat(40_000) });
   await atAda.send({ text: 'last' });
-  await until(() => texts(atAda).includes('last') && atAda.messages.value.every(({ delivery }) => delivery?.state !== 'waiting'), 'that all is sent');
+  await until(
+    () => texts(atAda).includes('last') && atAda.messages.value.every(({ delivery }) => delivery?.state !== 'waiting'),
+    'that all is sent',
+  );
 
   const device = await restored(ben);
 
-  const preview = () => [...device.conversations.value, ...device.newPeople.value].find(chat => chat.id === id)?.last?.content;
+  const preview = () =>
+    [...device.conversations.value, ...device.newPeople.value].find(chat => chat.id === id)?.last?.content;
   await until(preview, 'the preview');
   assert.deepEqual(preview(), { type: 'text', text: 'last' });
 });

@@ -57,7 +57,12 @@ describe('a copy', () => {
         cipherparams: { iv: '6087dab2f9fdbbfaddc31a909735c1e6' },
         ciphertext: '5318b4d5bcd28de64ee5559e671353e16f075ecae9f99c7a79a38af5f869aa46',
         kdf: 'pbkdf2',
-        kdfparams: { c: 262144, dklen: 32, prf: 'hmac-sha256', salt: 'ae3cd4e7013836a3df6bd7241b12db061dbe2c6785853cce422d148a624ce0bd' },
+        kdfparams: {
+          c: 262144,
+          dklen: 32,
+          prf: 'hmac-sha256',
+          salt: 'ae3cd4e7013836a3df6bd7241b12db061dbe2c6785853cce422d148a624ce0bd',
+        },
         mac: '517ead924a9d0dc3124507e3393d175ce3ff7c1e96529c6c555ce9e51205e9b2',
       },
     };
@@ -72,7 +77,10 @@ describe('a copy', () => {
     const slow = { n: 2 ** 17, r: 8, p: 1000 };
     for (const cost of [costly, slow, { n: 3, r: 8, p: 1 }, { n: '8', r: 8, p: 1 }]) {
       const kdfparams = { ...crypto.kdfparams, ...cost };
-      await assert.rejects(readCopy(JSON.stringify({ ...file, crypto: { ...crypto, kdfparams } }), ''), refuses('not_a_copy'));
+      await assert.rejects(
+        readCopy(JSON.stringify({ ...file, crypto: { ...crypto, kdfparams } }), ''),
+        refuses('not_a_copy'),
+      );
     }
     await assert.rejects(readCopy('['.repeat(20_000), ''), refuses('not_a_copy'));
     await assert.rejects(readCopy('{}', ''), refuses('not_a_copy'));
@@ -120,13 +128,20 @@ describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
     await until(() => devices.every(device => device.connection.value.state === 'live'), 'the connections');
     const says = async (from: Parley, to: Parley, text: string): Promise<void> => {
       await (await dialog(from, to)).send({ text });
-      const lines = (device: Parley) => [...device.conversations.value, ...device.newPeople.value].map(({ last }) => last?.content);
-      await until(() => devices.every(device => lines(device).some(line => line?.type === 'text' && line.text === text)), text);
+      const lines = (device: Parley) =>
+        [...device.conversations.value, ...device.newPeople.value].map(({ last }) => last?.content);
+      await until(
+        () => devices.every(device => lines(device).some(line => line?.type === 'text' && line.text === text)),
+        text,
+      );
     };
     await says(ada, ben, 'hello');
     await says(ben, ada, 'an answer');
 
-    assert.deepEqual(devices.map(device => device.me.value!.copyDue), [undefined, undefined, undefined]);
+    assert.deepEqual(
+      devices.map(device => device.me.value!.copyDue),
+      [undefined, undefined, undefined],
+    );
     await fromFile.account.resetEncryptionKey();
     assert.equal(fromFile.me.value!.copyDue, 'answered');
   });
@@ -156,7 +171,10 @@ describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
 
     link.set(false);
     await assert.rejects(ada.account.offerDevice(), refuses('offline'));
-    await assert.rejects((await browser(link.url)).account.joinDevice(offer.code, () => undefined), refuses('offline'));
+    await assert.rejects(
+      (await browser(link.url)).account.joinDevice(offer.code, () => undefined),
+      refuses('offline'),
+    );
     await until(() => offer.problem.value?.code === 'offline', 'that the node is down');
 
     link.set(true);

@@ -16,7 +16,8 @@ import { browser, closeAll, nodes, person, until } from './people';
 
 after(closeAll);
 
-const textOf = ({ last }: Conversation): string | undefined => (last?.content.type === 'text' ? last.content.text : undefined);
+const textOf = ({ last }: Conversation): string | undefined =>
+  last?.content.type === 'text' ? last.content.text : undefined;
 
 /** A user with dialogs, and a browser that has not signed in yet. `requests` has the path and query of each request. */
 async function newDevice(context: TestContext, dialogs: number, messages: number) {
@@ -78,10 +79,16 @@ describe('the list of conversations', { skip: nodes.length === 0 }, () => {
 
     const calls = await stopCounting();
     const rows = device.conversations().accepted.value;
-    assert.deepEqual(rows.map(row => `${row.peer!.name}: ${textOf(row)}`), rows.map((_, i) => `Friend ${dialogs - i}: Message 2 of dialog ${dialogs - i}`));
+    assert.deepEqual(
+      rows.map(row => `${row.peer!.name}: ${textOf(row)}`),
+      rows.map((_, i) => `Friend ${dialogs - i}: Message 2 of dialog ${dialogs - i}`),
+    );
     assert.equal(rows.length, dialogs);
     assert.equal(device.requests.filter(url => url === '/identities').length, 1);
-    assert.deepEqual(device.requests.filter(url => url.startsWith('/identity/') && !url.endsWith(device.user.api.signer.address)), []);
+    assert.deepEqual(
+      device.requests.filter(url => url.startsWith('/identity/') && !url.endsWith(device.user.api.signer.address)),
+      [],
+    );
     assert.equal(device.requests.filter(url => url.endsWith('/messages?limit=20')).length, prefetched);
     const own = device.requests.filter(url => url.startsWith('/identity/')).length;
     assert.equal(calls('isSignedBy'), 2 * dialogs + prefetched * messages + own);
@@ -102,8 +109,17 @@ describe('the list of conversations', { skip: nodes.length === 0 }, () => {
     await sender(device.friends[1]!, device.user)('Welcome back');
 
     await until(() => textOf(device.conversations().accepted.value[0]!) === 'Welcome back', 'the newest message');
-    assert.deepEqual(device.conversations().accepted.value.map(row => [textOf(row), row.unread]), [['Welcome back', 22], ['While you were away', 22]]);
-    assert.deepEqual(device.requests.filter(url => /^\/(conversations|dialogs|identities)/.test(url)), []);
+    assert.deepEqual(
+      device.conversations().accepted.value.map(row => [textOf(row), row.unread]),
+      [
+        ['Welcome back', 22],
+        ['While you were away', 22],
+      ],
+    );
+    assert.deepEqual(
+      device.requests.filter(url => /^\/(conversations|dialogs|identities)/.test(url)),
+      [],
+    );
   });
 
   test('shows the beginning of a message that is too long for the node’s list', async context => {
@@ -126,7 +142,15 @@ describe('the list of conversations', { skip: nodes.length === 0 }, () => {
 
     const [{ api }, peer] = [device.user, stranger.api.signer.address];
     const { hlc: position } = (await api.get<{ messages: WireMessage[] }>(`/dialogs/${peer}/messages`)).messages[0]!;
-    await api.write(await api.prepare('POST', `/dialogs/${peer}/messages/read`, { position }, 'read', readContent(dialogId(api.signer.address, peer), position)));
+    await api.write(
+      await api.prepare(
+        'POST',
+        `/dialogs/${peer}/messages/read`,
+        { position },
+        'read',
+        readContent(dialogId(api.signer.address, peer), position),
+      ),
+    );
 
     await until(() => device.conversations().accepted.value.length === 1, 'the accepted dialog');
   });
@@ -139,15 +163,25 @@ describe('the list of conversations', { skip: nodes.length === 0 }, () => {
     await eve.opened.value!.send({ text: 'Hello' });
     await until(() => eve.opened.value!.messages.value.at(-1)?.delivery?.state === 'sent', 'the message is sent');
     // Stored directly, since signing and verifying so many ops would take a minute.
-    const { ops: [create] } = await device.user.api.get<{ ops: Op[] }>(`/groups/${id}/ops`);
-    const ops = Array.from({ length: MAX_OPS }, (_, i): Op => ({ ...create!, op: 'set_title', op_id: `${i}`, prev: [create!.op_id] }));
+    const {
+      ops: [create],
+    } = await device.user.api.get<{ ops: Op[] }>(`/groups/${id}/ops`);
+    const ops = Array.from({ length: MAX_OPS }, (_, i): Op => ({
+      ...create!,
+      op: 'set_title',
+      op_id: `${i}`,
+      prev: [create!.op_id],
+    }));
     await device.tables().group.change(id, () => ({ ops: [create!, ...ops], cursor: '', withheld: false }));
 
     await device.signIn();
     await device.listed();
 
     assert.deepEqual(device.conversations().accepted.value.map(textOf), ['Message 1 of dialog 1']);
-    assert.deepEqual(device.conversations().requests.value.map(({ title }) => title), ['Harbour crew']);
+    assert.deepEqual(
+      device.conversations().requests.value.map(({ title }) => title),
+      ['Harbour crew'],
+    );
     await device.engine().open(id);
     assert.ok(device.engine().opened.value!.isTooLarge);
     await assert.rejects(device.engine().groups.current(id), { problem: { code: 'group_too_large' } });

@@ -45,7 +45,9 @@ export async function dialog(one: Parley, other: Parley): Promise<Chat> {
 }
 
 export const texts = (chat: Chat): string[] =>
-  chat.messages.value.map(({ content }) => (content.type === 'text' ? content.text : content.type === 'closed' ? `closed: ${content.reason}` : content.type));
+  chat.messages.value.map(({ content }) =>
+    content.type === 'text' ? content.text : content.type === 'closed' ? `closed: ${content.reason}` : content.type,
+  );
 
 /** Ends everything, so that the process can. */
 export async function closeAll(): Promise<void> {

@@ -2,7 +2,14 @@ import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { hex, unhex } from 'engine/bytes';
 import {
-  dialogId, identityContent, KINDS, messageContent, messageId, readContent, type RecordKind, signingString,
+  dialogId,
+  identityContent,
+  KINDS,
+  messageContent,
+  messageId,
+  readContent,
+  type RecordKind,
+  signingString,
 } from 'engine/records';
 import { addressOf, isSignedBy, keySigner } from 'engine/signing';
 import { vectors } from './vectors';
@@ -50,7 +57,12 @@ describe('the published examples of the protocol', () => {
   for (const request of protocol.requests) {
     test(`the request ${request.method} ${request.path} is signed byte for byte`, async () => {
       const body = new TextEncoder().encode(request.body ?? '');
-      const text = signingString({ method: request.method, path: request.path, body }, author.address, request.ts, protocol.node.peer_id);
+      const text = signingString(
+        { method: request.method, path: request.path, body },
+        author.address,
+        request.ts,
+        protocol.node.peer_id,
+      );
       assert.equal(text, request.string_to_sign);
       assert.equal((await keySigner(unhex(author.private)).sign(text)).sig, request.sig);
     });
@@ -60,6 +72,7 @@ describe('the published examples of the protocol', () => {
     const { string_to_sign: text, sig } = protocol.records[0];
     const order = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n;
     const s = (order - BigInt(`0x${sig.slice(64, 128)}`)).toString(16).padStart(64, '0');
-    for (const v of ['00', '01']) assert.ok(!isSignedBy(author.address, text, { sig: sig.slice(0, 64) + s + v, sig_version: 1 }));
+    for (const v of ['00', '01'])
+      assert.ok(!isSignedBy(author.address, text, { sig: sig.slice(0, 64) + s + v, sig_version: 1 }));
   });
 });

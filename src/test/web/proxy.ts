@@ -2,16 +2,22 @@ import { createServer, type IncomingMessage, request, type ServerResponse } from
 import type { AddressInfo, Socket } from 'node:net';
 
 /** A network between a browser and its node, which can be cut. What `answers` takes does not reach the node. */
-export async function cable(node: string, answers: (request: IncomingMessage, response: ServerResponse) => boolean = () => false) {
+export async function cable(
+  node: string,
+  answers: (request: IncomingMessage, response: ServerResponse) => boolean = () => false,
+) {
   const sockets = new Set<Socket>();
   let cut = false;
   const server = createServer((incoming, answer) => {
     if (answers(incoming, answer)) return;
     const { hostname, port } = new URL(node);
-    const outgoing = request({ hostname, port, path: incoming.url, method: incoming.method, headers: incoming.headers }, response => {
-      answer.writeHead(response.statusCode!, response.headers);
-      response.pipe(answer);
-    });
+    const outgoing = request(
+      { hostname, port, path: incoming.url, method: incoming.method, headers: incoming.headers },
+      response => {
+        answer.writeHead(response.statusCode!, response.headers);
+        response.pipe(answer);
+      },
+    );
     outgoing.on('error', () => answer.destroy());
     answer.on('close', () => outgoing.destroy());
     incoming.pipe(outgoing);

@@ -7,7 +7,11 @@ import { browser, closeAll, nodes, person, until } from './people';
 
 /** The push service of a browser, with one subscription at most. */
 class FakePushManager {
-  subscription: { endpoint: string; options: { applicationServerKey: ArrayBuffer }; unsubscribe(): Promise<boolean> } | null = null;
+  subscription: {
+    endpoint: string;
+    options: { applicationServerKey: ArrayBuffer };
+    unsubscribe(): Promise<boolean>;
+  } | null = null;
   fails: DOMException | undefined;
   private made = 0;
 
@@ -21,7 +25,11 @@ class FakePushManager {
       this.subscription = null;
       return true;
     };
-    this.subscription = { endpoint: `https://push.example/${++this.made}`, options: { applicationServerKey: applicationServerKey.buffer }, unsubscribe };
+    this.subscription = {
+      endpoint: `https://push.example/${++this.made}`,
+      options: { applicationServerKey: applicationServerKey.buffer },
+      unsubscribe,
+    };
     return this.subscription;
   };
 }
@@ -43,7 +51,8 @@ class FakePushes {
 
   private async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     assert.ok(request.headers['x-sig']);
-    const say = (status: number, body: object): void => void response.writeHead(status, { 'Content-Type': 'application/json' }).end(JSON.stringify(body));
+    const say = (status: number, body: object): void =>
+      void response.writeHead(status, { 'Content-Type': 'application/json' }).end(JSON.stringify(body));
     this.requests.push(`${request.method} ${request.url}`);
     let body = '';
     for await (const part of request) body += part;
@@ -51,7 +60,9 @@ class FakePushes {
     if (request.method === 'GET') return say(200, { key: this.key.toString('base64url'), subscriptions: [] });
     if (request.method === 'DELETE') {
       const id = request.url!.slice('/push/'.length);
-      return this.subscriptions.delete(id) ? say(200, { id }) : say(404, { code: 'not_found', detail: 'no such subscription' });
+      return this.subscriptions.delete(id)
+        ? say(200, { id })
+        : say(404, { code: 'not_found', detail: 'no such subscription' });
     }
     if (this.refuses) return say(this.refuses.status, { code: this.refuses.code, detail: 'no' });
     const { endpoint } = JSON.parse(body) as { endpoint: string };
@@ -67,7 +78,12 @@ let pushes: FakePushes;
 beforeEach(() => {
   push = new FakePushManager();
   pushes = new FakePushes();
-  const registration = { pushManager: push, update: async () => undefined, addEventListener: () => undefined, unregister: async () => true };
+  const registration = {
+    pushManager: push,
+    update: async () => undefined,
+    addEventListener: () => undefined,
+    unregister: async () => true,
+  };
   const serviceWorker = {
     ready: Promise.resolve(registration),
     register: async () => registration,
@@ -163,7 +179,9 @@ describe('notifications while no page is open', { skip: nodes.length === 0, time
     await eventually(() => pushes.requests.filter(request => request === 'GET /push').length === 2);
     await tab.notifyClosed(false);
     tellKey();
-    await eventually(() => pushes.requests.includes('DELETE /push/2') && pushes.subscriptions.size === 0 && push.subscription === null);
+    await eventually(
+      () => pushes.requests.includes('DELETE /push/2') && pushes.subscriptions.size === 0 && push.subscription === null,
+    );
     assert.equal(next.me.value!.push, undefined);
     link.close();
   });

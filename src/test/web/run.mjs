@@ -30,11 +30,17 @@ try {
     nodePaths: [join(client, 'node_modules')],
     // The paths of tsconfig.json are for the compiler: they lead to another copy of some packages.
     tsconfigRaw: '{}',
-    alias: { engine: join(client, 'src/engine'), model: join(client, 'src/model'), '@noble/hashes/scrypt.js': join(here, 'scrypt.ts') },
+    alias: {
+      engine: join(client, 'src/engine'),
+      model: join(client, 'src/model'),
+      '@noble/hashes/scrypt.js': join(here, 'scrypt.ts'),
+    },
     define: { VECTORS: JSON.stringify(join(here, '../resources/vectors')) },
     logLevel: 'warning',
   });
-  const { status } = spawnSync(process.execPath, ['--enable-source-maps', '--test-reporter=spec', bundle], { stdio: 'inherit' });
+  const { status } = spawnSync(process.execPath, ['--enable-source-maps', '--test-reporter=spec', bundle], {
+    stdio: 'inherit',
+  });
   process.exitCode = status ?? 1;
 } finally {
   rmSync(directory, { recursive: true, force: true });

@@ -38,6 +38,8 @@ test('a read time is shown only for the newest message that was read, and own me
   atBen.markRead(atBen.messages.value[2]!.id);
 
   await until(() => atAda.messages.value[1]!.delivery?.state === 'read', 'that Ben has read both');
-  const hasTime = atAda.messages.value.slice(0, 2).map(({ delivery }) => delivery?.state === 'read' && delivery.time !== undefined);
+  const hasTime = atAda.messages.value
+    .slice(0, 2)
+    .map(({ delivery }) => delivery?.state === 'read' && delivery.time !== undefined);
   assert.deepEqual(hasTime, [false, true]);
 });

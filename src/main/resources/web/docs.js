@@ -18,16 +18,28 @@
   // Search. The index is loaded when the search is opened for the first time.
 
   /** Letters and digits of any script; what stands between them separates words. */
-  const wordsOf = text => text.toLowerCase().match(/[\p{L}\p{N}_]+/gu)?.slice(0, 8) ?? [];
+  const wordsOf = text =>
+    text
+      .toLowerCase()
+      .match(/[\p{L}\p{N}_]+/gu)
+      ?.slice(0, 8) ?? [];
   const escaped = word => word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
   const startOf = words => new RegExp(`(?<![\\p{L}\\p{N}])(?:${words.map(escaped).join('|')})`, 'giu');
 
   let sections = null;
 
   globalThis.parleySearch = pages => {
-    sections = pages.flatMap(([address, chapter, parts]) => parts.map(([anchor, title, text], i) => ({
-      address: i ? `${address}#${anchor}` : address, chapter, page: parts[0][1], title, text, isPage: !i, lower: text.toLowerCase(),
-    })));
+    sections = pages.flatMap(([address, chapter, parts]) =>
+      parts.map(([anchor, title, text], i) => ({
+        address: i ? `${address}#${anchor}` : address,
+        chapter,
+        page: parts[0][1],
+        title,
+        text,
+        isPage: !i,
+        lower: text.toLowerCase(),
+      })),
+    );
     find();
   };
 
@@ -78,24 +90,47 @@
       status.textContent = words.length ? 'Loading …' : '';
       return;
     }
-    const found = sections.map(section => ({ section, score: scoreOf(section, words) }))
-      .filter(({ score }) => score).sort((a, b) => b.score - a.score).slice(0, MAX_RESULTS);
-    status.textContent = found.length === 0 ? `Nothing found for “${field.value.trim()}”.` : found.length === MAX_RESULTS
-      ? `The best ${MAX_RESULTS} results` : found.length === 1 ? '1 result' : `${found.length} results`;
-    results.replaceChildren(...found.map(({ section }) => {
-      const address = new URL(section.address, own.src);
-      address.searchParams.set('found', words.join(' '));
-      const where = section.isPage ? section.chapter : section.page;
-      return element('li', {}, element('a', { href: address.href },
-        ...marked(section.title, words, 'b'), where ? ` · ${where}` : '', element('span', {}, ...marked(excerpt(section.text, words), words, 'b'))));
-    }));
+    const found = sections
+      .map(section => ({ section, score: scoreOf(section, words) }))
+      .filter(({ score }) => score)
+      .sort((a, b) => b.score - a.score)
+      .slice(0, MAX_RESULTS);
+    status.textContent =
+      found.length === 0
+        ? `Nothing found for “${field.value.trim()}”.`
+        : found.length === MAX_RESULTS
+          ? `The best ${MAX_RESULTS} results`
+          : found.length === 1
+            ? '1 result'
+            : `${found.length} results`;
+    results.replaceChildren(
+      ...found.map(({ section }) => {
+        const address = new URL(section.address, own.src);
+        address.searchParams.set('found', words.join(' '));
+        const where = section.isPage ? section.chapter : section.page;
+        return element(
+          'li',
+          {},
+          element(
+            'a',
+            { href: address.href },
+            ...marked(section.title, words, 'b'),
+            where ? ` · ${where}` : '',
+            element('span', {}, ...marked(excerpt(section.text, words), words, 'b')),
+          ),
+        );
+      }),
+    );
   }
 
   function openSearch() {
     if (!sections && !document.querySelector('script[data-search]')) {
       const index = element('script', { src: new URL(own.dataset.index, location.href).href });
       index.dataset.search = '';
-      index.onerror = () => { index.remove(); status.textContent = 'The search could not be loaded. Is the node running?'; };
+      index.onerror = () => {
+        index.remove();
+        status.textContent = 'The search could not be loaded. Is the node running?';
+      };
       document.head.append(index);
     }
     document.getElementById('tree').hidePopover?.();
@@ -135,17 +170,37 @@
 
   // Keys.
 
-  const keys = [['←', 'previous page'], ['→', 'next page'], ['S or /', 'search'], ['?', 'this help'], ['Esc', 'close, and unmark what was found']];
+  const keys = [
+    ['←', 'previous page'],
+    ['→', 'next page'],
+    ['S or /', 'search'],
+    ['?', 'this help'],
+    ['Esc', 'close, and unmark what was found'],
+  ];
   const close = element('button', { type: 'button', textContent: 'Close', onclick: () => help.close() });
-  const help = element('dialog', {}, element('h2', { textContent: 'Keys' }),
-    element('dl', {}, ...keys.flatMap(([key, does]) => [element('dt', {}, element('kbd', { textContent: key })), element('dd', { textContent: does })])), close);
+  const help = element(
+    'dialog',
+    {},
+    element('h2', { textContent: 'Keys' }),
+    element(
+      'dl',
+      {},
+      ...keys.flatMap(([key, does]) => [
+        element('dt', {}, element('kbd', { textContent: key })),
+        element('dd', { textContent: does }),
+      ]),
+    ),
+    close,
+  );
   help.setAttribute('aria-label', 'Keys');
 
   /** Whether the arrow keys scroll or choose something there. */
-  const needsArrows = target => target.closest('input') || target.scrollWidth > target.clientWidth && target.tabIndex >= 0;
+  const needsArrows = target =>
+    target.closest('input') || (target.scrollWidth > target.clientWidth && target.tabIndex >= 0);
 
   document.addEventListener('keydown', event => {
-    if (event.ctrlKey || event.altKey || event.metaKey || event.defaultPrevented || searchDialog.open || help.open) return;
+    if (event.ctrlKey || event.altKey || event.metaKey || event.defaultPrevented || searchDialog.open || help.open)
+      return;
     const beside = { ArrowLeft: 'prev', ArrowRight: 'next' }[event.key];
     if (beside) {
       if (!event.shiftKey && !needsArrows(event.target)) document.querySelector(`.beside a[rel="${beside}"]`)?.click();
@@ -165,7 +220,9 @@
     const selection = getSelection();
     selection.selectAllChildren(block.querySelector('code'));
     button.textContent = document.execCommand('copy') ? 'Copied' : 'Press Ctrl+C';
-    setTimeout(() => { button.textContent = 'Copy'; }, 2000);
+    setTimeout(() => {
+      button.textContent = 'Copy';
+    }, 2000);
   }
 
   for (const block of main.querySelectorAll('pre')) {
@@ -187,19 +244,29 @@
   async function nameNode() {
     if ('examples' in main.dataset) {
       replaceInTexts(URL_PLACEHOLDER, location.origin);
-      for (const link of main.querySelectorAll(`a[href^="${URL_PLACEHOLDER}"]`)) link.href = link.href.replace(URL_PLACEHOLDER, location.origin);
+      for (const link of main.querySelectorAll(`a[href^="${URL_PLACEHOLDER}"]`))
+        link.href = link.href.replace(URL_PLACEHOLDER, location.origin);
     }
     if (!main.textContent.includes(ID_PLACEHOLDER)) return;
     const response = await fetch('/node', { headers: { 'X-Page-Code': own.dataset.code } });
-    const { peer_id: id, addresses: [address] } = await response.json();
+    const {
+      peer_id: id,
+      addresses: [address],
+    } = await response.json();
     // A loopback address is of no use in an example for another machine.
-    if (address && !/^\/ip4\/127\.|^\/ip6\/::1\//.test(address)) replaceInTexts(PEER_PLACEHOLDER, address.includes('/p2p/') ? address : `${address}/p2p/${id}`);
+    if (address && !/^\/ip4\/127\.|^\/ip6\/::1\//.test(address))
+      replaceInTexts(PEER_PLACEHOLDER, address.includes('/p2p/') ? address : `${address}/p2p/${id}`);
     replaceInTexts(`"${ID_PLACEHOLDER}"`, `"${id}"`);
   }
 
   if (own.dataset.code) nameNode().catch(() => {}); // The placeholders are readable too.
 
-  const searchButton = element('button', { type: 'button', className: 'search', onclick: openSearch }, 'Search', element('kbd', { textContent: '/' }));
+  const searchButton = element(
+    'button',
+    { type: 'button', className: 'search', onclick: openSearch },
+    'Search',
+    element('kbd', { textContent: '/' }),
+  );
   document.querySelector('.tools').append(searchButton);
   document.body.append(searchDialog, help);
   // Long trees scroll to the page that is shown.

@@ -5,12 +5,24 @@
   // The page is sandboxed, so it has no storage. The reference does not start without one: it gets one that forgets.
   class Storage {
     #items = new Map();
-    get length() { return this.#items.size; }
-    key(index) { return [...this.#items.keys()][index] ?? null; }
-    getItem(key) { return this.#items.get(String(key)) ?? null; }
-    setItem(key, value) { this.#items.set(String(key), String(value)); }
-    removeItem(key) { this.#items.delete(String(key)); }
-    clear() { this.#items.clear(); }
+    get length() {
+      return this.#items.size;
+    }
+    key(index) {
+      return [...this.#items.keys()][index] ?? null;
+    }
+    getItem(key) {
+      return this.#items.get(String(key)) ?? null;
+    }
+    setItem(key, value) {
+      this.#items.set(String(key), String(value));
+    }
+    removeItem(key) {
+      this.#items.delete(String(key));
+    }
+    clear() {
+      this.#items.clear();
+    }
   }
   for (const name of ['localStorage', 'sessionStorage']) {
     Object.defineProperty(globalThis, name, { value: new Storage(), configurable: true });
@@ -22,7 +34,12 @@
   const concat = (...parts) => Uint8Array.from(parts.flatMap(part => [...part]));
   const hex = bytes => Array.from(bytes, byte => byte.toString(16).padStart(2, '0')).join('');
   const unhex = text => Uint8Array.from(text.replace(/^0x/i, '').match(/../g) ?? [], byte => parseInt(byte, 16));
-  const uint = (number, length) => unhex(BigInt(number).toString(16).padStart(2 * length, '0'));
+  const uint = (number, length) =>
+    unhex(
+      BigInt(number)
+        .toString(16)
+        .padStart(2 * length, '0'),
+    );
   const sized = bytes => concat(uint(bytes.length, 4), bytes);
   const base64 = text => Uint8Array.from(atob(text), char => char.charCodeAt(0));
   const bigint = bytes => BigInt('0x' + hex(bytes));
@@ -36,17 +53,21 @@
     let lfsr = 1;
     for (let round = 0; round < 24; round++) {
       const columns = [0, 1, 2, 3, 4].map(x => lanes[x] ^ lanes[x + 5] ^ lanes[x + 10] ^ lanes[x + 15] ^ lanes[x + 20]);
-      lanes.forEach((_, i) => { lanes[i] ^= columns[(i + 4) % 5] ^ rotate64(columns[(i + 1) % 5], 1); });
+      lanes.forEach((_, i) => {
+        lanes[i] ^= columns[(i + 4) % 5] ^ rotate64(columns[(i + 1) % 5], 1);
+      });
       let [x, y, moving] = [1, 0, lanes[1]];
       for (let step = 1; step <= 24; step++) {
         [x, y] = [y, (2 * x + 3 * y) % 5];
-        const turned = rotate64(moving, (step * (step + 1) / 2) % 64);
+        const turned = rotate64(moving, ((step * (step + 1)) / 2) % 64);
         moving = lanes[x + 5 * y];
         lanes[x + 5 * y] = turned;
       }
       for (let start = 0; start < 25; start += 5) {
         const row = lanes.slice(start, start + 5);
-        row.forEach((lane, i) => { lanes[start + i] = lane ^ (~row[(i + 1) % 5] & row[(i + 2) % 5]); });
+        row.forEach((lane, i) => {
+          lanes[start + i] = lane ^ (~row[(i + 1) % 5] & row[(i + 2) % 5]);
+        });
       }
       for (let bit = 0; bit < 7; bit++) {
         lfsr = ((lfsr << 1) ^ ((lfsr >> 7) * 0x71)) % 256;
@@ -75,7 +96,16 @@
   const [CHUNK_START, CHUNK_END, PARENT, ROOT] = [1, 2, 4, 8];
   const IV = [0x6a09e667, 0xbb67ae85, 0x3c6ef372, 0xa54ff53a, 0x510e527f, 0x9b05688c, 0x1f83d9ab, 0x5be0cd19];
   const ORDER = [2, 6, 3, 10, 7, 0, 4, 13, 1, 11, 12, 5, 9, 14, 15, 8];
-  const LANES = [[0, 4, 8, 12], [1, 5, 9, 13], [2, 6, 10, 14], [3, 7, 11, 15], [0, 5, 10, 15], [1, 6, 11, 12], [2, 7, 8, 13], [3, 4, 9, 14]];
+  const LANES = [
+    [0, 4, 8, 12],
+    [1, 5, 9, 13],
+    [2, 6, 10, 14],
+    [3, 7, 11, 15],
+    [0, 5, 10, 15],
+    [1, 6, 11, 12],
+    [2, 7, 8, 13],
+    [3, 4, 9, 14],
+  ];
   const rotate32 = (word, by) => (word >>> by) | (word << (32 - by));
 
   /** The chaining value after one block: eight words. */
@@ -83,7 +113,10 @@
     const v = Int32Array.from([...chain, ...IV.slice(0, 4), counter, 0, length, flags]);
     for (let round = 0; round < 7; round++) {
       LANES.forEach(([a, b, c, d], i) => {
-        for (const [word, first, second] of [[words[2 * i], 16, 12], [words[2 * i + 1], 8, 7]]) {
+        for (const [word, first, second] of [
+          [words[2 * i], 16, 12],
+          [words[2 * i + 1], 8, 7],
+        ]) {
           v[a] += v[b] + word;
           v[d] = rotate32(v[d] ^ v[a], first);
           v[c] += v[d];
@@ -184,8 +217,15 @@
       numberOf(['member', 'admin'], role),
       numberOf(['dm', 'group', 'channel'], kind),
     ];
-    return concat(chat, unhex(target), numbers, nonce ? unhex(nonce) : new Uint8Array(16), sized(utf8(title ?? '')),
-      [prev.length], ...prev.map(unhex));
+    return concat(
+      chat,
+      unhex(target),
+      numbers,
+      nonce ? unhex(nonce) : new Uint8Array(16),
+      sized(utf8(title ?? '')),
+      [prev.length],
+      ...prev.map(unhex),
+    );
   }
 
   /**
@@ -214,9 +254,19 @@
     const chat = dialog ? dialogChat(id) : unhex(id);
     if (action === 'messages/read') return ['read', concat(chat, uint(body.position, 8))];
     const { kind, heads } = dialog ? { kind: 'dm' } : await group();
-    if (action === 'membership') return ['member', opContent(chat, { op: 'remove', target: address, kind, prev: heads })];
-    return ['message', concat(chat, [numberOf(['dm', 'group', 'channel'], kind)], dialog ? unhex(id) : new Uint8Array(20),
-      [body.msg_type ?? 0], sized(utf8(body.text ?? '')), sized(base64(body.control ?? '')))];
+    if (action === 'membership')
+      return ['member', opContent(chat, { op: 'remove', target: address, kind, prev: heads })];
+    return [
+      'message',
+      concat(
+        chat,
+        [numberOf(['dm', 'group', 'channel'], kind)],
+        dialog ? unhex(id) : new Uint8Array(20),
+        [body.msg_type ?? 0],
+        sized(utf8(body.text ?? '')),
+        sized(base64(body.control ?? '')),
+      ),
+    ];
   }
 
   // The node on this machine answers no sandboxed page but this one, which it knows by the code that it wrote into it.
@@ -237,14 +287,24 @@
     let record = null;
     // For a group that the node does not show, the typed `prev` stays.
     const group = async (typed = url.searchParams.get('prev')?.split(',')) => {
-      const members = await (await send(await signed(new Request(new URL(`/groups/${parts[1]}/members?limit=1`, url))))).json();
+      const members = await (
+        await send(await signed(new Request(new URL(`/groups/${parts[1]}/members?limit=1`, url))))
+      ).json();
       return { kind: members.kind ?? 'group', heads: members.heads ?? typed ?? [] };
     };
     try {
       const body = text ? JSON.parse(text) : {};
       if (parts[2] === 'ops') {
         const create = body.ops.find(op => op.op === 'create');
-        if (create) parts[1] = hex(hash('p2p-mes/group/1', unhex(address), [numberOf(['dm', 'group', 'channel'], create.kind)], unhex(create.nonce)));
+        if (create)
+          parts[1] = hex(
+            hash(
+              'p2p-mes/group/1',
+              unhex(address),
+              [numberOf(['dm', 'group', 'channel'], create.kind)],
+              unhex(create.nonce),
+            ),
+          );
         url.pathname = parts.join('/');
         const heads = create ? [] : (await group(body.ops[0].prev)).heads;
         text = JSON.stringify({ ops: signOps(node, unhex(parts[1]), heads, body.ops) });
@@ -255,11 +315,24 @@
     } catch {
       // What makes no record is sent as it is, so that the node says what is wrong with it.
     }
-    const signature = record ? sign(node, 'RECORD', ...record) : sign(node, method, url.pathname + url.search, utf8(text));
-    const headers = { 'X-User': address, 'X-Ts': signature.ts, 'X-Node': node, 'X-Sig': signature.sig, 'X-Sig-Version': 1 };
+    const signature = record
+      ? sign(node, 'RECORD', ...record)
+      : sign(node, method, url.pathname + url.search, utf8(text));
+    const headers = {
+      'X-User': address,
+      'X-Ts': signature.ts,
+      'X-Node': node,
+      'X-Sig': signature.sig,
+      'X-Sig-Version': 1,
+    };
     if (text) headers['Content-Type'] = request.headers.get('Content-Type') ?? 'application/json';
     const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}`);
-    show('Request', `${method} ${url.pathname}${url.search}\n${lines.join('\n')}\n\n${text}`.trim(), 'What was signed', signature.text);
+    show(
+      'Request',
+      `${method} ${url.pathname}${url.search}\n${lines.join('\n')}\n\n${text}`.trim(),
+      'What was signed',
+      signature.text,
+    );
     return new Request(url, { method, headers, body: text || undefined });
   }
 
@@ -267,13 +340,21 @@
 
   const element = (name, text) => Object.assign(document.createElement(name), { textContent: text });
   const panel = document.body.appendChild(Object.assign(document.createElement('details'), { id: 'sent' }));
-  panel.append(element('summary', '"Test Request" signs for you'),
-    element('p', `This page has made a key, and forgets it when you leave. Its address is ${address}. Leave the fields under Authentication empty.`));
+  panel.append(
+    element('summary', '"Test Request" signs for you'),
+    element(
+      'p',
+      `This page has made a key, and forgets it when you leave. Its address is ${address}. Leave the fields under Authentication empty.`,
+    ),
+  );
 
   /** Headings and texts by turns. */
   function show(...parts) {
     if (panel.childElementCount === 2) panel.open = true; // Later it stays as the reader left it.
-    panel.replaceChildren(element('summary', `Sent as ${address}`), ...parts.map((text, i) => element(i % 2 ? 'pre' : 'h2', text)));
+    panel.replaceChildren(
+      element('summary', `Sent as ${address}`),
+      ...parts.map((text, i) => element(i % 2 ? 'pre' : 'h2', text)),
+    );
   }
 
   const SIGNED = /^\/(dialogs|groups|conversations|identity|records|events|push|operator)(\/|$)/;
@@ -294,7 +375,10 @@
       const response = await send(await signed(input), options);
       return response.headers.get('Content-Type') === 'text/event-stream' ? await cut(response) : response;
     } catch (error) {
-      show('No answer', 'Either the node does not run, or its setting http.cors_origins is not "*": then it answers no sandboxed page, such as this one.');
+      show(
+        'No answer',
+        'Either the node does not run, or its setting http.cors_origins is not "*": then it answers no sandboxed page, such as this one.',
+      );
       throw error;
     }
   };

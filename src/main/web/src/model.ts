@@ -67,7 +67,17 @@ export type Problem =
   | { readonly code: 'clock'; readonly ms: number }
   /** The node is busy. The engine retries by itself at `until`. */
   | { readonly code: 'busy'; readonly until: Time }
-  | { readonly code: 'offline' | 'node_unavailable' | 'not_member' | 'not_admin' | 'group_changed' | 'group_busy' | 'group_frozen' | 'wallet_refused' }
+  | {
+      readonly code:
+        | 'offline'
+        | 'node_unavailable'
+        | 'not_member'
+        | 'not_admin'
+        | 'group_changed'
+        | 'group_busy'
+        | 'group_frozen'
+        | 'wallet_refused';
+    }
   /** The message was for one person, who has no key or is no longer in the group. */
   | { readonly code: 'no_reader' }
   | { readonly code: 'too_long'; readonly bytes: number; readonly limit: number }
@@ -279,13 +289,21 @@ export type Content =
    * `waiting`: the key may still arrive. `no_key`: encrypted for a key that this device does not have. `ask`: a person who may have the
    * key, and whether the user has asked already.
    */
-  | { readonly type: 'closed'; readonly reason: 'waiting' | 'no_key' | 'newer_version' | 'damaged'; readonly ask?: { readonly person: Person; readonly asked: boolean } }
+  | {
+      readonly type: 'closed';
+      readonly reason: 'waiting' | 'no_key' | 'newer_version' | 'damaged';
+      readonly ask?: { readonly person: Person; readonly asked: boolean };
+    }
   /** The author asked for the keys of earlier messages, or gave them. */
   | { readonly type: 'keys'; readonly change: 'asked' | 'gave' }
   /** The author says that the group continues as another group. */
   | { readonly type: 'moved'; readonly to: ChatId }
   /** A membership change. `whom` is absent if it concerns the author. */
-  | { readonly type: 'member'; readonly change: 'created' | 'added' | 'removed' | 'left' | 'made_admin' | 'made_member'; readonly whom?: Person }
+  | {
+      readonly type: 'member';
+      readonly change: 'created' | 'added' | 'removed' | 'left' | 'made_admin' | 'made_member';
+      readonly whom?: Person;
+    }
   | { readonly type: 'title'; readonly title: string }
   /** The person has changed their name. */
   | { readonly type: 'renamed'; readonly from: string; readonly to: string };

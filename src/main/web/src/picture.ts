@@ -36,7 +36,7 @@ function read(bytes: Uint8Array, view: DataView): Picture | undefined {
  * reading a marker where this code reads a length.
  */
 function jpeg(view: DataView): Picture | undefined {
-  for (let at = 2; view.getUint8(at) === 0xff; ) {
+  for (let at = 2; view.getUint8(at) === 0xff;) {
     const marker = view.getUint8(at + 1);
     if (marker === 0xff) {
       at++; // A fill byte.
@@ -91,7 +91,8 @@ function webp(form: string, view: DataView): Picture | undefined {
   const type = 'image/webp';
   const triple = (at: number): number => view.getUint16(at, true) + (view.getUint8(at + 2) << 16);
   if (form === 'VP8X') return { type, width: 1 + triple(24), height: 1 + triple(27) };
-  if (form === 'VP8 ') return { type, width: view.getUint16(26, true) & 0x3fff, height: view.getUint16(28, true) & 0x3fff };
+  if (form === 'VP8 ')
+    return { type, width: view.getUint16(26, true) & 0x3fff, height: view.getUint16(28, true) & 0x3fff };
   if (form !== 'VP8L') return undefined;
   const bits = view.getUint32(21, true);
   return { type, width: 1 + (bits & 0x3fff), height: 1 + ((bits >> 14) & 0x3fff) };

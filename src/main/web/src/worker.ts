@@ -6,7 +6,10 @@ interface Scope {
   addEventListener(type: string, listener: (event: WorkerEvent) => void): void;
   skipWaiting(): void;
   readonly registration: ServiceWorkerRegistration;
-  readonly clients: { matchAll(kind: { type: 'window'; includeUncontrolled: boolean }): Promise<Client[]>; openWindow(address: string): Promise<unknown> };
+  readonly clients: {
+    matchAll(kind: { type: 'window'; includeUncontrolled: boolean }): Promise<Client[]>;
+    openWindow(address: string): Promise<unknown>;
+  };
 }
 
 /** A tab or window with the page. */
@@ -30,7 +33,11 @@ const TIMEOUT_MS = 2_000;
 
 const isKept = ({ method, mode, url }: Request): boolean => {
   const { origin, pathname } = new URL(url);
-  return method === 'GET' && origin === location.origin && (FILES.includes(pathname) || (mode === 'navigate' && pathname === PAGE));
+  return (
+    method === 'GET' &&
+    origin === location.origin &&
+    (FILES.includes(pathname) || (mode === 'navigate' && pathname === PAGE))
+  );
 };
 
 /** Fetches the page from the node; falls back to the cached page, which matches the cached files. */
@@ -49,7 +56,9 @@ async function file(request: Request): Promise<Response> {
   return (await caches.match(request, { ignoreVary: true })) ?? fetch(request);
 }
 
-scope.addEventListener('install', event => event.waitUntil(caches.open(CACHE).then(cache => cache.addAll([PAGE, ...FILES]))));
+scope.addEventListener('install', event =>
+  event.waitUntil(caches.open(CACHE).then(cache => cache.addAll([PAGE, ...FILES]))),
+);
 
 // Deletes the files of earlier versions: no page that needs them is open any more.
 scope.addEventListener('activate', event =>

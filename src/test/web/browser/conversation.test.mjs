@@ -25,7 +25,8 @@ const write = async (page, text) => {
 const sees = (page, text) => page.locator('.text', { hasText: text }).waitFor();
 
 /** What went wrong in pages, without what a node does not have. */
-const failures = (...pages) => pages.flatMap(page => page.errors).filter(error => !error.startsWith('Failed to load resource'));
+const failures = (...pages) =>
+  pages.flatMap(page => page.errors).filter(error => !error.startsWith('Failed to load resource'));
 
 async function start(page, name) {
   await page.getByLabel('Your name').fill(name);
@@ -103,7 +104,10 @@ test('a picture and a file arrive, without what the camera knew', async () => {
   await ada.getByRole('button', { name: 'Accept' }).click();
   const picture = ada.getByRole('img', { name: 'The pier' });
   await picture.waitFor();
-  assert.equal(await picture.evaluate(image => image.decode().then(() => `${image.naturalWidth} ${image.naturalHeight}`)), '1600 1067');
+  assert.equal(
+    await picture.evaluate(image => image.decode().then(() => `${image.naturalWidth} ${image.naturalHeight}`)),
+    '1600 1067',
+  );
   await picture.click();
   const save = button => Promise.all([ada.waitForEvent('download'), button.click()]).then(([file]) => file);
   const saved = await save(ada.getByRole('dialog').getByRole('button', { name: 'Save' }));
@@ -120,7 +124,10 @@ async function saveCopy(page) {
   await page.getByRole('button', { name: 'Keep a copy' }).last().click();
   await page.waitForFunction(() => document.querySelector('dialog textarea')?.value.split(' ').length === 6);
   const passphrase = await page.getByLabel('Passphrase').inputValue();
-  const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save the file' }).click()]);
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Save the file' }).click(),
+  ]);
   return { file: await file.path(), passphrase };
 }
 
@@ -157,7 +164,10 @@ test('a copy opens in another browser, and a code lets in a third one', async ()
   assert.match(digits, /^\d{20}$/);
   assert.equal(await second.locator('dialog .number').textContent(), digits);
   await second.setViewportSize({ width: 320, height: 640 });
-  assert.ok(await second.locator('dialog[open]').evaluate(dialog => dialog.scrollWidth <= dialog.clientWidth), 'a phone shows all digits');
+  assert.ok(
+    await second.locator('dialog[open]').evaluate(dialog => dialog.scrollWidth <= dialog.clientWidth),
+    'a phone shows all digits',
+  );
   await second.getByRole('button', { name: 'Yes, let it in' }).click();
   await third.getByRole('button', { name: 'Settings' }).click();
   assert.equal(await third.locator('.content code').textContent(), address);
@@ -167,15 +177,24 @@ test('copies and files go from the page to the terminal and back, and open what 
   const directory = mkdtempSync(join(tmpdir(), 'parley-'));
   const keys = name => join(directory, name);
   const parley = (name, passphrase, ...words) =>
-    execFileSync(command[0], [...command.slice(1), ...words, '--key', keys(name)], { encoding: 'utf8', env: { ...process.env, PARLEY_PASSPHRASE: passphrase } });
+    execFileSync(command[0], [...command.slice(1), ...words, '--key', keys(name)], {
+      encoding: 'utf8',
+      env: { ...process.env, PARLEY_PASSPHRASE: passphrase },
+    });
   const chat = (name, passphrase, ...words) => parley(name, passphrase, 'chat', ...words, '--node', node);
-  const sent = page => page.locator('.own .meta', { hasText: /Sent|Read/ }).last().waitFor();
+  const sent = page =>
+    page
+      .locator('.own .meta', { hasText: /Sent|Read/ })
+      .last()
+      .waitFor();
 
   const [ken] = parley('ken', 'secret', 'key', 'new', '--light').split('\n');
   chat('ken', 'secret', 'inbox');
   const page = await open(browser, `${node}#${ken}`);
   await start(page, 'Mara');
-  await page.locator('.attach input').setInputFiles({ name: 'anchor.txt', mimeType: 'text/plain', buffer: Buffer.from('40 kg') });
+  await page
+    .locator('.attach input')
+    .setInputFiles({ name: 'anchor.txt', mimeType: 'text/plain', buffer: Buffer.from('40 kg') });
   await write(page, 'Did the anchor arrive?');
   await sent(page);
   await page.getByRole('button', { name: 'Settings' }).click();

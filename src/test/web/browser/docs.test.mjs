@@ -7,10 +7,15 @@ import { ALL_LOOKS, DESKTOP, launch, open, PHONE } from './browser.mjs';
 
 const docs = new URL('docs', process.env.PARLEY_NODE).href;
 let browser;
-before(async () => { browser = await launch(); });
+before(async () => {
+  browser = await launch();
+});
 after(() => browser?.close());
 
-const LOOKS = [{ size: PHONE, colorScheme: 'dark' }, { size: DESKTOP, colorScheme: 'light' }];
+const LOOKS = [
+  { size: PHONE, colorScheme: 'dark' },
+  { size: DESKTOP, colorScheme: 'light' },
+];
 
 async function visit(path, options, steps) {
   const page = await open(browser, docs + path, options);
@@ -23,16 +28,25 @@ test('axe finds nothing', async () => {
   const axe = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
   await visit('', { bypassCSP: true }, async page => {
     const [phone, desktop] = LOOKS;
-    for (const [path, open, looks] of [['', '', LOOKS], ['/reference/settings', '/', [desktop]], ['/build/client', '?', [phone]]]) {
+    for (const [path, open, looks] of [
+      ['', '', LOOKS],
+      ['/reference/settings', '/', [desktop]],
+      ['/build/client', '?', [phone]],
+    ]) {
       await page.goto(docs + path);
       await page.evaluate(axe);
       if (open) await page.keyboard.press(open);
       for (const { size, colorScheme } of ALL_LOOKS ? LOOKS : looks) {
         await page.setViewportSize(size);
         await page.emulateMedia({ colorScheme });
-        const { violations, passes } = await page.evaluate(() => window.axe.run(document, { resultTypes: ['violations'] }));
+        const { violations, passes } = await page.evaluate(() =>
+          window.axe.run(document, { resultTypes: ['violations'] }),
+        );
         assert.ok(passes.length > 10);
-        assert.deepEqual(violations.map(({ id, nodes }) => `${path} ${colorScheme}: ${id}: ${nodes.map(node => node.html)}`), []);
+        assert.deepEqual(
+          violations.map(({ id, nodes }) => `${path} ${colorScheme}: ${id}: ${nodes.map(node => node.html)}`),
+          [],
+        );
       }
     }
   });

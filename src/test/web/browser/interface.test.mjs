@@ -42,7 +42,10 @@ test(`axe finds nothing on ${ALL_LOOKS ? 'any screen' : 'some screens'}`, async 
   const check = async name => {
     const { violations, passes } = await page.evaluate(() => window.axe.run(document, { resultTypes: ['violations'] }));
     assert.ok(passes.length > 10, name);
-    assert.deepEqual(violations.map(({ id, nodes }) => `${name}: ${id}: ${nodes.map(node => node.html)}`), []);
+    assert.deepEqual(
+      violations.map(({ id, nodes }) => `${name}: ${id}: ${nodes.map(node => node.html)}`),
+      [],
+    );
   };
   for (const [index, [name, query, steps]] of SCREENS.entries()) {
     if (!ALL_LOOKS && index % 7 !== 0) continue;
@@ -98,7 +101,8 @@ test('messages that are typed faster than they are stored stay apart, and failed
       const open = window.parley.opened.value;
       const { send } = open;
       const stored = new Promise(resolve => (window.store = resolve));
-      open.send = draft => stored.then(() => (draft.text.startsWith('bad') ? Promise.reject(new Error('disk full')) : send(draft)));
+      open.send = draft =>
+        stored.then(() => (draft.text.startsWith('bad') ? Promise.reject(new Error('disk full')) : send(draft)));
     });
     await page.locator('#composer:focus').waitFor();
 
@@ -115,7 +119,9 @@ test('messages that are typed faster than they are stored stay apart, and failed
 
 test('offline, a message waits and the page says so', async () => {
   await visit('', { phone: true }, async page => {
-    await page.evaluate(() => (window.parley.connection.value = { ...window.parley.connection.value, state: 'offline' }));
+    await page.evaluate(
+      () => (window.parley.connection.value = { ...window.parley.connection.value, state: 'offline' }),
+    );
     await page.getByText('Offline. You can read and write; it is sent later.').waitFor();
     await chat('Ada')(page);
     await page.locator('#composer').fill('On my way');
@@ -252,9 +258,15 @@ test('a screen reader hears what arrives, and nothing of the history', async () 
 test('markup, disguised links and reversed text stay text', async () => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
-    const write = text => page.evaluate(words => window.parley.arrive(window.people.ada, window.parley.opened.value.id, words), text);
+    const write = text =>
+      page.evaluate(words => window.parley.arrive(window.people.ada, window.parley.opened.value.id, words), text);
     const last = page.locator('.message .text').last();
-    for (const text of ['<img src=x onerror=alert(1)>', 'https://example.org@198.51.100.7/', 'javascript:alert(1)', '\u202ehttps://example.org']) {
+    for (const text of [
+      '<img src=x onerror=alert(1)>',
+      'https://example.org@198.51.100.7/',
+      'javascript:alert(1)',
+      '\u202ehttps://example.org',
+    ]) {
       await write(text);
       await last.getByText(text.replace('\u202e', ''), { exact: false }).waitFor();
       assert.equal(await last.textContent(), text);
@@ -347,7 +359,10 @@ test('a thousand conversations, and ten thousand messages in one, cost little', 
     });
     const opening = await cost(() => chat('Person 1000')(page));
     const typing = await cost(() => page.keyboard.type('twenty letters a day'));
-    assert.ok(list < 400 && opening < 400 && typing < 700, `list ${list} ms, opening ${opening} ms, typing ${typing} ms`);
+    assert.ok(
+      list < 400 && opening < 400 && typing < 700,
+      `list ${list} ms, opening ${opening} ms, typing ${typing} ms`,
+    );
   });
 });
 
@@ -358,7 +373,8 @@ test('who scrolls back in ten thousand messages never loses the place', async ()
     const places = await page.evaluate(async () => {
       const log = document.querySelector('.log');
       const isVisible = message => message.getBoundingClientRect().bottom > log.getBoundingClientRect().top;
-      const first = () => Number(/\d+/.exec([...log.querySelectorAll('.message')].find(isVisible).querySelector('.text').textContent)[0]);
+      const first = () =>
+        Number(/\d+/.exec([...log.querySelectorAll('.message')].find(isVisible).querySelector('.text').textContent)[0]);
       const seen = [];
       for (let step = 0; step < 20; step++) {
         log.scrollBy(0, -2000);
@@ -368,7 +384,10 @@ test('who scrolls back in ten thousand messages never loses the place', async ()
       return seen;
     });
     const steps = places.slice(1).map((place, index) => places[index] - place);
-    assert.ok(steps.every(step => step >= 0 && step < 50), `went from message to message: ${places}`);
+    assert.ok(
+      steps.every(step => step >= 0 && step < 50),
+      `went from message to message: ${places}`,
+    );
     assert.ok(places.at(-1) < 9500, `got no further than ${places.at(-1)}`);
   });
 });

@@ -38,8 +38,20 @@ export function well(now: number): NodeState {
     problems: [],
     node: { peer_id: SELF, version: '0.1.0', started: now - 3 * DAY, now, log: { level: 'info', until: null } },
     peer_count: 3,
-    peers: [peer(PEERS[0], now, {}), peer(PEERS[1], now, { round_trip_ms: 8, direction: 'inbound' }), peer(PEERS[2], now, { round_trip_ms: 210, since: now - HOUR })],
-    bootstrap: [{ peer_id: PEERS[0], addresses: ['/dns4/node.example.org/tcp/4001'], connected: true, by: 'settings', error: null }],
+    peers: [
+      peer(PEERS[0], now, {}),
+      peer(PEERS[1], now, { round_trip_ms: 8, direction: 'inbound' }),
+      peer(PEERS[2], now, { round_trip_ms: 210, since: now - HOUR }),
+    ],
+    bootstrap: [
+      {
+        peer_id: PEERS[0],
+        addresses: ['/dns4/node.example.org/tcp/4001'],
+        connected: true,
+        by: 'settings',
+        error: null,
+      },
+    ],
     blocked: [],
     messages: { total: 1_203_344, per_minute: 1_204 },
     commit_ms: { median: 2.1, p99: 9.8 },
@@ -63,18 +75,30 @@ export function troubled(now: number): NodeState {
         title: 'Nobody can dial this node',
         reason: 'Other nodes tried to connect to it and could not: TCP port 4001 is closed from outside.',
         values: { port: 4001 },
-        remedy: 'Open the port in the firewall and forward it on the router. Until then the node takes part, but others do not find it.',
+        remedy:
+          'Open the port in the firewall and forward it on the router. Until then the node takes part, but others do not find it.',
         help: '/docs/run/network',
       },
     ],
     peers: [
-      peer(PEERS[0], now, { state: 'silent', lost: now - 9 * MINUTE, round_trip_ms: null, last_comparison: 'timed out' }),
+      peer(PEERS[0], now, {
+        state: 'silent',
+        lost: now - 9 * MINUTE,
+        round_trip_ms: null,
+        last_comparison: 'timed out',
+      }),
       peer(PEERS[1], now, { state: 'behind', to_send: 120, clock_ms: -4 * MINUTE, equal_ms_ago: 9 * MINUTE }),
       peer(PEERS[2], now, { state: 'ahead', to_fetch: 3_400 }),
     ],
     peer_count: 2,
     bootstrap: [
-      { peer_id: PEERS[0], addresses: ['/dns4/node.example.org/tcp/4001'], connected: false, by: 'settings', error: 'refused' },
+      {
+        peer_id: PEERS[0],
+        addresses: ['/dns4/node.example.org/tcp/4001'],
+        connected: false,
+        by: 'settings',
+        error: 'refused',
+      },
       { peer_id: PEERS[1], addresses: ['/ip4/192.0.2.9/tcp/4001'], connected: true, by: 'operator', error: null },
     ],
     blocked: [{ peer_id: '16Uiu2HAmThk9GkvY8L1QyD1pyzMUVdTGi9GTmyyA5cYNzbvD8yXr', by: 'operator' }],
@@ -85,20 +109,26 @@ export function troubled(now: number): NodeState {
 }
 
 /** A node in memory. `calls` has what the page asked it to do. */
-export function operatorOf(access: View['access'], calls: string[]): Operator & { view: { value: View }; asked: number } {
+export function operatorOf(
+  access: View['access'],
+  calls: string[],
+): Operator & { view: { value: View }; asked: number } {
   const view = signal<View>(access === 'operator' ? { access, state: well(Date.now()) } : { access });
-  const called = (name: string) => async (...values: unknown[]) => void calls.push([name, ...values].join(' '));
+  const called =
+    (name: string) =>
+    async (...values: unknown[]) =>
+      void calls.push([name, ...values].join(' '));
   return {
     view,
     asked: 0,
     async refresh() {
       this.asked++;
     },
-    enterCode: async (code) => {
+    enterCode: async code => {
       if (code !== 'k7qm 2xhd 94tb') throw new Refusal({ code: 'refused', reason: 'wrong_code', detail: 'wrong' });
       view.value = { access: 'operator', state: well(Date.now()) };
     },
-    compare: async (id) => {
+    compare: async id => {
       calls.push(`compare ${id}`);
       const now = Date.now();
       return {
@@ -106,17 +136,34 @@ export function operatorOf(access: View['access'], calls: string[]): Operator & 
         from: now - 30 * DAY,
         to: now - 10 * SECOND,
         domains: [
-          { domain: 'message', here: 120_345, there: 120_225, days: [{ day: '2026-12-16', here: 5_000, there: 4_880 }] },
+          {
+            domain: 'message',
+            here: 120_345,
+            there: 120_225,
+            days: [{ day: '2026-12-16', here: 5_000, there: 4_880 }],
+          },
           { domain: 'member', here: 210, there: 210, days: [] },
           { domain: 'identity', here: 84, there: 84, days: [] },
           { domain: 'read', here: 960, there: 960, days: [] },
         ],
-        records: [{ domain: 'message', id: '8fa3b29328c56d9b34d4863988a92d3b3d11687d6d893436821eb2af8350fcb4', time: now - HOUR, missing: 'there' }],
+        records: [
+          {
+            domain: 'message',
+            id: '8fa3b29328c56d9b34d4863988a92d3b3d11687d6d893436821eb2af8350fcb4',
+            time: now - HOUR,
+            missing: 'there',
+          },
+        ],
         complete: false,
       };
     },
-    addBootstrap: async (address) => {
-      if (!address.includes('/p2p/')) throw new Refusal({ code: 'refused', reason: 'validation', detail: 'the address must end with /p2p/ and the peer id' });
+    addBootstrap: async address => {
+      if (!address.includes('/p2p/'))
+        throw new Refusal({
+          code: 'refused',
+          reason: 'validation',
+          detail: 'the address must end with /p2p/ and the peer id',
+        });
       calls.push(`addBootstrap ${address}`);
     },
     removeBootstrap: called('removeBootstrap'),

@@ -70,7 +70,10 @@ test('the keyboard alone finds out why a node lags behind, and blocks it', async
     await dialog.getByText('They differ.').waitFor();
     await dialog.getByRole('button', { name: 'Block' }).press('Enter');
     await dialog.waitFor({ state: 'detached' });
-    assert.deepEqual((await calls(page)).map(call => call.split(' ')[0]), ['compare', 'block']);
+    assert.deepEqual(
+      (await calls(page)).map(call => call.split(' ')[0]),
+      ['compare', 'block'],
+    );
     await page.keyboard.press('Escape');
     await page.locator('.desk').waitFor();
   });
@@ -94,7 +97,10 @@ test('the tools do what they say, and pass on what the node refuses', async () =
     await page.getByLabel('Level').selectOption('trace');
     await page.getByRole('button', { name: 'Set' }).click();
     await page.getByText('Report a fault').click();
-    const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save the report' }).click()]);
+    const [file] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name: 'Save the report' }).click(),
+    ]);
     assert.equal(file.suggestedFilename(), 'parley-report.txt');
     assert.deepEqual(
       (await calls(page)).map(call => call.replace(/16Uiu2\w+/, 'ID')),
@@ -132,7 +138,10 @@ test('large text and languages from right to left fit on a phone', async () => {
       document.documentElement.style.fontSize = '200%';
       for (const part of document.querySelectorAll('details')) part.open = true;
     });
-    const { shown, needed } = await page.evaluate(() => ({ shown: innerWidth, needed: document.documentElement.scrollWidth }));
+    const { shown, needed } = await page.evaluate(() => ({
+      shown: innerWidth,
+      needed: document.documentElement.scrollWidth,
+    }));
     assert.equal(needed, shown);
   });
 });

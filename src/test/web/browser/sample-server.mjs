@@ -22,7 +22,12 @@ export const POLICY = [
   'trusted-types parley-worker',
 ].join('; ');
 
-const TYPES = { js: 'text/javascript', css: 'text/css', svg: 'image/svg+xml', webmanifest: 'application/manifest+json' };
+const TYPES = {
+  js: 'text/javascript',
+  css: 'text/css',
+  svg: 'image/svg+xml',
+  webmanifest: 'application/manifest+json',
+};
 
 async function bundle() {
   const { build } = await import(pathToFileURL(join(client, 'node_modules/esbuild/lib/main.js')).href);

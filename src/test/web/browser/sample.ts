@@ -21,10 +21,28 @@ import {
   type Settings,
 } from 'model';
 import { operatorOf } from './node-state';
-import { ada, chatWith, DAY, harbour, imitator, ken, long, mara, message, MINUTE, noor, type Scene, scene, unnamed } from './people';
+import {
+  ada,
+  chatWith,
+  DAY,
+  harbour,
+  imitator,
+  ken,
+  long,
+  mara,
+  message,
+  MINUTE,
+  noor,
+  type Scene,
+  scene,
+  unnamed,
+} from './people';
 
 const PEOPLE = [mara, ada, ken, noor, long, unnamed, imitator];
-const WORDS = 'abandon ability able about above absent absorb abstract absurd abuse access accident account accuse achieve acid acoustic acquire across act action actor actress actual'.split(' ');
+const WORDS =
+  'abandon ability able about above absent absorb abstract absurd abuse access accident account accuse achieve acid acoustic acquire across act action actor actress actual'.split(
+    ' ',
+  );
 
 /** So many messages are added at an end of the window, which holds so many. */
 const STEP = 100;
@@ -57,36 +75,51 @@ function view(file: Attachment | undefined): Signal<FileState> {
   const canvas = document.createElement('canvas');
   [canvas.width, canvas.height] = [file.width, file.height];
   const context = canvas.getContext('2d')!;
-  for (const [from, colour] of [[0, '#bcd2ea'], [0.55, '#2d5d86'], [0.8, '#d9c49a']] as const) {
+  for (const [from, colour] of [
+    [0, '#bcd2ea'],
+    [0.55, '#2d5d86'],
+    [0.8, '#d9c49a'],
+  ] as const) {
     context.fillStyle = colour;
     context.fillRect(0, from * file.height, file.width, file.height);
   }
-  canvas.toBlob((blob) => (state.value = { state: 'here', file: blob!, picture: file }));
+  canvas.toBlob(blob => (state.value = { state: 'here', file: blob!, picture: file }));
   return state;
 }
 
 export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
   const { known, strangers } = harbour(Date.now());
-  const scenes = new Map([...known, ...strangers].map((one) => [one.conversation.id, one]));
-  const accepted = new Set(known.map((one) => one.conversation.id));
+  const scenes = new Map([...known, ...strangers].map(one => [one.conversation.id, one]));
+  const accepted = new Set(known.map(one => one.conversation.id));
   const conversations = signal<readonly Conversation[]>([]);
   const newPeople = signal<readonly Conversation[]>([]);
   const blocked = signal<readonly Person[]>([]);
   const hidden = signal<readonly Conversation[]>([]);
   const opened = signal<Chat | undefined>(undefined);
   const found = signal<Found | undefined>(undefined);
-  const settings = signal<Settings>({ language: '', theme: 'system', enterSends: true, singleKeys: true, notify: false, notifyWithText: false, tellReads: true });
+  const settings = signal<Settings>({
+    language: '',
+    theme: 'system',
+    enterSends: true,
+    singleKeys: true,
+    notify: false,
+    notifyWithText: false,
+    tellReads: true,
+  });
   const listeners = new Set<(arrival: Arrival) => void>();
-  const windows = new Map<string, { messages: Signal<readonly Message[]>; conversation: Signal<Conversation>; later: Signal<boolean> }>();
+  const windows = new Map<
+    string,
+    { messages: Signal<readonly Message[]>; conversation: Signal<Conversation>; later: Signal<boolean> }
+  >();
   const calls: string[] = [];
   const files = new Map<string, Signal<FileState>>();
   const called = (name: string, ...values: unknown[]): void => void calls.push([name, ...values].join(' '));
 
   const list = (): void => {
-    const all = [...scenes.values()].map((one) => one.conversation).sort((a, b) => b.time - a.time);
-    const visible = all.filter((chat) => !blocked.value.some((person) => person.address === chat.peer?.address));
-    conversations.value = visible.filter((chat) => accepted.has(chat.id));
-    newPeople.value = visible.filter((chat) => !accepted.has(chat.id));
+    const all = [...scenes.values()].map(one => one.conversation).sort((a, b) => b.time - a.time);
+    const visible = all.filter(chat => !blocked.value.some(person => person.address === chat.peer?.address));
+    conversations.value = visible.filter(chat => accepted.has(chat.id));
+    newPeople.value = visible.filter(chat => !accepted.has(chat.id));
   };
   const put = (next: Scene): void => {
     const { id } = next.conversation;
@@ -126,51 +159,102 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       members: signal(members),
       earlier,
       ...(conversation.unread > 0 && { firstUnread: messages.at(-conversation.unread)!.id }),
-      showEarlier: async () => void (earlier.value === 'more' && (await move(start() - STEP, Math.min(start() - STEP + WINDOW, start() + shown.messages.value.length)))),
-      showLater: async () => void (later.value && (await move(start() + shown.messages.value.length + STEP - WINDOW, start() + shown.messages.value.length + STEP))),
+      showEarlier: async () =>
+        void (
+          earlier.value === 'more' &&
+          (await move(start() - STEP, Math.min(start() - STEP + WINDOW, start() + shown.messages.value.length)))
+        ),
+      showLater: async () =>
+        void (
+          later.value &&
+          (await move(
+            start() + shown.messages.value.length + STEP - WINDOW,
+            start() + shown.messages.value.length + STEP,
+          ))
+        ),
       showNewest: async () => move(scenes.get(id)!.messages.length - STEP, scenes.get(id)!.messages.length),
       show: async () => {},
-      file: (which) => {
+      file: which => {
         called('file', which);
-        const { content } = scenes.get(id)!.messages.find((one) => one.id === which)!;
+        const { content } = scenes.get(id)!.messages.find(one => one.id === which)!;
         if (!files.has(which)) files.set(which, view(content.type === 'text' ? content.file : undefined));
         return files.get(which)!;
       },
       send: async ({ text: words, replyTo, file }) => {
         if (file?.name === 'refused.txt') throw new Refusal({ code: 'refused', detail: 'no room' });
-        called('send', words, ...(replyTo ? [replyTo] : []), ...(file ? [file.name, file.bytes.length, file.width, file.height] : []));
-        const content: Content = { type: 'text', text: words, ...(file && { file: { ...file, size: file.bytes.length } }) };
-        const next = message(mara, Date.now(), content, { delivery: connection.value.state === 'offline' ? { state: 'waiting', offline: true } : { state: 'sent' } });
+        called(
+          'send',
+          words,
+          ...(replyTo ? [replyTo] : []),
+          ...(file ? [file.name, file.bytes.length, file.width, file.height] : []),
+        );
+        const content: Content = {
+          type: 'text',
+          text: words,
+          ...(file && { file: { ...file, size: file.bytes.length } }),
+        };
+        const next = message(mara, Date.now(), content, {
+          delivery: connection.value.state === 'offline' ? { state: 'waiting', offline: true } : { state: 'sent' },
+        });
         append(id, next, 0);
         return next.id;
       },
       retry: async (which, plain) => called('retry', which, plain),
-      discard: async (which) => change(id, {}, scenes.get(id)!.messages.filter((one) => one.id !== which)),
-      excess: (words) => Math.max(0, words.length - 1000),
-      keepDraft: (draft) => change(id, { draft }),
+      discard: async which =>
+        change(
+          id,
+          {},
+          scenes.get(id)!.messages.filter(one => one.id !== which),
+        ),
+      excess: words => Math.max(0, words.length - 1000),
+      keepDraft: draft => change(id, { draft }),
       markRead: () => scenes.get(id)!.conversation.unread > 0 && change(id, { unread: 0 }),
-      mute: (muted) => change(id, { muted }),
+      mute: muted => change(id, { muted }),
       asking,
       found: foundHere,
-      search: (words) => {
-        const hits = scenes.get(id)!.messages.filter(({ content }) => content.type === 'text' && content.text.toLowerCase().includes(words.toLowerCase()));
-        const all = hits.reverse().map((hit) => ({ chat: conversation, message: hit }));
-        foundHere.value = words ? { text: words, searching: false, since: Date.UTC(2026, 10, 17), conversations: [], messages: all } : undefined;
+      search: words => {
+        const hits = scenes
+          .get(id)!
+          .messages.filter(
+            ({ content }) => content.type === 'text' && content.text.toLowerCase().includes(words.toLowerCase()),
+          );
+        const all = hits.reverse().map(hit => ({ chat: conversation, message: hit }));
+        foundHere.value = words
+          ? { text: words, searching: false, since: Date.UTC(2026, 10, 17), conversations: [], messages: all }
+          : undefined;
       },
-      askForKeys: async (of) => called('askForKeys', of),
-      offerKeys: async (to) => ({ messages: 12, since: Date.now() - 20 * DAY, give: async () => (called('giveKeys', to), void (asking.value = [])) }),
+      askForKeys: async of => called('askForKeys', of),
+      offerKeys: async to => ({
+        messages: 12,
+        since: Date.now() - 20 * DAY,
+        give: async () => (called('giveKeys', to), void (asking.value = [])),
+      }),
       refuseKeys: async () => void (asking.value = []),
     };
   };
 
   const connection = signal<Connection>({ state: 'live', nodes: 3, catchingUp: false, origin: 'this_machine' });
   const me = signal<Me | undefined>(
-    phase === 'ready' ? { address: mara.address, name: mara.name, key: 'browser', locked: false, invitation: `https://parley.example/#${mara.address}` } : undefined,
+    phase === 'ready'
+      ? {
+          address: mara.address,
+          name: mara.name,
+          key: 'browser',
+          locked: false,
+          invitation: `https://parley.example/#${mara.address}`,
+        }
+      : undefined,
   );
   const now = signal<Sample['phase']['value']>(phase);
   const begin = async (name: string): Promise<void> => {
     called('start', name);
-    me.value = { address: mara.address, name, key: 'browser', locked: false, invitation: `https://parley.example/#${mara.address}` };
+    me.value = {
+      address: mara.address,
+      name,
+      key: 'browser',
+      locked: false,
+      invitation: `https://parley.example/#${mara.address}`,
+    };
     now.value = 'ready';
   };
 
@@ -178,22 +262,22 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     start: begin,
     hasWallet: true,
     startWithWallet: begin,
-    rename: async (name) => void (me.value = { ...me.value!, name }),
+    rename: async name => void (me.value = { ...me.value!, name }),
     readCopy: async (_, passphrase) => {
       if (passphrase !== 'right') throw new Refusal({ code: 'wrong_passphrase' });
       return { address: mara.address, replaces: false, use: () => begin('Mara') };
     },
-    saveCopy: async (passphrase) => {
+    saveCopy: async passphrase => {
       called('saveCopy', passphrase);
       return new Blob(['{}']);
     },
     proposePassphrase: async () => 'harbour lantern copper thistle seven quay',
     words: async () => ({ address: WORDS, encryption: [...WORDS].reverse() }),
     startWithWords: async () => begin('Mara'),
-    useWords: async (words) => called('useWords', words),
+    useWords: async words => called('useWords', words),
     resetEncryptionKey: async () => called('resetEncryptionKey'),
-    lock: async (passphrase) => void (me.value = { ...me.value!, locked: passphrase !== '' }),
-    unlock: async (passphrase) => {
+    lock: async passphrase => void (me.value = { ...me.value!, locked: passphrase !== '' }),
+    unlock: async passphrase => {
       if (passphrase !== 'right') throw new Refusal({ code: 'wrong_passphrase' });
       await begin('Mara');
     },
@@ -214,10 +298,10 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
   };
 
   const people: People = {
-    readInvitation: (words) => /0x[0-9a-f]{40}/.exec(words)?.[0],
-    look: async (address) => PEOPLE.find((one) => one.address === address) ?? { address, name: '' },
-    dialog: async (address) => {
-      const there = [...scenes.values()].find((one) => one.conversation.peer?.address === address);
+    readInvitation: words => /0x[0-9a-f]{40}/.exec(words)?.[0],
+    look: async address => PEOPLE.find(one => one.address === address) ?? { address, name: '' },
+    dialog: async address => {
+      const there = [...scenes.values()].find(one => one.conversation.peer?.address === address);
       if (there) return there.conversation.id;
       const peer = await people.look(address);
       const id = chatWith(peer);
@@ -225,22 +309,26 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       put(scene({ id, peer }, []));
       return id;
     },
-    accept: async (id) => {
+    accept: async id => {
       called('accept', id);
       accepted.add(id);
       list();
     },
-    block: async (address) => {
+    block: async address => {
       called('block', address);
       blocked.value = [...blocked.value, await people.look(address)];
-      hidden.value = [scene({ id: 'b10c'.repeat(16), kind: 'group', title: 'Bargains' }, [message(unnamed, Date.now(), 'Only today')]).conversation];
+      hidden.value = [
+        scene({ id: 'b10c'.repeat(16), kind: 'group', title: 'Bargains' }, [message(unnamed, Date.now(), 'Only today')])
+          .conversation,
+      ];
       list();
     },
-    unblock: async (address) => {
-      blocked.value = blocked.value.filter((one) => one.address !== address);
+    unblock: async address => {
+      blocked.value = blocked.value.filter(one => one.address !== address);
       list();
     },
-    safetyNumber: () => Array.from({ length: 12 }, (_, i) => String((i * 48_271 + 10_007) % 100_000).padStart(5, '0')).join(' '),
+    safetyNumber: () =>
+      Array.from({ length: 12 }, (_, i) => String((i * 48_271 + 10_007) % 100_000).padStart(5, '0')).join(' '),
     setChecked: async (address, checked) => called('setChecked', address, checked),
   };
 
@@ -249,7 +337,9 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       called('create', kind, title, ...members);
       const id = 'abcdef0123456789'.repeat(4);
       accepted.add(id);
-      put(scene({ id, kind, title, role: 'admin' }, [message(mara, Date.now(), { type: 'member', change: 'created' })]));
+      put(
+        scene({ id, kind, title, role: 'admin' }, [message(mara, Date.now(), { type: 'member', change: 'created' })]),
+      );
       return id;
     },
     add: async (_, who) => called('add', ...who),
@@ -257,8 +347,8 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     remove: async (_, who) => called('remove', who),
     undo: async (_, who) => ({ back: [unnamed], gone: [long], apply: async () => called('undo', who) }),
     rename: async (id, title) => change(id, { title }),
-    leave: async (id) => change(id, { role: undefined }),
-    moveOn: async (id) => id,
+    leave: async id => change(id, { role: undefined }),
+    moveOn: async id => id,
   };
 
   const node = operatorOf('operator', calls);
@@ -282,11 +372,11 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     operate: async () => node,
     node,
     calls,
-    open: async (id) => {
+    open: async id => {
       if (opened.value?.id !== id && scenes.has(id)) opened.value = chat(id);
     },
     close: () => void (opened.value = undefined),
-    search: (words) => {
+    search: words => {
       const wanted = words.toLowerCase();
       const all = [...scenes.values()];
       found.value = wanted
@@ -294,20 +384,24 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
             text: words,
             searching: false,
             since: Date.UTC(2026, 10, 17),
-            conversations: all.map((one) => one.conversation).filter((one) => (one.peer?.name ?? one.title).toLowerCase().includes(wanted)),
+            conversations: all
+              .map(one => one.conversation)
+              .filter(one => (one.peer?.name ?? one.title).toLowerCase().includes(wanted)),
             messages: all.flatMap(({ conversation, messages }) =>
-              messages.filter(({ content }) => content.type === 'text' && content.text.toLowerCase().includes(wanted)).map((hit) => ({ chat: conversation, message: hit })),
+              messages
+                .filter(({ content }) => content.type === 'text' && content.text.toLowerCase().includes(wanted))
+                .map(hit => ({ chat: conversation, message: hit })),
             ),
           }
         : undefined;
     },
-    change: (changed) => void (settings.value = { ...settings.value, ...changed }),
+    change: changed => void (settings.value = { ...settings.value, ...changed }),
     update: signal(undefined),
-    notifyClosed: async (on) => {
+    notifyClosed: async on => {
       called('notifyClosed', on);
       me.value = { ...me.value!, push: on ? 'here' : undefined };
     },
-    onArrival: (listener) => {
+    onArrival: listener => {
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
@@ -320,9 +414,14 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     },
     crowd: (dialogs, messages) => {
       for (let i = 1; i <= dialogs; i++) {
-        const peer: Person = { address: `0x${i.toString(16).padStart(12, '0')}${ada.address.slice(14)}`, name: `Person ${i}` };
+        const peer: Person = {
+          address: `0x${i.toString(16).padStart(12, '0')}${ada.address.slice(14)}`,
+          name: `Person ${i}`,
+        };
         const id = chatWith(peer);
-        const all = Array.from({ length: i === dialogs ? messages : 1 }, (_, n) => message(n % 3 ? peer : mara, Date.now() - (messages - n) * MINUTE, `Message ${n}`));
+        const all = Array.from({ length: i === dialogs ? messages : 1 }, (_, n) =>
+          message(n % 3 ? peer : mara, Date.now() - (messages - n) * MINUTE, `Message ${n}`),
+        );
         accepted.add(id);
         scenes.set(id, scene({ id, peer }, all));
       }

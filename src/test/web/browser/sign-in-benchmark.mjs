@@ -29,13 +29,29 @@ async function loadDialogs() {
   const { build } = await import(pathToFileURL(join(client, 'node_modules/esbuild/lib/main.js')).href);
   const outfile = join(directory, 'dialogs.mjs');
   const alias = { engine: join(client, 'src/engine') };
-  await build({ entryPoints: [join(here, '../dialogs.ts')], outfile, bundle: true, platform: 'node', format: 'esm', tsconfigRaw: '{}', alias });
+  await build({
+    entryPoints: [join(here, '../dialogs.ts')],
+    outfile,
+    bundle: true,
+    platform: 'node',
+    format: 'esm',
+    tsconfigRaw: '{}',
+    alias,
+  });
   return import(pathToFileURL(outfile).href);
 }
 
 /** Starts a node without rate limits, and returns its URL. */
 async function start(program) {
-  const args = ['node', '--data', mkdtempSync(join(directory, 'data-')), '--http', '127.0.0.1:0', '--roles', 'store,http'];
+  const args = [
+    'node',
+    '--data',
+    mkdtempSync(join(directory, 'data-')),
+    '--http',
+    '127.0.0.1:0',
+    '--roles',
+    'store,http',
+  ];
   const env = { ...process.env, PARLEY_HTTP_LIMITS_ADDRESS_RATE: '0', PARLEY_HTTP_LIMITS_IP_RATE: '0' };
   const node = spawn(resolve(program), args, { cwd: directory, env, stdio: ['ignore', 'pipe', 'ignore'] });
   processes.push({ node, ended: once(node, 'exit') });
@@ -51,11 +67,15 @@ async function meter(page) {
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
   await session.send('Network.enable');
-  const cpu = async () => (await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'ThreadTime').value;
+  const cpu = async () =>
+    (await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'ThreadTime').value;
   let requests = new Set();
   let bytes = 0;
   session.on('Network.requestWillBeSent', ({ requestId, type }) => type === 'Fetch' && requests.add(requestId));
-  session.on('Network.loadingFinished', ({ requestId, encodedDataLength }) => requests.has(requestId) && (bytes += encodedDataLength));
+  session.on(
+    'Network.loadingFinished',
+    ({ requestId, encodedDataLength }) => requests.has(requestId) && (bytes += encodedDataLength),
+  );
   return async step => {
     [requests, bytes] = [new Set(), 0];
     let began = await cpu();
@@ -66,7 +86,8 @@ async function meter(page) {
       const [before, count] = [await cpu(), requests.size];
       await sleep(QUIET_MS);
       const now = await cpu();
-      if (now - before < QUIET_CPU_S && requests.size === count) return { cpu: now - began, requests: count, kb: bytes / 1000 };
+      if (now - before < QUIET_CPU_S && requests.size === count)
+        return { cpu: now - began, requests: count, kb: bytes / 1000 };
     }
   };
 }
@@ -75,7 +96,11 @@ async function round(browser, { url, words }) {
   const page = await open(browser, url);
   page.setDefaultTimeout(600_000);
   const measure = await meter(page);
-  const listed = () => page.locator('.row', { hasText: `Friend ${DIALOGS}` }).filter({ hasText: `Message ${MESSAGES} of` }).waitFor();
+  const listed = () =>
+    page
+      .locator('.row', { hasText: `Friend ${DIALOGS}` })
+      .filter({ hasText: `Message ${MESSAGES} of` })
+      .waitFor();
   await page.getByRole('button', { name: 'I already use Parley' }).click();
   await page.getByText('Enter your words').click();
   await page.getByLabel('Words for your address').fill(words.address);
@@ -107,8 +132,12 @@ try {
   for (const step of ['sign-in', 'reload']) {
     for (const { program, rounds } of builds) {
       const all = field => rounds.map(one => one[step][field]);
-      const each = all('cpu').map(seconds => seconds.toFixed(2)).join(', ');
-      console.log(`${step}, ${program}: ${median(all('cpu')).toFixed(2)} s of CPU (${each}), ${median(all('requests'))} requests, ${median(all('kb')).toFixed(1)} KB`);
+      const each = all('cpu')
+        .map(seconds => seconds.toFixed(2))
+        .join(', ');
+      console.log(
+        `${step}, ${program}: ${median(all('cpu')).toFixed(2)} s of CPU (${each}), ${median(all('requests'))} requests, ${median(all('kb')).toFixed(1)} KB`,
+      );
     }
   }
 } finally {

@@ -95,7 +95,10 @@ test('a click on a notification opens its conversation', async () => {
 async function pusher(page) {
   const devtools = await page.context().newCDPSession(page);
   const registered = new Promise(resolve =>
-    devtools.on('ServiceWorker.workerRegistrationUpdated', ({ registrations }) => registrations[0] && resolve(registrations[0].registrationId)),
+    devtools.on(
+      'ServiceWorker.workerRegistrationUpdated',
+      ({ registrations }) => registrations[0] && resolve(registrations[0].registrationId),
+    ),
   );
   await devtools.send('ServiceWorker.enable');
   const push = { origin: new URL(node).origin, registrationId: await registered, data: '' };
@@ -126,7 +129,8 @@ test('a push is told in the language of the user, unless a page is visible', asy
   await page.getByText('Auch wenn Parley geschlossen ist').waitFor();
   await page.evaluate(async () => {
     await navigator.serviceWorker.ready;
-    while ((await (await caches.match('/notification'))?.text()) !== 'Neue Nachrichten') await new Promise(resolve => setTimeout(resolve, 50));
+    while ((await (await caches.match('/notification'))?.text()) !== 'Neue Nachrichten')
+      await new Promise(resolve => setTimeout(resolve, 50));
   });
   const push = await pusher(page);
   assert.deepEqual(await push(), []);
@@ -152,5 +156,5 @@ test('a newer page of the node is offered, and taken when the user wants it', as
   await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: 'Load it' }).click()]);
   await page.locator('.connection.live').waitFor();
   assert.equal(await page.getByText('A new version is ready.').count(), 0);
-  assert.ok(!await isWaiting());
+  assert.ok(!(await isWaiting()));
 });

@@ -10,13 +10,18 @@ export const unhex = (text: string): Uint8Array => hexToBytes(text.startsWith('0
 
 /** An unsigned integer, big-endian. */
 export function uint(value: number | bigint | string, length: number): Uint8Array {
-  return hexToBytes(BigInt(value).toString(16).padStart(2 * length, '0'));
+  return hexToBytes(
+    BigInt(value)
+      .toString(16)
+      .padStart(2 * length, '0'),
+  );
 }
 
 /** Prefixes bytes with their length in four bytes. */
 export const sized = (bytes: Uint8Array): Uint8Array => concatBytes(uint(bytes.length, 4), bytes);
 
-export const equal = (a: Uint8Array, b: Uint8Array): boolean => a.length === b.length && a.every((byte, i) => byte === b[i]);
+export const equal = (a: Uint8Array, b: Uint8Array): boolean =>
+  a.length === b.length && a.every((byte, i) => byte === b[i]);
 
 export function base64(bytes: Uint8Array): string {
   let text = '';

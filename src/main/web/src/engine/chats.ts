@@ -38,15 +38,22 @@ export const newChat = (id: ChatId, about: Pick<Chat, 'kind' | 'peer'>): Chat =>
 const SHOWN: readonly number[] = [0, MOVED, ASKS_FOR_KEYS, GIVES_KEYS];
 
 /** Whether a message is displayed. An undecryptable message that is not a text was meant for others. */
-export const isShown = ({ type, closed }: Pick<Message, 'type' | 'closed'>): boolean => (closed ? type === 0 : SHOWN.includes(type));
+export const isShown = ({ type, closed }: Pick<Message, 'type' | 'closed'>): boolean =>
+  closed ? type === 0 : SHOWN.includes(type);
 
 export function withReadings(chat: Chat, readings: ReadonlyMap<Address, WireReading>): Chat {
   const news = [...readings].filter(
     ([reader, { position, ts }]) =>
-      isAddress(reader) && isHlc(position) && Number.isSafeInteger(ts) && compareHlc(chat.reads[reader]?.position ?? '0', position) < 0,
+      isAddress(reader) &&
+      isHlc(position) &&
+      Number.isSafeInteger(ts) &&
+      compareHlc(chat.reads[reader]?.position ?? '0', position) < 0,
   );
   if (news.length === 0) return chat;
-  const reads = { ...chat.reads, ...Object.fromEntries(news.map(([reader, { position, ts }]) => [reader, { position, time: ts }])) };
+  const reads = {
+    ...chat.reads,
+    ...Object.fromEntries(news.map(([reader, { position, ts }]) => [reader, { position, time: ts }])),
+  };
   return { ...chat, reads: Object.fromEntries(Object.entries(reads).slice(-MAX_READINGS)) };
 }
 
@@ -74,7 +81,9 @@ export class Chats {
     if (!state) return this.table.at(id).peek() ?? this.tooLarge(id);
     const role: Role | undefined = membersOf(state).get(this.session.self);
     const title = clean(state.title);
-    const addedBy = state.memberships.filter(({ user, until }) => user === this.session.self && until === undefined).at(-1)?.addedBy;
+    const addedBy = state.memberships
+      .filter(({ user, until }) => user === this.session.self && until === undefined)
+      .at(-1)?.addedBy;
     const byFriend = addedBy !== undefined && this.isFriend(addedBy);
     return this.table.change(id, old => {
       const chat = old ?? newChat(id, { kind: state.create.kind });
@@ -88,15 +97,26 @@ export class Chats {
     return effect(() => {
       const all = this.table.ids.value.map(id => this.table.get(id)!);
       const peers = new Set(all.map(({ accepted, peer }) => accepted && peer));
-      const groups = all.filter(({ accepted, addedBy }) => !accepted && addedBy && peers.has(addedBy) && !this.isBlocked(addedBy));
-      if (groups.length > 0) this.session.background(this.table.changeAll(new Map(groups.map(({ id }) => [id, old => old && { ...old, accepted: true }]))));
+      const groups = all.filter(
+        ({ accepted, addedBy }) => !accepted && addedBy && peers.has(addedBy) && !this.isBlocked(addedBy),
+      );
+      if (groups.length > 0)
+        this.session.background(
+          this.table.changeAll(new Map(groups.map(({ id }) => [id, old => old && { ...old, accepted: true }]))),
+        );
     });
   }
 
   /** Lists a group that is too large to resolve, so that the user can learn why it shows nothing, and can leave it. */
   private async tooLarge(id: ChatId): Promise<Chat | undefined> {
     const create = (await this.session.store.tables.group.read(id))?.ops.find(({ op }) => op === 'create');
-    return create && this.table.change(id, old => old ?? { ...newChat(id, { kind: create.kind }), title: clean(create.title ?? ''), role: 'member' });
+    return (
+      create &&
+      this.table.change(
+        id,
+        old => old ?? { ...newChat(id, { kind: create.kind }), title: clean(create.title ?? ''), role: 'member' },
+      )
+    );
   }
 
   /** Whether the address is the user's own, or belongs to an unblocked person with an accepted dialog. */
@@ -119,7 +139,9 @@ export class Chats {
       const isNewest = !old.last || compareHlc(old.last.hlc, newest.hlc) <= 0;
       // The message of the preview is already counted, also if the list brought it before its event.
       const uncounted = live ? shown.filter(({ hlc }) => hlc !== old.last?.hlc) : [];
-      const unread = uncounted.filter(({ author, type, hlc }) => author !== self && type === 0 && compareHlc(hlc, old.position) > 0).length;
+      const unread = uncounted.filter(
+        ({ author, type, hlc }) => author !== self && type === 0 && compareHlc(hlc, old.position) > 0,
+      ).length;
       return {
         ...old,
         accepted: old.accepted || messages.some(({ author }) => author === self),
@@ -142,7 +164,8 @@ export class Chats {
 
   /** Marks a chat as accepted, because the user has signed something in it. */
   async accept(id: ChatId): Promise<void> {
-    if (this.table.at(id).peek()?.accepted === false) await this.table.change(id, old => old && { ...old, accepted: true });
+    if (this.table.at(id).peek()?.accepted === false)
+      await this.table.change(id, old => old && { ...old, accepted: true });
   }
 
   private async readBy(id: ChatId, readings: ReadonlyMap<Address, WireReading>): Promise<void> {
@@ -151,8 +174,12 @@ export class Chats {
 
   /** Asks how far the members of a group have read. */
   async askReads(id: ChatId): Promise<void> {
-    const { members } = await this.session.api.get<{ members: { address: Address; read?: WireReading }[] }>(`/groups/${id}/members?limit=${MAX_READINGS}`);
-    const readings = members.flatMap(({ address, read }): [Address, WireReading][] => (read && address !== this.session.self ? [[address, read]] : []));
+    const { members } = await this.session.api.get<{ members: { address: Address; read?: WireReading }[] }>(
+      `/groups/${id}/members?limit=${MAX_READINGS}`,
+    );
+    const readings = members.flatMap(({ address, read }): [Address, WireReading][] =>
+      read && address !== this.session.self ? [[address, read]] : [],
+    );
     await this.readBy(id, new Map(readings));
   }
 
@@ -170,7 +197,8 @@ export class Chats {
   private async countAfter(id: ChatId, position: string): Promise<number> {
     const number = this.table.numberOf(id)!;
     const after = await this.session.store.db.messagesAfter(number, orderAfter(position), MAX_UNREAD);
-    return after.filter(({ author, type }) => author !== this.session.self && type === 0 && !this.isBlocked(author)).length;
+    return after.filter(({ author, type }) => author !== this.session.self && type === 0 && !this.isBlocked(author))
+      .length;
   }
 
   /** Sends the pending read positions of accepted conversations to the node. */
@@ -179,7 +207,13 @@ export class Chats {
       const chat = this.table.at(id).peek();
       if (!chat?.untold || !chat.accepted) continue;
       const { position } = chat;
-      const write = await this.session.api.prepare('POST', `${pathOf(chat)}/messages/read`, { position }, 'read', readContent(id, position));
+      const write = await this.session.api.prepare(
+        'POST',
+        `${pathOf(chat)}/messages/read`,
+        { position },
+        'read',
+        readContent(id, position),
+      );
       await this.session.api.write(write);
       await this.table.change(id, old => old && { ...old, untold: old.position !== position });
     }

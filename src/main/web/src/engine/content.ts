@@ -47,7 +47,8 @@ function find(control: Uint8Array, wanted: number): Uint8Array | undefined {
   return undefined;
 }
 
-export const encodeReplyTo = (id: MessageId | undefined): Uint8Array => (id ? encode(REPLY_TO, unhex(id)) : new Uint8Array());
+export const encodeReplyTo = (id: MessageId | undefined): Uint8Array =>
+  id ? encode(REPLY_TO, unhex(id)) : new Uint8Array();
 
 /** The id of the message that a text replies to; undefined if it is not a reply. */
 export function decodeReplyTo(control: Uint8Array): MessageId | undefined {
@@ -58,7 +59,8 @@ export function decodeReplyTo(control: Uint8Array): MessageId | undefined {
 const FIXED_BYTES = 80;
 
 /** Sanitizes a file name: removes path separators, reserved characters, and characters that hide or reverse text. */
-export const fileName = (name: string): string => clean(name.replace(/[/\\:*?"<>|]/g, ' ')).replace(/^[. ]+|[. ]+$/g, '');
+export const fileName = (name: string): string =>
+  clean(name.replace(/[/\\:*?"<>|]/g, ' ')).replace(/^[. ]+|[. ]+$/g, '');
 
 /** Encodes a name. A long name is shortened in the middle, to keep its extension. */
 function nameBytes(name: string): Uint8Array {
@@ -68,7 +70,18 @@ function nameBytes(name: string): Uint8Array {
 }
 
 export const encodeFileItem = ({ key, hash, size, since, width, height, name }: FileItem): Uint8Array =>
-  encode(FILE, concat(unhex(key), unhex(hash), uint(size, 4), uint(since, 8), uint(Math.min(width, 0xffff), 2), uint(Math.min(height, 0xffff), 2), nameBytes(name)));
+  encode(
+    FILE,
+    concat(
+      unhex(key),
+      unhex(hash),
+      uint(size, 4),
+      uint(since, 8),
+      uint(Math.min(width, 0xffff), 2),
+      uint(Math.min(height, 0xffff), 2),
+      nameBytes(name),
+    ),
+  );
 
 /** The description of a message's file, without its key and hash. */
 export function attachmentIn(control: string): Attachment | undefined {

@@ -104,7 +104,10 @@ export class Device {
   /** Encrypts everything with a new key; an empty passphrase removes the encryption. */
   async lock(passphrase: string): Promise<void> {
     const key = passphrase ? newVaultKey() : undefined;
-    await this.db.seal(key ? lockedVault(key) : openVault, key && (await (await passphrases()).lockWith(passphrase, key)));
+    await this.db.seal(
+      key ? lockedVault(key) : openVault,
+      key && (await (await passphrases()).lockWith(passphrase, key)),
+    );
     this.use(key);
     this.tabs.broadcast({ vault: key ?? null });
   }
@@ -132,4 +135,3 @@ export class Device {
     this.phase.value = 'removed';
   }
 }
-

@@ -30,7 +30,12 @@ export async function keepFile({ store }: Session, { name, bytes, width, height 
 }
 
 /** Sends the remaining parts of a file. Resolves to the file item for its message. */
-export async function sendParts({ api, store, self }: Session, chat: Chat, outgoing: string, begun: OutgoingFile): Promise<FileItem> {
+export async function sendParts(
+  { api, store, self }: Session,
+  chat: Chat,
+  outgoing: string,
+  begun: OutgoingFile,
+): Promise<FileItem> {
   const bytes = await store.db.file(begun.hash);
   if (!bytes) throw new Error('the browser has deleted the file');
   let file = Date.now() - begun.since > TOGETHER_MS ? { ...begun, sent: 0 } : begun;
@@ -38,7 +43,13 @@ export async function sendParts({ api, store, self }: Session, chat: Chat, outgo
     const control = sealPart(unhex(file.key), { chat: chat.id, author: self }, bytes, file.sent);
     const message = { msg_type: PART, text: '', control };
     const content = messageContent({ ...message, chat_id: chat.id, kind: chat.kind, peer: chat.peer });
-    const write = await api.prepare('POST', `${pathOf(chat)}/control`, { msg_type: PART, control: base64(control) }, 'message', content);
+    const write = await api.prepare(
+      'POST',
+      `${pathOf(chat)}/control`,
+      { msg_type: PART, control: base64(control) },
+      'message',
+      content,
+    );
     await api.write(write);
     file = { ...file, since: file.sent === 0 ? write.ts : file.since, sent: file.sent + 1 };
     // The user may have deleted the message meanwhile.
@@ -112,7 +123,12 @@ class DownloadQueue {
 const downloadQueue = new DownloadQueue();
 
 /** Loads a file from this device or from the node. `show` gets each state, including the final one. */
-export async function loadFile(session: Session, source: Source, show: (state: FileState) => void, isWanted: () => boolean): Promise<void> {
+export async function loadFile(
+  session: Session,
+  source: Source,
+  show: (state: FileState) => void,
+  isWanted: () => boolean,
+): Promise<void> {
   const { hash } = source.file;
   const kept = await session.store.db.file(hash);
   if (kept) return show(loadedState(kept));

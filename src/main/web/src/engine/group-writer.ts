@@ -43,19 +43,25 @@ export class GroupWriter {
 
   /** Leaves a group. If it is too large to resolve, the op names the heads that the node reports. */
   async leave(chat: ChatId): Promise<void> {
-    const leave = (kind: Change['kind']): Change[] => [{ op: 'remove', target: this.session.self, role: 'member', kind }];
+    const leave = (kind: Change['kind']): Change[] => [
+      { op: 'remove', target: this.session.self, role: 'member', kind },
+    ];
     try {
       await this.change(chat, ({ create }) => leave(create.kind));
     } catch (e) {
       if (!(e instanceof Refusal && e.problem.code === 'group_too_large')) throw e;
-      const { heads, kind } = await this.session.api.get<{ heads: string[]; kind: Change['kind'] }>(`/groups/${chat}/members?limit=1`);
+      const { heads, kind } = await this.session.api.get<{ heads: string[]; kind: Change['kind'] }>(
+        `/groups/${chat}/members?limit=1`,
+      );
       await this.send(chat, leave(kind), heads.slice(0, MAX_HEADS).sort());
     }
   }
 
   /** The `prev` of a new op: the heads and, if there is room, the user's newest op, so that a node cannot roll that op back. */
   private seen(state: GroupState, ops: readonly Op[]): string[] {
-    const own = ops.filter(({ author, op_id }) => author === this.session.self && state.counting.has(op_id)).sort((a, b) => b.ts - a.ts)[0];
+    const own = ops
+      .filter(({ author, op_id }) => author === this.session.self && state.counting.has(op_id))
+      .sort((a, b) => b.ts - a.ts)[0];
     const heads = state.heads.slice(0, MAX_HEADS);
     const all = own && heads.length < MAX_HEADS ? [...new Set([...heads, own.op_id])] : heads;
     return [...all].sort();
@@ -88,7 +94,15 @@ export class GroupWriter {
       try {
         const { results } = await this.session.api.post<{ results: readonly OpResult[] }>(`/groups/${chat}/ops`, body);
         const rejected = results.find(({ status }) => status === 'rejected');
-        if (rejected) throw new ApiError(409, rejected.code ?? 'refused', 'a part of the change was rejected', 0, undefined, results);
+        if (rejected)
+          throw new ApiError(
+            409,
+            rejected.code ?? 'refused',
+            'a part of the change was rejected',
+            0,
+            undefined,
+            results,
+          );
         return;
       } catch (e) {
         if (!(e instanceof Unreachable) || attempt === ATTEMPTS) throw e;

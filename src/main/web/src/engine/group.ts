@@ -107,14 +107,23 @@ function stateOf(placed: readonly Placed[], isAfter: IsAfter): GroupState {
   const powerful = adds.filter((add, i) => placed[add]!.gives === AS_ADMIN && ends[i] === undefined);
   const memberships = adds.map((add, i): Membership => {
     const { op, time, gives } = placed[add]!;
-    return { user: op.target, role: gives === AS_ADMIN ? 'admin' : 'member', addedBy: op.author, from: time, until: ends[i] };
+    return {
+      user: op.target,
+      role: gives === AS_ADMIN ? 'admin' : 'member',
+      addedBy: op.author,
+      from: time,
+      until: ends[i],
+    };
   });
   const byUser = new Map<Address, Membership[]>();
   memberships.forEach(one => append(byUser, one.user, one));
   return {
     create: placed[0]!.op,
     title: titles[titles.length - 1]!.title ?? '',
-    heads: counting.filter(i => !covered.has(i)).map(i => placed[i]!.op.op_id).sort(),
+    heads: counting
+      .filter(i => !covered.has(i))
+      .map(i => placed[i]!.op.op_id)
+      .sort(),
     memberships,
     byUser,
     admins: [...new Set(powerful.map(add => placed[add]!.op.target))],
@@ -142,7 +151,10 @@ function place(ops: readonly Op[]): Placed[] {
   const times = new Map<string, bigint>();
   for (const { op_id: id, prev = [], hlc } of complete) {
     depths.set(id, Math.max(0, ...prev.map(named => depths.get(named)! + 1)));
-    times.set(id, prev.map(named => times.get(named)!).reduce((latest, time) => (time > latest ? time : latest), BigInt(hlc)));
+    times.set(
+      id,
+      prev.map(named => times.get(named)!).reduce((latest, time) => (time > latest ? time : latest), BigInt(hlc)),
+    );
     for (const later of waiting.get(id) ?? []) {
       const left = missing.get(later.op_id)! - 1;
       missing.set(later.op_id, left);
@@ -208,12 +220,18 @@ function countOps(placed: readonly Placed[], isAfter: IsAfter): (number | undefi
     const resignations = about.filter(i => stepsDown(placed[i]!));
     /** Whether all ends that follow a resignation are after an op. */
     const precedesEnds = (i: number, resignation: number): boolean =>
-      i === resignation || isAfter(resignation, i) || placed.every((_, end) => !isAfter(end, resignation) || !countsByOlder(end) || isAfter(end, i));
+      i === resignation ||
+      isAfter(resignation, i) ||
+      placed.every((_, end) => !isAfter(end, resignation) || !countsByOlder(end) || isAfter(end, i));
     for (const i of own) {
-      const hasPower = isAfter(i, add) && removals.every(end => isAfter(end, i)) && !resignations.some(one => isAfter(i, one));
+      const hasPower =
+        isAfter(i, add) && removals.every(end => isAfter(end, i)) && !resignations.some(one => isAfter(i, one));
       if (hasPower && resignations.every(one => precedesEnds(i, one))) countsBy[i] = add;
     }
-    undecided.set(target, own.filter(i => countsBy[i] === undefined));
+    undecided.set(
+      target,
+      own.filter(i => countsBy[i] === undefined),
+    );
   });
   return countsBy;
 }
@@ -247,8 +265,8 @@ export const membershipsOf = (state: GroupState, user: Address): readonly Member
 
 /** A user's role at a time, or now; undefined if the user was not a member. */
 export function roleOf(state: GroupState, user: Address, at?: bigint): Role | undefined {
-  const held = membershipsOf(state, user).filter(
-    one => (at === undefined ? one.until === undefined : one.from <= at && (one.until === undefined || at < one.until)),
+  const held = membershipsOf(state, user).filter(one =>
+    at === undefined ? one.until === undefined : one.from <= at && (one.until === undefined || at < one.until),
   );
   if (held.length === 0) return undefined;
   return held.some(one => one.role === 'admin') ? 'admin' : 'member';

@@ -44,7 +44,8 @@ export class Groups {
   /** Like `resolve`, but fails with the reason if there is no state. */
   require(chat: ChatId, ops: readonly Op[]): GroupState {
     const state = this.resolve(ops);
-    if (!state) throw new Refusal(this.isTooLarge(ops) ? { code: 'group_too_large' } : { code: 'node_withholds', chat });
+    if (!state)
+      throw new Refusal(this.isTooLarge(ops) ? { code: 'group_too_large' } : { code: 'node_withholds', chat });
     return state;
   }
 
@@ -88,7 +89,9 @@ export class Groups {
     let heads: readonly string[] = [];
     const ops: WireOp[] = [];
     for (let pages = 0; pages < MAX_PAGES; pages++) {
-      const page = await this.session.api.get<OpsPage>(`/groups/${chat}/ops?limit=500${cursor ? `&after=${cursor}` : ''}`);
+      const page = await this.session.api.get<OpsPage>(
+        `/groups/${chat}/ops?limit=500${cursor ? `&after=${cursor}` : ''}`,
+      );
       ops.push(...page.ops);
       heads = page.heads;
       cursor = page.cursor;

@@ -56,9 +56,14 @@ export class History {
     const from = chat && this.completeFrom(chat);
     if (!chat || from === null) return [];
     const { era } = this;
-    const page = await this.session.api.get<MessagesPage>(`${pathOf(chat)}/messages?limit=${limit}${from ? `&after=${from}` : ''}`);
+    const page = await this.session.api.get<MessagesPage>(
+      `${pathOf(chat)}/messages?limit=${limit}${from ? `&after=${from}` : ''}`,
+    );
     const added = await this.take(id, page.messages);
-    await this.session.store.tables.chat.change(id, old => old && { ...old, complete: { era, from: page.next ?? null } });
+    await this.session.store.tables.chat.change(
+      id,
+      old => old && { ...old, complete: { era, from: page.next ?? null } },
+    );
     return added;
   }
 
@@ -88,7 +93,10 @@ export class History {
     }
     const { ownKeys } = this.opener;
     const messages = await this.reader.read(id, wires);
-    const added = await this.store(id, messages.map(message => (own.has(message.id) ? { ...message, local: own.get(message.id) } : message)));
+    const added = await this.store(
+      id,
+      messages.map(message => (own.has(message.id) ? { ...message, local: own.get(message.id) } : message)),
+    );
     // If a key has come meanwhile, `openAgain` may have missed these messages.
     if (ownKeys !== this.opener.ownKeys) await this.openChatAgain(id);
     return added;
@@ -100,7 +108,10 @@ export class History {
     const added = await store.addMessages(id, messages);
     const { last } = store.tables.chat.at(id).peek() ?? {};
     const same = last?.closed && added.filter(({ author, hlc }) => author === last.author && hlc === last.hlc).at(-1);
-    if (same) await store.tables.chat.change(id, old => (old?.last?.hlc === same.hlc && old.last.closed ? { ...old, last: previewOf(same) } : old));
+    if (same)
+      await store.tables.chat.change(id, old =>
+        old?.last?.hlc === same.hlc && old.last.closed ? { ...old, last: previewOf(same) } : old,
+      );
     return added;
   }
 }

@@ -68,7 +68,9 @@ export function withName(identity: Identity, name: string): Identity {
   if (value.length > MAX_NAME_BYTES || (name && !isName(name))) throw new Malformed('not a name');
   const items = identity.items.filter(item => item.type !== NAME);
   if (name) items.push({ type: NAME, value });
-  const application = items.filter(item => item.type < FIRST_OF_KEYS).reduce((sum, item) => sum + 2 + item.value.length, 0);
+  const application = items
+    .filter(item => item.type < FIRST_OF_KEYS)
+    .reduce((sum, item) => sum + 2 + item.value.length, 0);
   if (application > MAX_APPLICATION_BYTES) throw new Malformed('too many items');
   return { ...identity, items };
 }

@@ -49,7 +49,9 @@ export async function openParley(page = new URL(location.href), name = 'parley')
     blocked: computed(() => {
       const present = user();
       const { person } = tables;
-      return present ? person.ids.value.filter(id => person.get(id)!.blocked).map(id => present.people.at(id).value) : [];
+      return present
+        ? person.ids.value.filter(id => person.get(id)!.blocked).map(id => present.people.at(id).value)
+        : [];
     }),
     hidden: computed(() => user()?.conversations.hidden.value ?? []),
     opened: computed(() => user()?.opened.value),
@@ -83,6 +85,7 @@ export async function openParley(page = new URL(location.href), name = 'parley')
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
-    report: () => JSON.stringify({ phase: device.phase.peek(), connection: status.peek(), origin: originOf(page) }, undefined, 2),
+    report: () =>
+      JSON.stringify({ phase: device.phase.peek(), connection: status.peek(), origin: originOf(page) }, undefined, 2),
   };
 }

@@ -13,15 +13,43 @@ export const isName = (text: string): boolean => text !== '' && text === text.tr
 /** Letters of other alphabets that look like Latin ones, in lower case. */
 const TWINS = new Map(
   [
-    'aаαɑ', 'bьЬ', 'cсϲ', 'dԁ', 'eеєҽ', 'gɡ', 'hһн', 'iіιıӏl1|', 'jјϳ', 'kкκ', 'mм', 'nոп', 'oоοօ0', 'pрρ', 'qԛ', 'rг',
-    'sѕ', 'tтτ', 'uυս', 'vνѵ', 'wԝω', 'xхχ', 'yуγү', 'zᴢ',
+    'aаαɑ',
+    'bьЬ',
+    'cсϲ',
+    'dԁ',
+    'eеєҽ',
+    'gɡ',
+    'hһн',
+    'iіιıӏl1|',
+    'jјϳ',
+    'kкκ',
+    'mм',
+    'nոп',
+    'oоοօ0',
+    'pрρ',
+    'qԛ',
+    'rг',
+    'sѕ',
+    'tтτ',
+    'uυս',
+    'vνѵ',
+    'wԝω',
+    'xхχ',
+    'yуγү',
+    'zᴢ',
   ].flatMap(([latin, ...others]) => others.map((other): [string, string] => [other, latin!])),
 );
 
 /** The skeleton of a name: names that look alike have the same one. */
 export function skeleton(name: string): string {
-  const letters = name.normalize('NFKD').replace(/[\p{M}\p{Cf}\s]/gu, '').toLowerCase();
-  return Array.from(letters, letter => TWINS.get(letter) ?? letter).join('').replace(/rn/g, 'm').replace(/vv/g, 'w');
+  const letters = name
+    .normalize('NFKD')
+    .replace(/[\p{M}\p{Cf}\s]/gu, '')
+    .toLowerCase();
+  return Array.from(letters, letter => TWINS.get(letter) ?? letter)
+    .join('')
+    .replace(/rn/g, 'm')
+    .replace(/vv/g, 'w');
 }
 
 const SHORTEST_TAIL = 4;

@@ -65,7 +65,10 @@ export class Outbox {
     if (!hlc) {
       const fresh = await this.sign(chat, outgoing);
       // If another tab has signed the message first, its version is sent.
-      const stored = await this.table.change(outgoing.id, old => old && (old.signed?.id === outgoing.signed?.id ? { ...old, signed: fresh } : old));
+      const stored = await this.table.change(
+        outgoing.id,
+        old => old && (old.signed?.id === outgoing.signed?.id ? { ...old, signed: fresh } : old),
+      );
       if (!stored) return;
       signed = stored.signed!;
       hlc = (await this.session.api.write<Sent>(signed.write)).hlc;
@@ -94,9 +97,15 @@ export class Outbox {
     await this.session.api.node(this.session.api.isClockWrong);
     if (this.session.api.isClockWrong) throw new Refusal({ code: 'clock', ms: this.session.api.clockErrorMs });
     const file = outgoing.file && (await this.sendFile(chat, outgoing.id, outgoing.file, plain));
-    const control = concat(unbase64(outgoing.control), encodeReplyTo(replyTo), file ? encodeFileItem(file) : new Uint8Array());
+    const control = concat(
+      unbase64(outgoing.control),
+      encodeReplyTo(replyTo),
+      file ? encodeFileItem(file) : new Uint8Array(),
+    );
     const sealed = await this.sealer.seal(chat, { type, text, control }, plain, to);
-    const message = sealed ? { msg_type: type === 0 ? 0 : NOT_FOR_READING, text: '', control: sealed.control } : { msg_type: type, text, control };
+    const message = sealed
+      ? { msg_type: type === 0 ? 0 : NOT_FOR_READING, text: '', control: sealed.control }
+      : { msg_type: type, text, control };
     const bytes = messageContent({ ...message, chat_id: chat.id, kind: chat.kind, peer: chat.peer });
     const body = { ...message, control: message.control.length > 0 ? base64(message.control) : undefined };
     const write = await this.session.api.prepare('POST', `${pathOf(chat)}/messages`, body, 'message', bytes);
@@ -113,13 +122,20 @@ export class Outbox {
 
   /** Moves a sent message from the outbox to the chat's history. */
   private async keep({ id: local, chat, type, text, to }: Outgoing, signed: Signed, hlc: string): Promise<void> {
-    const { write: { ts }, id, control, encrypted, sealedFor } = signed;
+    const {
+      write: { ts },
+      id,
+      control,
+      encrypted,
+      sealedFor,
+    } = signed;
     if (!to) this.sealer.accepted(chat, ts);
     const message = { id, author: this.session.self, ts, hlc, type, text, control, encrypted, sealedFor, local };
     await this.session.store.addMessages(chat, [message]);
     await this.chats.received(chat, [message], false);
     for (const answer of this.table.ids.peek()) {
-      if (this.table.at(answer).peek()?.replyTo === local) await this.table.change(answer, old => old && { ...old, replyTo: id });
+      if (this.table.at(answer).peek()?.replyTo === local)
+        await this.table.change(answer, old => old && { ...old, replyTo: id });
     }
     await this.table.change(local, () => undefined);
   }
@@ -129,9 +145,11 @@ export class Outbox {
 const isOutdated = ({ code }: ApiError): boolean => code === 'stale_timestamp' || code === 'wrong_node';
 
 /** Whether the same request can succeed later. */
-export const isRetryable = (e: ApiError): boolean => isOutdated(e) || ['rate_limited', 'overloaded', 'unavailable', 'store_timeout', 'internal'].includes(e.code);
+export const isRetryable = (e: ApiError): boolean =>
+  isOutdated(e) || ['rate_limited', 'overloaded', 'unavailable', 'store_timeout', 'internal'].includes(e.code);
 
-export const isTemporary = (e: unknown): boolean => e instanceof Unreachable || (e instanceof ApiError && isRetryable(e));
+export const isTemporary = (e: unknown): boolean =>
+  e instanceof Unreachable || (e instanceof ApiError && isRetryable(e));
 
 /** Converts an error to a problem that the page can show. */
 export function problemOf(e: unknown): Problem {

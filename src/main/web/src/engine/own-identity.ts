@@ -93,11 +93,26 @@ export class OwnIdentity {
     const blob = encodeIdentity(name === undefined ? next : withName(next, name));
     // Stores the secret first, so that messages encrypted for the announced key are always readable.
     await this.change(old => ({ ...old, secrets: replaceLast(old.secrets, line) }));
-    const write = await this.session.api.prepare('PUT', '/identity', { blob: base64(blob) }, 'identity', identityContent(blob), this.replacedTs);
+    const write = await this.session.api.prepare(
+      'PUT',
+      '/identity',
+      { blob: base64(blob) },
+      'identity',
+      identityContent(blob),
+      this.replacedTs,
+    );
     await this.session.api.write(write);
     // Remembers it, in case the node goes on serving an older one.
     const { ts, node: origin, sig, sig_version } = write;
-    await this.people.learn({ address: this.session.self, blob: base64(blob), ts, hlc: hlcAt(ts), origin, sig, sig_version });
+    await this.people.learn({
+      address: this.session.self,
+      blob: base64(blob),
+      ts,
+      hlc: hlcAt(ts),
+      origin,
+      sig,
+      sig_version,
+    });
     await this.change(old => ({ ...old, identityTs: write.ts, ...(old.name === name && { name: undefined }) }));
     await this.people.ask(this.session.self, 0);
   }

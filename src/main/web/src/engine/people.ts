@@ -103,7 +103,8 @@ export class People {
   async askAll(addresses: readonly Address[], maxAge = DAY): Promise<void> {
     const old = [...new Set(addresses)].filter(address => !this.isFresh(address, maxAge));
     let valid = true;
-    for (let from = 0; from < old.length; from += BATCH) valid = (await this.fetchBatch(old.slice(from, from + BATCH))) && valid;
+    for (let from = 0; from < old.length; from += BATCH)
+      valid = (await this.fetchBatch(old.slice(from, from + BATCH))) && valid;
     if (!valid) throw new Malformed('an invalid identity');
   }
 
@@ -111,7 +112,10 @@ export class People {
   private async fetchBatch(addresses: readonly Address[]): Promise<boolean> {
     const { person } = this.session.store.tables;
     const asked = addresses.map(address => ({ address, ts: person.at(address).peek()?.ts }));
-    const body = { addresses: asked.filter(({ ts }) => !ts).map(({ address }) => address), known: asked.filter(({ ts }) => ts) };
+    const body = {
+      addresses: asked.filter(({ ts }) => !ts).map(({ address }) => address),
+      known: asked.filter(({ ts }) => ts),
+    };
     const { identities: all } = await this.session.api.post<{ identities: WireIdentity[] }>('/identities', body);
     if (!all.every(({ address }) => addresses.includes(address))) throw new Malformed('the identity of somebody else');
     const served = new Map(all.map(identity => [identity.address, identity]));
@@ -119,7 +123,11 @@ export class People {
       const identity = served.get(address);
       if (identity) checkIdentity(identity, Date.now());
     });
-    await person.changeAll(new Map(valid.map(address => [address, old => withIdentity(old ?? { ...UNKNOWN, address }, served.get(address))])));
+    await person.changeAll(
+      new Map(
+        valid.map(address => [address, old => withIdentity(old ?? { ...UNKNOWN, address }, served.get(address))]),
+      ),
+    );
     return valid.length === addresses.length;
   }
 

@@ -38,9 +38,20 @@ export class Reader {
   }
 
   private async readOne(chat: ChatId, wire: WireMessage): Promise<Message[]> {
-    const message = { id: wire.msg_id, author: wire.author, ts: wire.ts, hlc: wire.hlc, type: wire.msg_type, text: wire.text, control: wire.control ?? '' };
+    const message = {
+      id: wire.msg_id,
+      author: wire.author,
+      ts: wire.ts,
+      hlc: wire.hlc,
+      type: wire.msg_type,
+      text: wire.text,
+      control: wire.control ?? '',
+    };
     return isSealed(wire.text, controlOf(wire))
-      ? this.opener.open({ chat, author: wire.author, dialog: wire.kind === 'dm' }, { ...message, encrypted: true, closed: 'waiting' })
+      ? this.opener.open(
+          { chat, author: wire.author, dialog: wire.kind === 'dm' },
+          { ...message, encrypted: true, closed: 'waiting' },
+        )
       : [{ ...message, encrypted: false }];
   }
 

@@ -24,8 +24,10 @@ export function groupId(creator: Address, kind: GroupKind, nonce: string): ChatI
   return hex(hash('p2p-mes/group/1', unhex(creator), uint(KINDS.indexOf(kind), 1), unhex(nonce)));
 }
 
-const recordId = (type: 'msg' | 'op') => (author: Address, ts: number, content: Uint8Array): string =>
-  hex(hash(`p2p-mes/${type}/1`, unhex(author), uint(ts, 8), blake3(content)));
+const recordId =
+  (type: 'msg' | 'op') =>
+  (author: Address, ts: number, content: Uint8Array): string =>
+    hex(hash(`p2p-mes/${type}/1`, unhex(author), uint(ts, 8), blake3(content)));
 
 export const messageId = recordId('msg');
 export const opId = recordId('op');
@@ -41,8 +43,15 @@ export interface MessageFields {
 }
 
 /** The API path of a chat. */
-export const pathOf = ({ id, kind, peer }: { readonly id: ChatId; readonly kind: Kind; readonly peer?: Address | undefined }): string =>
-  kind === 'dm' ? `/dialogs/${peer}` : `/groups/${id}`;
+export const pathOf = ({
+  id,
+  kind,
+  peer,
+}: {
+  readonly id: ChatId;
+  readonly kind: Kind;
+  readonly peer?: Address | undefined;
+}): string => (kind === 'dm' ? `/dialogs/${peer}` : `/groups/${id}`);
 
 const NOBODY = new Uint8Array(20);
 

@@ -10,4 +10,3 @@ export interface Session {
   /** Runs work in the background. A storage failure is shown to the user; requests that the node refused are retried. */
   readonly background: (work: Promise<unknown>) => void;
 }
-

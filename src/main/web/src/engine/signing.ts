@@ -49,8 +49,14 @@ export function isSignedBy(user: Address, text: string, { sig, sig_version }: Si
   const named = bytes[64]! % 27;
   return [named, 1 - named].some(recovery => {
     try {
-      const signature = secp256k1.Signature.fromBytes(concat(Uint8Array.of(recovery), bytes.subarray(0, 64)), 'recovered');
-      return !signature.hasHighS() && addressOfPoint(signature.recoverPublicKey(digest(text, sig_version)).toBytes(false)) === user;
+      const signature = secp256k1.Signature.fromBytes(
+        concat(Uint8Array.of(recovery), bytes.subarray(0, 64)),
+        'recovered',
+      );
+      return (
+        !signature.hasHighS() &&
+        addressOfPoint(signature.recoverPublicKey(digest(text, sig_version)).toBytes(false)) === user
+      );
     } catch {
       return false;
     }

@@ -64,9 +64,19 @@ export class User {
     this.conversations = new Conversations(session, this.people, this.groups);
     const outbox = new Outbox(session, new Sealer(session, this.people, this.groups), this.chats);
     const arrivals = new Arrivals(session.self, session.store.tabs, this.people, this.conversations, arrived);
-    const list = async () => new (await import('./node/chat-list')).ChatList(session, this.chats, this.people, this.history, reader, opener);
+    const list = async () =>
+      new (await import('./node/chat-list')).ChatList(session, this.chats, this.people, this.history, reader, opener);
     this.sync = new Sync(
-      { session, people: this.people, groups: this.groups, chats: this.chats, history: this.history, list, outbox, identity: this.identity },
+      {
+        session,
+        people: this.people,
+        groups: this.groups,
+        chats: this.chats,
+        history: this.history,
+        list,
+        outbox,
+        identity: this.identity,
+      },
       status => this.tell(status),
       (chat, messages) => session.background(arrivals.announce(chat, messages)),
     );
@@ -129,7 +139,9 @@ export class User {
     const stop = effect(() => {
       if (!awaitsKeys && tables.outgoing.ids.value.some(id => tables.outgoing.get(id)!.problem?.code === 'no_key')) {
         awaitsKeys = true;
-        this.session.background(import('./e2ee/awaited-keys').then(({ sendWhenKeysCome }) => sendWhenKeysCome(this, this.end.signal)));
+        this.session.background(
+          import('./e2ee/awaited-keys').then(({ sendWhenKeysCome }) => sendWhenKeysCome(this, this.end.signal)),
+        );
       }
       const waits = tables.outgoing.ids.value.some(id => !tables.outgoing.get(id)!.problem);
       if (waits && this.status.value.state === 'live') queueMicrotask(() => this.session.background(this.sync.send()));

@@ -3,7 +3,19 @@ import type { Address, ChatId, MessageId } from '../model';
 import { Malformed, unbase64 } from './bytes';
 import { MAX_HEADS, type Op } from './group';
 import {
-  dialogId, groupId, identityContent, type Kind, KINDS, messageContent, messageId, opContent, opId, OPS, type RecordKind, ROLES, signingString,
+  dialogId,
+  groupId,
+  identityContent,
+  type Kind,
+  KINDS,
+  messageContent,
+  messageId,
+  opContent,
+  opId,
+  OPS,
+  type RecordKind,
+  ROLES,
+  signingString,
   timeOf,
 } from './records';
 import { isSignedBy, type Signature } from './signing';
@@ -37,7 +49,10 @@ export interface WireIdentity extends WireRecord {
 const MAX_STAMP_ERROR_MS = 40_000;
 const MINUTE = 60_000;
 
-const matches = (form: RegExp) => (value: unknown): value is string => typeof value === 'string' && form.test(value);
+const matches =
+  (form: RegExp) =>
+  (value: unknown): value is string =>
+    typeof value === 'string' && form.test(value);
 
 export const isAddress = matches(/^0x[0-9a-f]{40}$/);
 export const isHash = matches(/^[0-9a-f]{64}$/);
@@ -83,12 +98,18 @@ export function checkMessage(message: WireMessage, self: Address): void {
 export function checkOp(op: WireOp, chat: ChatId): void {
   const { nonce, title = '', prev = [] } = op;
   require(isHash(chat) && isHash(op.op_id) && isAddress(op.author) && isAddress(op.target), 'ids');
-  require(OPS.includes(op.op) && ROLES.includes(op.role) && (op.kind === 'group' || op.kind === 'channel') && isText(title), 'fields');
+  require(OPS.includes(op.op) &&
+    ROLES.includes(op.role) &&
+    (op.kind === 'group' || op.kind === 'channel') &&
+    isText(title), 'fields');
   require(title === '' || op.op === 'create' || op.op === 'set_title', 'fields');
-  require(Array.isArray(prev) && prev.length <= MAX_HEADS && prev.every((id, i) => isHash(id) && id > (prev[i - 1] ?? '')), 'prev');
+  require(Array.isArray(prev) &&
+    prev.length <= MAX_HEADS &&
+    prev.every((id, i) => isHash(id) && id > (prev[i - 1] ?? '')), 'prev');
   if (op.op === 'create') {
     require(isNonce(nonce) && prev.length === 0, 'fields');
-    require(op.target === op.author && groupId(op.author, op.kind, nonce) === chat, 'the chat id does not derive from its creator');
+    require(op.target === op.author &&
+      groupId(op.author, op.kind, nonce) === chat, 'the chat id does not derive from its creator');
   } else {
     require(nonce === undefined && prev.length > 0, 'fields');
   }
@@ -106,7 +127,19 @@ export function checkIdentity(identity: WireIdentity, now: number): void {
 
 /** The fields of a verified op that are stored. */
 export function opOf({ op_id, op, target, role, kind, nonce, title, prev, author, ts, hlc }: WireOp): Op {
-  return { op_id, op, target, role, kind, author, ts, hlc, ...(nonce && { nonce }), ...(title && { title }), ...(prev && { prev }) };
+  return {
+    op_id,
+    op,
+    target,
+    role,
+    kind,
+    author,
+    ts,
+    hlc,
+    ...(nonce && { nonce }),
+    ...(title && { title }),
+    ...(prev && { prev }),
+  };
 }
 
 export interface WireConversation {

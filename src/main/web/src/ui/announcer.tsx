@@ -35,7 +35,7 @@ export function Announcer(): JSX.Element {
   const [said, setSaid] = useState('');
   useEffect(
     () =>
-      parley.onArrival((arrival) => {
+      parley.onArrival(arrival => {
         const author = nameOf(arrival.message.author);
         setSaid(`${author}: ${line(arrival.message.content, author, false)}`);
         notify(parley, arrival);

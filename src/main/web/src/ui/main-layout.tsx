@@ -27,7 +27,7 @@ export function MainLayout(): JSX.Element {
     if (open) void parley.open(open);
     else parley.close();
   }, [open]);
-  const unread = parley.conversations.value.filter((chat) => chat.unread > 0 && !chat.muted).length;
+  const unread = parley.conversations.value.filter(chat => chat.unread > 0 && !chat.muted).length;
   useEffect(() => {
     document.title = unread > 0 ? `(${unread}) Parley` : 'Parley';
   }, [unread]);

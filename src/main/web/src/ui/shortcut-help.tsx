@@ -22,7 +22,7 @@ export function Keyboard({ onClose }: { onClose: () => void }): JSX.Element {
         {KEYS.map(([keys, does]) => (
           <div key={does}>
             <dt>
-              {keys.map((key) => (
+              {keys.map(key => (
                 <kbd key={key}>{key}</kbd>
               ))}
             </dt>

@@ -6,9 +6,9 @@ import { back, go, replace, route } from './shared/route';
 function neighbour(parley: Parley, step: 1 | -1, unread: boolean): ChatId | undefined {
   const all = parley.conversations.value;
   const open = 'chat' in route.value ? route.value.chat : undefined;
-  const from = all.findIndex((chat) => chat.id === open);
+  const from = all.findIndex(chat => chat.id === open);
   const ahead = step > 0 ? all.slice(from + 1) : all.slice(0, Math.max(from, 0)).reverse();
-  return ahead.find((chat) => !unread || chat.unread > 0)?.id;
+  return ahead.find(chat => !unread || chat.unread > 0)?.id;
 }
 
 const isField = (target: EventTarget | null): boolean =>

@@ -21,10 +21,12 @@ export class AccountActions implements Account {
 
   readonly hasWallet = 'ethereum' in globalThis;
 
-  readonly startWithWallet: Account['startWithWallet'] = async (...args) => (await this.keys()).startWithWallet(...args);
+  readonly startWithWallet: Account['startWithWallet'] = async (...args) =>
+    (await this.keys()).startWithWallet(...args);
   readonly readCopy: Account['readCopy'] = async (...args) => (await this.keys()).readCopy(...args);
   readonly saveCopy: Account['saveCopy'] = async (...args) => (await this.keys()).saveCopy(...args);
-  readonly proposePassphrase: Account['proposePassphrase'] = async (...args) => (await this.keys()).proposePassphrase(...args);
+  readonly proposePassphrase: Account['proposePassphrase'] = async (...args) =>
+    (await this.keys()).proposePassphrase(...args);
   readonly words: Account['words'] = async (...args) => (await this.keys()).words(...args);
   readonly startWithWords: Account['startWithWords'] = async (...args) => (await this.keys()).startWithWords(...args);
   readonly useWords: Account['useWords'] = async (...args) => (await this.keys()).useWords(...args);

@@ -29,7 +29,9 @@ export class GroupActions implements Groups {
     const { self } = this.present.session;
     const nonce = hex(random(16));
     const chat = groupId(self, kind, nonce);
-    const adds = [...members].filter(([member]) => member !== self).map(([target, role]): Change => ({ op: 'add', target, role, kind }));
+    const adds = [...members]
+      .filter(([member]) => member !== self)
+      .map(([target, role]): Change => ({ op: 'add', target, role, kind }));
     const create: Change = { op: 'create', target: self, role: 'admin', kind, nonce, title: clean(title) };
     await this.write(chat, () => this.writer.create(chat, [create, ...adds]));
     return chat;
@@ -62,7 +64,9 @@ export class GroupActions implements Groups {
   }
 
   rename(chat: ChatId, title: string): Promise<void> {
-    return this.change(chat, kind => [{ op: 'set_title', target: this.present.session.self, role: 'member', kind, title: clean(title) }]);
+    return this.change(chat, kind => [
+      { op: 'set_title', target: this.present.session.self, role: 'member', kind, title: clean(title) },
+    ]);
   }
 
   async leave(chat: ChatId): Promise<void> {
@@ -75,7 +79,9 @@ export class GroupActions implements Groups {
     const { ops } = await groups.refresh(chat);
     const now = groups.resolve(ops);
     // An add that is not an ancestor of the removal would make the admin a member again.
-    const added = ops.filter(({ op, target, op_id }) => op === 'add' && target === admin && now?.counting.has(op_id)).map(({ hlc }) => BigInt(hlc));
+    const added = ops
+      .filter(({ op, target, op_id }) => op === 'add' && target === admin && now?.counting.has(op_id))
+      .map(({ hlc }) => BigInt(hlc));
     const from = [...added, BigInt(hlcAt(since))].reduce((latest, time) => (time > latest ? time : latest));
     // The group without the admin's ops since then, and without their descendants.
     const kept = resolve(ops.filter(op => op.author !== admin || BigInt(op.hlc) < from));

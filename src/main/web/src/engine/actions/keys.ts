@@ -128,11 +128,15 @@ export class KeyActions {
   async joinDevice(code: string, show: (digits: string) => void): Promise<void> {
     this.requireSafePage();
     const { key, entropy, line, copied } = JSON.parse(await join(this.device.page.origin, parseCode(code), show));
-    await this.account.begin({ key: unhex(key), ...(entropy && { entropy: unhex(entropy) }) }, { secrets: line ? [line] : [], copied });
+    await this.account.begin(
+      { key: unhex(key), ...(entropy && { entropy: unhex(entropy) }) },
+      { secrets: line ? [line] : [], copied },
+    );
   }
 }
 
-const retired = (lines: readonly SecretLine[], replaced: number): SecretLine[] => lines.map(line => ({ replaced, ...line }));
+const retired = (lines: readonly SecretLine[], replaced: number): SecretLine[] =>
+  lines.map(line => ({ replaced, ...line }));
 
 function encryptionSecret(secret: Uint8Array): Uint8Array {
   if (secret.length !== 32) throw new Refusal({ code: 'wrong_words' });

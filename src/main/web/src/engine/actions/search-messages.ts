@@ -11,7 +11,8 @@ import { plain } from './search';
 const MAX_MESSAGES = 100;
 
 /** The searchable text of a message: its text and its file name. */
-const wordsOf = ({ text, control }: Message): string => (control ? `${text} ${attachmentIn(control)?.name ?? ''}` : text);
+const wordsOf = ({ text, control }: Message): string =>
+  control ? `${text} ${attachmentIn(control)?.name ?? ''}` : text;
 
 /** Adds the stored messages that contain a text to `result`, as long as this search is the current one. */
 export async function searchMessages(
@@ -28,9 +29,14 @@ export async function searchMessages(
     for await (const messages of store.db.pagesBack(number)) {
       if (!isCurrent()) return;
       oldest = Math.min(oldest, timeOf(messages[0]!.hlc));
-      const hits = messages.filter(message => isShown(message) && !message.closed && plain(wordsOf(message)).includes(wanted));
+      const hits = messages.filter(
+        message => isShown(message) && !message.closed && plain(wordsOf(message)).includes(wanted),
+      );
       const { messages: before, ...found } = result.peek()!;
-      const all = [...before, ...hits.reverse().map(message => ({ chat, message: messageOf(message, user.people, user.session.self) }))];
+      const all = [
+        ...before,
+        ...hits.reverse().map(message => ({ chat, message: messageOf(message, user.people, user.session.self) })),
+      ];
       if (hits.length > 0) result.value = { ...found, messages: all.slice(0, MAX_MESSAGES) };
       if (all.length >= MAX_MESSAGES) break;
     }

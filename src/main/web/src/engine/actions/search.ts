@@ -19,7 +19,9 @@ export class Search {
   ) {}
 
   private among({ conversations }: User): Conversation[] {
-    return this.only ? [conversations.at(this.only).peek()] : [...conversations.accepted.peek(), ...conversations.requests.peek()];
+    return this.only
+      ? [conversations.at(this.only).peek()]
+      : [...conversations.accepted.peek(), ...conversations.requests.peek()];
   }
 
   search(text: string): void {
@@ -30,12 +32,18 @@ export class Search {
       this.found.value = undefined;
       return;
     }
-    const conversations = (this.only ? [] : this.among(user)).filter(({ title, peer }) => plain(`${title} ${peer?.name ?? ''} ${peer?.address ?? ''}`).includes(wanted));
+    const conversations = (this.only ? [] : this.among(user)).filter(({ title, peer }) =>
+      plain(`${title} ${peer?.name ?? ''} ${peer?.address ?? ''}`).includes(wanted),
+    );
     this.found.value = { text, searching: true, conversations, messages: [] };
     const isCurrent = (): boolean => run === this.run;
     setTimeout(() => {
       if (!isCurrent()) return;
-      user.session.background(import('./search-messages').then(part => part.searchMessages(user, this.among(user), wanted, this.found, isCurrent)));
+      user.session.background(
+        import('./search-messages').then(part =>
+          part.searchMessages(user, this.among(user), wanted, this.found, isCurrent),
+        ),
+      );
     }, PAUSE_MS);
   }
 }

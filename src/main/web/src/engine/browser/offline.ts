@@ -10,7 +10,9 @@ interface Policies {
 /** The worker's URL as a Trusted Type; the page's policy allows no other script URL. */
 function workerAddress(): string {
   const policies = (globalThis as { trustedTypes?: Policies }).trustedTypes;
-  return policies ? policies.createPolicy('parley-worker', { createScriptURL: () => WORKER }).createScriptURL('') : WORKER;
+  return policies
+    ? policies.createPolicy('parley-worker', { createScriptURL: () => WORKER }).createScriptURL('')
+    : WORKER;
 }
 
 const workers = (): ServiceWorkerContainer | undefined => globalThis.navigator?.serviceWorker;

@@ -18,11 +18,20 @@ export function sendWhenKeysCome({ session: { store, background }, people, statu
     });
   const stop = effect(() => {
     const ready = failed().filter(({ peer }) => keyOf(identityOf(person.get(peer))));
-    if (ready.length > 0) background(outgoing.changeAll(new Map(ready.map(({ id }) => [id, old => old && { ...old, problem: undefined }]))));
+    if (ready.length > 0)
+      background(
+        outgoing.changeAll(new Map(ready.map(({ id }) => [id, old => old && { ...old, problem: undefined }]))),
+      );
   });
   // The node may have no such dialog yet, and then sends no event about the reader's identity.
   const asking = setInterval(() => {
-    if (status.value.state === 'live') background(people.askAll(failed().map(({ peer }) => peer), 0));
+    if (status.value.state === 'live')
+      background(
+        people.askAll(
+          failed().map(({ peer }) => peer),
+          0,
+        ),
+      );
   }, ASK_EVERY_MS);
   end.addEventListener('abort', () => {
     stop();

@@ -28,11 +28,16 @@ export class EarlierKeys {
 
   /** Asks somebody for the keys of the messages in a chat that this device cannot decrypt. */
   async ask(id: ChatId, of: Address): Promise<void> {
-    const times = (await this.session.store.closedMessages(id)).filter(({ type }) => type === 0).map(({ hlc }) => timeOf(hlc));
+    const times = (await this.session.store.closedMessages(id))
+      .filter(({ type }) => type === 0)
+      .map(({ hlc }) => timeOf(hlc));
     if (times.length === 0) return;
     // Older messages that this device has not fetched yet need keys too.
     const isComplete = this.history.completeFrom(this.chats.at(id).peek()!) === null;
-    const bounds = times.reduce(({ from, to }, time) => ({ from: Math.min(from, time), to: Math.max(to, time) }), { from: Infinity, to: 0 });
+    const bounds = times.reduce(({ from, to }, time) => ({ from: Math.min(from, time), to: Math.max(to, time) }), {
+      from: Infinity,
+      to: 0,
+    });
     await this.send(id, of, ASKS_FOR_KEYS, encodePeriod({ ...bounds, ...(!isComplete && { from: 0 }) }));
     await this.chats.change(id, old => old && { ...old, asked: { ...old.asked, [of]: Date.now() } });
   }
@@ -56,7 +61,10 @@ export class EarlierKeys {
     let messages = 0;
     let since: Time = Date.now();
     for await (const wire of this.texts(chat, period)) {
-      const key = await this.opener.keyOf({ chat: id, author: wire.author, dialog: chat.kind === 'dm' }, controlOf(wire));
+      const key = await this.opener.keyOf(
+        { chat: id, author: wire.author, dialog: chat.kind === 'dm' },
+        controlOf(wire),
+      );
       if (!key) continue;
       keys.set(keyId(key), key);
       messages++;
@@ -70,7 +78,9 @@ export class EarlierKeys {
     const place = chat.kind === 'dm' ? `/dialogs/${chat.peer}` : `/groups/${chat.id}`;
     for (let pages = 0, next: string | undefined = ''; pages < MAX_PAGES && next !== undefined; pages++) {
       const query = `limit=${PAGE}&from_ts=${from}&to_ts=${to}${next && `&after=${next}`}`;
-      const page: { messages: WireMessage[]; next?: string | null } = await this.session.api.get(`${place}/messages?${query}`);
+      const page: { messages: WireMessage[]; next?: string | null } = await this.session.api.get(
+        `${place}/messages?${query}`,
+      );
       yield* page.messages.filter(wire => wire.msg_type === 0 && isSealed(wire.text, controlOf(wire)));
       next = page.next ?? undefined;
     }

@@ -28,4 +28,6 @@ export function parsePeriod(control: Uint8Array): Period {
 }
 
 export const splitKeys = (control: Uint8Array): MessageKey[] =>
-  Array.from({ length: Math.floor(control.length / KEY_BYTES) }, (_, i) => control.slice(i * KEY_BYTES, (i + 1) * KEY_BYTES));
+  Array.from({ length: Math.floor(control.length / KEY_BYTES) }, (_, i) =>
+    control.slice(i * KEY_BYTES, (i + 1) * KEY_BYTES),
+  );

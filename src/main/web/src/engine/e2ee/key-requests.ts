@@ -8,7 +8,11 @@ import type { Chat, KeyRequest, Message } from '../store/documents';
 const MAX_REQUESTS = 16;
 
 /** The requests that are still open after these messages. */
-export function requestsAfter(messages: readonly Message[], { asking = [], peer }: Chat, self: Address): readonly KeyRequest[] {
+export function requestsAfter(
+  messages: readonly Message[],
+  { asking = [], peer }: Chat,
+  self: Address,
+): readonly KeyRequest[] {
   let open = asking;
   for (const { author, type, control, closed, readers = [peer] } of messages) {
     if (closed) continue;

@@ -13,7 +13,12 @@ const MAX_STEPS = 1_000;
 const secretOf = ({ epoch, secret }: SecretLine): UserSecret => ({ epoch, secret: unhex(secret) });
 
 /** Starts a line (a chain of secrets) with this secret and its epoch. */
-export const lineOf = ({ epoch, secret }: UserSecret): SecretLine => ({ epoch, secret: hex(secret), latest: epoch, announced: [] });
+export const lineOf = ({ epoch, secret }: UserSecret): SecretLine => ({
+  epoch,
+  secret: hex(secret),
+  latest: epoch,
+  announced: [],
+});
 
 export const newLine = (epoch: number): SecretLine => lineOf({ epoch, secret: random(32) });
 
@@ -81,4 +86,7 @@ export function forgetOld(lines: readonly SecretLine[], now: number): SecretLine
 
 /** Whether a message was encrypted for a key that a key reset had replaced more than a day earlier. */
 export const isOutdated = (lines: readonly SecretLine[], key: Uint8Array, time: number): boolean =>
-  lines.some(line => line.replaced !== undefined && time - line.replaced > DAY && keysOf(line).some(own => equal(own.public, key)));
+  lines.some(
+    line =>
+      line.replaced !== undefined && time - line.replaced > DAY && keysOf(line).some(own => equal(own.public, key)),
+  );

@@ -7,8 +7,13 @@ import { concat, hex, utf8 } from '../bytes';
 const EMPTY = new Uint8Array();
 
 /** HKDF with the purpose and the parts in its info. */
-export const derive = (salt: Uint8Array, secret: Uint8Array, purpose: string, parts: readonly Uint8Array[], length: number): Uint8Array =>
-  hkdf(sha256, secret, salt, concat(utf8(`parley-e2ee-1 ${purpose}\0`), ...parts), length);
+export const derive = (
+  salt: Uint8Array,
+  secret: Uint8Array,
+  purpose: string,
+  parts: readonly Uint8Array[],
+  length: number,
+): Uint8Array => hkdf(sha256, secret, salt, concat(utf8(`parley-e2ee-1 ${purpose}\0`), ...parts), length);
 
 export interface UserSecret {
   /** Counts from 1. */

@@ -3,7 +3,18 @@ import type { Address, ChatId } from '../../model';
 import { base64, hex, Malformed, unbase64, unhex } from '../bytes';
 import { Cache } from '../cache';
 import { GIVES_KEYS, splitKeys } from './key-messages';
-import { type Content, type Context, findKey, isSealed, keyId, type MessageKey, NewerVersion, open, parse, type Sealed } from './sealed';
+import {
+  type Content,
+  type Context,
+  findKey,
+  isSealed,
+  keyId,
+  type MessageKey,
+  NewerVersion,
+  open,
+  parse,
+  type Sealed,
+} from './sealed';
 import { isOutdated, keysOf } from './keyring';
 import type { Session } from '../session';
 import type { Account, Message } from '../store/documents';
@@ -25,7 +36,9 @@ export class Opener {
   /** An in-memory cache of message keys, by chat and key id. */
   private readonly known = new Cache<string, MessageKey>(10_000);
   /** The messages that wait for a key, by key id. */
-  private readonly waiting = new Cache<string, readonly { readonly context: Context; readonly message: Closed }[]>(1_000);
+  private readonly waiting = new Cache<string, readonly { readonly context: Context; readonly message: Closed }[]>(
+    1_000,
+  );
   /** The key lookups already made. One is enough, since a key that arrives later is learned then. */
   private readonly asked = new Cache<string, true>(1_000);
   /** Keys known to be meant only for others, by chat and key id. */
@@ -107,7 +120,11 @@ export class Opener {
 
   /** Remembers the slots of the user's own messages, since later messages with the same key have none. */
   private noteSlots({ keyId: id, source }: Sealed, { author }: Context): void {
-    if (source.way === 2 && author === this.session.self) this.sealedFor.set(id, source.slots.map(({ reader }) => reader));
+    if (source.way === 2 && author === this.session.self)
+      this.sealedFor.set(
+        id,
+        source.slots.map(({ reader }) => reader),
+      );
   }
 
   private find(sealed: Sealed, context: Context): MessageKey | undefined {
@@ -155,8 +172,14 @@ export class Opener {
   }
 
   /** Retries the stored undecrypted messages with the known keys. */
-  private async openStored(chat: ChatId, dialog: boolean, mayOpen: (keyId: string) => boolean = () => true): Promise<Message[]> {
-    const closed = (await this.session.store.closedMessages(chat)).filter(isClosed).filter(one => one.closed === 'no_key' || one.closed === 'waiting');
+  private async openStored(
+    chat: ChatId,
+    dialog: boolean,
+    mayOpen: (keyId: string) => boolean = () => true,
+  ): Promise<Message[]> {
+    const closed = (await this.session.store.closedMessages(chat))
+      .filter(isClosed)
+      .filter(one => one.closed === 'no_key' || one.closed === 'waiting');
     return closed.flatMap(message => {
       const context = { chat, author: message.author, dialog };
       const sealed = parse(unbase64(message.control), context);
@@ -205,8 +228,12 @@ export class Opener {
   private async fetchSealed({ chat, author }: Context, ts: number): Promise<WireMessage | undefined> {
     const path = `/groups/${chat}/messages?limit=500&from_ts=${ts - STAMP_ERROR_MS}&to_ts=${ts + STAMP_ERROR_MS}`;
     for (let pages = 0, next: string | null = ''; pages < MAX_PAGES && next !== null; pages++) {
-      const page: { messages: WireMessage[]; next: string | null } = await this.session.api.get(`${path}${next && `&after=${next}`}`);
-      const wire = page.messages.find(one => one.author === author && one.ts === ts && isSealed(one.text, controlOf(one)));
+      const page: { messages: WireMessage[]; next: string | null } = await this.session.api.get(
+        `${path}${next && `&after=${next}`}`,
+      );
+      const wire = page.messages.find(
+        one => one.author === author && one.ts === ts && isSealed(one.text, controlOf(one)),
+      );
       if (wire) return wire;
       next = page.next ?? null;
     }

@@ -4,7 +4,10 @@ import { derive } from './keys';
 
 /** The safety number: 30 digits for each address. If two people see the same number, there is no man in the middle. */
 export function safetyNumber(...addresses: Address[]): string {
-  return [...addresses].sort().flatMap(address => digitGroups(derive(new Uint8Array(), unhex(address), 'safety', [], 30))).join(' ');
+  return [...addresses]
+    .sort()
+    .flatMap(address => digitGroups(derive(new Uint8Array(), unhex(address), 'safety', [], 30)))
+    .join(' ');
 }
 
 /** Five digits for each five bytes of a hash, for people to compare. */

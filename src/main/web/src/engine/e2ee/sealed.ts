@@ -54,12 +54,14 @@ export interface Sealed {
 /** The message was encrypted in a newer format that this client does not know. */
 export class NewerVersion extends Malformed {}
 
-export const contextBytes = ({ chat, author }: Omit<Context, 'dialog'>): Uint8Array => concat(unhex(chat), unhex(author));
+export const contextBytes = ({ chat, author }: Omit<Context, 'dialog'>): Uint8Array =>
+  concat(unhex(chat), unhex(author));
 
 export const keyId = (key: MessageKey): string => hex(derive(new Uint8Array(), key, 'id', [], 32));
 
 /** The first 32 bytes are the cipher's key, the last 12 its nonce. */
-export const cipher = (key: Uint8Array, aad?: Uint8Array) => chacha20poly1305(key.subarray(0, 32), key.subarray(32), aad);
+export const cipher = (key: Uint8Array, aad?: Uint8Array) =>
+  chacha20poly1305(key.subarray(0, 32), key.subarray(32), aad);
 
 const bodyCipher = (key: MessageKey, salt: Uint8Array, context: Context, header: Uint8Array) =>
   cipher(derive(salt, key, 'message', [contextBytes(context)], 44), header);
@@ -99,7 +101,13 @@ function decodeContent(bytes: Uint8Array): Content {
 }
 
 /** Encrypts a message; the result is the `control` of its record. */
-export function seal(key: MessageKey, source: KeySource, context: Context, content: Content, salt: Uint8Array = random(16)): Uint8Array {
+export function seal(
+  key: MessageKey,
+  source: KeySource,
+  context: Context,
+  content: Content,
+  salt: Uint8Array = random(16),
+): Uint8Array {
   const header = concat(PREFIX, uint(VERSION, 1), uint(source.way, 1), unhex(keyId(key)), encodeSource(source), salt);
   return concat(header, bodyCipher(key, salt, context, header).encrypt(encodeContent(content)));
 }
@@ -109,7 +117,11 @@ function encodeSource(source: KeySource): Uint8Array {
     case PAIR:
       return concat(source.from, source.to);
     case SLOTS:
-      return concat(source.from, uint(source.slots.length, 2), ...source.slots.flatMap(slot => [unhex(slot.reader), slot.named, slot.box]));
+      return concat(
+        source.from,
+        uint(source.slots.length, 2),
+        ...source.slots.flatMap(slot => [unhex(slot.reader), slot.named, slot.box]),
+      );
     case EARLIER:
       return uint(source.ts, 8);
   }
@@ -119,7 +131,12 @@ export const pairSource = (from: Uint8Array, to: Uint8Array): KeySource => ({ wa
 export const earlierSource = (ts: number): KeySource => ({ way: EARLIER, ts });
 
 /** Encrypts the key for each reader; the author must be among them. */
-export function slotSource(key: MessageKey, own: InboxKey, readers: ReadonlyMap<Address, Uint8Array>, context: Context): KeySource {
+export function slotSource(
+  key: MessageKey,
+  own: InboxKey,
+  readers: ReadonlyMap<Address, Uint8Array>,
+  context: Context,
+): KeySource {
   if (readers.size > MAX_READERS) throw new Malformed('too many readers');
   const id = keyId(key);
   const slots = [...readers.keys()].sort().map(reader => {
@@ -158,7 +175,12 @@ function readSource(way: number, reader: Reader): KeySource {
 }
 
 /** Recovers the message key with the reader's own keys; undefined if the message was not encrypted for them. */
-export function findKey({ keyId: id, source }: Sealed, context: Context, self: Address, keys: readonly InboxKey[]): MessageKey | undefined {
+export function findKey(
+  { keyId: id, source }: Sealed,
+  context: Context,
+  self: Address,
+  keys: readonly InboxKey[],
+): MessageKey | undefined {
   if (source.way === PAIR) {
     const own = keys.find(key => equal(key.public, source.from) || equal(key.public, source.to));
     return own && pairKey(own, source.from, source.to, context);

@@ -2,7 +2,18 @@
 import type { Address, ChatId } from '../../model';
 import { Refusal } from '../../model';
 import { hex, random, utf8 } from '../bytes';
-import { type Content, type Context, earlierSource, MAX_CONTENT, MAX_READERS, type MessageKey, pairKey, pairSource, seal, slotSource } from './sealed';
+import {
+  type Content,
+  type Context,
+  earlierSource,
+  MAX_CONTENT,
+  MAX_READERS,
+  type MessageKey,
+  pairKey,
+  pairSource,
+  seal,
+  slotSource,
+} from './sealed';
 import { membersOf } from '../group';
 import type { Groups } from '../groups';
 import { keyOf } from '../identity';
@@ -53,14 +64,21 @@ export class Sealer {
     if (length > MAX_CONTENT) throw new Refusal({ code: 'too_long', bytes: length, limit: MAX_CONTENT });
     const context = { chat: chat.id, author: this.session.self, dialog: chat.kind === 'dm' };
     if (reader) return this.sealForOne(chat, context, content, reader);
-    return chat.kind === 'dm' ? this.sealForPeer(chat, context, content, plain) : this.sealForMembers(chat, context, content, plain);
+    return chat.kind === 'dm'
+      ? this.sealForPeer(chat, context, content, plain)
+      : this.sealForMembers(chat, context, content, plain);
   }
 
   private get own() {
     return presentKey(this.session.store.tables.account.at('me').peek()!.secrets.at(-1)!);
   }
 
-  private async sealForPeer(chat: Chat, context: Context, content: Content, plain: boolean): Promise<Encrypted | undefined> {
+  private async sealForPeer(
+    chat: Chat,
+    context: Context,
+    content: Content,
+    plain: boolean,
+  ): Promise<Encrypted | undefined> {
     await this.people.askAll([chat.peer!], MAX_KEY_AGE);
     const peer = this.session.store.tables.person.at(chat.peer!).peek();
     const agreed = plain || (chat.plain && !peer?.hadKey);
@@ -89,12 +107,18 @@ export class Sealer {
     const to = keys.get(reader);
     if (!isHere || !to) throw new Refusal({ code: 'no_reader' });
     const own = this.own;
-    if (context.dialog) return { control: seal(pairKey(own, own.public, to, context), pairSource(own.public, to), context, content) };
+    if (context.dialog)
+      return { control: seal(pairKey(own, own.public, to, context), pairSource(own.public, to), context, content) };
     const key = random(32);
     return { control: seal(key, slotSource(key, own, keys, context), context, content), sealedFor: [...keys.keys()] };
   }
 
-  private async sealForMembers(chat: Chat, context: Context, content: Content, plain: boolean): Promise<Encrypted | undefined> {
+  private async sealForMembers(
+    chat: Chat,
+    context: Context,
+    content: Content,
+    plain: boolean,
+  ): Promise<Encrypted | undefined> {
     // The create is signed: a node cannot pass off a group as a channel.
     if ((await this.groups.state(chat.id))?.create.kind === 'channel') return undefined;
     // Asks before each message, since the event of a removal may be late or lost.
@@ -109,13 +133,21 @@ export class Sealer {
     const readers = JSON.stringify([heads, [...keys].map(([address, key]) => address + hex(key))]);
     const now = Date.now();
     const known = this.shared.get(context.chat);
-    if (known?.ts !== undefined && known.readers === readers && known.uses < MAX_USES && expireTogether(known.ts, now)) {
+    if (
+      known?.ts !== undefined &&
+      known.readers === readers &&
+      known.uses < MAX_USES &&
+      expireTogether(known.ts, now)
+    ) {
       this.shared.set(context.chat, { ...known, uses: known.uses + 1 });
       return { control: seal(known.key, earlierSource(known.ts), context, content), sealedFor: [...keys.keys()] };
     }
     const key = random(32);
     this.shared.set(context.chat, { key, readers, uses: 0 });
-    return { control: seal(key, slotSource(key, this.own, keys, context), context, content), sealedFor: [...keys.keys()] };
+    return {
+      control: seal(key, slotSource(key, this.own, keys, context), context, content),
+      sealedFor: [...keys.keys()],
+    };
   }
 
   /** The public keys of the members who have one, including the user. */
@@ -138,4 +170,5 @@ export class Sealer {
 }
 
 /** Whether two messages are deleted on the same day, so that none outlives its key. */
-const expireTogether = (earlier: number, now: number): boolean => Math.floor((earlier - MINUTE) / DAY) === Math.floor((now + MINUTE) / DAY);
+const expireTogether = (earlier: number, now: number): boolean =>
+  Math.floor((earlier - MINUTE) / DAY) === Math.floor((now + MINUTE) / DAY);

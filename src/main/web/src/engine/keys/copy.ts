@@ -81,7 +81,8 @@ function parse(text: string): KeyFile {
     if (text.length > MAX_CHARS) throw new Malformed('too long');
     const { Crypto: old, ...file } = JSON.parse(text);
     const read: KeyFile = { ...file, crypto: old ?? file.crypto };
-    if (read.version !== 3 || read.crypto.cipher !== 'aes-128-ctr' || typeof read.crypto.cipherparams.iv !== 'string') throw new Malformed('not a key file');
+    if (read.version !== 3 || read.crypto.cipher !== 'aes-128-ctr' || typeof read.crypto.cipherparams.iv !== 'string')
+      throw new Malformed('not a key file');
     return read;
   } catch {
     throw new Refusal({ code: 'not_a_copy' });
@@ -89,19 +90,23 @@ function parse(text: string): KeyFile {
 }
 
 function bytes(text: unknown, length: number): Uint8Array {
-  if (typeof text !== 'string' || text.length !== 2 * length || !/^[0-9a-f]*$/i.test(text)) throw new Refusal({ code: 'not_a_copy' });
+  if (typeof text !== 'string' || text.length !== 2 * length || !/^[0-9a-f]*$/i.test(text))
+    throw new Refusal({ code: 'not_a_copy' });
   return unhex(text);
 }
 
-const macOf = (derived: Uint8Array, ciphertext: Uint8Array): Uint8Array => keccak_256(concat(derived.subarray(16), ciphertext));
+const macOf = (derived: Uint8Array, ciphertext: Uint8Array): Uint8Array =>
+  keccak_256(concat(derived.subarray(16), ciphertext));
 
 function deriveKey(kdf: string, parameters: KeyFile['crypto']['kdfparams'], passphrase: string): Promise<Uint8Array> {
   const { dklen, salt: text, n, r, p, c, prf } = parameters;
   const isSalt = typeof text === 'string' && text.length <= 2 * MAX_SALT_BYTES;
   const salt = bytes(text, isSalt ? text.length >> 1 : 0);
   if (dklen !== KEY_BYTES) throw new Refusal({ code: 'not_a_copy' });
-  if (kdf === 'scrypt' && isScrypt(n, r, p)) return scryptAsync(utf8(passphrase), salt, { N: n as number, r: r as number, p: p as number, dkLen: dklen });
-  if (kdf === 'pbkdf2' && prf === 'hmac-sha256' && isCount(c) && c <= MAX_ITERATIONS) return pbkdf2Async(sha256, utf8(passphrase), salt, { c, dkLen: dklen });
+  if (kdf === 'scrypt' && isScrypt(n, r, p))
+    return scryptAsync(utf8(passphrase), salt, { N: n as number, r: r as number, p: p as number, dkLen: dklen });
+  if (kdf === 'pbkdf2' && prf === 'hmac-sha256' && isCount(c) && c <= MAX_ITERATIONS)
+    return pbkdf2Async(sha256, utf8(passphrase), salt, { c, dkLen: dklen });
   throw new Refusal({ code: 'not_a_copy' });
 }
 
@@ -126,7 +131,10 @@ function sealSecret(key: Uint8Array, { epoch, secret }: UserSecret): Uint8Array 
 function openSecret(key: Uint8Array, { epoch, secret }: NonNullable<KeyFile['parley']>): UserSecret {
   const sealed = bytes(secret, SALT_BYTES + KEY_BYTES + 16);
   try {
-    return { epoch, secret: secretCipher(key, sealed.subarray(0, SALT_BYTES), epoch).decrypt(sealed.subarray(SALT_BYTES)) };
+    return {
+      epoch,
+      secret: secretCipher(key, sealed.subarray(0, SALT_BYTES), epoch).decrypt(sealed.subarray(SALT_BYTES)),
+    };
   } catch {
     throw new Refusal({ code: 'not_a_copy' });
   }

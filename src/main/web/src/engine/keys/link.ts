@@ -35,9 +35,11 @@ const NONE = new Uint8Array();
 const codeOf = (oldKey: Uint8Array): Uint8Array => derive(NONE, oldKey, 'device code', [], CODE_BYTES);
 /** The key of the address that the new device writes to; both devices derive it from the code. */
 const rendezvousKey = (code: Uint8Array): Uint8Array => derive(NONE, code, 'device address', [], 32);
-const proof = (code: Uint8Array, newKey: Uint8Array, from: Address): Uint8Array => derive(NONE, code, 'device proof', [newKey, unhex(from)], 32);
+const proof = (code: Uint8Array, newKey: Uint8Array, from: Address): Uint8Array =>
+  derive(NONE, code, 'device proof', [newKey, unhex(from)], 32);
 /** 20 digits. With fewer, somebody could search for another key that gives the same ones. */
-const digitsOf = (code: Uint8Array, newKey: Uint8Array): string => digitGroups(derive(NONE, code, 'device digits', [newKey], 20)).join(' ');
+const digitsOf = (code: Uint8Array, newKey: Uint8Array): string =>
+  digitGroups(derive(NONE, code, 'device digits', [newKey], 20)).join(' ');
 
 function boxCipher(code: Uint8Array, shared: Uint8Array, from: Uint8Array, to: Uint8Array) {
   const key = derive(code, shared, 'device keys', [from, to], 44);
@@ -64,21 +66,37 @@ class TemporaryUser {
   }
 
   async send(to: Address, control: Uint8Array): Promise<void> {
-    const message = { chat_id: dialogId(this.address, to), kind: 'dm', peer: to, msg_type: TYPE, text: '', control } as const;
+    const message = {
+      chat_id: dialogId(this.address, to),
+      kind: 'dm',
+      peer: to,
+      msg_type: TYPE,
+      text: '',
+      control,
+    } as const;
     const body = { text: '', msg_type: TYPE, control: base64(control) };
-    await this.api.write(await this.api.prepare('POST', `/dialogs/${to}/messages`, body, 'message', messageContent(message)));
+    await this.api.write(
+      await this.api.prepare('POST', `/dialogs/${to}/messages`, body, 'message', messageContent(message)),
+    );
   }
 
   /** The other user of each conversation, undefined for a group. `more` tells whether this is only a part of the list. */
   async callers(): Promise<{ peers: (Address | undefined)[]; more: boolean }> {
-    const { conversations, next } = await this.api.get<{ conversations: WireConversation[]; next?: string | null }>(`/conversations?limit=${PAGE}`);
+    const { conversations, next } = await this.api.get<{ conversations: WireConversation[]; next?: string | null }>(
+      `/conversations?limit=${PAGE}`,
+    );
     return { peers: conversations.slice(0, PAGE).map(({ peer }) => peer), more: Boolean(next) };
   }
 
   /** The `control` of the newest messages that somebody has sent. `more` tells whether the dialog has any other messages. */
   async from(peer: Address): Promise<{ controls: Uint8Array[]; more: boolean }> {
-    const { messages, next } = await this.api.get<{ messages: WireMessage[]; next?: string | null }>(`/dialogs/${peer}/messages?limit=${PAGE}`);
-    const controls = messages.slice(0, PAGE).filter(({ author }) => author === peer).map(({ control = '' }) => unbase64(control));
+    const { messages, next } = await this.api.get<{ messages: WireMessage[]; next?: string | null }>(
+      `/dialogs/${peer}/messages?limit=${PAGE}`,
+    );
+    const controls = messages
+      .slice(0, PAGE)
+      .filter(({ author }) => author === peer)
+      .map(({ control = '' }) => unbase64(control));
     return { controls, more: Boolean(next) || controls.length < messages.length };
   }
 }
@@ -156,7 +174,10 @@ export class Offer implements DeviceOffer {
 
   /** The key in a request; undefined unless the request is valid and the only message of its dialog. */
   private async requestedBy(address: Address): Promise<Uint8Array | undefined> {
-    const { controls: [control, second], more } = await this.rendezvous.from(address);
+    const {
+      controls: [control, second],
+      more,
+    } = await this.rendezvous.from(address);
     if (!control || second || more) return undefined;
     const key = control.subarray(0, KEY_BYTES);
     return equal(proof(this.secret, key, address), control.subarray(KEY_BYTES)) && isUsable(key) ? key : undefined;
@@ -174,7 +195,9 @@ export class Offer implements DeviceOffer {
     if (!this.answered) await this.look().catch(refuse);
     if (this.state.peek().step !== 'asking') return;
     const { address, key } = this.asker!;
-    const box = boxCipher(this.secret, agree(this.own.secretKey, key)!, this.own.publicKey, key).encrypt(utf8(this.keys));
+    const box = boxCipher(this.secret, agree(this.own.secretKey, key)!, this.own.publicKey, key).encrypt(
+      utf8(this.keys),
+    );
     this.answered = true;
     this.problem.value = null;
     await this.rendezvous.send(address, concat(this.own.publicKey, box)).catch(refuse);
@@ -194,7 +217,10 @@ export async function join(origin: string, code: Uint8Array, show: (digits: stri
   await self.send(rendezvous, concat(own.publicKey, proof(code, own.publicKey, self.address))).catch(refuse);
   show(digitsOf(code, own.publicKey));
   for (const expires = Date.now() + LIFETIME_MS; Date.now() < expires; await pause()) {
-    const answers = await self.from(rendezvous).then(({ controls }) => controls, e => (isTemporary(e) ? [] : refuse(e)));
+    const answers = await self.from(rendezvous).then(
+      ({ controls }) => controls,
+      e => (isTemporary(e) ? [] : refuse(e)),
+    );
     const keys = answers.map(answer => keysIn(answer, code, own)).find(found => found !== undefined);
     if (keys !== undefined) return keys;
     if (answers.some(answer => equal(answer, DECLINED))) throw new Refusal({ code: 'code_declined' });
@@ -203,7 +229,11 @@ export async function join(origin: string, code: Uint8Array, show: (digits: stri
 }
 
 /** Decrypts an answer; undefined if it is not from the device that made the code. */
-function keysIn(answer: Uint8Array, code: Uint8Array, own: { secretKey: Uint8Array; publicKey: Uint8Array }): string | undefined {
+function keysIn(
+  answer: Uint8Array,
+  code: Uint8Array,
+  own: { secretKey: Uint8Array; publicKey: Uint8Array },
+): string | undefined {
   const from = answer.subarray(0, KEY_BYTES);
   const shared = equal(codeOf(from), code) && agree(own.secretKey, from);
   if (!shared) return undefined;

@@ -36,9 +36,15 @@ export async function askWallet(): Promise<{ readonly entropy: Uint8Array; reado
     throw new Refusal({ code: 'wallet_refused' });
   }
   // Smart contract wallets are refused: their signatures have another form and are not deterministic.
-  const isOrdinary = isAddress(address) && /^0x[0-9a-f]{130}$/i.test(signature) && isSignedBy(address, TEXT, { sig: signature, sig_version: 2 });
+  const isOrdinary =
+    isAddress(address) &&
+    /^0x[0-9a-f]{130}$/i.test(signature) &&
+    isSignedBy(address, TEXT, { sig: signature, sig_version: 2 });
   if (!isOrdinary) throw new Refusal({ code: 'wallet_refused' });
   const bytes = unhex(signature).subarray(0, 64);
   const none = new Uint8Array();
-  return { entropy: derive(none, bytes, 'wallet entropy', [], 32), secret: derive(none, bytes, 'wallet secret', [], 32) };
+  return {
+    entropy: derive(none, bytes, 'wallet entropy', [], 32),
+    secret: derive(none, bytes, 'wallet secret', [], 32),
+  };
 }

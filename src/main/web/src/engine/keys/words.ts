@@ -43,5 +43,8 @@ function child(node: Uint8Array, index: number): Uint8Array {
 export function newPassphrase(): string {
   const bytes = random(12);
   // The list has 2^11 words.
-  return Array.from({ length: 6 }, (_, i) => wordlist[((bytes[2 * i]! << 8) | bytes[2 * i + 1]!) % wordlist.length]).join(' ');
+  return Array.from(
+    { length: 6 },
+    (_, i) => wordlist[((bytes[2 * i]! << 8) | bytes[2 * i + 1]!) % wordlist.length],
+  ).join(' ');
 }

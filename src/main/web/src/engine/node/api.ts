@@ -117,7 +117,12 @@ export class Api {
       const ts = Math.round(Date.now() + correction);
       const signature = await this.sign({ method, path, body: utf8(body) }, ts, node);
       try {
-        return await this.fetch(path, { method, body: body || null, ...init, headers: { ...this.headers({ ...signature, ts, node }, body), ...init.headers } });
+        return await this.fetch(path, {
+          method,
+          body: body || null,
+          ...init,
+          headers: { ...this.headers({ ...signature, ts, node }, body), ...init.headers },
+        });
       } catch (e) {
         const outdated = e instanceof ApiError && (e.code === 'wrong_node' || e.code === 'stale_timestamp');
         if (!outdated) throw e;
@@ -130,7 +135,14 @@ export class Api {
    * Signs a record, which every node will verify. It uses this device's time, never the node's.
    * @param replacedTs the signed time of a record that this one replaces; it is signed later than that
    */
-  async prepare(method: SignedWrite['method'], path: string, body: unknown, record: RecordKind, content: Uint8Array, replacedTs = 0): Promise<SignedWrite> {
+  async prepare(
+    method: SignedWrite['method'],
+    path: string,
+    body: unknown,
+    record: RecordKind,
+    content: Uint8Array,
+    replacedTs = 0,
+  ): Promise<SignedWrite> {
     const { peer_id: node } = await this.node();
     const ts = Math.max(Date.now(), replacedTs + 1);
     const signature = await this.sign({ record, content }, ts, node);
@@ -182,5 +194,13 @@ async function errorOf(response: Response): Promise<ApiError | Unreachable> {
   if (typeof problem.code !== 'string') return new Unreachable(`a status of ${response.status}`);
   const seconds = Number(response.headers.get('retry-after')) || 1;
   const requestId = response.headers.get('x-request-id') ?? undefined;
-  return new ApiError(response.status, problem.code, String(problem.detail ?? ''), seconds * 1000, requestId, problem.results ?? [], problem);
+  return new ApiError(
+    response.status,
+    problem.code,
+    String(problem.detail ?? ''),
+    seconds * 1000,
+    requestId,
+    problem.results ?? [],
+    problem,
+  );
 }

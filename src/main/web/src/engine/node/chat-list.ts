@@ -30,7 +30,9 @@ const later = (a: string, b: string): string => (compareHlc(a, b) < 0 ? b : a);
 
 /** Replaces the preview, unless a newer message has arrived meanwhile. */
 const withLast = (chat: Chat, last: Preview | undefined): Chat =>
-  last && isShown(last) && compareHlc(chat.last?.hlc ?? '0', last.hlc) <= 0 ? { ...chat, last, time: timeOf(last.hlc) } : chat;
+  last && isShown(last) && compareHlc(chat.last?.hlc ?? '0', last.hlc) <= 0
+    ? { ...chat, last, time: timeOf(last.hlc) }
+    : chat;
 
 /** Adopts the counts and positions of the node's list, except where this device is ahead. */
 function withListed(chat: Chat, listed: WireConversation): Chat {
@@ -40,7 +42,10 @@ function withListed(chat: Chat, listed: WireConversation): Chat {
     ...chat,
     accepted: chat.accepted || listed.accepted,
     position: later(chat.position, listed.read_position),
-    ...(!hasReadMore && { unread: Math.max(listed.unread, hasNewer ? chat.unread : 0), unreadCapped: listed.unread_capped }),
+    ...(!hasReadMore && {
+      unread: Math.max(listed.unread, hasNewer ? chat.unread : 0),
+      unreadCapped: listed.unread_capped,
+    }),
   };
   return chat.peer && listed.peer_read ? withReadings(changed, new Map([[chat.peer, listed.peer_read]])) : changed;
 }
@@ -73,9 +78,18 @@ export class ChatList {
     for await (const page of this.pages()) {
       await this.store(page.conversations, skip);
       const stored = page.conversations.flatMap(({ chat_id: id }) => this.table.at(id).peek() ?? []);
-      recent.push(...page.conversations.filter(({ chat_id: id }) => this.table.at(id).peek()?.last).slice(0, PREFETCHED_CHATS - recent.length));
+      recent.push(
+        ...page.conversations
+          .filter(({ chat_id: id }) => this.table.at(id).peek()?.last)
+          .slice(0, PREFETCHED_CHATS - recent.length),
+      );
       // Events of identities may have been missed, so none counts as fresh.
-      await this.people.askAll(stored.flatMap(({ peer, last }) => peer ?? last?.author ?? []), 0).catch(e => skip(e) ?? (failure ??= e));
+      await this.people
+        .askAll(
+          stored.flatMap(({ peer, last }) => peer ?? last?.author ?? []),
+          0,
+        )
+        .catch(e => skip(e) ?? (failure ??= e));
     }
     for (const listed of recent) await this.prefetch(listed).catch(skip);
     if (failure) throw failure;
@@ -87,7 +101,7 @@ export class ChatList {
     const first = await get('');
     if (first.next === null) return yield first;
     for (const only of ['accepted', 'requests']) {
-      for (let next: string | null = ''; next !== null; ) {
+      for (let next: string | null = ''; next !== null;) {
         const page: ConversationsPage = await get(`&only=${only}${next && `&after=${next}`}`);
         yield page;
         next = page.next;
@@ -117,8 +131,13 @@ export class ChatList {
   /** How a line of the list changes its chat; undefined if there is no such chat. A known preview is not verified again. */
   private async editFor(listed: WireConversation, skip: Skip): Promise<Edit<'chat'> | undefined> {
     const { chat_id: id, kind, peer } = listed;
-    require(isHlc(listed.read_position) && isHlc(listed.last_hlc ?? '0') && Number.isSafeInteger(listed.unread), 'fields');
-    const about = kind === 'dm' ? isAddress(peer) && dialogId(this.session.self, peer) === id && { id, kind, peer } : await this.chats.group(id);
+    require(isHlc(listed.read_position) &&
+      isHlc(listed.last_hlc ?? '0') &&
+      Number.isSafeInteger(listed.unread), 'fields');
+    const about =
+      kind === 'dm'
+        ? isAddress(peer) && dialogId(this.session.self, peer) === id && { id, kind, peer }
+        : await this.chats.group(id);
     if (!about) return undefined;
     const known = this.table.at(id).peek()?.last;
     const isKnown = known?.hlc === listed.last_hlc && known?.closed !== 'waiting';
@@ -133,15 +152,21 @@ export class ChatList {
   }
 
   /** Verifies and decrypts the newest message of a chat. It is fetched unless the list had it. */
-  private async newest(chat: Pick<Chat, 'id' | 'kind' | 'peer'>, listed: WireMessage | undefined): Promise<Preview | undefined> {
-    const wires = listed ? [listed] : (await this.session.api.get<{ messages: WireMessage[] }>(`${pathOf(chat)}/messages?limit=1`)).messages;
+  private async newest(
+    chat: Pick<Chat, 'id' | 'kind' | 'peer'>,
+    listed: WireMessage | undefined,
+  ): Promise<Preview | undefined> {
+    const wires = listed
+      ? [listed]
+      : (await this.session.api.get<{ messages: WireMessage[] }>(`${pathOf(chat)}/messages?limit=1`)).messages;
     const [last] = await this.reader.verify(chat.id, chat.kind, wires.slice(0, 1));
     return last && this.preview(chat.id, chat.kind === 'dm', last);
   }
 
   private async preview(id: ChatId, dialog: boolean, last: WireMessage): Promise<Preview> {
     const { msg_id, author, ts, hlc, msg_type: type, text, control = '' } = last;
-    if (!isSealed(text, controlOf(last))) return previewOf({ id: msg_id, author, ts, hlc, type, text, control, encrypted: false });
+    if (!isSealed(text, controlOf(last)))
+      return previewOf({ id: msg_id, author, ts, hlc, type, text, control, encrypted: false });
     const message = { id: msg_id, author, ts, hlc, type, text, control, encrypted: true, closed: 'waiting' } as const;
     const context = { chat: id, author, dialog };
     const opened = this.opener.preview(context, message);

@@ -51,7 +51,8 @@ export async function renew(session: Session): Promise<void> {
     // The user has switched it off meanwhile, perhaps in another tab.
     if (!account?.push) await end(api, id);
   } catch (e) {
-    if (problemWith(e).code === 'push_forbidden' || (e instanceof ApiError && e.code === 'validation')) await stop(session);
+    if (problemWith(e).code === 'push_forbidden' || (e instanceof ApiError && e.code === 'validation'))
+      await stop(session);
   }
 }
 

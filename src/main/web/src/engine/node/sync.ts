@@ -108,7 +108,10 @@ export class Sync {
     const cursor = known?.peer === peer ? known.cursor : undefined;
     if (!cursor) await this.beginEra(peer);
     const path = cursor ? `/events?after=${cursor}` : '/events';
-    const response = await this.parts.session.api.request('GET', path, '', { signal, headers: { Accept: 'text/event-stream' } });
+    const response = await this.parts.session.api.request('GET', path, '', {
+      signal,
+      headers: { Accept: 'text/event-stream' },
+    });
     for await (const event of readEvents(response.body!, heard)) {
       if (event.type === 'end') return;
       await this.take(event, peer);
@@ -159,7 +162,9 @@ export class Sync {
     // Old messages that were only decrypted now don't count as new.
     const opensOthers = added.some(({ type }) => type === GIVES_KEYS);
     await chats.received(id, added, !opensOthers);
-    const news = added.filter(message => message.author !== session.self && isShown(message) && (!opensOthers || message.id === wire.msg_id));
+    const news = added.filter(
+      message => message.author !== session.self && isShown(message) && (!opensOthers || message.id === wire.msg_id),
+    );
     if (news.length > 0) this.arrived(id, news);
   }
 
@@ -168,10 +173,13 @@ export class Sync {
     const { ops } = await groups.add(id, [op]);
     if (!groups.resolve(ops)?.counting.has(op.op_id) && standing !== null) await groups.fetch(id);
     const chat = await chats.group(id);
-    if (standing !== null && op.author === session.self && ops.some(({ op_id }) => op_id === op.op_id)) await chats.accept(id);
+    if (standing !== null && op.author === session.self && ops.some(({ op_id }) => op_id === op.op_id))
+      await chats.accept(id);
     // A new reader of a channel can read its earlier messages.
-    if (standing !== null && op.target === session.self && op.op === 'add' && chat?.kind === 'channel') await (await this.parts.list()).fetchLast(chat);
-    if (standing === null && op.target === session.self) await session.store.tables.chat.change(id, old => old && { ...old, role: undefined });
+    if (standing !== null && op.target === session.self && op.op === 'add' && chat?.kind === 'channel')
+      await (await this.parts.list()).fetchLast(chat);
+    if (standing === null && op.target === session.self)
+      await session.store.tables.chat.change(id, old => old && { ...old, role: undefined });
   }
 
   private async takeIdentity(identity: WireIdentity): Promise<void> {
@@ -186,7 +194,8 @@ export class Sync {
     this.change({ state: 'live' });
     if (!this.subscribed) {
       const { session } = this.parts;
-      if (session.store.tables.account.at('me').peek()?.push) session.background(import('./push').then(push => push.renew(session)));
+      if (session.store.tables.account.at('me').peek()?.push)
+        session.background(import('./push').then(push => push.renew(session)));
       this.subscribed = true;
     }
     await this.readList();
@@ -219,7 +228,10 @@ export class Sync {
       const problem = e instanceof Unreachable ? undefined : problemOf(e);
       this.report(problem, ...this.listProblem);
       this.listProblem = problem ? [problem.code] : [];
-      this.listPauseMs = Math.min(LONGEST_LIST_PAUSE_MS, Math.max(2 * this.listPauseMs, e instanceof ApiError ? e.retryAfterMs : 0));
+      this.listPauseMs = Math.min(
+        LONGEST_LIST_PAUSE_MS,
+        Math.max(2 * this.listPauseMs, e instanceof ApiError ? e.retryAfterMs : 0),
+      );
     }
     this.listing = false;
     this.change({});
@@ -229,11 +241,14 @@ export class Sync {
 
   private readListLater(): void {
     if (this.end?.aborted) return;
-    this.listingAgain ??= setTimeout(() => {
-      this.listingAgain = undefined;
-      // Otherwise the next connection reads it.
-      if (this.status.state === 'live') this.parts.session.background(this.readList());
-    }, this.listPauseMs * (0.5 + Math.random() / 2));
+    this.listingAgain ??= setTimeout(
+      () => {
+        this.listingAgain = undefined;
+        // Otherwise the next connection reads it.
+        if (this.status.state === 'live') this.parts.session.background(this.readList());
+      },
+      this.listPauseMs * (0.5 + Math.random() / 2),
+    );
   }
 
   async checkKeys(): Promise<void> {

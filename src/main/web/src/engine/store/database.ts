@@ -57,7 +57,8 @@ const PAGE = 500;
 const MAX_FILES = 300;
 
 /** Sorts messages as the node does. */
-export const orderOf = ({ hlc, id }: Pick<Message, 'hlc' | 'id'>): string => `${hlc.padStart(19, '0')}-${id.slice(0, 8)}`;
+export const orderOf = ({ hlc, id }: Pick<Message, 'hlc' | 'id'>): string =>
+  `${hlc.padStart(19, '0')}-${id.slice(0, 8)}`;
 export const LAST = '~';
 /** The sort position after all messages with this hlc. */
 export const orderAfter = (hlc: string): string => hlc.padStart(19, '0') + LAST;
@@ -71,7 +72,9 @@ export class Database {
   static async open(name: string, closed: () => void): Promise<Database> {
     const db = await openDB<Schema>(name, 2, {
       upgrade(created, version) {
-        created.createObjectStore('files', { keyPath: 'number', autoIncrement: true }).createIndex('tag', 'tag', { unique: true });
+        created
+          .createObjectStore('files', { keyPath: 'number', autoIncrement: true })
+          .createIndex('tag', 'tag', { unique: true });
         if (version > 0) return;
         const documents = created.createObjectStore('documents', { keyPath: 'number', autoIncrement: true });
         documents.createIndex('type', 'type');
@@ -123,7 +126,10 @@ export class Database {
   }
 
   /** Changes documents in one transaction, so concurrent tabs cannot interfere. Returns what is stored then, by id. */
-  async change<T extends DocumentType>(type: T, edits: ReadonlyMap<string, Edit<T>>): Promise<Map<string, Found<T> | undefined>> {
+  async change<T extends DocumentType>(
+    type: T,
+    edits: ReadonlyMap<string, Edit<T>>,
+  ): Promise<Map<string, Found<T> | undefined>> {
     return this.write(async tx => {
       const results = new Map<string, Found<T> | undefined>();
       for (const [id, edit] of edits) results.set(id, await this.changeOne(tx, type, id, edit));
@@ -131,7 +137,12 @@ export class Database {
     });
   }
 
-  private async changeOne<T extends DocumentType>(tx: WriteTransaction, type: T, id: string, edit: Edit<T>): Promise<Found<T> | undefined> {
+  private async changeOne<T extends DocumentType>(
+    tx: WriteTransaction,
+    type: T,
+    id: string,
+    edit: Edit<T>,
+  ): Promise<Found<T> | undefined> {
     const documents = tx.objectStore('documents');
     const tag = this.tag(type, id);
     const stored = await documents.index('tag').get(tag);
@@ -157,7 +168,13 @@ export class Database {
         const known = await store.index('tag').get(tag);
         if (known && (message.closed || !(this.vault.open(known.data) as Message).closed)) continue;
         if (known) await store.delete([known.chat, known.order]);
-        await store.put({ chat, order: orderOf(message), ...(message.closed && { closed: chat }), tag, data: this.vault.seal(message) });
+        await store.put({
+          chat,
+          order: orderOf(message),
+          ...(message.closed && { closed: chat }),
+          tag,
+          data: this.vault.seal(message),
+        });
         added.push(message);
       }
       return added;
@@ -166,7 +183,9 @@ export class Database {
 
   /** The messages of a chat that could not be decrypted yet. */
   async closedMessages(chat: number): Promise<Message[]> {
-    return (await this.db.getAllFromIndex('messages', 'closed', chat)).map(({ data }) => this.vault.open(data) as Message);
+    return (await this.db.getAllFromIndex('messages', 'closed', chat)).map(
+      ({ data }) => this.vault.open(data) as Message,
+    );
   }
 
   async message(id: string): Promise<Message | undefined> {

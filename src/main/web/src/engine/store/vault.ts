@@ -19,7 +19,14 @@ export const OPEN_GENERATION = '';
 
 const same = <T>(value: T): T => value;
 
-export const openVault: Vault = { generation: OPEN_GENERATION, seal: same, open: same, sealBytes: same, openBytes: same, tag: same };
+export const openVault: Vault = {
+  generation: OPEN_GENERATION,
+  seal: same,
+  open: same,
+  sealBytes: same,
+  openBytes: same,
+  tag: same,
+};
 
 export const NONCE_BYTES = 12;
 

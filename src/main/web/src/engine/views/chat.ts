@@ -1,6 +1,19 @@
 /** The open conversation. */
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
-import type { Address, Chat, Conversation, Delivery, Draft, FileState, KeyOffer, Member, Message, MessageId, Person, Quote } from '../../model';
+import type {
+  Address,
+  Chat,
+  Conversation,
+  Delivery,
+  Draft,
+  FileState,
+  KeyOffer,
+  Member,
+  Message,
+  MessageId,
+  Person,
+  Quote,
+} from '../../model';
 import type { Search } from '../actions/search';
 import { hex, random, unbase64, utf8 } from '../bytes';
 import { Cache } from '../cache';
@@ -57,12 +70,16 @@ export class ChatView implements Chat {
   readonly messages = computed<readonly Message[]>(() => {
     const { outgoing } = this.parts.session.store.tables;
     const { person } = this.parts.session.store.tables;
-    const isHidden = (author: Address): boolean => this.parts.group !== undefined && person.get(author)?.blocked === true;
+    const isHidden = (author: Address): boolean =>
+      this.parts.group !== undefined && person.get(author)?.blocked === true;
     const stored = this.window.messages.value.filter(message => isShown(message) && !isHidden(message.author));
     const sent = new Set(stored.map(message => message.local));
     const past = stored.map(message => this.viewOf(message).value);
-    const events = this.parts.group?.events(stored[0]?.hlc, this.earlier.value === 'end', this.later.value) ?? this.renaming(stored);
-    const waiting = outgoing.ids.value.map(id => outgoing.get(id)!).filter(one => one.chat === this.id && !sent.has(one.id));
+    const events =
+      this.parts.group?.events(stored[0]?.hlc, this.earlier.value === 'end', this.later.value) ?? this.renaming(stored);
+    const waiting = outgoing.ids.value
+      .map(id => outgoing.get(id)!)
+      .filter(one => one.chat === this.id && !sent.has(one.id));
     const all = events.length > 0 ? [...past, ...events].sort((a, b) => a.time - b.time) : past;
     return this.later.value ? all : [...all, ...waiting.map(one => this.showOutgoing(one))];
   });
@@ -167,7 +184,9 @@ export class ChatView implements Chat {
   private progressOf({ problem, file }: Outgoing): Delivery {
     if (problem) return { state: 'failed', problem };
     const offline = this.parts.status.value.state !== 'live';
-    return file?.sent && !offline ? { state: 'sending', parts: file.sent, of: partsOf(file) } : { state: 'waiting', offline };
+    return file?.sent && !offline
+      ? { state: 'sending', parts: file.sent, of: partsOf(file) }
+      : { state: 'waiting', offline };
   }
 
   private warningOf({ readers, oldKey, hlc }: Stored): Pick<Message, 'warning'> {
@@ -180,8 +199,11 @@ export class ChatView implements Chat {
 
   private deliveryOf({ hlc, encrypted, sealedFor }: Stored): Delivery {
     // A read position also passes the messages that its reader cannot decrypt.
-    const canRead = (reader: Address): boolean => !encrypted || !this.parts.group || sealedFor?.includes(reader) === true;
-    const reads = Object.entries(this.chats.get(this.id)!.reads).filter(([reader, { position }]) => compareHlc(position, hlc) >= 0 && canRead(reader));
+    const canRead = (reader: Address): boolean =>
+      !encrypted || !this.parts.group || sealedFor?.includes(reader) === true;
+    const reads = Object.entries(this.chats.get(this.id)!.reads).filter(
+      ([reader, { position }]) => compareHlc(position, hlc) >= 0 && canRead(reader),
+    );
     if (reads.length > 0) {
       const by = reads.map(([reader]) => this.parts.people.at(reader).value);
       // The time of a position says only when the message at that position was read.
@@ -218,12 +240,19 @@ export class ChatView implements Chat {
   private async load(id: MessageId, state: Signal<FileState>): Promise<void> {
     const { session } = this.parts;
     const message = this.window.messages.peek().find(one => idOf(one) === id);
-    const file = message ? decodeFileItem(unbase64(message.control)) : session.store.tables.outgoing.at(id).peek()?.file;
+    const file = message
+      ? decodeFileItem(unbase64(message.control))
+      : session.store.tables.outgoing.at(id).peek()?.file;
     if (!file) return;
     const { author = session.self, ts = Date.now() } = message ?? {};
     const source = { chat: this.chats.at(this.id).peek()!, author, ts, file };
     const { loadFile } = await import('../files');
-    await loadFile(session, source, next => (state.value = next), () => !this.closed);
+    await loadFile(
+      session,
+      source,
+      next => (state.value = next),
+      () => !this.closed,
+    );
   }
 
   private renaming(stored: readonly Stored[]): Message[] {
@@ -238,7 +267,17 @@ export class ChatView implements Chat {
     const id = hex(random(32));
     const kept = file && (await (await import('../files')).keepFile(this.parts.session, file));
     const replied = replyTo && this.window.messages.peek().find(message => message.local === replyTo);
-    const outgoing = { id, chat: this.id, type: 0, text, control: '', replyTo: replied ? replied.id : replyTo, plain, time: Date.now(), file: kept };
+    const outgoing = {
+      id,
+      chat: this.id,
+      type: 0,
+      text,
+      control: '',
+      replyTo: replied ? replied.id : replyTo,
+      plain,
+      time: Date.now(),
+      file: kept,
+    };
     await this.parts.session.store.tables.outgoing.change(id, () => outgoing);
     await this.chats.change(this.id, old => old && { ...old, accepted: true, plain: old.plain || plain });
     return id;
@@ -253,11 +292,16 @@ export class ChatView implements Chat {
   }
 
   async retry(message: MessageId, plain = false): Promise<void> {
-    await this.parts.session.store.tables.outgoing.change(message, old => old && { ...old, problem: undefined, plain: plain || old.plain });
+    await this.parts.session.store.tables.outgoing.change(
+      message,
+      old => old && { ...old, problem: undefined, plain: plain || old.plain },
+    );
   }
 
   async discard(message: MessageId): Promise<void> {
-    await this.parts.session.store.tables.outgoing.change(message, old => (old?.problem || (old?.file && !old.signed) ? undefined : old));
+    await this.parts.session.store.tables.outgoing.change(message, old =>
+      old?.problem || (old?.file && !old.signed) ? undefined : old,
+    );
   }
 
   keepDraft(draft: string): void {
@@ -272,7 +316,8 @@ export class ChatView implements Chat {
     // The user's own messages are nothing new to read. The position passes them only if the count includes messages that are not shown.
     const news = seen.filter(one => one.author !== session.self && isShown(one) && compareHlc(one.hlc, position) > 0);
     const message = news.at(-1) ?? (unread > 0 ? seen.at(-1) : undefined);
-    if (seen.length > 0) session.background(chats.moveTo(this.id, message?.hlc ?? position, tellsReads()).then(tellReads));
+    if (seen.length > 0)
+      session.background(chats.moveTo(this.id, message?.hlc ?? position, tellsReads()).then(tellReads));
   }
 
   async askForKeys(of: Address): Promise<void> {

@@ -8,12 +8,16 @@ import type { People } from '../people';
 import { timeOf } from '../records';
 import type { Message as Stored } from '../store/documents';
 
-type ContentFields = Pick<Stored, 'type' | 'text' | 'closed'> & { readonly control?: string; readonly file?: Attachment | undefined };
+type ContentFields = Pick<Stored, 'type' | 'text' | 'closed'> & {
+  readonly control?: string;
+  readonly file?: Attachment | undefined;
+};
 
 export function contentOf({ type, text, control, closed, file }: ContentFields, replyTo?: Quote): Content {
   if (closed) return { type: 'closed', reason: closed };
   if (type === MOVED && control) return { type: 'moved', to: hex(unbase64(control)) };
-  if (type === ASKS_FOR_KEYS || type === GIVES_KEYS) return { type: 'keys', change: type === GIVES_KEYS ? 'gave' : 'asked' };
+  if (type === ASKS_FOR_KEYS || type === GIVES_KEYS)
+    return { type: 'keys', change: type === GIVES_KEYS ? 'gave' : 'asked' };
   const brings = file ?? (control ? attachmentIn(control) : undefined);
   // The content has a format that this version does not know.
   if (!text && !brings) return { type: 'closed', reason: 'newer_version' };

@@ -19,7 +19,9 @@ export class Conversations {
   /** Conversations that the user takes part in, the latest first. */
   readonly accepted = computed(() => this.sorted(chat => chat.accepted));
   /** Conversations that others began and the user has not accepted. */
-  readonly requests = computed(() => this.sorted(chat => !chat.accepted && (chat.last !== undefined || chat.role !== undefined)));
+  readonly requests = computed(() =>
+    this.sorted(chat => !chat.accepted && (chat.last !== undefined || chat.role !== undefined)),
+  );
 
   /** Groups to which a blocked person added the user. */
   readonly hidden = computed(() => this.sorted(chat => !chat.peer, true));
@@ -80,8 +82,11 @@ export class Conversations {
   private lineOf({ id, last, time }: Chat): Line | undefined {
     const { self } = this.session;
     const outgoing = this.waiting.value.get(id);
-    if (outgoing) return { author: this.people.at(self).value, own: true, content: contentOf(outgoing), time: outgoing.time };
-    return last && { author: this.people.at(last.author).value, own: last.author === self, content: contentOf(last), time };
+    if (outgoing)
+      return { author: this.people.at(self).value, own: true, content: contentOf(outgoing), time: outgoing.time };
+    return (
+      last && { author: this.people.at(last.author).value, own: last.author === self, content: contentOf(last), time }
+    );
   }
 
   private encryptionOf({ id, kind, peer }: Chat): Encryption {

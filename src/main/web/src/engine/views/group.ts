@@ -28,7 +28,9 @@ export class GroupView {
     return [...membersOf(state)]
       .map(([user, role]): Member => {
         const power = own !== NO_RANK && user !== this.session.self && own < rank(user);
-        const added = membershipsOf(state, user).filter(one => one.until === undefined).at(-1)!;
+        const added = membershipsOf(state, user)
+          .filter(one => one.until === undefined)
+          .at(-1)!;
         return {
           person: this.people.at(user).value,
           role,
@@ -86,7 +88,9 @@ export class GroupView {
   private show(op: Op, state: GroupState): Message[] {
     const content = this.contentOf(op, state);
     const author = this.people.at(op.author).value;
-    return [{ id: op.op_id, author, own: op.author === this.session.self, time: timeOf(op.hlc), content, encrypted: false }];
+    return [
+      { id: op.op_id, author, own: op.author === this.session.self, time: timeOf(op.hlc), content, encrypted: false },
+    ];
   }
 
   private contentOf({ op, author, target, role, title, hlc }: Op, state: GroupState): Content {
@@ -96,7 +100,9 @@ export class GroupView {
     const whom = himself ? {} : { whom: this.people.at(target).value };
     if (op === 'remove') return { type: 'member', change: himself ? 'left' : 'removed', ...whom };
     const time = BigInt(hlc);
-    const wasMember = membershipsOf(state, target).some(one => one.from < time && (one.until === undefined || one.until >= time));
+    const wasMember = membershipsOf(state, target).some(
+      one => one.from < time && (one.until === undefined || one.until >= time),
+    );
     if (!wasMember) return { type: 'member', change: 'added', ...whom };
     return { type: 'member', change: role === 'admin' ? 'made_admin' : 'made_member', ...whom };
   }

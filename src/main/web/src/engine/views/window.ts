@@ -113,7 +113,6 @@ export class Window {
     });
     if (fitting.length > 0) this.shown.value = merge(known, fitting).slice(-MAX);
   }
-
 }
 
 /** Converts a cursor to a sort position. */

@@ -7,16 +7,27 @@ import { bytes } from '../shared/units';
 import { usePicture } from './use-picture';
 
 /** A preview of the files attached to the next message. */
-export function Attached({ files, onRemove }: { files: readonly NewFile[]; onRemove: (file: NewFile) => void }): JSX.Element {
+export function Attached({
+  files,
+  onRemove,
+}: {
+  files: readonly NewFile[];
+  onRemove: (file: NewFile) => void;
+}): JSX.Element {
   return (
     <ul class="attached">
-      {files.map((file) => (
+      {files.map(file => (
         <li key={file}>
           <Preview file={file} />
           <span class="small">
             <bdi>{file.name}</bdi> <span class="quiet">{bytes(file.bytes.length)}</span>
           </span>
-          <button type="button" class="bare square" aria-label={t('file.remove', { name: file.name })} onClick={() => onRemove(file)}>
+          <button
+            type="button"
+            class="bare square"
+            aria-label={t('file.remove', { name: file.name })}
+            onClick={() => onRemove(file)}
+          >
             <Icon name="close" />
           </button>
         </li>
@@ -26,7 +37,10 @@ export function Attached({ files, onRemove }: { files: readonly NewFile[]; onRem
 }
 
 function Preview({ file }: { file: NewFile }): JSX.Element {
-  const picture = useMemo(() => (file.width > 0 ? new Blob([file.bytes as Uint8Array<ArrayBuffer>]) : undefined), [file]);
+  const picture = useMemo(
+    () => (file.width > 0 ? new Blob([file.bytes as Uint8Array<ArrayBuffer>]) : undefined),
+    [file],
+  );
   const address = usePicture(picture);
   return address ? <img src={address} alt="" /> : <Icon name="file" />;
 }

@@ -39,7 +39,15 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
   );
 }
 
-function Head({ chat, conversation, onFind }: { chat: Chat; conversation: Conversation; onFind: () => void }): JSX.Element {
+function Head({
+  chat,
+  conversation,
+  onFind,
+}: {
+  chat: Chat;
+  conversation: Conversation;
+  onFind: () => void;
+}): JSX.Element {
   const { text, warns } = encryption(conversation);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
@@ -56,7 +64,9 @@ function Head({ chat, conversation, onFind }: { chat: Chat; conversation: Conver
         <h1 ref={heading} tabIndex={-1}>
           <TitleOf chat={conversation} />
         </h1>
-        <p class={warns ? 'small alarm' : 'small quiet'}>{warns || conversation.peer ? text : size(chat, conversation)}</p>
+        <p class={warns ? 'small alarm' : 'small quiet'}>
+          {warns || conversation.peer ? text : size(chat, conversation)}
+        </p>
       </div>
       <button type="button" class="bare square" aria-label={t('findHere')} title={t('findHere')} onClick={onFind}>
         <Icon name="find" />
@@ -77,11 +87,11 @@ function size(chat: Chat, { kind, encryption: now }: Conversation): string {
 /** Asks whether to accept or block a new contact. The sender gets no read receipt until the user accepts. */
 function ContactRequest({ chat }: { chat: Chat }): JSX.Element | null {
   const parley = useParley();
-  const isHidden = parley.hidden.value.some((other) => other.id === chat.id);
-  if (!isHidden && !parley.newPeople.value.some((other) => other.id === chat.id)) return null;
+  const isHidden = parley.hidden.value.some(other => other.id === chat.id);
+  if (!isHidden && !parley.newPeople.value.some(other => other.id === chat.id)) return null;
   const { peer } = chat.conversation.value;
   const me = parley.me.value?.address;
-  const who = peer ?? chat.members.value.find((member) => member.person.address === me)?.addedBy;
+  const who = peer ?? chat.members.value.find(member => member.person.address === me)?.addedBy;
   const block = async (): Promise<void> => {
     if (who) await parley.people.block(who.address);
     back();

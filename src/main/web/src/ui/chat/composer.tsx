@@ -48,7 +48,7 @@ function Field({ chat, conversation }: { chat: Chat; conversation: Conversation 
     setText((typed.current = next));
     chat.keepDraft(next);
   };
-  const { problem, add } = useSendQueue(chat, (unsent) => {
+  const { problem, add } = useSendQueue(chat, unsent => {
     // The user may have typed on in the meantime.
     write([...unsent.texts, typed.current].filter(Boolean).join('\n'));
     files.putBack(unsent.files);
@@ -78,7 +78,7 @@ function Field({ chat, conversation }: { chat: Chat; conversation: Conversation 
   return (
     <form
       class="composer"
-      onSubmit={(event) => {
+      onSubmit={event => {
         event.preventDefault();
         // The button is about to be disabled, and would lose the focus.
         if (event.submitter === document.activeElement) focusComposer();
@@ -92,7 +92,12 @@ function Field({ chat, conversation }: { chat: Chat; conversation: Conversation 
             <b>{answered.own ? t('you') : nameOf(answered.author)}</b>{' '}
             <bdi class="quiet">{line(answered.content, nameOf(answered.author), answered.own)}</bdi>
           </span>
-          <button type="button" class="bare square" aria-label={t('reply.cancel')} onClick={() => (replyTarget.value = null)}>
+          <button
+            type="button"
+            class="bare square"
+            aria-label={t('reply.cancel')}
+            onClick={() => (replyTarget.value = null)}
+          >
             <Icon name="close" />
           </button>
         </p>
@@ -118,9 +123,9 @@ function Field({ chat, conversation }: { chat: Chat; conversation: Conversation 
         enterkeyhint={enterSends ? 'send' : 'enter'}
         rows={Math.min(MOST_LINES, text.split('\n').length)}
         value={text}
-        onInput={(event) => write(event.currentTarget.value)}
+        onInput={event => write(event.currentTarget.value)}
         onKeyDown={press}
-        onPaste={(event) => {
+        onPaste={event => {
           const pasted = event.clipboardData?.files;
           // If the clipboard also has text, as from a word processor, the file is only a picture of that text.
           if (!pasted?.length || event.clipboardData?.getData('text')) return;
@@ -129,7 +134,7 @@ function Field({ chat, conversation }: { chat: Chat; conversation: Conversation 
         }}
       />
       {/* A tap must not take the focus: a phone would close its keyboard. */}
-      <button class="main" disabled={isEmpty || excess > 0} onMouseDown={(event) => event.preventDefault()}>
+      <button class="main" disabled={isEmpty || excess > 0} onMouseDown={event => event.preventDefault()}>
         {t('send')}
       </button>
       {excess > 0 && (

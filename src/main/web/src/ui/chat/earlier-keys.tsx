@@ -23,7 +23,11 @@ export function KeyRequestPrompt({ chat, person }: { chat: Chat; person: Person 
   const count = offer?.messages ?? 0;
   return (
     <div class="stranger notice">
-      <p role="status">{!offer ? t('they.askedKeys', { author: name }) : t(count > 0 ? 'keys.asks' : 'keys.asksNothing', { name, count })}</p>
+      <p role="status">
+        {!offer
+          ? t('they.askedKeys', { author: name })
+          : t(count > 0 ? 'keys.asks' : 'keys.asksNothing', { name, count })}
+      </p>
       {count > 0 && (
         <button type="button" class="main" disabled={busy || !clickable} onClick={() => void run(() => offer!.give())}>
           {t('keys.give')}
@@ -48,7 +52,10 @@ export function GiveKeys({ chat, person, onClose }: { chat: Chat; person: Person
   return (
     <Dialog title={t('keys.let.title', { name })} onClose={onClose}>
       <p role="status">
-        {offer && (offer.messages > 0 ? t('keys.let.text', { name, count: offer.messages, date: date(offer.since) }) : t('keys.let.nothing'))}
+        {offer &&
+          (offer.messages > 0
+            ? t('keys.let.text', { name, count: offer.messages, date: date(offer.since) })
+            : t('keys.let.nothing'))}
       </p>
       <button type="button" class="main" disabled={busy || !clickable || !offer?.messages} onClick={() => void give()}>
         {t('keys.give')}

@@ -28,7 +28,7 @@ export function File({ chat, message, file, text }: Props): JSX.Element {
   const [saving, setSaving] = useState(false);
   const load = (): void => setState(chat.file(message.id));
   // Pictures from new people are loaded only on request.
-  const shows = file.width > 0 && (message.own || !parley.newPeople.value.some((other) => other.id === chat.id));
+  const shows = file.width > 0 && (message.own || !parley.newPeople.value.some(other => other.id === chat.id));
   useEffect(() => {
     if (shows) load();
   }, [shows]);
@@ -61,8 +61,11 @@ export function File({ chat, message, file, text }: Props): JSX.Element {
 }
 
 function Progress({ now }: { now: FileState | undefined }): JSX.Element | null {
-  if (now?.state === 'arriving') return <span class="small quiet state">{t('file.arriving', { parts: now.parts, of: now.of })}</span>;
-  return now?.state === 'failed' ? <span class="small alarm state">{t(now.reason === 'offline' ? 'problem.offline' : `file.${now.reason}`)}</span> : null;
+  if (now?.state === 'arriving')
+    return <span class="small quiet state">{t('file.arriving', { parts: now.parts, of: now.of })}</span>;
+  return now?.state === 'failed' ? (
+    <span class="small alarm state">{t(now.reason === 'offline' ? 'problem.offline' : `file.${now.reason}`)}</span>
+  ) : null;
 }
 
 interface PictureProps {

@@ -35,7 +35,7 @@ export function Log({ chat }: { chat: Chat }): JSX.Element {
   const earlier = chat.earlier.value;
   // A separate signal: otherwise each keystroke in a draft would render all messages again.
   const kind = useComputed(() => chat.conversation.value.kind).value;
-  const lastOwn = messages.findLast((message) => message.own && isTalk(message))?.id;
+  const lastOwn = messages.findLast(message => message.own && isTalk(message))?.id;
   useReading(scroller, chat);
   useScrollAnchor(scroller, messages, !chat.later.value);
   useEffect(() => {
@@ -66,15 +66,21 @@ export function Log({ chat }: { chat: Chat }): JSX.Element {
         tabIndex={0}
         role="group"
         aria-label={t('messages')}
-        onScroll={(event) => setAway(event.currentTarget.scrollTop < -200)}
-        onKeyDown={(event) => moveFocus(event)}
+        onScroll={event => setAway(event.currentTarget.scrollTop < -200)}
+        onKeyDown={event => moveFocus(event)}
       >
         <ol>
           <li class="top quiet small">
             {earlier === 'end' ? (
               <p>{messages.length === 0 ? <EmptyChat chat={chat} /> : t('top')}</p>
             ) : (
-              <button type="button" class="bare" data-earlier disabled={earlier === 'loading'} onClick={() => void chat.showEarlier()}>
+              <button
+                type="button"
+                class="bare"
+                data-earlier
+                disabled={earlier === 'loading'}
+                onClick={() => void chat.showEarlier()}
+              >
                 {t('earlier')}
               </button>
             )}
@@ -106,7 +112,13 @@ export function Log({ chat }: { chat: Chat }): JSX.Element {
         </ol>
       </div>
       {(away || chat.later.value) && (
-        <button type="button" class="square newest" aria-label={t('newest')} title={t('newest')} onClick={() => void newest()}>
+        <button
+          type="button"
+          class="square newest"
+          aria-label={t('newest')}
+          title={t('newest')}
+          onClick={() => void newest()}
+        >
           <Icon name="down" />
         </button>
       )}

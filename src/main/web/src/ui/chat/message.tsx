@@ -163,7 +163,13 @@ function Body({ chat, message }: { chat: Chat; message: Message }): JSX.Element 
 }
 
 /** A message that this device cannot decrypt, with a button to ask for its key. */
-function Closed({ chat, content: { reason, ask } }: { chat: Chat; content: Extract<Message['content'], { type: 'closed' }> }): JSX.Element {
+function Closed({
+  chat,
+  content: { reason, ask },
+}: {
+  chat: Chat;
+  content: Extract<Message['content'], { type: 'closed' }>;
+}): JSX.Element {
   const { busy, run } = useAction();
   const name = ask ? nameOf(ask.person) : '';
   return (

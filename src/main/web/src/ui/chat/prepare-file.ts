@@ -23,7 +23,8 @@ export async function prepare(file: File): Promise<NewFile> {
   if (picture?.type === 'image/gif' && bytes.length <= MAX_BYTES) {
     return { name: file.name, bytes: framesOf(bytes), width: picture.width, height: picture.height };
   }
-  const drawn = picture || (file.type.startsWith('image/') && file.type !== 'image/svg+xml') ? await draw(file) : undefined;
+  const drawn =
+    picture || (file.type.startsWith('image/') && file.type !== 'image/svg+xml') ? await draw(file) : undefined;
   if (drawn) return drawn;
   if (bytes.length > MAX_BYTES) throw new Refusal({ code: 'file_too_large' });
   return { name: file.name, bytes, width: 0, height: 0 };
@@ -55,7 +56,9 @@ async function draw(file: File): Promise<NewFile | undefined> {
 
 async function encode(canvas: HTMLCanvasElement, context: CanvasRenderingContext2D, isPhoto: boolean): Promise<Blob> {
   const as = (type: string): Promise<Blob> =>
-    new Promise((resolve, reject) => canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Refusal({ code: 'file_unreadable' }))), type, QUALITY));
+    new Promise((resolve, reject) =>
+      canvas.toBlob(blob => (blob ? resolve(blob) : reject(new Refusal({ code: 'file_unreadable' }))), type, QUALITY),
+    );
   if (!isPhoto) {
     const exact = await as('image/png');
     if (exact.size <= MAX_EXACT_BYTES) return exact;
@@ -72,9 +75,15 @@ async function encode(canvas: HTMLCanvasElement, context: CanvasRenderingContext
 /** Strips the metadata of a GIF: keeps only its frames, their timing and the loop count. */
 function framesOf(bytes: Uint8Array): Uint8Array {
   const isNeeded = (label: number | undefined, start: number): boolean =>
-    label === undefined || label === 0xf9 || (label === 0xff && String.fromCharCode(...bytes.subarray(start + 3, start + 14)) === 'NETSCAPE2.0');
+    label === undefined ||
+    label === 0xf9 ||
+    (label === 0xff && String.fromCharCode(...bytes.subarray(start + 3, start + 14)) === 'NETSCAPE2.0');
   const blocks = [...gifBlocks(bytes)].filter(({ label, start }) => isNeeded(label, start));
-  const parts = [bytes.subarray(0, gifStart(bytes)), ...blocks.map(({ start, end }) => bytes.subarray(start, end)), Uint8Array.of(0x3b)];
+  const parts = [
+    bytes.subarray(0, gifStart(bytes)),
+    ...blocks.map(({ start, end }) => bytes.subarray(start, end)),
+    Uint8Array.of(0x3b),
+  ];
   const frames = new Uint8Array(parts.reduce((length, part) => length + part.length, 0));
   parts.reduce((at, part) => (frames.set(part, at), at + part.length), 0);
   return frames;

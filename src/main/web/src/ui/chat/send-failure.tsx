@@ -5,7 +5,9 @@ import { describeProblem } from '../shared/descriptions';
 
 /** Shows why the user's message was not sent, with buttons to retry or delete it. */
 export function Failed({ chat, message, problem }: { chat: Chat; message: Message; problem: Problem }): JSX.Element {
-  const plain = (problem.code === 'no_key' || problem.code === 'too_many') && chat.conversation.value.encryption.state !== 'encrypted';
+  const plain =
+    (problem.code === 'no_key' || problem.code === 'too_many') &&
+    chat.conversation.value.encryption.state !== 'encrypted';
   return (
     <span class="failed">
       <span class="alarm">

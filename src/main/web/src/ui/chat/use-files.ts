@@ -30,12 +30,12 @@ export function useFiles(): Files {
       const { prepare } = await import('./prepare-file');
       for (const file of news) set([...now.files, await prepare(file)]);
     };
-    setPreparing((count) => count + 1);
+    setPreparing(count => count + 1);
     setProblem(null);
     now.ready = now.ready
       .then(prepareAll)
-      .catch((error) => setProblem(error instanceof Refusal ? error.problem : { code: 'offline' }))
-      .finally(() => setPreparing((count) => count - 1));
+      .catch(error => setProblem(error instanceof Refusal ? error.problem : { code: 'offline' }))
+      .finally(() => setPreparing(count => count - 1));
   };
   useEffect(() => {
     const drag = (event: DragEvent): void => {
@@ -56,13 +56,13 @@ export function useFiles(): Files {
     busy: preparing > 0,
     problem,
     add,
-    remove: (file) => set(now.files.filter((other) => other !== file)),
+    remove: file => set(now.files.filter(other => other !== file)),
     take: async () => {
       await now.ready;
       const taken = now.files;
       set([]);
       return taken;
     },
-    putBack: (taken) => set([...taken, ...now.files]),
+    putBack: taken => set([...taken, ...now.files]),
   };
 }

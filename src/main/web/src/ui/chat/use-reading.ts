@@ -18,11 +18,11 @@ export function useReading(scroller: RefObject<HTMLElement | null>, chat: Chat):
       if (message && document.visibilityState === 'visible') chat.markRead(message.id);
     };
     const observer = new IntersectionObserver(
-      (entries) => {
-        const visible = entries.filter((entry) => entry.isIntersecting).map((entry) => entry.target as HTMLElement);
-        if (visible.some((element) => 'earlier' in element.dataset)) void chat.showEarlier();
-        if (visible.some((element) => 'later' in element.dataset)) void chat.showLater();
-        const newest = Math.max(...visible.map((element) => order.get(element.id) ?? -1), -1);
+      entries => {
+        const visible = entries.filter(entry => entry.isIntersecting).map(entry => entry.target as HTMLElement);
+        if (visible.some(element => 'earlier' in element.dataset)) void chat.showEarlier();
+        if (visible.some(element => 'later' in element.dataset)) void chat.showLater();
+        const newest = Math.max(...visible.map(element => order.get(element.id) ?? -1), -1);
         if (newest > seen) {
           seen = newest;
           tell();

@@ -24,7 +24,11 @@ export function Details({ chat }: { chat: Chat }): JSX.Element {
         </h2>
         <Encryption conversation={conversation} />
         <label class="choice">
-          <input type="checkbox" checked={conversation.muted} onChange={(event) => chat.mute(event.currentTarget.checked)} />
+          <input
+            type="checkbox"
+            checked={conversation.muted}
+            onChange={event => chat.mute(event.currentTarget.checked)}
+          />
           {t('mute')}
         </label>
       </section>

@@ -19,7 +19,7 @@ export function Group({ chat, conversation }: { chat: Chat; conversation: Conver
       <section>
         <h2>{t('members', { count: members.length })}</h2>
         <ul class="members">
-          {members.map((member) => (
+          {members.map(member => (
             <MemberRow key={member.person.address} chat={chat} member={member} />
           ))}
         </ul>
@@ -42,14 +42,21 @@ function Title({ chat, title }: { chat: Chat; title: string }): JSX.Element {
   const { busy, problem, run } = useAction();
   return (
     <form
-      onSubmit={(event) => {
+      onSubmit={event => {
         event.preventDefault();
         void run(() => parley.groups.rename(chat.id, text.trim()));
       }}
     >
       <label for={id}>{t('title')}</label>
       <div class="inline">
-        <input id={id} required maxLength={64} autocomplete="off" value={text} onInput={(event) => setText(event.currentTarget.value)} />
+        <input
+          id={id}
+          required
+          maxLength={64}
+          autocomplete="off"
+          value={text}
+          onInput={event => setText(event.currentTarget.value)}
+        />
         <button disabled={busy || text.trim() === title}>{t('save')}</button>
       </div>
       <ErrorMessage of={problem} />
@@ -66,7 +73,11 @@ function Add({ chat, onClose }: { chat: Chat; onClose: () => void }): JSX.Elemen
   };
   return (
     <Dialog title={t('members.add')} onClose={onClose}>
-      <PeoplePicker chosen={chosen} onChange={setChosen} without={chat.members.value.map((member) => member.person.address)} />
+      <PeoplePicker
+        chosen={chosen}
+        onChange={setChosen}
+        without={chat.members.value.map(member => member.person.address)}
+      />
       <button type="button" class="main" disabled={busy || chosen.length === 0} onClick={() => void add()}>
         {t('members.add')}
       </button>
@@ -80,7 +91,7 @@ function Leave({ chat }: { chat: Chat }): JSX.Element {
   const parley = useParley();
   const [asking, setAsking] = useState(false);
   const { busy, problem, run } = useAction();
-  const admins = chat.members.value.filter((member) => member.role === 'admin');
+  const admins = chat.members.value.filter(member => member.role === 'admin');
   const isLast = chat.conversation.value.role === 'admin' && admins.length === 1;
   const leave = async (): Promise<void> => {
     if (await run(() => parley.groups.leave(chat.id))) setAsking(false);

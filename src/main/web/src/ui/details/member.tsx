@@ -54,7 +54,11 @@ export function MemberRow({ chat, member }: { chat: Chat; member: Member }): JSX
             </button>
           )}
           {can.changeRole && (
-            <button type="button" disabled={busy} onClick={() => void run(() => parley.groups.setRole(chat.id, person.address, next))}>
+            <button
+              type="button"
+              disabled={busy}
+              onClick={() => void run(() => parley.groups.setRole(chat.id, person.address, next))}
+            >
               {t(`role.${next}`)}
             </button>
           )}
@@ -102,7 +106,7 @@ function membersAddedBy(members: readonly Member[], by: Address): readonly Membe
 function Remove({ chat, member, onClose }: { chat: Chat; member: Member; onClose: () => void }): JSX.Element {
   const parley = useParley();
   const { busy, problem, run } = useAction();
-  const others = membersAddedBy(chat.members.value, member.person.address).filter((other) => other.can.remove);
+  const others = membersAddedBy(chat.members.value, member.person.address).filter(other => other.can.remove);
   const [also, setAlso] = useState<readonly Address[]>([]);
   const name = nameOf(member.person);
   const remove = async (): Promise<void> => {
@@ -122,8 +126,12 @@ function Remove({ chat, member, onClose }: { chat: Chat; member: Member; onClose
               <input
                 type="checkbox"
                 checked={also.includes(person.address)}
-                onChange={(event) =>
-                  setAlso(event.currentTarget.checked ? [...also, person.address] : also.filter((one) => one !== person.address))
+                onChange={event =>
+                  setAlso(
+                    event.currentTarget.checked
+                      ? [...also, person.address]
+                      : also.filter(one => one !== person.address),
+                  )
                 }
               />
               <FlagOf address={person.address} />

@@ -8,7 +8,15 @@ import { replace } from '../shared/route';
 import { t } from '../shared/texts';
 
 /** Creates the group again without a more senior admin, whom the user cannot remove. */
-export function RecreateGroup({ chat, member, onClose }: { chat: Chat; member: Member; onClose: () => void }): JSX.Element {
+export function RecreateGroup({
+  chat,
+  member,
+  onClose,
+}: {
+  chat: Chat;
+  member: Member;
+  onClose: () => void;
+}): JSX.Element {
   const parley = useParley();
   const { busy, problem, run } = useAction();
   const name = nameOf(member.person);

@@ -9,7 +9,15 @@ import { t } from '../shared/texts';
 import { names } from '../shared/descriptions';
 
 /** Removes an admin and reverts the admin's changes since a day. A preview shows who is restored and who is removed. */
-export function RevertAdmin({ chat, member, onClose }: { chat: Chat; member: Member; onClose: () => void }): JSX.Element {
+export function RevertAdmin({
+  chat,
+  member,
+  onClose,
+}: {
+  chat: Chat;
+  member: Member;
+  onClose: () => void;
+}): JSX.Element {
   const parley = useParley();
   const id = useId();
   const [undo, setUndo] = useState<Undo | null>(null);
@@ -27,7 +35,11 @@ export function RevertAdmin({ chat, member, onClose }: { chat: Chat; member: Mem
     <Dialog title={t('undo.title', { name })} onClose={onClose}>
       <p>{t('undo.text', { name })}</p>
       <label for={id}>{t('undo.since')}</label>
-      <input id={id} type="date" onChange={(event) => preview(new Date(`${event.currentTarget.value}T00:00`).getTime())} />
+      <input
+        id={id}
+        type="date"
+        onChange={event => preview(new Date(`${event.currentTarget.value}T00:00`).getTime())}
+      />
       {undo && (
         <div role="status">
           <dl>

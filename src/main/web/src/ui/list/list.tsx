@@ -20,10 +20,22 @@ export function List(): JSX.Element {
       <header>
         <Logo />
         <h1>Parley</h1>
-        <button type="button" class="bare square" aria-label={t('begin')} title={t('begin')} onClick={() => go({ at: 'begin' })}>
+        <button
+          type="button"
+          class="bare square"
+          aria-label={t('begin')}
+          title={t('begin')}
+          onClick={() => go({ at: 'begin' })}
+        >
           <Icon name="add" />
         </button>
-        <button type="button" class="bare square" aria-label={t('settings')} title={t('settings')} onClick={() => go({ at: 'settings' })}>
+        <button
+          type="button"
+          class="bare square"
+          aria-label={t('settings')}
+          title={t('settings')}
+          onClick={() => go({ at: 'settings' })}
+        >
           {me && <FlagOf address={me.address} />}
         </button>
       </header>
@@ -35,7 +47,7 @@ export function List(): JSX.Element {
           aria-label={t('search')}
           placeholder={t('search')}
           value={found?.text ?? ''}
-          onInput={(event) => parley.search(event.currentTarget.value)}
+          onInput={event => parley.search(event.currentTarget.value)}
         />
         <kbd aria-hidden="true">/</kbd>
       </div>
@@ -53,7 +65,10 @@ function Conversations(): JSX.Element {
   return (
     <>
       {strangers.length > 0 && (
-        <details class="strangers" open={conversations.length === 0 || strangers.some((chat) => chat.id === open) || undefined}>
+        <details
+          class="strangers"
+          open={conversations.length === 0 || strangers.some(chat => chat.id === open) || undefined}
+        >
           <summary>{t('newPeople', { count: strangers.length })}</summary>
           <Rows chats={strangers} open={open} />
         </details>

@@ -11,7 +11,12 @@ import { line } from '../shared/descriptions';
 export function Row({ chat, current }: { chat: Conversation; current: boolean }): JSX.Element {
   return (
     <li>
-      <button type="button" class="row" aria-current={current || undefined} onClick={() => go({ at: 'chat', chat: chat.id })}>
+      <button
+        type="button"
+        class="row"
+        aria-current={current || undefined}
+        onClick={() => go({ at: 'chat', chat: chat.id })}
+      >
         <FlagOf address={flagOf(chat)} shape={chat.kind} />
         <span class="title">
           <TitleOf chat={chat} />

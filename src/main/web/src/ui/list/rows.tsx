@@ -18,7 +18,7 @@ export function Rows({ chats, open }: { chats: readonly Conversation[]; open: Ch
   }, [limit, hasMore]);
   return (
     <ul>
-      {chats.slice(0, limit).map((chat) => (
+      {chats.slice(0, limit).map(chat => (
         <Row key={chat.id} chat={chat} current={chat.id === open} />
       ))}
       {hasMore && <li ref={end} />}

@@ -27,7 +27,7 @@ export function Status(): JSX.Element {
   const [saving, setSaving] = useState(false);
   return (
     <footer>
-      {parley.problems.value.map((problem) => (
+      {parley.problems.value.map(problem => (
         <Notice key={problem.code} problem={problem} />
       ))}
       {update && (

@@ -20,14 +20,21 @@ export function Create({ kind }: { kind: 'group' | 'channel' }): JSX.Element {
   return (
     <Page title={t(`${kind}.new`)}>
       <form
-        onSubmit={(event) => {
+        onSubmit={event => {
           event.preventDefault();
           void run(create);
         }}
       >
         <p class="quiet">{t(`${kind}.text`)}</p>
         <label for={id}>{t('title')}</label>
-        <input id={id} required maxLength={64} autocomplete="off" value={title} onInput={(event) => setTitle(event.currentTarget.value)} />
+        <input
+          id={id}
+          required
+          maxLength={64}
+          autocomplete="off"
+          value={title}
+          onInput={event => setTitle(event.currentTarget.value)}
+        />
         <PeoplePicker chosen={people} onChange={setPeople} />
         <button class="main" disabled={busy}>
           {t('create')}

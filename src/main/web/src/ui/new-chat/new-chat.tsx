@@ -49,7 +49,7 @@ function Paste(): JSX.Element {
         spellcheck={false}
         placeholder="0x…"
         value={text}
-        onInput={(event) => setText(event.currentTarget.value)}
+        onInput={event => setText(event.currentTarget.value)}
       />
       {text.trim() && !address && <p class="small quiet">{t('paste.nothing')}</p>}
       {address && <Card address={address} />}

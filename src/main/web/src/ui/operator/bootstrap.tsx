@@ -19,7 +19,7 @@ export function Bootstrap({ controls, state: { bootstrap } }: Props): JSX.Elemen
       <p>{t('bootstrap.text')}</p>
       {bootstrap.length > 0 && (
         <ul class="members">
-          {bootstrap.map((way) => (
+          {bootstrap.map(way => (
             <Row key={way.peer_id} controls={controls} way={way} />
           ))}
         </ul>
@@ -37,7 +37,10 @@ function Row({ controls, way }: { controls: Operator; way: Way }): JSX.Element {
       <div class="inline">
         <NodeFlag peer={id} />
         <span>
-          <ShortId peer={id} /> <span class={`small ${connected ? 'calm' : 'quiet'}`}>{t(connected ? 'bootstrap.connected' : 'bootstrap.dialling')}</span>
+          <ShortId peer={id} />{' '}
+          <span class={`small ${connected ? 'calm' : 'quiet'}`}>
+            {t(connected ? 'bootstrap.connected' : 'bootstrap.dialling')}
+          </span>
         </span>
         {way.by === 'settings' ? (
           <span class="small quiet">{t('by.settings')}</span>
@@ -62,7 +65,7 @@ function Add({ controls }: { controls: Operator }): JSX.Element {
   };
   return (
     <form
-      onSubmit={(event) => {
+      onSubmit={event => {
         event.preventDefault();
         void add();
       }}
@@ -76,7 +79,7 @@ function Add({ controls }: { controls: Operator }): JSX.Element {
           spellcheck={false}
           placeholder="/ip4/…/tcp/4001/p2p/16Uiu2HAm…"
           value={address}
-          onInput={(event) => setAddress(event.currentTarget.value)}
+          onInput={event => setAddress(event.currentTarget.value)}
         />
         <button disabled={busy}>{t('bootstrap.add')}</button>
       </div>

@@ -38,7 +38,8 @@ export function ComparisonResult({ found }: { found: Comparison }): JSX.Element 
           <ul>
             {records.map(({ domain, id, time, missing }) => (
               <li key={id}>
-                {t(`domain.${domain}`)} <code>{id.slice(0, ID_DIGITS)}</code>, {exact(time)}: {t(`compare.missing.${missing ?? 'null'}`)}
+                {t(`domain.${domain}`)} <code>{id.slice(0, ID_DIGITS)}</code>, {exact(time)}:{' '}
+                {t(`compare.missing.${missing ?? 'null'}`)}
               </li>
             ))}
           </ul>

@@ -37,7 +37,7 @@ export function Operator(): JSX.Element {
   useEffect(() => {
     let stop = (): void => undefined;
     let ended = false;
-    void parley.operate().then((made) => {
+    void parley.operate().then(made => {
       if (ended) return;
       setControls(made);
       stop = keepFresh(made);
@@ -66,7 +66,9 @@ function Content({ controls, view }: { controls: Controls; view: View }): JSX.El
         </p>
       )}
       {access === 'unknown' && !silentSince && <p class="quiet">{t('asking')}</p>}
-      {(access === 'stranger' || access === 'claimable') && <NonOperatorPage controls={controls} claimable={access === 'claimable'} />}
+      {(access === 'stranger' || access === 'claimable') && (
+        <NonOperatorPage controls={controls} claimable={access === 'claimable'} />
+      )}
       {state && <NodePage controls={controls} state={state} />}
     </>
   );
@@ -78,7 +80,8 @@ function WrongClock({ aheadMs }: { aheadMs: number }): JSX.Element {
       <h1>{t(aheadMs > 0 ? 'clock.node.fast' : 'clock.node.slow', { time: duration(Math.abs(aheadMs)) })}</h1>
       <p>{t('clock.node.text')}</p>
       <p>
-        <strong>{t('remedy')}:</strong> {t('clock.node.remedy')} <a href="/docs/run/problems#a-node-lags-behind">{t('problem.help')}</a>
+        <strong>{t('remedy')}:</strong> {t('clock.node.remedy')}{' '}
+        <a href="/docs/run/problems#a-node-lags-behind">{t('problem.help')}</a>
       </p>
     </section>
   );

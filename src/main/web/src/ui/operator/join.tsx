@@ -36,7 +36,7 @@ export function Join({ addresses }: { addresses: readonly string[] }): JSX.Eleme
           {others.length > 0 && (
             <details>
               <summary>{t('join.more')}</summary>
-              {others.map((address) => (
+              {others.map(address => (
                 <p key={address}>
                   <code dir="ltr">{address}</code>
                 </p>

@@ -25,7 +25,10 @@ function place(peer: Peer, index: number, count: number): { x: number; y: number
   return { x: CENTRE.x + RADIUS.x * far * Math.cos(angle), y: CENTRE.y + RADIUS.y * far * Math.sin(angle) };
 }
 
-const at = ({ x, y }: { x: number; y: number }): CSSProperties => ({ insetInlineStart: `${x}%`, insetBlockStart: `${y}%` });
+const at = ({ x, y }: { x: number; y: number }): CSSProperties => ({
+  insetInlineStart: `${x}%`,
+  insetBlockStart: `${y}%`,
+});
 
 /** A diagram of this node and its peers. The table beside it has the same information as text. */
 export function Mesh({ self, peers }: { self: string; peers: readonly Peer[] }): JSX.Element {

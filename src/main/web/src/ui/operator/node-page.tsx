@@ -42,7 +42,7 @@ function Health({ state }: { state: NodeState }): JSX.Element {
 
 function peerSummary({ peers, peer_count: count }: NodeState): string {
   if (count === 0) return t('alone');
-  const same = peers.filter((peer) => peer.state === 'same').length;
+  const same = peers.filter(peer => peer.state === 'same').length;
   if (same === 0) return t('none', { count });
   return same === count ? t('all', { count }) : t('some', { count, same });
 }

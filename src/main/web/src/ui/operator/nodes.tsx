@@ -17,7 +17,7 @@ export function Nodes({ controls, state }: { controls: Operator; state: NodeStat
   const [all, setAll] = useState(false);
   const peers = nodesOf(state);
   const shown = all ? peers : peers.slice(0, FIRST);
-  const peer = peers.find((one) => one.peer_id === chosen);
+  const peer = peers.find(one => one.peer_id === chosen);
   return (
     <section>
       <h2>{t('nodes')}</h2>
@@ -36,7 +36,7 @@ export function Nodes({ controls, state }: { controls: Operator; state: NodeStat
               </tr>
             </thead>
             <tbody>
-              {shown.map((one) => (
+              {shown.map(one => (
                 <Row key={one.peer_id} peer={one} state={state} onChoose={() => setChosen(one.peer_id)} />
               ))}
             </tbody>

@@ -26,7 +26,7 @@ function EnterCode({ controls }: { controls: Operator }): JSX.Element {
   const { busy, problem, run } = useAction();
   return (
     <form
-      onSubmit={(event) => {
+      onSubmit={event => {
         event.preventDefault();
         void run(() => controls.enterCode(code));
       }}
@@ -44,7 +44,7 @@ function EnterCode({ controls }: { controls: Operator }): JSX.Element {
         spellcheck={false}
         placeholder="XXXX-XXXX-XXXX"
         value={code}
-        onInput={(event) => setCode(event.currentTarget.value)}
+        onInput={event => setCode(event.currentTarget.value)}
       />
       {useParley().connection.value.origin === 'exposed' && <p class="notice">{t('claim.exposed')}</p>}
       <button class="main" disabled={busy}>

@@ -33,10 +33,28 @@ const NEVER = 0;
 
 /** All peers, including the bootstrap nodes that this node cannot reach. */
 export function nodesOf({ peers, bootstrap }: NodeState): readonly Peer[] {
-  const missing = bootstrap.filter(({ connected, peer_id: id }) => !connected && !peers.some((peer) => peer.peer_id === id));
+  const missing = bootstrap.filter(
+    ({ connected, peer_id: id }) => !connected && !peers.some(peer => peer.peer_id === id),
+  );
   const absent = missing.map(({ peer_id, addresses }): Peer => {
-    const nothing = { direction: null, agent: null, since: null, round_trip_ms: null, equal_ms_ago: null, clock_ms: null };
-    return { ...nothing, peer_id, address: addresses[0] ?? null, state: 'silent', to_fetch: 0, to_send: 0, lost: NEVER, last_comparison: '' };
+    const nothing = {
+      direction: null,
+      agent: null,
+      since: null,
+      round_trip_ms: null,
+      equal_ms_ago: null,
+      clock_ms: null,
+    };
+    return {
+      ...nothing,
+      peer_id,
+      address: addresses[0] ?? null,
+      state: 'silent',
+      to_fetch: 0,
+      to_send: 0,
+      lost: NEVER,
+      last_comparison: '',
+    };
   });
   return [...absent, ...peers];
 }
@@ -44,10 +62,12 @@ export function nodesOf({ peers, bootstrap }: NodeState): readonly Peer[] {
 /** The text "connected since" or "connected until", with the time. */
 export function connected({ lost, since }: Peer): string {
   if (lost === NEVER) return '';
-  return lost === null ? t('connected.since', { time: moment(since ?? 0) }) : t('connected.until', { time: moment(lost) });
+  return lost === null
+    ? t('connected.since', { time: moment(since ?? 0) })
+    : t('connected.until', { time: moment(lost) });
 }
 
-const lastError = (peer: Peer, { bootstrap }: NodeState) => bootstrap.find((one) => one.peer_id === peer.peer_id)?.error;
+const lastError = (peer: Peer, { bootstrap }: NodeState) => bootstrap.find(one => one.peer_id === peer.peer_id)?.error;
 
 /** Whether the peer stopped answering before the connection ended; otherwise it closed the connection itself. */
 const stoppedAnswering = ({ last_comparison: last }: Peer): boolean => last.startsWith('failed:');

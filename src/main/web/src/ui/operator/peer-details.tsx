@@ -30,11 +30,16 @@ export function PeerDetails({ controls, state, peer, onClose }: Props): JSX.Elem
   return (
     <Dialog title={`${t('node')} ${shortId(id)}`} onClose={onClose}>
       {clock && <p class="alarm">{clock}</p>}
-      {explain(peer, state).map((sentence) => (
+      {explain(peer, state).map(sentence => (
         <p key={sentence}>{sentence}</p>
       ))}
       {peer.lost === null && (
-        <button type="button" class="main" disabled={comparing.busy} onClick={() => void comparing.run(async () => setFound(await controls.compare(id)))}>
+        <button
+          type="button"
+          class="main"
+          disabled={comparing.busy}
+          onClick={() => void comparing.run(async () => setFound(await controls.compare(id)))}
+        >
           {t(comparing.busy ? 'compare.busy' : 'compare')}
         </button>
       )}
@@ -56,7 +61,10 @@ function Facts({ peer }: { peer: Peer }): JSX.Element {
     [t('peer_id'), <code dir="ltr">{peer.peer_id}</code>],
     [t('address'), address && <code dir="ltr">{address}</code>],
     [t('software'), agent && <bdi>{agent}</bdi>],
-    [t('connected'), direction && since !== null && peer.lost === null && t(`connected.${direction}`, { time: moment(since) })],
+    [
+      t('connected'),
+      direction && since !== null && peer.lost === null && t(`connected.${direction}`, { time: moment(since) }),
+    ],
     [t('round_trip'), time !== null && milliseconds(time)],
   ] as const;
   return (

@@ -31,7 +31,7 @@ export function Problems({ problems }: { problems: readonly NodeProblem[] }): JS
   if (problems.length === 0) return null;
   return (
     <ul class="problems">
-      {problems.map((problem) => (
+      {problems.map(problem => (
         <li key={problem.code} class={problem.level}>
           <Problem problem={problem} />
         </li>
@@ -47,7 +47,9 @@ function Problem({ problem }: { problem: NodeProblem }): JSX.Element {
     <>
       <h2>
         {known?.title ?? inEnglish(problem.title)}
-        {problem.since !== null && <span class="small quiet"> {t('problem.since', { time: moment(problem.since) })}</span>}
+        {problem.since !== null && (
+          <span class="small quiet"> {t('problem.since', { time: moment(problem.since) })}</span>
+        )}
       </h2>
       <p>{known?.reason ? fill(known.reason, figures(problem.values)) : inEnglish(problem.reason)}</p>
       <p>

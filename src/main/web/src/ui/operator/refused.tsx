@@ -16,6 +16,6 @@ export function Refused({ of: problem }: { of: Problem | null }): JSX.Element {
 
 function words(problem: Problem): string {
   if (problem.code !== 'refused') return describeProblem(problem);
-  const reason = REASONS.find((one) => one === problem.reason);
+  const reason = REASONS.find(one => one === problem.reason);
   return reason ? t(`refused.${reason}`) : problem.detail;
 }

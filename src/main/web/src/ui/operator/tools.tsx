@@ -41,7 +41,9 @@ function Blocked({ controls, state }: Props): JSX.Element {
         {state.blocked.map(({ peer_id: id, by }) => (
           <li key={id} class="inline">
             <NodeFlag peer={id} />
-            <span><ShortId peer={id} /></span>
+            <span>
+              <ShortId peer={id} />
+            </span>
             {by === 'settings' ? (
               <span class="small quiet">{t('by.settings')}</span>
             ) : (
@@ -101,23 +103,25 @@ function Log({ controls, state }: Props): JSX.Element {
       <p>
         {t('log.text')}{' '}
         <span role="status">
-          {now.until === null ? t('log.now', { level: now.level }) : t('log.until', { level: now.level, time: clock(now.until) })}
+          {now.until === null
+            ? t('log.now', { level: now.level })
+            : t('log.until', { level: now.level, time: clock(now.until) })}
         </span>
       </p>
       <form
         class="choices"
-        onSubmit={(event) => {
+        onSubmit={event => {
           event.preventDefault();
           void run(() => controls.log(level, minutes));
         }}
       >
-        <Choice name={t('log.level')} value={level} onChange={(value) => setLevel(value as LogLevel)}>
-          {LOG_LEVELS.map((one) => (
+        <Choice name={t('log.level')} value={level} onChange={value => setLevel(value as LogLevel)}>
+          {LOG_LEVELS.map(one => (
             <option key={one}>{one}</option>
           ))}
         </Choice>
-        <Choice name={t('log.minutes')} value={String(minutes)} onChange={(value) => setMinutes(Number(value))}>
-          {[1, 10, 60].map((one) => (
+        <Choice name={t('log.minutes')} value={String(minutes)} onChange={value => setMinutes(Number(value))}>
+          {[1, 10, 60].map(one => (
             <option key={one} value={one}>
               {duration(one * MINUTE_MS)}
             </option>
@@ -142,7 +146,7 @@ function Choice({ name, value, onChange, children }: ChoiceProps): JSX.Element {
   return (
     <div>
       <label for={id}>{name}</label>
-      <select id={id} value={value} onChange={(event) => onChange(event.currentTarget.value)}>
+      <select id={id} value={value} onChange={event => onChange(event.currentTarget.value)}>
         {children}
       </select>
     </div>

@@ -35,7 +35,7 @@ export function ChatSearch({ chat, onClose }: { chat: Chat; onClose: () => void 
           autocomplete="off"
           aria-label={t('findHere')}
           placeholder={t('findHere')}
-          onInput={(event) => chat.search(event.currentTarget.value)}
+          onInput={event => chat.search(event.currentTarget.value)}
         />
         <button type="button" class="bare square" aria-label={t('close')} title={t('close')} onClick={onClose}>
           <Icon name="close" />

@@ -21,12 +21,10 @@ export function Results({ found }: { found: Found }): JSX.Element {
       <p class="only-heard" role="status">
         {!found.searching && t('found', { count: found.conversations.length + found.messages.length })}
       </p>
-      {found.conversations.length > 0 && (
-        <Rows chats={found.conversations} open={undefined} />
-      )}
+      {found.conversations.length > 0 && <Rows chats={found.conversations} open={undefined} />}
       {found.messages.length > 0 && <h2>{t('found.messages')}</h2>}
       <ul>
-        {found.messages.map((hit) => (
+        {found.messages.map(hit => (
           <Hit key={hit.message.id} hit={hit} text={found.text} />
         ))}
       </ul>
@@ -37,7 +35,11 @@ export function Results({ found }: { found: Found }): JSX.Element {
 
 export function NoResults({ found: { searching, since, text } }: { found: Found }): JSX.Element | null {
   if (searching) return null;
-  return <p class="nobody">{since === undefined ? t('found.nothing', { text }) : t('found.nothingSince', { text, date: date(since) })}</p>;
+  return (
+    <p class="nobody">
+      {since === undefined ? t('found.nothing', { text }) : t('found.nothingSince', { text, date: date(since) })}
+    </p>
+  );
 }
 
 type FoundMessage = Found['messages'][number];

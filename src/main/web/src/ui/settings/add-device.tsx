@@ -18,7 +18,11 @@ export function AddDevice({ onClose }: { onClose: () => void }): JSX.Element {
   useEffect(() => {
     const made = parley.account.offerDevice();
     void run(async () => setOffer(await made));
-    return () => void made.then((one) => one.cancel(), () => undefined);
+    return () =>
+      void made.then(
+        one => one.cancel(),
+        () => undefined,
+      );
   }, []);
   return (
     <Dialog title={t('device.add')} onClose={onClose}>
@@ -59,7 +63,15 @@ function Offer({ offer, onClose }: { offer: DeviceOffer; onClose: () => void }):
   }
 }
 
-function ConfirmDevice({ offer, digits, onClose }: { offer: DeviceOffer; digits: string; onClose: () => void }): JSX.Element {
+function ConfirmDevice({
+  offer,
+  digits,
+  onClose,
+}: {
+  offer: DeviceOffer;
+  digits: string;
+  onClose: () => void;
+}): JSX.Element {
   const clickable = useClickGuard();
   const { busy, problem, run } = useAction();
   return (
@@ -67,7 +79,12 @@ function ConfirmDevice({ offer, digits, onClose }: { offer: DeviceOffer; digits:
       <p role="alert">{t('device.asks')}</p>
       <Digits of={digits} />
       <div class="pair">
-        <button type="button" class="main" disabled={busy || !clickable} onClick={() => void run(() => offer.confirm())}>
+        <button
+          type="button"
+          class="main"
+          disabled={busy || !clickable}
+          onClick={() => void run(() => offer.confirm())}
+        >
           {t('device.confirm')}
         </button>
         <button type="button" onClick={onClose}>

@@ -58,7 +58,7 @@ function Lock({ locked, onClose }: { locked: boolean; onClose: () => void }): JS
   return (
     <Dialog title={t('lock')} onClose={onClose}>
       <form
-        onSubmit={(event) => {
+        onSubmit={event => {
           event.preventDefault();
           void lock(passphrase);
         }}
@@ -66,7 +66,13 @@ function Lock({ locked, onClose }: { locked: boolean; onClose: () => void }): JS
         <p>{t('lock.text')}</p>
         <label>
           {t('passphrase')}
-          <input type="password" required autocomplete="new-password" value={passphrase} onInput={(event) => setPassphrase(event.currentTarget.value)} />
+          <input
+            type="password"
+            required
+            autocomplete="new-password"
+            value={passphrase}
+            onInput={event => setPassphrase(event.currentTarget.value)}
+          />
         </label>
         <div class="pair">
           <button class="main" disabled={busy}>
@@ -96,7 +102,12 @@ function Forget({ onClose, onCopy }: { onClose: () => void; onCopy: () => void }
         <button type="button" class="main" onClick={onCopy}>
           {t('copy.keep')}
         </button>
-        <button type="button" class="grave" disabled={busy || !clickable} onClick={() => void run(() => parley.account.remove())}>
+        <button
+          type="button"
+          class="grave"
+          disabled={busy || !clickable}
+          onClick={() => void run(() => parley.account.remove())}
+        >
           {t('forget.now')}
         </button>
       </div>

@@ -21,7 +21,7 @@ function Choice(): JSX.Element {
   const title = t('push.title');
   // The service worker has no texts, and cannot read which language the user has chosen.
   useEffect(() => {
-    void caches.open('notification').then((cache) => cache.put('/notification', new Response(title)));
+    void caches.open('notification').then(cache => cache.put('/notification', new Response(title)));
   }, [title]);
   const change = async (): Promise<void> => {
     if (!on && (await Notification.requestPermission()) !== 'granted') throw new Refusal({ code: 'push_forbidden' });

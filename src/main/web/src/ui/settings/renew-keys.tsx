@@ -18,7 +18,7 @@ export function RenewKeys({ onClose }: { onClose: () => void }): JSX.Element {
   return (
     <Dialog title={t('renew')} onClose={onClose}>
       <form
-        onSubmit={(event) => {
+        onSubmit={event => {
           event.preventDefault();
           void finish(() => parley.account.useWords(words));
         }}
@@ -30,7 +30,12 @@ export function RenewKeys({ onClose }: { onClose: () => void }): JSX.Element {
         </button>
       </form>
       <p>{t('renew.lost')}</p>
-      <button type="button" class="grave" disabled={busy || !clickable} onClick={() => void finish(() => parley.account.resetEncryptionKey())}>
+      <button
+        type="button"
+        class="grave"
+        disabled={busy || !clickable}
+        onClick={() => void finish(() => parley.account.resetEncryptionKey())}
+      >
         {t('renew.anew')}
       </button>
       <ErrorMessage of={problem} />

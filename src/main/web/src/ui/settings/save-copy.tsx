@@ -31,7 +31,7 @@ export function SaveCopy({ onClose }: { onClose: () => void }): JSX.Element {
         </>
       ) : (
         <form
-          onSubmit={(event) => {
+          onSubmit={event => {
             event.preventDefault();
             void save();
           }}
@@ -47,7 +47,7 @@ export function SaveCopy({ onClose }: { onClose: () => void }): JSX.Element {
               autocomplete="off"
               translate={false}
               value={passphrase}
-              onInput={(event) => setPassphrase(event.currentTarget.value)}
+              onInput={event => setPassphrase(event.currentTarget.value)}
             />
           </label>
           <button class="main" disabled={busy || !clickable}>

@@ -50,7 +50,7 @@ function Blocked(): JSX.Element | null {
     <section>
       <h2>{t('blocked')}</h2>
       <ul class="members">
-        {blocked.map((person) => (
+        {blocked.map(person => (
           <li key={person.address} class="inline">
             <FlagOf address={person.address} />
             <span>
@@ -79,14 +79,21 @@ function Profile({ me }: { me: Me }): JSX.Element {
   const { busy, problem, run } = useAction();
   return (
     <form
-      onSubmit={(event) => {
+      onSubmit={event => {
         event.preventDefault();
         void run(() => parley.account.rename(name.trim()));
       }}
     >
       <label for={id}>{t('welcome.name')}</label>
       <div class="inline">
-        <input id={id} required maxLength={64} autocomplete="nickname" value={name} onInput={(event) => setName(event.currentTarget.value)} />
+        <input
+          id={id}
+          required
+          maxLength={64}
+          autocomplete="nickname"
+          value={name}
+          onInput={event => setName(event.currentTarget.value)}
+        />
         <button disabled={busy || name.trim() === me.name}>{t('save')}</button>
       </div>
       <ErrorMessage of={problem} />
@@ -105,14 +112,21 @@ function Switches({ of }: { of: readonly Switch[] }): JSX.Element {
   const parley = useParley();
   const settings = parley.settings.value;
   const change = async (which: Switch, on: boolean): Promise<void> => {
-    const refused = which === 'notify' && on && (!('Notification' in window) || (await Notification.requestPermission()) !== 'granted');
+    const refused =
+      which === 'notify' &&
+      on &&
+      (!('Notification' in window) || (await Notification.requestPermission()) !== 'granted');
     parley.change({ [which]: on && !refused });
   };
   return (
     <>
-      {of.map((which) => (
+      {of.map(which => (
         <label key={which} class="choice">
-          <input type="checkbox" checked={settings[which]} onChange={(event) => void change(which, event.currentTarget.checked)} />
+          <input
+            type="checkbox"
+            checked={settings[which]}
+            onChange={event => void change(which, event.currentTarget.checked)}
+          />
           {t(`set.${which}`)}
         </label>
       ))}
@@ -129,7 +143,7 @@ function Preferences(): JSX.Element {
       <div class="fields">
         <label>
           {t('language')}
-          <select value={settings.language} onChange={(event) => parley.change({ language: event.currentTarget.value })}>
+          <select value={settings.language} onChange={event => parley.change({ language: event.currentTarget.value })}>
             <option value="">{t('system')}</option>
             {languages.map(({ code, name }) => (
               <option key={code} value={code} lang={code}>
@@ -140,7 +154,10 @@ function Preferences(): JSX.Element {
         </label>
         <label>
           {t('theme')}
-          <select value={settings.theme} onChange={(event) => parley.change({ theme: event.currentTarget.value as UserSettings['theme'] })}>
+          <select
+            value={settings.theme}
+            onChange={event => parley.change({ theme: event.currentTarget.value as UserSettings['theme'] })}
+          >
             <option value="system">{t('system')}</option>
             <option value="day">{t('theme.day')}</option>
             <option value="night">{t('theme.night')}</option>

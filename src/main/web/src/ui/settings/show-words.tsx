@@ -34,7 +34,12 @@ export function Words({ onClose }: { onClose: () => void }): JSX.Element {
           <WordList words={words.encryption} />
         </div>
       ) : (
-        <button type="button" class="main" disabled={busy || !clickable} onClick={() => void run(async () => setWords(await parley.account.words()))}>
+        <button
+          type="button"
+          class="main"
+          disabled={busy || !clickable}
+          onClick={() => void run(async () => setWords(await parley.account.words()))}
+        >
           {t('words.reveal')}
         </button>
       )}

@@ -10,7 +10,8 @@ export interface Action {
   run(work: () => Promise<unknown>): Promise<boolean>;
 }
 
-export const problemOf = (error: unknown): Problem => (error instanceof Refusal ? error.problem : { code: 'refused', detail: String(error) });
+export const problemOf = (error: unknown): Problem =>
+  error instanceof Refusal ? error.problem : { code: 'refused', detail: String(error) };
 
 /** The state of an async action that may fail. Only one runs at a time. */
 export function useAction(): Action {

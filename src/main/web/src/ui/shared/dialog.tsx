@@ -19,7 +19,7 @@ export function Dialog({ title, onClose, children }: Props): JSX.Element {
       ref={element}
       aria-labelledby={heading}
       onClose={onClose}
-      onClick={(event) => event.target === element.current && element.current?.close()}
+      onClick={event => event.target === element.current && element.current?.close()}
     >
       <div class="sheet">
         <header>

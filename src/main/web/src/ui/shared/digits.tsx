@@ -4,7 +4,7 @@ import type { JSX } from 'preact';
 export function Digits({ of }: { of: string }): JSX.Element {
   return (
     <p class="number">
-      {of.split(' ').map((group) => (
+      {of.split(' ').map(group => (
         <span>{group}</span>
       ))}
     </p>

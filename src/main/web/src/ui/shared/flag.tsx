@@ -86,7 +86,7 @@ export function FlagOf({ address, shape }: { address: string; shape?: FlagShape 
 export function FlagRow({ address }: { address: string }): JSX.Element {
   return (
     <span class="hoist">
-      {flags(address, 6).map((flag) => (
+      {flags(address, 6).map(flag => (
         <FlagSvg flag={flag} />
       ))}
     </span>

@@ -4,14 +4,16 @@ import { useEffect, useState } from 'preact/hooks';
 import { t } from './texts';
 
 /** A component whose script is loaded when it is shown for the first time. */
-export function later<Props extends object>(load: () => Promise<ComponentType<Props>>): (props: Props) => JSX.Element | null {
+export function later<Props extends object>(
+  load: () => Promise<ComponentType<Props>>,
+): (props: Props) => JSX.Element | null {
   const loaded = signal<ComponentType<Props> | null>(null);
   return function Later(props: Props) {
     const [failed, setFailed] = useState(false);
     useEffect(() => {
       if (loaded.peek()) return;
       load().then(
-        (component) => (loaded.value = component),
+        component => (loaded.value = component),
         () => setFailed(true),
       );
     }, []);

@@ -18,13 +18,13 @@ export function PeoplePicker({ chosen, onChange, without = [] }: Props): JSX.Ele
   const parley = useParley();
   const id = useId();
   const [pasted, setPasted] = useState<readonly Person[]>([]);
-  const known = parley.conversations.value.flatMap((chat) => (chat.peer ? [chat.peer] : []));
-  const people = [...pasted, ...known].filter((person) => !without.includes(person.address));
+  const known = parley.conversations.value.flatMap(chat => (chat.peer ? [chat.peer] : []));
+  const people = [...pasted, ...known].filter(person => !without.includes(person.address));
   const toggle = (address: Address): void =>
-    onChange(chosen.includes(address) ? chosen.filter((one) => one !== address) : [...chosen, address]);
+    onChange(chosen.includes(address) ? chosen.filter(one => one !== address) : [...chosen, address]);
   const paste = async (field: HTMLInputElement): Promise<void> => {
     const address = parley.people.readInvitation(field.value);
-    if (!address || people.some((person) => person.address === address)) return;
+    if (!address || people.some(person => person.address === address)) return;
     const person = await parley.people.look(address);
     field.value = '';
     setPasted([person, ...pasted]);
@@ -33,7 +33,7 @@ export function PeoplePicker({ chosen, onChange, without = [] }: Props): JSX.Ele
   return (
     <fieldset class="choose">
       <legend>{t('people')}</legend>
-      {people.map((person) => (
+      {people.map(person => (
         <label key={person.address} class="choice">
           <input type="checkbox" checked={chosen.includes(person.address)} onChange={() => toggle(person.address)} />
           <FlagOf address={person.address} />
@@ -43,7 +43,14 @@ export function PeoplePicker({ chosen, onChange, without = [] }: Props): JSX.Ele
         </label>
       ))}
       <label for={id}>{t('people.paste')}</label>
-      <input id={id} type="text" autocomplete="off" spellcheck={false} placeholder="0x…" onInput={(event) => void paste(event.currentTarget)} />
+      <input
+        id={id}
+        type="text"
+        autocomplete="off"
+        spellcheck={false}
+        placeholder="0x…"
+        onInput={event => void paste(event.currentTarget)}
+      />
     </fieldset>
   );
 }

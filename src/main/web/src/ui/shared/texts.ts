@@ -21,14 +21,14 @@ const texts = signal<Texts>(en);
 export const language = signal<Language>('en');
 
 /** For dates and numbers: the user's country may write them in its own way. */
-export const locale = computed(() => navigator.languages.find((tag) => tag.startsWith(language.value)) ?? language.value);
+export const locale = computed(() => navigator.languages.find(tag => tag.startsWith(language.value)) ?? language.value);
 
 /** Cached for each language, since creating them costs much more than using them. */
 const numbers = computed(() => new Intl.NumberFormat(locale.value));
 const plurals = computed(() => new Intl.PluralRules(language.value));
 
 export function preferred(wanted: readonly string[]): Language {
-  const known = wanted.map((tag) => tag.slice(0, 2).toLowerCase()).find((code) => code in LANGUAGES);
+  const known = wanted.map(tag => tag.slice(0, 2).toLowerCase()).find(code => code in LANGUAGES);
   return (known as Language | undefined) ?? 'en';
 }
 

@@ -19,7 +19,7 @@ export function WordField({ label, value, onChange }: Props): JSX.Element {
         autocapitalize="none"
         translate={false}
         value={value}
-        onInput={(event) => onChange(event.currentTarget.value)}
+        onInput={event => onChange(event.currentTarget.value)}
       />
     </label>
   );

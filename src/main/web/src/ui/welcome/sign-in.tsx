@@ -48,7 +48,7 @@ function SignInMethod({ title, text, action, onSubmit, open, children }: SignInM
     <details name="way" open={open}>
       <summary>{title}</summary>
       <form
-        onSubmit={(event) => {
+        onSubmit={event => {
           event.preventDefault();
           void action.run(onSubmit);
         }}
@@ -72,10 +72,23 @@ function FromDevice(): JSX.Element {
   const [digits, setDigits] = useState('');
   const join = (): Promise<void> => parley.account.joinDevice(code, setDigits).finally(() => setDigits(''));
   return (
-    <SignInMethod title={t('arrive.device')} text={t('arrive.device.text')} action={action} onSubmit={join} open={link !== ''}>
+    <SignInMethod
+      title={t('arrive.device')}
+      text={t('arrive.device.text')}
+      action={action}
+      onSubmit={join}
+      open={link !== ''}
+    >
       <label>
         {t('arrive.device.code')}
-        <input required type="text" spellcheck={false} autocomplete="off" value={code} onInput={(event) => setCode(event.currentTarget.value)} />
+        <input
+          required
+          type="text"
+          spellcheck={false}
+          autocomplete="off"
+          value={code}
+          onInput={event => setCode(event.currentTarget.value)}
+        />
       </label>
       {digits && (
         <div role="status">
@@ -108,11 +121,22 @@ function FromCopy(): JSX.Element {
         <>
           <label>
             {t('arrive.copy.file')}
-            <input required type="file" accept=".json,application/json" onChange={(event) => setFile(event.currentTarget.files?.[0])} />
+            <input
+              required
+              type="file"
+              accept=".json,application/json"
+              onChange={event => setFile(event.currentTarget.files?.[0])}
+            />
           </label>
           <label>
             {t('passphrase')}
-            <input required type="password" autocomplete="off" value={passphrase} onInput={(event) => setPassphrase(event.currentTarget.value)} />
+            <input
+              required
+              type="password"
+              autocomplete="off"
+              value={passphrase}
+              onInput={event => setPassphrase(event.currentTarget.value)}
+            />
           </label>
         </>
       )}
@@ -139,10 +163,21 @@ function FromWallet(): JSX.Element {
   const action = useAction();
   const [name, setName] = useState('');
   return (
-    <SignInMethod title={t('arrive.wallet')} text={t('arrive.wallet.text')} action={action} onSubmit={() => parley.account.startWithWallet(name.trim())}>
+    <SignInMethod
+      title={t('arrive.wallet')}
+      text={t('arrive.wallet.text')}
+      action={action}
+      onSubmit={() => parley.account.startWithWallet(name.trim())}
+    >
       <label>
         {t('welcome.name')}
-        <input required maxLength={64} autocomplete="nickname" value={name} onInput={(event) => setName(event.currentTarget.value)} />
+        <input
+          required
+          maxLength={64}
+          autocomplete="nickname"
+          value={name}
+          onInput={event => setName(event.currentTarget.value)}
+        />
       </label>
     </SignInMethod>
   );

@@ -15,7 +15,7 @@ export function Unlock(): JSX.Element {
       <div class="panel">
         <p class="wordmark">Parley</p>
         <form
-          onSubmit={(event) => {
+          onSubmit={event => {
             event.preventDefault();
             void run(() => parley.account.unlock(passphrase));
           }}
@@ -30,7 +30,7 @@ export function Unlock(): JSX.Element {
             autofocus
             autocomplete="current-password"
             value={passphrase}
-            onInput={(event) => setPassphrase(event.currentTarget.value)}
+            onInput={event => setPassphrase(event.currentTarget.value)}
           />
           <button class="main" disabled={busy}>
             {t('unlock.go')}

@@ -46,7 +46,7 @@ function Start({ inviter, onKnown }: StartProps): JSX.Element {
   };
   return (
     <form
-      onSubmit={(event) => {
+      onSubmit={event => {
         event.preventDefault();
         void start.run(begin);
       }}
@@ -61,7 +61,7 @@ function Start({ inviter, onKnown }: StartProps): JSX.Element {
         autocomplete="nickname"
         autofocus
         value={name}
-        onInput={(event) => setName(event.currentTarget.value)}
+        onInput={event => setName(event.currentTarget.value)}
       />
       {parley.connection.value.origin === 'exposed' && <p class="notice">{t('welcome.exposed')}</p>}
       <button class="main" disabled={start.busy}>
