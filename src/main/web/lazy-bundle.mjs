@@ -7,7 +7,7 @@ import { dirname, extname, join, resolve } from 'node:path';
 
 const TOGETHER = 'everything-later';
 /** Languages stay apart: each user needs one. */
-const DYNAMIC = /\bimport\('(\.[^']+)(?<!\.json)'\)/g;
+const DYNAMIC = /\bimport\(\s*'(\.[^']+)(?<!\.json)',?\s*\)/g;
 
 const sourcesIn = directory =>
   readdirSync(directory, { withFileTypes: true }).flatMap(entry => {
