@@ -13,7 +13,12 @@ import org.junit.jupiter.api.Test;
 class FormatTest {
 
   @Test
-  void all_sources_are_formatted() throws Exception {
+  void java_sources_are_formatted() throws Exception {
     Programs.run(new ProcessBuilder("mvn", "-B", "-ntp", "-q", "spotless:check"));
+  }
+
+  @Test
+  void scripts_and_styles_are_formatted() throws Exception {
+    Programs.run(new ProcessBuilder("node", "src/main/web/format.mjs", "--check"));
   }
 }
