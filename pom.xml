@@ -34,7 +34,7 @@
     <parley.web.skip>false</parley.web.skip>
     <skipUnitTests>${skipTests}</skipUnitTests>
 
-    <vertx.rx.version>5.0.8</vertx.rx.version>
+    <vertx.version>5.2.3</vertx.version>
     <secp256k1.version>0.23.0</secp256k1.version>
     <jline.version>3.29.0</jline.version>
     <commonmark.version>0.27.0</commonmark.version>
@@ -56,12 +56,7 @@
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>5.13.4</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.20</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>1.86</version></dependency>
-      <dependency><groupId>io.vertx</groupId><artifactId>vertx-rx-java3</artifactId><version>${vertx.rx.version}</version></dependency>
-      <dependency><groupId>io.vertx</groupId><artifactId>vertx-rx-java3-gen</artifactId><version>${vertx.rx.version}</version></dependency>
-      <dependency><groupId>io.vertx</groupId><artifactId>vertx-rx-gen</artifactId><version>${vertx.rx.version}</version></dependency>
-      <dependency><groupId>io.vertx</groupId><artifactId>vertx-hazelcast</artifactId><version>5.0.10</version></dependency>
-      <dependency><groupId>io.vertx</groupId><artifactId>vertx-json-schema</artifactId><version>5.0.10</version></dependency>
-      <dependency><groupId>io.vertx</groupId><artifactId>vertx-dependencies</artifactId><version>5.0.12</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-stack-depchain</artifactId><version>${vertx.version}</version><type>pom</type><scope>import</scope></dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -281,7 +276,7 @@
             <goals><goal>jar</goal></goals>
             <configuration>
               <classifier>libp2p</classifier>
-              <includes><include>dev/parley/base/**</include><include>dev/parley/libp2p/**</include><include>META-INF/LICENSE</include></includes>
+              <includes><include>dev/parley/base/**</include><include>dev/parley/netty/**</include><include>dev/parley/libp2p/**</include><include>META-INF/LICENSE</include></includes>
             </configuration>
           </execution>
         </executions>

@@ -34,6 +34,7 @@ class RoomsTest {
   private static final Map<String, List<String>> ROOMS =
       Map.ofEntries(
           Map.entry("base", List.of()),
+          Map.entry("netty", List.of()),
           Map.entry("protocol", List.of()),
           Map.entry("crypto", List.of("protocol")),
           Map.entry("bus", List.of("protocol")),
@@ -96,7 +97,7 @@ class RoomsTest {
   @MethodSource("rooms")
   void a_room_knows_no_room_that_it_need_not(String room, List<String> known) {
     String[] allowed =
-        Stream.concat(Stream.of(room, "base"), known.stream())
+        Stream.concat(Stream.of(room, "base", "netty"), known.stream())
             .map(RoomsTest::inside)
             .toArray(String[]::new);
 

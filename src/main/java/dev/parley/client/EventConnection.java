@@ -1,10 +1,11 @@
 package dev.parley.client;
 
+import dev.parley.netty.NettyContext;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.internal.ContextInternal;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -15,7 +16,7 @@ final class EventConnection {
   /** A node sends at least a comment every 15 seconds. */
   private static final long MAX_SILENCE_SECONDS = 45;
 
-  private final ContextInternal context = ContextInternal.current();
+  private final NettyContext context = NettyContext.of(Vertx.currentContext());
   private final HttpClientResponse response;
   private final SignedRequests requests;
   private final LiveEventReader reader;

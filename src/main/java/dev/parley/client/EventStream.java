@@ -1,10 +1,9 @@
 package dev.parley.client;
 
+import dev.parley.netty.NettyContext;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Handler;
-import io.vertx.core.Vertx;
-import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.streams.ReadStream;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -16,7 +15,7 @@ import java.util.Queue;
  */
 final class EventStream implements ReadStream<LiveEvent> {
 
-  private final ContextInternal context;
+  private final NettyContext context;
   private final EventSource source;
 
   /** At most the events of one chunk of the response. */
@@ -31,7 +30,7 @@ final class EventStream implements ReadStream<LiveEvent> {
   private boolean ended;
 
   EventStream(Context context, EventSource source) {
-    this.context = (ContextInternal) context;
+    this.context = NettyContext.of(context);
     this.source = source;
   }
 
@@ -77,7 +76,7 @@ final class EventStream implements ReadStream<LiveEvent> {
   }
 
   private EventStream onContext(Runnable change) {
-    if (Vertx.currentContext() == context) {
+    if (context.isCurrent()) {
       change.run();
       flow();
     } else {

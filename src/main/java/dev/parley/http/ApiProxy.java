@@ -1,5 +1,6 @@
 package dev.parley.http;
 
+import dev.parley.netty.Channels;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -139,7 +140,7 @@ final class ApiProxy {
   /** Aborts the connection if the response was truncated, so that it does not look complete. */
   private static void finish(HttpServerRequest request, boolean complete) {
     if (!complete) {
-      ConnectionSettings.abort(request.connection());
+      Channels.abort(request.connection());
     } else if (!request.isEnded()) {
       request.connection().close();
     }

@@ -1,8 +1,8 @@
 package dev.parley.http;
 
+import dev.parley.netty.Channels;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -10,10 +10,7 @@ import io.netty.channel.ChannelOutboundInvoker;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.ReferenceCountUtil;
-import io.vertx.core.Future;
 import io.vertx.core.http.HttpConnection;
-import io.vertx.core.internal.PromiseInternal;
-import io.vertx.core.net.impl.ConnectionBase;
 
 /** Settings of every connection that Vert.x has no options for. */
 final class ConnectionSettings {
@@ -25,14 +22,14 @@ final class ConnectionSettings {
   /** Call this when a connection is opened. */
   static RequestTimeoutHandler apply(
       HttpConnection connection, HttpLimits limits, HttpMetrics metrics) {
-    Channel channel = ((ConnectionBase) connection).channel();
+    Channel channel = Channels.of(connection);
     AcceptGate.install(channel);
     // By default Netty reads up to a megabyte from one connection before the next one has a turn.
     channel
         .config()
         .setRecvByteBufAllocator(
             new AdaptiveRecvByteBufAllocator(64, 2_048, READ_BYTES).maxMessagesPerRead(1));
-    channel.pipeline().addBefore("handler", null, new StrictHead());
+    Channels.addBeforeVertx(channel.pipeline(), new StrictHead());
     return RequestTimeoutHandler.watch(
         channel.pipeline(),
         limits.request().toNanos(),
@@ -46,23 +43,11 @@ final class ConnectionSettings {
    * @return writes bytes to the socket without passing any handler
    */
   static ChannelOutboundInvoker onlyWrite(HttpConnection connection) {
-    ChannelPipeline pipeline = ((ConnectionBase) connection).channel().pipeline();
+    ChannelPipeline pipeline = Channels.of(connection).pipeline();
     if (pipeline.get(IdleStateHandler.class) != null) {
       pipeline.remove(IdleStateHandler.class);
     }
     return pipeline.addFirst(Dropping.INPUT).firstContext();
-  }
-
-  /** Converts a future of Netty to one whose handlers run on the context of the connection. */
-  static Future<Void> onContext(HttpConnection connection, ChannelFuture future) {
-    PromiseInternal<Void> promise = ((ConnectionBase) connection).context().promise();
-    future.addListener(promise);
-    return promise.future();
-  }
-
-  /** Closes a connection at once. {@link HttpConnection#close} waits until all is sent. */
-  static void abort(HttpConnection connection) {
-    ((ConnectionBase) connection).channel().pipeline().context("handler").close();
   }
 
   /** Drops everything that a client sends. */
@@ -82,6 +67,6 @@ final class ConnectionSettings {
    * after it would still be read into memory.
    */
   static void read(HttpConnection connection, boolean enabled) {
-    ((ConnectionBase) connection).channel().config().setAutoRead(enabled);
+    Channels.of(connection).config().setAutoRead(enabled);
   }
 }

@@ -1,5 +1,6 @@
 package dev.parley.http;
 
+import dev.parley.netty.Channels;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelFutureListener;
@@ -39,7 +40,7 @@ final class RequestTimeoutHandler {
       ChannelPipeline pipeline, long limitNanos, Runnable onTimeout) {
     RequestTimeoutHandler watch = new RequestTimeoutHandler(limitNanos, onTimeout);
     pipeline.addFirst(watch.new Bytes());
-    pipeline.addBefore("handler", null, watch.new Messages());
+    Channels.addBeforeVertx(pipeline, watch.new Messages());
     return watch;
   }
 

@@ -1,5 +1,6 @@
 package dev.parley.http;
 
+import dev.parley.netty.Channels;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -109,7 +110,7 @@ final class ResponseWriter {
     } else {
       if (memory != null) {
         memory.resize(content.length());
-        memory.startTransfer(() -> ConnectionSettings.abort(request.connection()));
+        memory.startTransfer(() -> Channels.abort(request.connection()));
       }
       if (content.length() > PIECE_BYTES) {
         response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(content.length()));

@@ -1,8 +1,8 @@
 package dev.parley.http;
 
+import dev.parley.netty.Buffers;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.impl.buffer.VertxByteBufAllocator;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -18,9 +18,7 @@ final class SharedChunk {
 
   SharedChunk(Buffer text) {
     byte[] size = (Integer.toHexString(text.length()) + "\r\n").getBytes(StandardCharsets.US_ASCII);
-    framed =
-        VertxByteBufAllocator.POOLED_ALLOCATOR.directBuffer(
-            size.length + text.length() + LINE_END.length);
+    framed = Buffers.pooledDirect(size.length + text.length() + LINE_END.length);
     framed.writeBytes(size).writeBytes(text.getBytes()).writeBytes(LINE_END);
     content = framed.slice(size.length, text.length());
   }

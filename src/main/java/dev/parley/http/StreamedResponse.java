@@ -1,5 +1,6 @@
 package dev.parley.http;
 
+import dev.parley.netty.Channels;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOutboundInvoker;
@@ -78,7 +79,7 @@ final class StreamedResponse {
       int length = Math.min(PIECE_BYTES, bytes.readableBytes() - start);
       ChannelFuture sent = socket.writeAndFlush(bytes.slice(start, length).retain());
       if (!sent.isDone()) {
-        await(ConnectionSettings.onContext(exchange.request().connection(), sent), length);
+        await(Channels.onContext(exchange.request().connection(), sent), length);
       }
     }
   }
@@ -115,7 +116,7 @@ final class StreamedResponse {
     HttpConnection connection = exchange.request().connection();
     Future<Void> sent = exchange.response().end(last);
     if (!sent.isComplete()) {
-      vertx.setTimer(timeoutMs, late -> ConnectionSettings.abort(connection));
+      vertx.setTimer(timeoutMs, late -> Channels.abort(connection));
     }
     sent.onComplete(done -> connection.close());
   }

@@ -1,13 +1,13 @@
 package dev.parley.libp2p;
 
 import dev.parley.libp2p.Libp2pException.Reason;
+import dev.parley.netty.Buffers;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.buffer.BufferInternal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -79,7 +79,7 @@ public final class DuplexStream implements Stream {
       return Future.failedFuture(
           cause != null ? cause : new Libp2pException(Reason.CLOSED, "the stream has ended"));
     }
-    duplex.write(((BufferInternal) bytes).getByteBuf());
+    duplex.write(Buffers.unwrap(bytes));
     return whenThereIsRoom();
   }
 
@@ -185,7 +185,7 @@ public final class DuplexStream implements Stream {
       if (demand != Long.MAX_VALUE && --demand == 0) {
         duplex.pause();
       }
-      callHandler(handler, BufferInternal.buffer(Unpooled.wrappedBuffer(copy)));
+      callHandler(handler, Buffers.wrap(Unpooled.wrappedBuffer(copy)));
     }
   }
 

@@ -3,12 +3,12 @@ package dev.parley.libp2p;
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.wire.Varint;
+import dev.parley.netty.Buffers;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.buffer.BufferInternal;
 import java.util.Arrays;
 
 /**
@@ -138,12 +138,12 @@ public final class FramedStream {
 
   /** The bytes of a message that a handler was given, without a copy. */
   public static byte[] bytes(Buffer message) {
-    return ((BufferInternal) message).getByteBuf().array();
+    return Buffers.unwrap(message).array();
   }
 
   /** A message to send, without a copy; the array must not change afterwards. */
   public static Buffer wrap(byte[] message) {
-    return BufferInternal.buffer(Unpooled.wrappedBuffer(message));
+    return Buffers.wrap(Unpooled.wrappedBuffer(message));
   }
 
   public Stream stream() {
@@ -152,7 +152,7 @@ public final class FramedStream {
 
   /** Sends a message. */
   public Future<Void> write(Buffer message) {
-    ByteBuf body = ((BufferInternal) message).getByteBuf();
+    ByteBuf body = Buffers.unwrap(message);
     boolean together = message.length() <= COPIED;
     ByteBuf head = Unpooled.buffer(together ? message.length() + 5 : 5);
     if (prefix == Prefix.VARINT) {
@@ -162,9 +162,9 @@ public final class FramedStream {
     }
     if (together) {
       head.writeBytes(body);
-      return stream.write(BufferInternal.buffer(head));
+      return stream.write(Buffers.wrap(head));
     }
-    stream.write(BufferInternal.buffer(head));
+    stream.write(Buffers.wrap(head));
     return stream.write(message);
   }
 
@@ -209,7 +209,7 @@ public final class FramedStream {
     if (stopped) {
       return;
     }
-    ByteBuf arrived = ((BufferInternal) chunk).getByteBuf();
+    ByteBuf arrived = Buffers.unwrap(chunk);
     unread = unread.isReadable() ? joined(unread, arrived) : arrived;
     deliver();
     if (unread.isReadable()) {

@@ -5,11 +5,9 @@ import dev.parley.libp2p.net.TcpTransport;
 import dev.parley.libp2p.net.VertxLoop;
 import dev.parley.libp2p.noise.Noise;
 import dev.parley.libp2p.yamux.YamuxSession;
-import io.vertx.core.Closeable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.ContextInternal;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -50,15 +48,9 @@ public final class Libp2p {
     return start(loop, transport, security, listening, prepare)
         .map(
             host -> {
-              endWith(loop.context(), host);
+              loop.context().closeWithContext(host::close, host.closed());
               return host;
             });
-  }
-
-  private static void endWith(ContextInternal context, PeerHost host) {
-    Closeable end = done -> host.loop().execute(() -> host.close().onComplete(done));
-    context.addCloseHook(end);
-    host.closed().onComplete(closed -> context.removeCloseHook(end));
   }
 
   /** Starts a host on another transport. */

@@ -13,6 +13,7 @@ import io.vertx.junit5.VertxExtension;
 import io.vertx.junit5.VertxTestContext;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,13 +31,13 @@ class FanOutTest {
       int batches, int streams, Vertx vertx, VertxTestContext test) {
     Delivery delivery = new Delivery(event, LongStream.range(0, streams).boxed().toList());
     FanOut fanOut = new FanOut(vertx, Map.of());
-    Checkpoint written = test.checkpoint(batches);
+    CountDownLatch written = test.checkpoint().asLatch(batches);
     Checkpoint verified = test.checkpoint();
 
     vertx.runOnContext(
         turn -> {
           for (int number = 1; number <= batches; number++) {
-            fanOut.write(new LiveEvents(number, List.of(delivery)), written::flag);
+            fanOut.write(new LiveEvents(number, List.of(delivery)), written::countDown);
           }
           test.verify(() -> assertThat(fanOut.isDone()).isFalse());
           verified.flag();

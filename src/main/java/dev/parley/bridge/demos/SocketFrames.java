@@ -1,6 +1,7 @@
 package dev.parley.bridge.demos;
 
 import dev.parley.bridge.demos.SocketCounters.Reason;
+import dev.parley.netty.Channels;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;
@@ -37,7 +38,7 @@ final class SocketFrames extends ChannelInboundHandlerAdapter {
   /** Installs itself in the pipeline of a new WebSocket. */
   static void install(ChannelPipeline pipeline, Socket socket, int messageBytes) {
     pipeline.addFirst(new ArrivingBytes(socket));
-    pipeline.addBefore("handler", null, new SocketFrames(socket, messageBytes));
+    Channels.addBeforeVertx(pipeline, new SocketFrames(socket, messageBytes));
   }
 
   @Override

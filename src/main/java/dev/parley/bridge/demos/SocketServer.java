@@ -3,6 +3,8 @@ package dev.parley.bridge.demos;
 import dev.parley.bridge.demos.ClientsByIp.Visitor;
 import dev.parley.bridge.demos.SocketCounters.Reason;
 import dev.parley.bridge.demos.SocketHandler.Handled;
+import dev.parley.netty.Channels;
+import dev.parley.netty.NettyContext;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.util.NetUtil;
@@ -16,10 +18,7 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.ServerWebSocket;
-import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.internal.http.WebSocketInternal;
 import io.vertx.core.net.SocketAddress;
-import io.vertx.core.net.impl.ConnectionBase;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,7 +51,7 @@ public final class SocketServer {
   private static final long LOOK_MILLIS = 1_000;
 
   private final Vertx vertx;
-  private final ContextInternal context;
+  private final NettyContext context;
   private final SocketOptions options;
   private final PlainAnswer plain;
   private final SocketHandler handler;
@@ -76,7 +75,7 @@ public final class SocketServer {
       SocketHandler handler,
       SocketCounters counters) {
     this.vertx = vertx;
-    this.context = (ContextInternal) vertx.getOrCreateContext();
+    this.context = NettyContext.of(vertx.getOrCreateContext());
     this.options = options;
     this.plain = plain;
     this.handler = handler;
@@ -134,7 +133,7 @@ public final class SocketServer {
     return unconfirmedBudget;
   }
 
-  ContextInternal context() {
+  NettyContext context() {
     return context;
   }
 
@@ -219,7 +218,7 @@ public final class SocketServer {
   }
 
   private void connected(HttpConnection connection) {
-    Channel channel = ((ConnectionBase) connection).channel();
+    Channel channel = Channels.of(connection);
     if (stopping || connections >= options.limits().sockets()) {
       refuse(connection, Reason.FULL);
       return;
@@ -264,7 +263,7 @@ public final class SocketServer {
   }
 
   private void upgraded(ServerWebSocket socket) {
-    Channel channel = ((WebSocketInternal) socket).channelHandlerContext().channel();
+    Channel channel = Channels.of(socket);
     Visitor visitor =
         options.trustForwardedFor()
             ? byIp.enter(forwarded(socket), now())

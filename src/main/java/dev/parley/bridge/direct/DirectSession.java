@@ -9,13 +9,13 @@ import dev.parley.bridge.direct.ControlMessage.Proof;
 import dev.parley.bridge.direct.DirectOptions.Deadlines;
 import dev.parley.bridge.direct.FrameClassifier.Finding;
 import dev.parley.bridge.direct.FrameClassifier.Flaw;
+import dev.parley.netty.Channels;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -361,7 +361,7 @@ public final class DirectSession {
   void shut(DirectEnd end) {
     if (!closed.future().isComplete()) {
       finish(end);
-      ((NetSocketInternal) socket).channelHandlerContext().close();
+      Channels.abort(socket);
     }
   }
 

@@ -1,12 +1,12 @@
 package dev.parley.client.demos;
 
+import dev.parley.netty.Channels;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.WebSocket;
-import io.vertx.core.internal.http.WebSocketInternal;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.Optional;
@@ -159,7 +159,7 @@ final class ServerConnection {
               if (more > 0 && (busy || progress)) {
                 drain(more - 1);
               } else {
-                ((WebSocketInternal) socket).channelHandlerContext().close();
+                Channels.abort(socket);
                 drained.tryComplete();
               }
             });

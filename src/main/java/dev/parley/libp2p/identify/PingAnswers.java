@@ -2,10 +2,10 @@ package dev.parley.libp2p.identify;
 
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Stream;
+import dev.parley.netty.Buffers;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.buffer.BufferInternal;
 
 /** Echoes the pings of one stream, 32 bytes each. */
 final class PingAnswers {
@@ -48,7 +48,7 @@ final class PingAnswers {
 
   private void asked(Buffer bytes) {
     askedAt = loop.now();
-    ByteBuf unread = ((BufferInternal) bytes).getByteBuf();
+    ByteBuf unread = Buffers.unwrap(bytes);
     int whole = (question.readableBytes() + unread.readableBytes()) / Ping.LENGTH;
     ByteBuf answer = Unpooled.buffer(whole * Ping.LENGTH);
     for (int i = 0; i < whole; i++) {
@@ -58,7 +58,7 @@ final class PingAnswers {
     }
     question.writeBytes(unread);
     if (whole > 0) {
-      stream.write(BufferInternal.buffer(answer));
+      stream.write(Buffers.wrap(answer));
       count(whole);
     }
     if (waiting || stream.writeQueueFull()) {

@@ -1,11 +1,11 @@
 package dev.parley.libp2p.mdns;
 
+import dev.parley.netty.NettyContext;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.socket.DatagramChannel;
 import io.netty.channel.socket.DatagramPacket;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.internal.ContextInternal;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.util.Map;
@@ -18,14 +18,14 @@ final class GroupSocket {
 
   private static final Logger LOG = LoggerFactory.getLogger(GroupSocket.class);
 
-  private final ContextInternal context;
+  private final NettyContext context;
   private final DatagramChannel channel;
   private final InetSocketAddress group;
 
   /** By interface index, which stays the same when addresses change. */
   private final Map<Integer, NetworkInterface> joined = new TreeMap<>();
 
-  GroupSocket(ContextInternal context, DatagramChannel channel, InetSocketAddress group) {
+  GroupSocket(NettyContext context, DatagramChannel channel, InetSocketAddress group) {
     this.context = context;
     this.channel = channel;
     this.group = group;

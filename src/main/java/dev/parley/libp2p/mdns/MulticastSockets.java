@@ -2,6 +2,7 @@ package dev.parley.libp2p.mdns;
 
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.net.VertxLoop;
+import dev.parley.netty.NettyContext;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelFactory;
@@ -15,7 +16,6 @@ import io.netty.channel.socket.InternetProtocolFamily;
 import io.netty.util.NetUtil;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.internal.ContextInternal;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
@@ -39,7 +39,7 @@ public final class MulticastSockets implements Multicast {
   /** How often the list of local networks is updated. */
   private static final long LOOK_MILLIS = 30_000;
 
-  private final ContextInternal context;
+  private final NettyContext context;
   private final List<GroupSocket> sockets = new ArrayList<>(2);
   private final Loop.Timer looking;
   private LocalNetworks networks = new LocalNetworks(List.of(), List.of());
@@ -69,24 +69,20 @@ public final class MulticastSockets implements Multicast {
   @SuppressWarnings("deprecation") // Vert.x asks for the old name of the family.
   private Future<Void> open4() {
     return open(
-        () -> context.owner().transport().datagramChannel(InternetProtocolFamily.IPv4),
-        "0.0.0.0",
-        GROUP_4);
+        () -> context.transport().datagramChannel(InternetProtocolFamily.IPv4), "0.0.0.0", GROUP_4);
   }
 
   @SuppressWarnings("deprecation") // Vert.x asks for the old name of the family.
   private Future<Void> open6() {
     return open(
-        () -> context.owner().transport().datagramChannel(InternetProtocolFamily.IPv6),
-        "::",
-        GROUP_6);
+        () -> context.transport().datagramChannel(InternetProtocolFamily.IPv6), "::", GROUP_6);
   }
 
   private Future<Void> open(
       ChannelFactory<DatagramChannel> channels, String any, InetSocketAddress group) {
     Promise<Void> promise = Promise.promise();
     new Bootstrap()
-        .group(context.nettyEventLoop())
+        .group(context.eventLoop())
         .channelFactory(channels)
         .option(ChannelOption.SO_REUSEADDR, true)
         .option(ChannelOption.IP_MULTICAST_TTL, HOPS)

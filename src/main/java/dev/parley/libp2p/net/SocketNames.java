@@ -4,11 +4,9 @@ import dev.parley.libp2p.AddressProtocol;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Multiaddr;
-import io.netty.channel.EventLoop;
+import dev.parley.netty.NettyContext;
 import io.netty.util.NetUtil;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
-import io.vertx.core.internal.ContextInternal;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -32,7 +30,7 @@ final class SocketNames {
   private SocketNames() {}
 
   /** The socket addresses of a multiaddress, in the order in which to try them. */
-  static Future<List<InetSocketAddress>> sockets(Multiaddr address, ContextInternal context) {
+  static Future<List<InetSocketAddress>> sockets(Multiaddr address, NettyContext context) {
     AddressProtocol kind = address.parts().get(0).protocol();
     if (kind == AddressProtocol.IP4 || kind == AddressProtocol.IP6) {
       return Future.succeededFuture(List.of(socket(address)));
@@ -43,29 +41,10 @@ final class SocketNames {
           case DNS6 -> Inet6Address.class::isInstance;
           default -> any -> true;
         };
-    return lookUp(address.host(), context)
+    return context
+        .resolveAll(address.host())
         .map(found -> pick(found, wanted, address))
         .recover(failure -> Future.failedFuture(unknown(address, failure)));
-  }
-
-  private static Future<List<InetSocketAddress>> lookUp(String name, ContextInternal context) {
-    Promise<List<InetSocketAddress>> promise = Promise.promise();
-    EventLoop loop = context.nettyEventLoop();
-    context
-        .owner()
-        .nameResolver()
-        .resolveAll(loop, name)
-        .addListener(
-            (io.netty.util.concurrent.Future<List<InetSocketAddress>> answer) ->
-                context.execute(
-                    () -> {
-                      if (answer.isSuccess()) {
-                        promise.tryComplete(answer.getNow());
-                      } else {
-                        promise.tryFail(answer.cause());
-                      }
-                    }));
-    return promise.future();
   }
 
   private static List<InetSocketAddress> pick(

@@ -4,6 +4,7 @@ import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.netty.NettyContext;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelException;
@@ -14,7 +15,6 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.ByteToMessageDecoder;
-import io.vertx.core.internal.ContextInternal;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -36,7 +36,7 @@ final class TcpLink extends ChannelInboundHandlerAdapter implements Link {
   private static final int MAX_WASTE = 4;
 
   private final DuplexChannel channel;
-  private final ContextInternal context;
+  private final NettyContext context;
   private final int maxUnsent;
   private final Multiaddr localAddress;
   private final Multiaddr remoteAddress;
@@ -57,7 +57,7 @@ final class TcpLink extends ChannelInboundHandlerAdapter implements Link {
   private boolean closed;
   private Throwable cause;
 
-  TcpLink(DuplexChannel channel, ContextInternal context, int maxUnsent) {
+  TcpLink(DuplexChannel channel, NettyContext context, int maxUnsent) {
     this.channel = channel;
     this.context = context;
     this.maxUnsent = maxUnsent;

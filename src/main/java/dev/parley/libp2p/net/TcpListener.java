@@ -2,10 +2,10 @@ package dev.parley.libp2p.net;
 
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.Transport;
+import dev.parley.netty.NettyContext;
 import io.netty.channel.Channel;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.internal.ContextInternal;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -19,12 +19,12 @@ final class TcpListener implements Transport.Listener {
   private static final long LOOK_AGAIN_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final Channel channel;
-  private final ContextInternal context;
+  private final NettyContext context;
   private final InetSocketAddress socket;
   private List<Multiaddr> reachable = List.of();
   private long refreshedAt;
 
-  TcpListener(Channel channel, ContextInternal context) {
+  TcpListener(Channel channel, NettyContext context) {
     this.channel = channel;
     this.context = context;
     this.socket = (InetSocketAddress) channel.localAddress();
@@ -49,7 +49,7 @@ final class TcpListener implements Transport.Listener {
     refreshedAt = System.nanoTime();
     Promise<TcpListener> promise = Promise.promise();
     context
-        .executeBlocking(() -> SocketNames.reachable(socket), false)
+        .executeBlocking(() -> SocketNames.reachable(socket))
         .onComplete(
             found -> {
               reachable = found.succeeded() ? found.result() : reachable;

@@ -6,6 +6,7 @@ import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.Transport;
+import dev.parley.netty.NettyContext;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -25,9 +26,6 @@ import io.netty.channel.socket.SocketProtocolFamily;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.impl.transports.EpollTransport;
-import io.vertx.core.impl.transports.NioTransport;
-import io.vertx.core.internal.ContextInternal;
 import java.net.Inet4Address;
 import java.net.InetSocketAddress;
 import java.nio.channels.spi.SelectorProvider;
@@ -49,14 +47,14 @@ public final class TcpTransport implements Transport {
   private static final WriteBufferWaterMark UNSENT = new WriteBufferWaterMark(32 << 10, 64 << 10);
 
   private final VertxLoop loop;
-  private final ContextInternal context;
+  private final NettyContext context;
   private final io.vertx.core.spi.transport.Transport sockets;
   private final int maxUnsent;
 
   public TcpTransport(VertxLoop loop, ConnectionLimits limits) {
     this.loop = loop;
     this.context = loop.context();
-    this.sockets = context.owner().transport();
+    this.sockets = context.transport();
     this.maxUnsent = limits.connectionMemory();
   }
 
@@ -93,7 +91,7 @@ public final class TcpTransport implements Transport {
   private Future<Link> connect(InetSocketAddress socket, long timeoutMillis) {
     Promise<Link> promise = Promise.promise();
     new Bootstrap()
-        .group(context.nettyEventLoop())
+        .group(context.eventLoop())
         .channelFactory(sockets.channelFactory(false))
         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Math.min(timeoutMillis, 60_000))
         .option(ChannelOption.TCP_NODELAY, true)
@@ -150,7 +148,7 @@ public final class TcpTransport implements Transport {
   private Future<Listener> bind(InetSocketAddress socket, Consumer<Link> accepted) {
     Promise<TcpListener> promise = Promise.promise();
     new ServerBootstrap()
-        .group(context.nettyEventLoop())
+        .group(context.eventLoop())
         .channelFactory(serverChannels(socket))
         .option(ChannelOption.SO_BACKLOG, BACKLOG)
         .option(ChannelOption.SO_REUSEADDR, true)
@@ -181,10 +179,10 @@ public final class TcpTransport implements Transport {
    */
   private ChannelFactory<? extends ServerChannel> serverChannels(InetSocketAddress socket) {
     if (socket.getAddress() instanceof Inet4Address) {
-      if (sockets instanceof EpollTransport) {
+      if (context.usesEpoll()) {
         return () -> new EpollServerSocketChannel(SocketProtocolFamily.INET);
       }
-      if (sockets instanceof NioTransport) {
+      if (context.usesNio()) {
         return () ->
             new NioServerSocketChannel(SelectorProvider.provider(), SocketProtocolFamily.INET);
       }

@@ -1,10 +1,9 @@
 package dev.parley.libp2p.net;
 
 import dev.parley.libp2p.Loop;
+import dev.parley.netty.NettyContext;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.internal.VertxInternal;
 import java.security.SecureRandom;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -15,24 +14,19 @@ import java.util.concurrent.TimeUnit;
  */
 public final class VertxLoop implements Loop {
 
-  private final ContextInternal context;
+  private final NettyContext context;
   private final Random random = new SecureRandom();
 
-  private VertxLoop(ContextInternal context) {
+  private VertxLoop(NettyContext context) {
     this.context = context;
   }
 
   /** The loop of the calling event-loop verticle, or a new one. */
   public static VertxLoop of(Vertx vertx) {
-    VertxInternal owner = (VertxInternal) vertx;
-    ContextInternal current = owner.getContext();
-    if (current != null && current.isDeployment() && current.isEventLoopContext()) {
-      return new VertxLoop(current.unwrap());
-    }
-    return new VertxLoop(owner.createEventLoopContext());
+    return new VertxLoop(NettyContext.ofVerticleOrNew(vertx));
   }
 
-  public ContextInternal context() {
+  public NettyContext context() {
     return context;
   }
 
@@ -43,14 +37,14 @@ public final class VertxLoop implements Loop {
 
   @Override
   public boolean isHere() {
-    return context.nettyEventLoop().inEventLoop();
+    return context.eventLoop().inEventLoop();
   }
 
   @Override
   public Timer schedule(long delayMillis, Runnable task) {
     ScheduledFuture<?> due =
         context
-            .nettyEventLoop()
+            .eventLoop()
             .schedule(() -> context.dispatch(task), delayMillis, TimeUnit.MILLISECONDS);
     return () -> due.cancel(false);
   }

@@ -3,9 +3,9 @@ package dev.parley.libp2p.pubsub;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PubSubMessage;
 import dev.parley.libp2p.wire.Varint;
+import dev.parley.netty.Buffers;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.buffer.BufferInternal;
 import java.util.Arrays;
 import java.util.function.Predicate;
 
@@ -180,8 +180,7 @@ final class EncodedMessage implements PubSubMessage {
 
   @Override
   public Buffer data() {
-    return BufferInternal.buffer(
-        Unpooled.wrappedBuffer(field, dataFrom, dataLength()).asReadOnly());
+    return Buffers.wrap(Unpooled.wrappedBuffer(field, dataFrom, dataLength()).asReadOnly());
   }
 
   @Override

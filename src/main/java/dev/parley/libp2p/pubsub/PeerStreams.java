@@ -11,10 +11,10 @@ import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.MessageBudget;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.Stream;
+import dev.parley.netty.Buffers;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.buffer.BufferInternal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -232,7 +232,7 @@ final class PeerStreams implements PeerLink {
 
   /** The backing array if it isn't shared, otherwise a copy. */
   private static byte[] bytes(Buffer rpc) {
-    ByteBuf content = ((BufferInternal) rpc).getByteBuf();
+    ByteBuf content = Buffers.unwrap(rpc);
     boolean whole =
         content.hasArray()
             && content.arrayOffset() == 0
@@ -254,7 +254,7 @@ final class PeerStreams implements PeerLink {
 
   @Override
   public void write(ByteBuf frames) {
-    outbound.write(BufferInternal.buffer(frames));
+    outbound.write(Buffers.wrap(frames));
   }
 
   @Override
