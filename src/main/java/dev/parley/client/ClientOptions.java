@@ -1,6 +1,5 @@
 package dev.parley.client;
 
-import dev.parley.base.Records;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.SigningString;
 import java.net.URI;
@@ -65,19 +64,23 @@ public record ClientOptions(
   }
 
   public ClientOptions withSignatureVersion(int signatureVersion) {
-    return Records.with(this, "signatureVersion", signatureVersion);
+    return new ClientOptions(
+        nodes, key, signatureVersion, connectTimeout, requestTimeout, clock, maxClockCorrection);
   }
 
   public ClientOptions withTimeouts(Duration connectTimeout, Duration requestTimeout) {
-    return Records.with(this, "connectTimeout", connectTimeout, "requestTimeout", requestTimeout);
+    return new ClientOptions(
+        nodes, key, signatureVersion, connectTimeout, requestTimeout, clock, maxClockCorrection);
   }
 
   public ClientOptions withClock(InstantSource clock) {
-    return Records.with(this, "clock", clock);
+    return new ClientOptions(
+        nodes, key, signatureVersion, connectTimeout, requestTimeout, clock, maxClockCorrection);
   }
 
   public ClientOptions withMaxClockCorrection(Duration maxClockCorrection) {
-    return Records.with(this, "maxClockCorrection", maxClockCorrection);
+    return new ClientOptions(
+        nodes, key, signatureVersion, connectTimeout, requestTimeout, clock, maxClockCorrection);
   }
 
   /** Each node's share of {@link #requestTimeout}. */

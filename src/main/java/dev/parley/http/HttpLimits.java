@@ -1,6 +1,5 @@
 package dev.parley.http;
 
-import dev.parley.base.Records;
 import java.time.Duration;
 
 /**
@@ -65,23 +64,73 @@ public record HttpLimits(
   }
 
   public HttpLimits withBodyBytes(int bodyBytes) {
-    return Records.with(this, "bodyBytes", bodyBytes);
+    return new HttpLimits(
+        bodyBytes,
+        memoryBytes,
+        inFlight,
+        connections,
+        connectionsPerIp,
+        headerBytes,
+        uriBytes,
+        backlog,
+        idle,
+        request);
   }
 
   public HttpLimits withInFlight(int inFlight) {
-    return Records.with(this, "inFlight", inFlight);
+    return new HttpLimits(
+        bodyBytes,
+        memoryBytes,
+        inFlight,
+        connections,
+        connectionsPerIp,
+        headerBytes,
+        uriBytes,
+        backlog,
+        idle,
+        request);
   }
 
   public HttpLimits withMemoryBytes(long memoryBytes) {
-    return Records.with(this, "memoryBytes", memoryBytes);
+    return new HttpLimits(
+        bodyBytes,
+        memoryBytes,
+        inFlight,
+        connections,
+        connectionsPerIp,
+        headerBytes,
+        uriBytes,
+        backlog,
+        idle,
+        request);
   }
 
   public HttpLimits withConnections(int connections, int connectionsPerIp) {
-    return Records.with(this, "connections", connections, "connectionsPerIp", connectionsPerIp);
+    return new HttpLimits(
+        bodyBytes,
+        memoryBytes,
+        inFlight,
+        connections,
+        connectionsPerIp,
+        headerBytes,
+        uriBytes,
+        backlog,
+        idle,
+        request);
   }
 
   public HttpLimits withTimes(Duration idle, Duration request) {
-    return Records.with(this, "idle", idle, "request", request);
+    return new HttpLimits(
+        bodyBytes,
+        memoryBytes,
+        inFlight,
+        connections,
+        connectionsPerIp,
+        headerBytes,
+        uriBytes,
+        backlog,
+        idle,
+        request);
   }
 
   /** The share of one event loop, at least 1. */

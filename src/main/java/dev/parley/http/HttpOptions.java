@@ -1,8 +1,8 @@
 package dev.parley.http;
 
-import dev.parley.base.Records;
 import dev.parley.http.push.PushOptions;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Options of the HTTP server. Immutable; start from {@link #defaults()}.
@@ -88,48 +88,94 @@ public record HttpOptions(
   }
 
   public HttpOptions listenOn(String host, int port) {
-    return Records.with(this, "host", host, "port", port);
+    return with(
+        copy -> {
+          copy.host = host;
+          copy.port = port;
+        });
   }
 
   public HttpOptions withInstances(int instances) {
-    return Records.with(this, "instances", instances);
+    return with(copy -> copy.instances = instances);
   }
 
   public HttpOptions withLimits(HttpLimits limits) {
-    return Records.with(this, "limits", limits);
+    return with(copy -> copy.limits = limits);
   }
 
   public HttpOptions withStreams(StreamLimits streams) {
-    return Records.with(this, "streams", streams);
+    return with(copy -> copy.streams = streams);
   }
 
   public HttpOptions withRates(RateLimit perAddress, RateLimit perIp) {
-    return Records.with(this, "perAddress", perAddress, "perIp", perIp);
+    return with(
+        copy -> {
+          copy.perAddress = perAddress;
+          copy.perIp = perIp;
+        });
   }
 
   public HttpOptions withTrustForwardedFor(boolean trustForwardedFor) {
-    return Records.with(this, "trustForwardedFor", trustForwardedFor);
+    return with(copy -> copy.trustForwardedFor = trustForwardedFor);
   }
 
   public HttpOptions withCorsOrigins(List<String> corsOrigins) {
-    return Records.with(this, "corsOrigins", corsOrigins);
+    return with(copy -> copy.corsOrigins = corsOrigins);
   }
 
   public HttpOptions withShowPeers(boolean showPeers) {
-    return Records.with(this, "showPeers", showPeers);
+    return with(copy -> copy.showPeers = showPeers);
   }
 
   public HttpOptions withPush(PushOptions push) {
-    return Records.with(this, "push", push);
+    return with(copy -> copy.push = push);
   }
 
   public HttpOptions withOperations(OperationsListener operations) {
-    return Records.with(this, "operations", operations);
+    return with(copy -> copy.operations = operations);
   }
 
   private static void checkPort(int port) {
     if (port < 0 || port > 65_535) {
       throw new IllegalArgumentException("port must be 0 to 65535");
+    }
+  }
+
+  private HttpOptions with(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
+    return copy.toOptions();
+  }
+
+  /** The components, as fields that can be changed. */
+  private final class Copy {
+    String host = host();
+    int port = port();
+    int instances = instances();
+    HttpLimits limits = limits();
+    StreamLimits streams = streams();
+    RateLimit perAddress = perAddress();
+    RateLimit perIp = perIp();
+    boolean trustForwardedFor = trustForwardedFor();
+    List<String> corsOrigins = corsOrigins();
+    boolean showPeers = showPeers();
+    PushOptions push = push();
+    OperationsListener operations = operations();
+
+    HttpOptions toOptions() {
+      return new HttpOptions(
+          host,
+          port,
+          instances,
+          limits,
+          streams,
+          perAddress,
+          perIp,
+          trustForwardedFor,
+          corsOrigins,
+          showPeers,
+          push,
+          operations);
     }
   }
 }

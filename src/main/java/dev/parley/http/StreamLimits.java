@@ -1,6 +1,5 @@
 package dev.parley.http;
 
-import dev.parley.base.Records;
 import java.time.Duration;
 
 /**
@@ -28,10 +27,10 @@ public record StreamLimits(int perUser, int perIp, Duration heartbeat, Duration 
   }
 
   public StreamLimits withCounts(int perUser, int perIp) {
-    return Records.with(this, "perUser", perUser, "perIp", perIp);
+    return new StreamLimits(perUser, perIp, heartbeat, stall);
   }
 
   public StreamLimits withTimes(Duration heartbeat, Duration stall) {
-    return Records.with(this, "heartbeat", heartbeat, "stall", stall);
+    return new StreamLimits(perUser, perIp, heartbeat, stall);
   }
 }

@@ -1,7 +1,5 @@
 package dev.parley.libp2p;
 
-import dev.parley.base.Records;
-
 /**
  * Limits on the connections and streams of a host.
  *
@@ -41,22 +39,62 @@ public record ConnectionLimits(
   }
 
   public ConnectionLimits withConnections(int lowWater, int highWater, int hardLimit) {
-    return Records.with(this, "lowWater", lowWater, "highWater", highWater, "hardLimit", hardLimit);
+    return new ConnectionLimits(
+        lowWater,
+        highWater,
+        hardLimit,
+        perAddress,
+        pendingInbound,
+        streamsPerConnection,
+        connectionMemory,
+        hostMemory);
   }
 
   public ConnectionLimits withHostMemory(long hostMemory) {
-    return Records.with(this, "hostMemory", hostMemory);
+    return new ConnectionLimits(
+        lowWater,
+        highWater,
+        hardLimit,
+        perAddress,
+        pendingInbound,
+        streamsPerConnection,
+        connectionMemory,
+        hostMemory);
   }
 
   public ConnectionLimits withPerAddress(int perAddress) {
-    return Records.with(this, "perAddress", perAddress);
+    return new ConnectionLimits(
+        lowWater,
+        highWater,
+        hardLimit,
+        perAddress,
+        pendingInbound,
+        streamsPerConnection,
+        connectionMemory,
+        hostMemory);
   }
 
   public ConnectionLimits withPendingInbound(int pendingInbound) {
-    return Records.with(this, "pendingInbound", pendingInbound);
+    return new ConnectionLimits(
+        lowWater,
+        highWater,
+        hardLimit,
+        perAddress,
+        pendingInbound,
+        streamsPerConnection,
+        connectionMemory,
+        hostMemory);
   }
 
   public ConnectionLimits withStreamsPerConnection(int streamsPerConnection) {
-    return Records.with(this, "streamsPerConnection", streamsPerConnection);
+    return new ConnectionLimits(
+        lowWater,
+        highWater,
+        hardLimit,
+        perAddress,
+        pendingInbound,
+        streamsPerConnection,
+        connectionMemory,
+        hostMemory);
   }
 }

@@ -1,6 +1,5 @@
 package dev.parley.libp2p;
 
-import dev.parley.base.Records;
 import java.util.List;
 
 /**
@@ -30,19 +29,19 @@ public record ConnectionRules(
   }
 
   public ConnectionRules withAllowedNetworks(List<IpNetwork> allowedNetworks) {
-    return Records.with(this, "allowedNetworks", allowedNetworks);
+    return new ConnectionRules(allowedNetworks, deniedNetworks, allowedPeers, deniedPeers);
   }
 
   public ConnectionRules withDeniedNetworks(List<IpNetwork> deniedNetworks) {
-    return Records.with(this, "deniedNetworks", deniedNetworks);
+    return new ConnectionRules(allowedNetworks, deniedNetworks, allowedPeers, deniedPeers);
   }
 
   public ConnectionRules withAllowedPeers(List<PeerId> allowedPeers) {
-    return Records.with(this, "allowedPeers", allowedPeers);
+    return new ConnectionRules(allowedNetworks, deniedNetworks, allowedPeers, deniedPeers);
   }
 
   public ConnectionRules withDeniedPeers(List<PeerId> deniedPeers) {
-    return Records.with(this, "deniedPeers", deniedPeers);
+    return new ConnectionRules(allowedNetworks, deniedNetworks, allowedPeers, deniedPeers);
   }
 
   /** Whether the rules allow an address. An address without an IP needs an empty allow list. */

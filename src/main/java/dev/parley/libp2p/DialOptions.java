@@ -1,7 +1,5 @@
 package dev.parley.libp2p;
 
-import dev.parley.base.Records;
-
 /**
  * How a host dials.
  *
@@ -26,6 +24,13 @@ public record DialOptions(
       new DialOptions(32, 1_024, 8, 10_000, 250, 5_000, 300_000);
 
   public DialOptions withParallel(int parallel) {
-    return Records.with(this, "parallel", parallel);
+    return new DialOptions(
+        parallel,
+        queued,
+        addresses,
+        timeoutMillis,
+        staggerMillis,
+        firstBackoffMillis,
+        longestBackoffMillis);
   }
 }

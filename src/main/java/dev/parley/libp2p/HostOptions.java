@@ -1,6 +1,5 @@
 package dev.parley.libp2p;
 
-import dev.parley.base.Records;
 import java.util.List;
 
 /**
@@ -40,26 +39,26 @@ public record HostOptions(
   }
 
   public HostOptions withListen(List<Multiaddr> listen) {
-    return Records.with(this, "listen", listen);
+    return new HostOptions(key, listen, announce, agentVersion, limits, rules, dialling);
   }
 
   public HostOptions withAnnounce(List<Multiaddr> announce) {
-    return Records.with(this, "announce", announce);
+    return new HostOptions(key, listen, announce, agentVersion, limits, rules, dialling);
   }
 
   public HostOptions withAgentVersion(String agentVersion) {
-    return Records.with(this, "agentVersion", agentVersion);
+    return new HostOptions(key, listen, announce, agentVersion, limits, rules, dialling);
   }
 
   public HostOptions withLimits(ConnectionLimits limits) {
-    return Records.with(this, "limits", limits);
+    return new HostOptions(key, listen, announce, agentVersion, limits, rules, dialling);
   }
 
   public HostOptions withRules(ConnectionRules rules) {
-    return Records.with(this, "rules", rules);
+    return new HostOptions(key, listen, announce, agentVersion, limits, rules, dialling);
   }
 
   public HostOptions withDialling(DialOptions dialling) {
-    return Records.with(this, "dialling", dialling);
+    return new HostOptions(key, listen, announce, agentVersion, limits, rules, dialling);
   }
 }

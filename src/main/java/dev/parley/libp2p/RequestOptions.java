@@ -1,6 +1,5 @@
 package dev.parley.libp2p;
 
-import dev.parley.base.Records;
 import dev.parley.libp2p.FramedStream.Prefix;
 
 /**
@@ -25,18 +24,18 @@ public record RequestOptions(Prefix prefix, int maxLength, long timeoutMillis, i
   }
 
   public RequestOptions withPrefix(Prefix prefix) {
-    return Records.with(this, "prefix", prefix);
+    return new RequestOptions(prefix, maxLength, timeoutMillis, maxPending);
   }
 
   public RequestOptions withMaxLength(int maxLength) {
-    return Records.with(this, "maxLength", maxLength);
+    return new RequestOptions(prefix, maxLength, timeoutMillis, maxPending);
   }
 
   public RequestOptions withTimeoutMillis(long timeoutMillis) {
-    return Records.with(this, "timeoutMillis", timeoutMillis);
+    return new RequestOptions(prefix, maxLength, timeoutMillis, maxPending);
   }
 
   public RequestOptions withMaxPending(int maxPending) {
-    return Records.with(this, "maxPending", maxPending);
+    return new RequestOptions(prefix, maxLength, timeoutMillis, maxPending);
   }
 }

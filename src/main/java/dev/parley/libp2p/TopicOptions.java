@@ -1,7 +1,5 @@
 package dev.parley.libp2p;
 
-import dev.parley.base.Records;
-
 /**
  * Options of a joined topic.
  *
@@ -24,14 +22,14 @@ public record TopicOptions(boolean subscribe, int maxMessageSize, TopicScoring s
   }
 
   public TopicOptions withSubscribe(boolean subscribe) {
-    return Records.with(this, "subscribe", subscribe);
+    return new TopicOptions(subscribe, maxMessageSize, scoring);
   }
 
   public TopicOptions withMaxMessageSize(int maxMessageSize) {
-    return Records.with(this, "maxMessageSize", maxMessageSize);
+    return new TopicOptions(subscribe, maxMessageSize, scoring);
   }
 
   public TopicOptions withScoring(TopicScoring scoring) {
-    return Records.with(this, "scoring", scoring);
+    return new TopicOptions(subscribe, maxMessageSize, scoring);
   }
 }

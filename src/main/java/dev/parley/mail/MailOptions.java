@@ -1,6 +1,5 @@
 package dev.parley.mail;
 
-import dev.parley.base.Records;
 import dev.parley.mail.SignedCheckpoint.Signer;
 import dev.parley.store.StoreOptions;
 import java.nio.file.Path;
@@ -54,7 +53,8 @@ public record MailOptions(
             CACHE_BYTES,
             WRITE_BUFFER_BYTES,
             records.minFreeDiskBytes(),
-            DEFAULT_KEEP_LETTERS);
+            DEFAULT_KEEP_LETTERS,
+            records.maxReplayOps());
     return new MailOptions(
         store,
         DEFAULT_KEEP_LETTERS,
@@ -66,11 +66,12 @@ public record MailOptions(
   }
 
   public MailOptions withTimes(Duration keepLetters, Duration keepLog) {
-    return Records.with(this, "keepLetters", keepLetters, "keepLog", keepLog);
+    return new MailOptions(
+        store, keepLetters, keepLog, boxLimit, conversationLimit, nameLimit, signer);
   }
 
   public MailOptions withLimits(int boxLimit, int conversationLimit, int nameLimit) {
-    return Records.with(
-        this, "boxLimit", boxLimit, "conversationLimit", conversationLimit, "nameLimit", nameLimit);
+    return new MailOptions(
+        store, keepLetters, keepLog, boxLimit, conversationLimit, nameLimit, signer);
   }
 }

@@ -1,6 +1,5 @@
 package dev.parley.node;
 
-import dev.parley.base.Records;
 import dev.parley.bridge.demos.l2ps.L2psServerOptions;
 import dev.parley.bridge.demos.signaling.SignalingServerOptions;
 import dev.parley.mail.MailOptions;
@@ -43,10 +42,10 @@ public record DemosServerOptions(
           SignalingServerOptions.DEFAULT, L2psServerOptions.DEFAULT, MailRetention.DEFAULT);
 
   public DemosServerOptions withSignaling(SignalingServerOptions signaling) {
-    return Records.with(this, "signaling", signaling);
+    return new DemosServerOptions(signaling, l2ps, keeping);
   }
 
   public DemosServerOptions withL2ps(L2psServerOptions l2ps) {
-    return Records.with(this, "l2ps", l2ps);
+    return new DemosServerOptions(signaling, l2ps, keeping);
   }
 }

@@ -1,7 +1,6 @@
 package dev.parley.node;
 
 import dev.parley.base.Malformed;
-import dev.parley.base.Records;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.HostOptions;
@@ -13,6 +12,7 @@ import dev.parley.libp2p.peers.Reach;
 import dev.parley.libp2p.pubsub.ScoreOptions;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -165,38 +165,78 @@ public record NetworkOptions(
   }
 
   public NetworkOptions withListen(List<Multiaddr> listen) {
-    return Records.with(this, "listen", listen);
+    return with(copy -> copy.listen = listen);
   }
 
   public NetworkOptions withAnnounce(List<Multiaddr> announce) {
-    return Records.with(this, "announce", announce);
+    return with(copy -> copy.announce = announce);
   }
 
   public NetworkOptions withBootstrap(List<Multiaddr> bootstrap) {
-    return Records.with(this, "bootstrap", bootstrap);
+    return with(copy -> copy.bootstrap = bootstrap);
   }
 
   public NetworkOptions withKademlia(boolean kademlia) {
-    return Records.with(this, "kademlia", kademlia);
+    return with(copy -> copy.kademlia = kademlia);
   }
 
   public NetworkOptions withMdns(boolean mdns) {
-    return Records.with(this, "mdns", mdns);
+    return with(copy -> copy.mdns = mdns);
   }
 
   public NetworkOptions withRememberPeers(boolean rememberPeers) {
-    return Records.with(this, "rememberPeers", rememberPeers);
+    return with(copy -> copy.rememberPeers = rememberPeers);
   }
 
   public NetworkOptions withShareLocalAddresses(boolean shareLocalAddresses) {
-    return Records.with(this, "shareLocalAddresses", shareLocalAddresses);
+    return with(copy -> copy.shareLocalAddresses = shareLocalAddresses);
   }
 
   public NetworkOptions withLimits(ConnectionLimits limits) {
-    return Records.with(this, "limits", limits);
+    return with(copy -> copy.limits = limits);
   }
 
   public NetworkOptions withRules(ConnectionRules rules) {
-    return Records.with(this, "rules", rules);
+    return with(copy -> copy.rules = rules);
+  }
+
+  public NetworkOptions withSyncInterval(Duration syncInterval) {
+    return with(copy -> copy.syncInterval = syncInterval);
+  }
+
+  private NetworkOptions with(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
+    return copy.toOptions();
+  }
+
+  /** The components, as fields that can be changed. */
+  private final class Copy {
+    List<Multiaddr> listen = listen();
+    List<Multiaddr> announce = announce();
+    List<Multiaddr> bootstrap = bootstrap();
+    boolean kademlia = kademlia();
+    boolean mdns = mdns();
+    boolean rememberPeers = rememberPeers();
+    boolean shareLocalAddresses = shareLocalAddresses();
+    ConnectionLimits limits = limits();
+    ConnectionRules rules = rules();
+    List<IpNetwork> sharedNetworks = sharedNetworks();
+    Duration syncInterval = syncInterval();
+
+    NetworkOptions toOptions() {
+      return new NetworkOptions(
+          listen,
+          announce,
+          bootstrap,
+          kademlia,
+          mdns,
+          rememberPeers,
+          shareLocalAddresses,
+          limits,
+          rules,
+          sharedNetworks,
+          syncInterval);
+    }
   }
 }

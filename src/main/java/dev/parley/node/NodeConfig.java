@@ -290,6 +290,7 @@ public record NodeConfig(
             * MIB,
         Duration.ofDays(
             settings.integer(
-                "store.retention_days", (int) defaults.retention().toDays(), 1, 36_500)));
+                "store.retention_days", (int) defaults.retention().toDays(), 1, 36_500)),
+        defaults.maxReplayOps());
   }
 }

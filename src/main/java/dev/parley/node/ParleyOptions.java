@@ -1,6 +1,5 @@
 package dev.parley.node;
 
-import dev.parley.base.Records;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.LogControl;
 import dev.parley.protocol.Address;
@@ -72,39 +71,48 @@ public record ParleyOptions(
   }
 
   public ParleyOptions withHttp(HttpOptions http) {
-    return Records.with(this, "http", http);
+    return new ParleyOptions(
+        data, keyFile, roles, http, store, network, demos, operators, log, clock, routes);
   }
 
   public ParleyOptions withStore(StoreOptions store) {
-    return Records.with(this, "store", store);
+    return new ParleyOptions(
+        data, keyFile, roles, http, store, network, demos, operators, log, clock, routes);
   }
 
   public ParleyOptions withNetwork(NetworkOptions network) {
-    return Records.with(this, "network", network);
+    return new ParleyOptions(
+        data, keyFile, roles, http, store, network, demos, operators, log, clock, routes);
   }
 
   public ParleyOptions withDemos(DemosServerOptions demos) {
-    return Records.with(this, "demos", demos);
+    return new ParleyOptions(
+        data, keyFile, roles, http, store, network, demos, operators, log, clock, routes);
   }
 
   public ParleyOptions withOperators(List<Address> operators) {
-    return Records.with(this, "operators", operators);
+    return new ParleyOptions(
+        data, keyFile, roles, http, store, network, demos, operators, log, clock, routes);
   }
 
   public ParleyOptions withLog(LogControl log) {
-    return Records.with(this, "log", log);
+    return new ParleyOptions(
+        data, keyFile, roles, http, store, network, demos, operators, log, clock, routes);
   }
 
   public ParleyOptions withKeyFile(Path keyFile) {
-    return Records.with(this, "keyFile", keyFile);
+    return new ParleyOptions(
+        data, keyFile, roles, http, store, network, demos, operators, log, clock, routes);
   }
 
   public ParleyOptions withRoles(Set<NodeRole> roles) {
-    return Records.with(this, "roles", roles);
+    return new ParleyOptions(
+        data, keyFile, roles, http, store, network, demos, operators, log, clock, routes);
   }
 
   public ParleyOptions withClock(InstantSource clock) {
-    return Records.with(this, "clock", clock);
+    return new ParleyOptions(
+        data, keyFile, roles, http, store, network, demos, operators, log, clock, routes);
   }
 
   /**
@@ -112,6 +120,7 @@ public record ParleyOptions(
    * them. A route that has started to read the body must answer the request, not pass it on.
    */
   public ParleyOptions withRoutes(Consumer<Router> routes) {
-    return Records.with(this, "routes", routes);
+    return new ParleyOptions(
+        data, keyFile, roles, http, store, network, demos, operators, log, clock, routes);
   }
 }

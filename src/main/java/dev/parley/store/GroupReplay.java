@@ -28,12 +28,6 @@ import org.rocksdb.RocksIterator;
  */
 final class GroupReplay {
 
-  /** The memory that one op and its rows need during a replay. */
-  private static final int OP_BYTES = 1_000;
-
-  static final int OPS_IN_HEAP =
-      (int) Math.min(5_000_000, Runtime.getRuntime().maxMemory() / OP_BYTES);
-
   /** A row that is to be written, or deleted if the value is null. */
   record Change(Column column, byte[] key, byte[] value) {
 

@@ -1,9 +1,9 @@
 package dev.parley.store;
 
-import dev.parley.base.Records;
 import dev.parley.protocol.Limits;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Consumer;
 
 /**
  * Options of a store.
@@ -39,29 +39,11 @@ public record StoreOptions(
   public static final long DEFAULT_WRITE_BUFFER_BYTES = 48L << 20;
   public static final long DEFAULT_MIN_FREE_DISK_BYTES = 256L << 20;
 
-  /** With as many ops for a replay as fit in the heap. */
-  public StoreOptions(
-      Path directory,
-      Durability durability,
-      Duration flushInterval,
-      int queueLimit,
-      int readers,
-      long cacheBytes,
-      long writeBufferBytes,
-      long minFreeDiskBytes,
-      Duration retention) {
-    this(
-        directory,
-        durability,
-        flushInterval,
-        queueLimit,
-        readers,
-        cacheBytes,
-        writeBufferBytes,
-        minFreeDiskBytes,
-        retention,
-        GroupReplay.OPS_IN_HEAP);
-  }
+  /** The memory that one op and its rows need during a replay. */
+  private static final int OP_BYTES = 1_000;
+
+  private static final int OPS_IN_HEAP =
+      (int) Math.min(5_000_000, Runtime.getRuntime().maxMemory() / OP_BYTES);
 
   /** The defaults for {@code directory}. */
   public static StoreOptions at(Path directory) {
@@ -74,19 +56,70 @@ public record StoreOptions(
         DEFAULT_CACHE_BYTES,
         DEFAULT_WRITE_BUFFER_BYTES,
         DEFAULT_MIN_FREE_DISK_BYTES,
-        Limits.RETENTION);
+        Limits.RETENTION,
+        OPS_IN_HEAP);
   }
 
   /** The same for a database in another directory. */
   public StoreOptions in(Path value) {
-    return Records.with(this, "directory", value);
+    return with(copy -> copy.directory = value);
   }
 
   public StoreOptions withDurability(Durability durability) {
-    return Records.with(this, "durability", durability);
+    return with(copy -> copy.durability = durability);
   }
 
   public StoreOptions withMaxReplayOps(int maxReplayOps) {
-    return Records.with(this, "maxReplayOps", maxReplayOps);
+    return with(copy -> copy.maxReplayOps = maxReplayOps);
+  }
+
+  public StoreOptions withCacheBytes(long cacheBytes) {
+    return with(copy -> copy.cacheBytes = cacheBytes);
+  }
+
+  public StoreOptions withWriteBufferBytes(long writeBufferBytes) {
+    return with(copy -> copy.writeBufferBytes = writeBufferBytes);
+  }
+
+  public StoreOptions withMinFreeDiskBytes(long minFreeDiskBytes) {
+    return with(copy -> copy.minFreeDiskBytes = minFreeDiskBytes);
+  }
+
+  public StoreOptions withRetention(Duration retention) {
+    return with(copy -> copy.retention = retention);
+  }
+
+  private StoreOptions with(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
+    return copy.toOptions();
+  }
+
+  /** The components, as fields that can be changed. */
+  private final class Copy {
+    Path directory = directory();
+    Durability durability = durability();
+    Duration flushInterval = flushInterval();
+    int queueLimit = queueLimit();
+    int readers = readers();
+    long cacheBytes = cacheBytes();
+    long writeBufferBytes = writeBufferBytes();
+    long minFreeDiskBytes = minFreeDiskBytes();
+    Duration retention = retention();
+    int maxReplayOps = maxReplayOps();
+
+    StoreOptions toOptions() {
+      return new StoreOptions(
+          directory,
+          durability,
+          flushInterval,
+          queueLimit,
+          readers,
+          cacheBytes,
+          writeBufferBytes,
+          minFreeDiskBytes,
+          retention,
+          maxReplayOps);
+    }
   }
 }

@@ -1,7 +1,5 @@
 package dev.parley.sync;
 
-import dev.parley.base.Records;
-
 /**
  * Options of {@link Sync}.
  *
@@ -14,6 +12,6 @@ public record SyncOptions(long tickMillis, int offences, long banMillis) {
   public static final SyncOptions DEFAULT = new SyncOptions(5_000, 3, 3_600_000);
 
   public SyncOptions withTickMillis(long tickMillis) {
-    return Records.with(this, "tickMillis", tickMillis);
+    return new SyncOptions(tickMillis, offences, banMillis);
   }
 }

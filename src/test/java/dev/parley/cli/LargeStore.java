@@ -1,6 +1,5 @@
 package dev.parley.cli;
 
-import dev.parley.base.Records;
 import dev.parley.bus.Submission.Source;
 import dev.parley.node.ParleyOptions;
 import dev.parley.protocol.Address;
@@ -136,14 +135,13 @@ record LargeStore(Path data, long records, int firstDay) {
 
   /** The same with more memory than a node has, which only makes filling faster. */
   private static InlineStore openForFilling(Path data) {
-    StoreOptions options =
-        Records.with(options(data), "cacheBytes", 1L << 30, "writeBufferBytes", 256L << 20);
+    StoreOptions options = options(data).withCacheBytes(1L << 30).withWriteBufferBytes(256L << 20);
     return Store.open(options, InstantSource.system()).inline();
   }
 
   private static StoreOptions options(Path data) {
     StoreOptions options = StoreOptions.at(ParleyOptions.database(data));
-    return Records.with(options, "retention", Duration.ofDays(RETENTION_DAYS));
+    return options.withRetention(Duration.ofDays(RETENTION_DAYS));
   }
 
   /** Copies the database as a checkpoint does: tables never change, so they are only linked. */

@@ -464,16 +464,7 @@ class MailTest {
   private MailOptions full(long minFree) {
     StoreOptions store = mail.options.store();
     return new MailOptions(
-        new StoreOptions(
-            store.directory(),
-            store.durability(),
-            store.flushInterval(),
-            store.queueLimit(),
-            store.readers(),
-            store.cacheBytes(),
-            store.writeBufferBytes(),
-            minFree,
-            store.retention()),
+        store.withMinFreeDiskBytes(minFree),
         mail.options.keepLetters(),
         mail.options.keepLog(),
         1_000,

@@ -3,7 +3,6 @@ package dev.parley.node;
 import static dev.parley.node.ParleyTest.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.base.Records;
 import dev.parley.bus.Outcomes;
 import dev.parley.bus.Submission;
 import dev.parley.bus.Submission.Source;
@@ -64,7 +63,7 @@ class P2pVerticleTest {
             vertx,
             ParleyOptions.at(directory.resolve(name))
                 .withRoles(Set.of(NodeRole.STORE, NodeRole.P2P))
-                .withNetwork(Records.with(network, "syncInterval", Duration.ofMillis(100)))));
+                .withNetwork(network.withSyncInterval(Duration.ofMillis(100)))));
   }
 
   private void startReader() {

@@ -4,7 +4,6 @@ import static dev.parley.node.ParleyTest.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.parley.base.Records;
 import dev.parley.bus.NetworkQuery;
 import dev.parley.bus.NetworkState;
 import dev.parley.bus.PeerCommand;
@@ -171,7 +170,7 @@ class PeerCommandsTest {
     }
     await(node.close());
     ParleyOptions options = options(name, network());
-    return node(options.withStore(Records.with(options.store(), "minFreeDiskBytes", 1L << 60)));
+    return node(options.withStore(options.store().withMinFreeDiskBytes(1L << 60)));
   }
 
   private void write(Parley node, int author, long time) {
@@ -193,7 +192,7 @@ class PeerCommandsTest {
     return ParleyOptions.at(directory.resolve(name))
         .withRoles(Set.of(NodeRole.STORE, NodeRole.P2P))
         .withHttp(HttpOptions.defaults())
-        .withNetwork(Records.with(network, "syncInterval", Duration.ofHours(1)));
+        .withNetwork(network.withSyncInterval(Duration.ofHours(1)));
   }
 
   private Parley node(String name) {

@@ -1,6 +1,5 @@
 package dev.parley.store;
 
-import static dev.parley.base.Records.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.protocol.Hash;
@@ -47,7 +46,7 @@ class LargeTablesTest {
       filled.write(rows, 0);
       filled.compact();
     }
-    database = Database.open(with(options, "cacheBytes", 16_384L));
+    database = Database.open(options.withCacheBytes(16_384L));
   }
 
   @AfterAll

@@ -171,17 +171,7 @@ class RepairTest {
   void too_little_space_is_said_before_anything_is_written() {
     DamagedFiles.delete(directory, "CURRENT");
     StoreOptions defaults = StoreOptions.at(directory);
-    StoreOptions greedy =
-        new StoreOptions(
-            directory,
-            defaults.durability(),
-            defaults.flushInterval(),
-            defaults.queueLimit(),
-            defaults.readers(),
-            defaults.cacheBytes(),
-            defaults.writeBufferBytes(),
-            1L << 60,
-            defaults.retention());
+    StoreOptions greedy = defaults.withMinFreeDiskBytes(1L << 60);
     assertThatThrownBy(() -> Repair.records(greedy, false, told::add))
         .hasMessageContaining("MiB are free");
     assertThat(DamagedFiles.files(data, "db.*")).hasSize(1);

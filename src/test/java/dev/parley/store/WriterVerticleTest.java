@@ -251,7 +251,8 @@ class WriterVerticleTest {
         StoreOptions.DEFAULT_CACHE_BYTES,
         StoreOptions.DEFAULT_WRITE_BUFFER_BYTES,
         minFreeDiskBytes,
-        store.options.retention());
+        store.options.retention(),
+        store.options.maxReplayOps());
   }
 
   private int batchesSince(long sequence) throws RocksDBException {

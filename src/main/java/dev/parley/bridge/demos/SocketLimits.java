@@ -1,6 +1,5 @@
 package dev.parley.bridge.demos;
 
-import dev.parley.base.Records;
 import java.time.Duration;
 
 /**
@@ -53,29 +52,82 @@ public record SocketLimits(
           Duration.ofSeconds(60));
 
   public SocketLimits withMessageBytes(int messageBytes) {
-    return Records.with(this, "messageBytes", messageBytes);
+    return new SocketLimits(
+        messageBytes,
+        sockets,
+        socketsPerIp,
+        arrivingBytes,
+        unsentBytes,
+        unsentPerSocket,
+        waiting,
+        socketRate,
+        ipRate,
+        silence,
+        pongTimeout,
+        arrival);
   }
 
   public SocketLimits withSockets(int sockets, int socketsPerIp) {
-    return Records.with(this, "sockets", sockets, "socketsPerIp", socketsPerIp);
+    return new SocketLimits(
+        messageBytes,
+        sockets,
+        socketsPerIp,
+        arrivingBytes,
+        unsentBytes,
+        unsentPerSocket,
+        waiting,
+        socketRate,
+        ipRate,
+        silence,
+        pongTimeout,
+        arrival);
   }
 
   public SocketLimits withBytes(long arrivingBytes, long unsentBytes, int unsentPerSocket) {
-    return Records.with(
-        this,
-        "arrivingBytes",
+    return new SocketLimits(
+        messageBytes,
+        sockets,
+        socketsPerIp,
         arrivingBytes,
-        "unsentBytes",
         unsentBytes,
-        "unsentPerSocket",
-        unsentPerSocket);
+        unsentPerSocket,
+        waiting,
+        socketRate,
+        ipRate,
+        silence,
+        pongTimeout,
+        arrival);
   }
 
   public SocketLimits withRates(int socketRate, int ipRate) {
-    return Records.with(this, "socketRate", socketRate, "ipRate", ipRate);
+    return new SocketLimits(
+        messageBytes,
+        sockets,
+        socketsPerIp,
+        arrivingBytes,
+        unsentBytes,
+        unsentPerSocket,
+        waiting,
+        socketRate,
+        ipRate,
+        silence,
+        pongTimeout,
+        arrival);
   }
 
   public SocketLimits withTimes(Duration silence, Duration pongTimeout, Duration arrival) {
-    return Records.with(this, "silence", silence, "pongTimeout", pongTimeout, "arrival", arrival);
+    return new SocketLimits(
+        messageBytes,
+        sockets,
+        socketsPerIp,
+        arrivingBytes,
+        unsentBytes,
+        unsentPerSocket,
+        waiting,
+        socketRate,
+        ipRate,
+        silence,
+        pongTimeout,
+        arrival);
   }
 }

@@ -1,7 +1,5 @@
 package dev.parley.bridge.demos;
 
-import dev.parley.base.Records;
-
 /**
  * Options of a WebSocket server.
  *
@@ -20,10 +18,10 @@ public record SocketOptions(String host, int port, boolean trustForwardedFor, So
   }
 
   public SocketOptions withLimits(SocketLimits limits) {
-    return Records.with(this, "limits", limits);
+    return new SocketOptions(host, port, trustForwardedFor, limits);
   }
 
   public SocketOptions listenOn(String host, int port) {
-    return Records.with(this, "host", host, "port", port);
+    return new SocketOptions(host, port, trustForwardedFor, limits);
   }
 }

@@ -1,6 +1,5 @@
 package dev.parley.bridge.direct;
 
-import dev.parley.base.Records;
 import dev.parley.crypto.SigningKey;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,19 +59,19 @@ public record DirectOptions(
   }
 
   public DirectOptions withIdentity(SigningKey key) {
-    return Records.with(this, "identity", Optional.of(key));
+    return new DirectOptions(Optional.of(key), downloads, deadlines, limits);
   }
 
   public DirectOptions withDownloads(Path directory, long maxFile) {
     Downloads files = new Downloads(directory, maxFile);
-    return Records.with(this, "downloads", Optional.of(files));
+    return new DirectOptions(identity, Optional.of(files), deadlines, limits);
   }
 
   public DirectOptions withDeadlines(Deadlines deadlines) {
-    return Records.with(this, "deadlines", deadlines);
+    return new DirectOptions(identity, downloads, deadlines, limits);
   }
 
   public DirectOptions withLimits(Limits limits) {
-    return Records.with(this, "limits", limits);
+    return new DirectOptions(identity, downloads, deadlines, limits);
   }
 }

@@ -1,6 +1,5 @@
 package dev.parley.client.demos;
 
-import dev.parley.base.Records;
 import java.net.URI;
 import java.time.Duration;
 
@@ -52,15 +51,18 @@ public record DemosOptions(
   }
 
   public DemosOptions withTimeouts(Duration connectTimeout, Duration callTimeout) {
-    return Records.with(this, "connectTimeout", connectTimeout, "callTimeout", callTimeout);
+    return new DemosOptions(
+        url, connectTimeout, callTimeout, keepAlive, firstRetry, lastRetry, maxMessageBytes);
   }
 
   public DemosOptions withKeepAlive(Duration keepAlive) {
-    return Records.with(this, "keepAlive", keepAlive);
+    return new DemosOptions(
+        url, connectTimeout, callTimeout, keepAlive, firstRetry, lastRetry, maxMessageBytes);
   }
 
   public DemosOptions withRetries(Duration firstRetry, Duration lastRetry) {
-    return Records.with(this, "firstRetry", firstRetry, "lastRetry", lastRetry);
+    return new DemosOptions(
+        url, connectTimeout, callTimeout, keepAlive, firstRetry, lastRetry, maxMessageBytes);
   }
 
   boolean tls() {

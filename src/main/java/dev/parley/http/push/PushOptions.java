@@ -1,6 +1,5 @@
 package dev.parley.http.push;
 
-import dev.parley.base.Records;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -33,18 +32,18 @@ public record PushOptions(
   }
 
   public PushOptions withDirectory(Path directory) {
-    return Records.with(this, "directory", directory);
+    return new PushOptions(directory, hosts, contact, delay, quiet, network);
   }
 
   public PushOptions withServices(List<String> hosts, String contact) {
-    return Records.with(this, "hosts", hosts, "contact", contact);
+    return new PushOptions(directory, hosts, contact, delay, quiet, network);
   }
 
   public PushOptions withTimes(Duration delay, Duration quiet) {
-    return Records.with(this, "delay", delay, "quiet", quiet);
+    return new PushOptions(directory, hosts, contact, delay, quiet, network);
   }
 
   public PushOptions withNetwork(PushNetwork network) {
-    return Records.with(this, "network", network);
+    return new PushOptions(directory, hosts, contact, delay, quiet, network);
   }
 }

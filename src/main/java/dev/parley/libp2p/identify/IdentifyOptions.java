@@ -1,7 +1,5 @@
 package dev.parley.libp2p.identify;
 
-import dev.parley.base.Records;
-
 /**
  * Options of the identify protocol.
  *
@@ -34,6 +32,12 @@ public record IdentifyOptions(
   }
 
   public IdentifyOptions withAgentVersion(String agentVersion) {
-    return Records.with(this, "agentVersion", agentVersion);
+    return new IdentifyOptions(
+        protocolVersion,
+        agentVersion,
+        timeoutMillis,
+        pushDelayMillis,
+        addressLifetimeMillis,
+        believePrivateAddresses);
   }
 }

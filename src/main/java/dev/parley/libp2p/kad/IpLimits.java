@@ -1,6 +1,5 @@
 package dev.parley.libp2p.kad;
 
-import dev.parley.base.Records;
 import dev.parley.libp2p.IpNetwork;
 import java.util.List;
 import java.util.stream.Stream;
@@ -54,15 +53,15 @@ public record IpLimits(
   }
 
   public IpLimits withPrefixes(int ip4Prefix, int ip6Prefix) {
-    return Records.with(this, "ip4Prefix", ip4Prefix, "ip6Prefix", ip6Prefix);
+    return new IpLimits(ip4Prefix, ip6Prefix, perBucket, perTable, perLookup, exempt);
   }
 
   public IpLimits withLimits(int perBucket, int perTable, int perLookup) {
-    return Records.with(this, "perBucket", perBucket, "perTable", perTable, "perLookup", perLookup);
+    return new IpLimits(ip4Prefix, ip6Prefix, perBucket, perTable, perLookup, exempt);
   }
 
   public IpLimits withExempt(List<IpNetwork> exempt) {
-    return Records.with(this, "exempt", exempt);
+    return new IpLimits(ip4Prefix, ip6Prefix, perBucket, perTable, perLookup, exempt);
   }
 
   private static List<IpNetwork> networks(String... networks) {

@@ -1,7 +1,5 @@
 package dev.parley.libp2p.kad;
 
-import dev.parley.base.Records;
-
 /**
  * Options of a Kademlia node. The defaults suit a network of up to a million nodes.
  *
@@ -48,30 +46,37 @@ public record KademliaOptions(
   }
 
   public KademliaOptions withProtocol(String protocol) {
-    return Records.with(this, "protocol", protocol);
+    return new KademliaOptions(
+        protocol, mode, k, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
   }
 
   public KademliaOptions withMode(KademliaMode mode) {
-    return Records.with(this, "mode", mode);
+    return new KademliaOptions(
+        protocol, mode, k, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
   }
 
   public KademliaOptions withLookups(LookupLimits lookups) {
-    return Records.with(this, "lookups", lookups);
+    return new KademliaOptions(
+        protocol, mode, k, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
   }
 
   public KademliaOptions withRequests(RequestRate requests) {
-    return Records.with(this, "requests", requests);
+    return new KademliaOptions(
+        protocol, mode, k, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
   }
 
   public KademliaOptions withIpLimits(IpLimits ipLimits) {
-    return Records.with(this, "ipLimits", ipLimits);
+    return new KademliaOptions(
+        protocol, mode, k, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
   }
 
   public KademliaOptions withRefreshMillis(long refreshMillis) {
-    return Records.with(this, "refreshMillis", refreshMillis);
+    return new KademliaOptions(
+        protocol, mode, k, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
   }
 
   public KademliaOptions withShareLocalAddresses(boolean shareLocalAddresses) {
-    return Records.with(this, "shareLocalAddresses", shareLocalAddresses);
+    return new KademliaOptions(
+        protocol, mode, k, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
   }
 }

@@ -1,7 +1,5 @@
 package dev.parley.libp2p.mdns;
 
-import dev.parley.base.Records;
-
 /**
  * Options of the discovery by multicast DNS.
  *
@@ -24,10 +22,10 @@ public record MdnsOptions(String service, long queryMillis, int lifetimeSeconds)
   }
 
   public MdnsOptions withService(String service) {
-    return Records.with(this, "service", service);
+    return new MdnsOptions(service, queryMillis, lifetimeSeconds);
   }
 
   public MdnsOptions withQueryMillis(long queryMillis) {
-    return Records.with(this, "queryMillis", queryMillis);
+    return new MdnsOptions(service, queryMillis, lifetimeSeconds);
   }
 }

@@ -1,7 +1,5 @@
 package dev.parley.libp2p.peers;
 
-import dev.parley.base.Records;
-
 /**
  * Options for finding the peers of the last run again.
  *
@@ -14,6 +12,6 @@ public record RememberOptions(int enoughConnections, long dialPauseMillis, long 
   public static final RememberOptions DEFAULT = new RememberOptions(8, 250, 60_000);
 
   public RememberOptions withEnoughConnections(int enoughConnections) {
-    return Records.with(this, "enoughConnections", enoughConnections);
+    return new RememberOptions(enoughConnections, dialPauseMillis, saveMillis);
   }
 }

@@ -1,7 +1,5 @@
 package dev.parley.libp2p.pubsub;
 
-import dev.parley.base.Records;
-
 /**
  * Memory limits of a router, and what happens when they are reached.
  *
@@ -70,18 +68,58 @@ public record GossipLimits(
   }
 
   public GossipLimits withOutbox(int outboxBytes, int outboxMessages) {
-    return Records.with(this, "outboxBytes", outboxBytes, "outboxMessages", outboxMessages);
+    return new GossipLimits(
+        maxRpcSize,
+        outboxBytes,
+        outboxMessages,
+        pendingPerPeer,
+        pendingTotal,
+        budgetBytes,
+        seenIds,
+        cacheMessages,
+        cacheBytes,
+        idontwantThreshold);
   }
 
   public GossipLimits withPending(int pendingPerPeer, int pendingTotal) {
-    return Records.with(this, "pendingPerPeer", pendingPerPeer, "pendingTotal", pendingTotal);
+    return new GossipLimits(
+        maxRpcSize,
+        outboxBytes,
+        outboxMessages,
+        pendingPerPeer,
+        pendingTotal,
+        budgetBytes,
+        seenIds,
+        cacheMessages,
+        cacheBytes,
+        idontwantThreshold);
   }
 
   public GossipLimits withBudgetBytes(int budgetBytes) {
-    return Records.with(this, "budgetBytes", budgetBytes);
+    return new GossipLimits(
+        maxRpcSize,
+        outboxBytes,
+        outboxMessages,
+        pendingPerPeer,
+        pendingTotal,
+        budgetBytes,
+        seenIds,
+        cacheMessages,
+        cacheBytes,
+        idontwantThreshold);
   }
 
   public GossipLimits withIdontwantThreshold(int idontwantThreshold) {
-    return Records.with(this, "idontwantThreshold", idontwantThreshold);
+    return new GossipLimits(
+        maxRpcSize,
+        outboxBytes,
+        outboxMessages,
+        pendingPerPeer,
+        pendingTotal,
+        budgetBytes,
+        seenIds,
+        cacheMessages,
+        cacheBytes,
+        idontwantThreshold);
   }
 }

@@ -1,6 +1,5 @@
 package dev.parley.libp2p.pubsub;
 
-import dev.parley.base.Records;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PubSubMessage;
 import java.util.List;
@@ -43,26 +42,26 @@ public record GossipOptions(
   }
 
   public GossipOptions withSigning(SigningPolicy signing) {
-    return Records.with(this, "signing", signing);
+    return new GossipOptions(signing, messageId, direct, mesh, timing, limits, scores);
   }
 
   public GossipOptions withMessageId(Function<PubSubMessage, byte[]> messageId) {
-    return Records.with(this, "messageId", messageId);
+    return new GossipOptions(signing, messageId, direct, mesh, timing, limits, scores);
   }
 
   public GossipOptions withDirect(List<PeerId> direct) {
-    return Records.with(this, "direct", direct);
+    return new GossipOptions(signing, messageId, direct, mesh, timing, limits, scores);
   }
 
   public GossipOptions withMesh(MeshOptions mesh) {
-    return Records.with(this, "mesh", mesh);
+    return new GossipOptions(signing, messageId, direct, mesh, timing, limits, scores);
   }
 
   public GossipOptions withLimits(GossipLimits limits) {
-    return Records.with(this, "limits", limits);
+    return new GossipOptions(signing, messageId, direct, mesh, timing, limits, scores);
   }
 
   public GossipOptions withScores(ScoreOptions scores) {
-    return Records.with(this, "scores", scores);
+    return new GossipOptions(signing, messageId, direct, mesh, timing, limits, scores);
   }
 }

@@ -1,7 +1,5 @@
 package dev.parley.libp2p.pubsub;
 
-import dev.parley.base.Records;
-
 /**
  * The parameters of GossipSub's meshes; the defaults are those of the specification.
  *
@@ -43,11 +41,33 @@ public record MeshOptions(
   }
 
   public MeshOptions withFloodPublish(boolean floodPublish) {
-    return Records.with(this, "floodPublish", floodPublish);
+    return new MeshOptions(
+        degree,
+        low,
+        high,
+        bestKept,
+        outbound,
+        lazy,
+        gossipFactor,
+        gossipWindows,
+        cacheWindows,
+        floodPublish,
+        peerExchange);
   }
 
   public MeshOptions withPeerExchange(boolean peerExchange) {
-    return Records.with(this, "peerExchange", peerExchange);
+    return new MeshOptions(
+        degree,
+        low,
+        high,
+        bestKept,
+        outbound,
+        lazy,
+        gossipFactor,
+        gossipWindows,
+        cacheWindows,
+        floodPublish,
+        peerExchange);
   }
 
   private static void check(boolean right, String rule) {

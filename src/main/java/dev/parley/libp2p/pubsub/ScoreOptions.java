@@ -1,6 +1,5 @@
 package dev.parley.libp2p.pubsub;
 
-import dev.parley.base.Records;
 import dev.parley.libp2p.IpNetwork;
 import dev.parley.libp2p.PeerId;
 import java.util.List;
@@ -97,15 +96,51 @@ public record ScoreOptions(
 
   /** Switches P6 off, for networks whose peers share one IP address. */
   public ScoreOptions withoutColocation() {
-    return Records.with(this, "colocationWeight", 0.0);
+    return new ScoreOptions(
+        topicCap,
+        application,
+        0.0,
+        colocationThreshold,
+        colocationAllowed,
+        behaviourWeight,
+        behaviourThreshold,
+        behaviourDecay,
+        slownessWeight,
+        slownessDecay,
+        retainMillis,
+        thresholds);
   }
 
   /** Exempts some networks from P6. */
   public ScoreOptions withColocationAllowed(List<IpNetwork> colocationAllowed) {
-    return Records.with(this, "colocationAllowed", colocationAllowed);
+    return new ScoreOptions(
+        topicCap,
+        application,
+        colocationWeight,
+        colocationThreshold,
+        colocationAllowed,
+        behaviourWeight,
+        behaviourThreshold,
+        behaviourDecay,
+        slownessWeight,
+        slownessDecay,
+        retainMillis,
+        thresholds);
   }
 
   public ScoreOptions withApplication(ToDoubleFunction<PeerId> application) {
-    return Records.with(this, "application", application);
+    return new ScoreOptions(
+        topicCap,
+        application,
+        colocationWeight,
+        colocationThreshold,
+        colocationAllowed,
+        behaviourWeight,
+        behaviourThreshold,
+        behaviourDecay,
+        slownessWeight,
+        slownessDecay,
+        retainMillis,
+        thresholds);
   }
 }

@@ -1,7 +1,5 @@
 package dev.parley.libp2p.yamux;
 
-import dev.parley.base.Records;
-
 /**
  * Limits and intervals of a session.
  *
@@ -23,15 +21,17 @@ public record YamuxOptions(
   public static final YamuxOptions DEFAULT = new YamuxOptions(512, 256, 16 << 20, 30_000, 30_000);
 
   public YamuxOptions withMaxStreams(int maxStreams) {
-    return Records.with(this, "maxStreams", maxStreams);
+    return new YamuxOptions(
+        maxStreams, acceptBacklog, connectionMemory, pingIntervalMillis, pingTimeoutMillis);
   }
 
   public YamuxOptions withConnectionMemory(int connectionMemory) {
-    return Records.with(this, "connectionMemory", connectionMemory);
+    return new YamuxOptions(
+        maxStreams, acceptBacklog, connectionMemory, pingIntervalMillis, pingTimeoutMillis);
   }
 
   public YamuxOptions withPing(long pingIntervalMillis, long pingTimeoutMillis) {
-    return Records.with(
-        this, "pingIntervalMillis", pingIntervalMillis, "pingTimeoutMillis", pingTimeoutMillis);
+    return new YamuxOptions(
+        maxStreams, acceptBacklog, connectionMemory, pingIntervalMillis, pingTimeoutMillis);
   }
 }

@@ -1,6 +1,5 @@
 package dev.parley.bridge.demos.l2ps;
 
-import dev.parley.base.Records;
 import dev.parley.bridge.demos.SocketLimits;
 import dev.parley.bridge.demos.SocketOptions;
 import java.util.List;
@@ -75,18 +74,22 @@ public record L2psServerOptions(
   }
 
   public L2psServerOptions withSockets(SocketOptions sockets) {
-    return Records.with(this, "sockets", sockets);
+    return new L2psServerOptions(
+        sockets, networks, newestWins, offlineLimit, registrationsPerMinute);
   }
 
   public L2psServerOptions withNetworks(List<Network> networks) {
-    return Records.with(this, "networks", networks);
+    return new L2psServerOptions(
+        sockets, networks, newestWins, offlineLimit, registrationsPerMinute);
   }
 
   public L2psServerOptions withNewestWins(boolean newestWins) {
-    return Records.with(this, "newestWins", newestWins);
+    return new L2psServerOptions(
+        sockets, networks, newestWins, offlineLimit, registrationsPerMinute);
   }
 
   public L2psServerOptions withRegistrationsPerMinute(int registrationsPerMinute) {
-    return Records.with(this, "registrationsPerMinute", registrationsPerMinute);
+    return new L2psServerOptions(
+        sockets, networks, newestWins, offlineLimit, registrationsPerMinute);
   }
 }

@@ -1,6 +1,5 @@
 package dev.parley.bridge.demos.signaling;
 
-import dev.parley.base.Records;
 import dev.parley.bridge.demos.SocketLimits;
 import dev.parley.bridge.demos.SocketOptions;
 
@@ -42,19 +41,19 @@ public record SignalingServerOptions(
           false);
 
   public SignalingServerOptions withSockets(SocketOptions sockets) {
-    return Records.with(this, "sockets", sockets);
+    return new SignalingServerOptions(sockets, registerMode, offlineKeys, offlineLimit, bridge);
   }
 
   public SignalingServerOptions withRegisterMode(RegisterMode registerMode) {
-    return Records.with(this, "registerMode", registerMode);
+    return new SignalingServerOptions(sockets, registerMode, offlineKeys, offlineLimit, bridge);
   }
 
   public SignalingServerOptions withOfflineKeys(boolean offlineKeys) {
-    return Records.with(this, "offlineKeys", offlineKeys);
+    return new SignalingServerOptions(sockets, registerMode, offlineKeys, offlineLimit, bridge);
   }
 
   public SignalingServerOptions withBridge(boolean bridge) {
-    return Records.with(this, "bridge", bridge);
+    return new SignalingServerOptions(sockets, registerMode, offlineKeys, offlineLimit, bridge);
   }
 
   boolean isStrict() {
