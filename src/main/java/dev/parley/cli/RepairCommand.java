@@ -4,6 +4,7 @@ import dev.parley.mail.Mail;
 import dev.parley.mail.MailOptions;
 import dev.parley.node.ParleyOptions;
 import dev.parley.store.Repair;
+import dev.parley.store.Store;
 import dev.parley.store.StoreOptions;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -43,7 +44,7 @@ final class RepairCommand extends Command implements Callable<Integer> {
           out().println(line);
           out().flush();
         };
-    Repair.records(StoreOptions.at(records), rebuild.get(), lines);
+    Store.repair(StoreOptions.at(records), rebuild.get(), lines);
     if (hasMail) {
       Mail.repair(StoreOptions.at(mail), rebuild.get(), lines);
     }

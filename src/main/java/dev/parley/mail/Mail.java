@@ -10,6 +10,7 @@ import dev.parley.store.Store;
 import dev.parley.store.StoreException;
 import dev.parley.store.StoreHealth;
 import dev.parley.store.StoreOptions;
+import dev.parley.store.Workers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.MessageConsumer;
@@ -99,19 +100,19 @@ public final class Mail implements AutoCloseable {
     clocks = expiryClock.listen(vertx, addresses);
     MailReads reads = new MailReads(database, queued, logged, health);
     return vertx
-        .deployVerticle(writer, Store.worker(addresses.mail(), 1))
+        .deployVerticle(writer, Workers.options(addresses.mail(), 1))
         .onSuccess(deployments::add)
         .compose(
             id ->
                 vertx.deployVerticle(
                     () -> new MailVerticle.Reader(addresses, reads),
-                    Store.worker(addresses.mailReader(), options.store().readers())))
+                    Workers.options(addresses.mailReader(), options.store().readers())))
         .onSuccess(deployments::add)
         .compose(
             id ->
                 vertx.deployVerticle(
                     new IntegrityVerticle(database, null, 0, IntegrityVerticle.FIRST_ROUND_MS),
-                    Store.worker(addresses.mailReader() + ".integrity", 1)))
+                    Workers.options(addresses.mailReader() + ".integrity", 1)))
         .onSuccess(deployments::add)
         .mapEmpty();
   }

@@ -8,9 +8,9 @@ import dev.parley.bus.PostResult;
 import dev.parley.bus.Refusal;
 import dev.parley.store.Database;
 import dev.parley.store.DiskGuard;
-import dev.parley.store.Store;
 import dev.parley.store.StoreHealth;
 import dev.parley.store.StoreOptions;
+import dev.parley.store.Workers;
 import dev.parley.store.WriteQueue;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -85,7 +85,7 @@ final class MailVerticle extends VerticleBase {
               queue.stop();
               writes.close();
             })
-        .compose(closed -> Store.afterQueuedTasks(context));
+        .compose(closed -> Workers.afterQueuedTasks(context));
   }
 
   private WriteQueue.Bounds<MailChange.Batch> bounds() {

@@ -1,6 +1,7 @@
 package dev.parley.store;
 
 import dev.parley.store.DatabaseLayout.Family;
+import java.util.List;
 
 /** The column families, with the length of the key prefix that their bloom filters use. */
 enum Column implements Family {
@@ -33,6 +34,9 @@ enum Column implements Family {
   /** The saved copy of the Merkle trees and range digests: see {@link DigestKeys}. */
   DIGESTS(0);
 
+  /** The database of the network's records. */
+  static final DatabaseLayout LAYOUT = new DatabaseLayout(7, List.of(values()));
+
   private static final Column[] SEEN = {SEEN_MSG, SEEN_MEMBER, SEEN_IDENTITY, SEEN_READ};
 
   private final int prefixLength;
@@ -44,6 +48,11 @@ enum Column implements Family {
   @Override
   public int prefixLength() {
     return prefixLength;
+  }
+
+  @Override
+  public boolean isRebuiltAtStart() {
+    return this == DIGESTS;
   }
 
   /** The column that indexes a domain's records by key. */

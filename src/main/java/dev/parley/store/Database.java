@@ -100,10 +100,6 @@ public final class Database implements AutoCloseable {
     tableDamage = new TableDamage(this);
   }
 
-  static Database open(StoreOptions options) {
-    return open(options, DatabaseLayout.RECORDS);
-  }
-
   /** Opens or creates a database. A damaged one is refused, before RocksDB deletes files. */
   public static Database open(StoreOptions options, DatabaseLayout layout) {
     RocksLibrary.load(options.directory());
@@ -146,10 +142,6 @@ public final class Database implements AutoCloseable {
   /** Stores the number of records. */
   void setRecordCount(long records) {
     mark.written(new Mark(newest(), records));
-  }
-
-  static Database openReadOnly(StoreOptions options) {
-    return openReadOnly(options, DatabaseLayout.RECORDS);
   }
 
   /** Opens a snapshot of an existing database for reading, also while the node is running. */

@@ -11,9 +11,6 @@ import java.util.Locale;
  */
 public record DatabaseLayout(int format, List<? extends Family> families) {
 
-  /** The records of the network. */
-  static final DatabaseLayout RECORDS = new DatabaseLayout(7, List.of(Column.values()));
-
   /** A column family. Each database has an enum of them. */
   public interface Family {
     String name();
@@ -22,6 +19,11 @@ public record DatabaseLayout(int format, List<? extends Family> families) {
 
     /** The length of the key prefix for the bloom filter; 0 for none. */
     int prefixLength();
+
+    /** Whether the node computes it again at its start if it is damaged. */
+    default boolean isRebuiltAtStart() {
+      return false;
+    }
 
     default String columnName() {
       return name().toLowerCase(Locale.ROOT);

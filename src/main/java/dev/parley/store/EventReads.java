@@ -94,7 +94,7 @@ final class EventReads {
   }
 
   private Event message(Arrival arrival, IndexEntry entry) {
-    byte[] key = MessageWrites.keyOf(arrival.key(), entry);
+    byte[] key = MessageKeys.of(arrival.key(), entry);
     byte[] value = database.get(Column.MESSAGES, key);
     if (value == null) {
       return null;

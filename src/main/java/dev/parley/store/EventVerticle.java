@@ -50,7 +50,7 @@ final class EventVerticle extends VerticleBase {
   public Future<?> stop() {
     return Future.join(queries.unregister(), arrivals.unregister())
         .onComplete(silent -> feed = null)
-        .compose(silent -> Store.afterQueuedTasks(context));
+        .compose(silent -> Workers.afterQueuedTasks(context));
   }
 
   private void forgetSilent() {

@@ -91,4 +91,9 @@ final class MessageKeys {
   static Bytes cursorOf(byte[] key) {
     return Bytes.of(Keys.slice(key, PLACE, MessageRange.CURSOR_LENGTH));
   }
+
+  /** The key of a known message. */
+  static byte[] of(Hash id, IndexEntry seen) {
+    return message(seen.place(), seen.hlc(), id);
+  }
 }

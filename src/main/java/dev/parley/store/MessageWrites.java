@@ -7,7 +7,6 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Fingerprint;
 import dev.parley.protocol.Group;
-import dev.parley.protocol.Hash;
 import dev.parley.protocol.HybridClock;
 import dev.parley.protocol.Message;
 import org.rocksdb.RocksDBException;
@@ -87,7 +86,7 @@ final class MessageWrites {
     if (source == Source.LOCAL || message.hlc() > seen.hlc()) {
       return Outcome.known(message.key(), seen.hlc());
     }
-    byte[] key = keyOf(message.key(), seen);
+    byte[] key = MessageKeys.of(message.key(), seen);
     Message held = MessageValue.decode(key, database.get(Column.MESSAGES, key));
     if (ConflictOrder.ORDER.compare(message, held) >= 0) {
       return Outcome.known(message.key(), seen.hlc());
@@ -114,10 +113,5 @@ final class MessageWrites {
       inbox.arrived(message);
     }
     return Outcome.stored(message.key(), message.hlc());
-  }
-
-  /** The key of a known message. */
-  static byte[] keyOf(Hash id, IndexEntry seen) {
-    return MessageKeys.message(seen.place(), seen.hlc(), id);
   }
 }

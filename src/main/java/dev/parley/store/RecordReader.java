@@ -77,7 +77,7 @@ final class RecordReader {
   private void readMessages(List<Hash> keys, List<IndexEntry> seen) {
     List<byte[]> places = new ArrayList<>(keys.size());
     for (int i = 0; i < keys.size(); i++) {
-      places.add(MessageWrites.keyOf(keys.get(i), seen.get(i)));
+      places.add(MessageKeys.of(keys.get(i), seen.get(i)));
     }
     List<byte[]> held = database.getAll(Column.MESSAGES, places);
     for (int i = 0; i < keys.size() && !cut; i++) {

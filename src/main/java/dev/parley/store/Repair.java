@@ -65,20 +65,12 @@ public final class Repair {
   }
 
   /**
-   * Repairs the records of a node.
+   * Repairs a database.
    *
+   * @param rescueInto creates the {@link Rescue} that fills the new database
    * @param always repair even without damage, to create all indexes again
    * @param out receives a report
    * @return whether a new database was built
-   */
-  public static boolean records(StoreOptions options, boolean always, Consumer<String> out) {
-    return database(options, DatabaseLayout.RECORDS, RecordRescue::new, always, out);
-  }
-
-  /**
-   * Repairs a database of any layout in the same way.
-   *
-   * @param rescueInto creates the {@link Rescue} that fills the new database
    */
   public static boolean database(
       StoreOptions options,

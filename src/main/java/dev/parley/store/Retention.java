@@ -124,7 +124,7 @@ final class Retention {
   /** Deletes the message of a row of the timeline, and returns its key. */
   private byte[] delete(Batch batch, byte[] row, IndexEntry seen) throws RocksDBException {
     Hash id = idOf(row);
-    byte[] key = MessageWrites.keyOf(id, seen);
+    byte[] key = MessageKeys.of(id, seen);
     batch.delete(Column.MESSAGES, key);
     batch.delete(Column.SEEN_MSG, id.view());
     batch.forget(Domain.MESSAGES, id.view(), seen.hlc(), seen.fingerprint());

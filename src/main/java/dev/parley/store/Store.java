@@ -6,17 +6,14 @@ import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.HybridClock;
 import dev.parley.protocol.Limits;
-import io.vertx.core.Context;
-import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
-import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
@@ -76,7 +73,7 @@ public final class Store implements AutoCloseable {
    * @param nanoTime a monotonic clock
    */
   public static Store open(StoreOptions options, InstantSource time, LongSupplier nanoTime) {
-    Database database = Database.open(options);
+    Database database = Database.open(options, Column.LAYOUT);
     try {
       StoreHealth health = new StoreHealth();
       long newest = Hlc.physicalMs(Keys.newest(database, Domain.MESSAGES, Long.MAX_VALUE));
@@ -135,25 +132,25 @@ public final class Store implements AutoCloseable {
         new WriterVerticle(options, addresses, database, writes(), queued, health);
     clocks = expiryClock.listen(vertx, addresses);
     return vertx
-        .deployVerticle(writer, worker(addresses.writer(), 1))
+        .deployVerticle(writer, Workers.options(addresses.writer(), 1))
         .onSuccess(deployments::add)
         .compose(
             id ->
                 vertx.deployVerticle(
                     () -> new ReaderVerticle(addresses, reads, sync),
-                    worker(addresses.reader(), options.readers())))
+                    Workers.options(addresses.reader(), options.readers())))
         .onSuccess(deployments::add)
         .compose(
             id ->
                 vertx.deployVerticle(
-                    new EventVerticle(addresses, database), worker(addresses.events(), 1)))
+                    new EventVerticle(addresses, database), Workers.options(addresses.events(), 1)))
         .onSuccess(deployments::add)
         .compose(
             id ->
                 vertx.deployVerticle(
                     new IntegrityVerticle(
                         database, addresses, clock.nowMs(), IntegrityVerticle.FIRST_ROUND_MS),
-                    worker(addresses.reader() + ".integrity", 1)))
+                    Workers.options(addresses.reader() + ".integrity", 1)))
         .onSuccess(deployments::add)
         .mapEmpty();
   }
@@ -184,22 +181,14 @@ public final class Store implements AutoCloseable {
   }
 
   /**
-   * Completes when all queued tasks of a verticle's thread have run. If its thread pool were closed
-   * earlier, the next task would fail with an exception.
+   * Repairs the records of a node that is not running.
+   *
+   * @param always repair even without damage, to create all indexes again
+   * @param out receives a report
+   * @return whether a new database was built
    */
-  public static Future<Void> afterQueuedTasks(Context context) {
-    Promise<Void> done = Promise.promise();
-    context.runOnContext(turn -> done.complete());
-    return done.future();
-  }
-
-  /** Options for a worker verticle, whose pool isn't shared with other nodes in one Vert.x. */
-  public static DeploymentOptions worker(String pool, int instances) {
-    return new DeploymentOptions()
-        .setThreadingModel(ThreadingModel.WORKER)
-        .setWorkerPoolName(pool)
-        .setWorkerPoolSize(instances)
-        .setInstances(instances);
+  public static boolean repair(StoreOptions options, boolean always, Consumer<String> out) {
+    return Repair.database(options, Column.LAYOUT, RecordRescue::new, always, out);
   }
 
   /** The node's clock, which assigns timestamps to local records. */

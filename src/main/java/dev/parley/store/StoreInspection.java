@@ -24,7 +24,7 @@ public record StoreInspection(
 
   /** Inspects a snapshot of the database, also while the node is running. */
   public static StoreInspection of(StoreOptions options) {
-    try (Database database = Database.openReadOnly(options)) {
+    try (Database database = Database.openReadOnly(options, Column.LAYOUT)) {
       MerkleTrees trees = SyncIndex.readTrees(database);
       StoreStats stats =
           new StoreReads(

@@ -43,7 +43,7 @@ final class TableDamage {
     }
     Family family = database.layout().family(column);
     String advice =
-        family == Column.DIGESTS
+        family != null && family.isRebuiltAtStart()
             ? "it holds no records, and is rebuilt when the node starts"
             : "stop the node and run " + Repair.command(database.directory());
     LOG.error("the table {} of {} is damaged; {}: {}", table, column, advice, problem);

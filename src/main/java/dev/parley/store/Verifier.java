@@ -52,7 +52,7 @@ public final class Verifier {
   public static Summary verify(
       StoreOptions options, Predicate<SignedRecord> signature, Listener listener) {
     long acknowledged = HighWaterMark.read(options.directory()).sequence();
-    try (Database database = Database.openReadOnly(options)) {
+    try (Database database = Database.openReadOnly(options, Column.LAYOUT)) {
       Verifier verifier = new Verifier(database, signature, listener);
       verifier.files(acknowledged);
       return verifier.run();
@@ -191,7 +191,7 @@ public final class Verifier {
         "is not in the timeline");
     byte[] held =
         switch (domain) {
-          case MESSAGES -> database.get(Column.MESSAGES, MessageWrites.keyOf(id, seen));
+          case MESSAGES -> database.get(Column.MESSAGES, MessageKeys.of(id, seen));
           case MEMBERS -> database.get(Column.MEMBERS, GroupKeys.op(Hash.of(seen.place()), id));
           case IDENTITY -> database.get(Column.IDENTITY, seen.place());
           case READS -> database.get(Column.READS, seen.place());
@@ -204,7 +204,7 @@ public final class Verifier {
 
   private Hash idOf(Domain domain, Hash id, IndexEntry seen, byte[] held) {
     return domain == Domain.MESSAGES
-        ? MessageValue.decode(MessageWrites.keyOf(id, seen), held).key()
+        ? MessageValue.decode(MessageKeys.of(id, seen), held).key()
         : RecordCodec.decode(domain, held).key();
   }
 

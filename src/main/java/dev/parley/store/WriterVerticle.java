@@ -87,7 +87,7 @@ final class WriterVerticle extends VerticleBase {
         .eventually(replays::stop)
         .eventually(expiry::stop)
         .onComplete(silent -> writes.close())
-        .compose(closed -> Store.afterQueuedTasks(context));
+        .compose(closed -> Workers.afterQueuedTasks(context));
   }
 
   /** Starts the next expiry now, instead of at its time. */

@@ -279,7 +279,7 @@ class DamagedDatabaseTest {
     assertThat(verify(directory))
         .anyMatch(problem -> problem.contains("run `parley repair --data"));
 
-    assertThat(Repair.records(StoreOptions.at(directory), false, line -> {})).isTrue();
+    assertThat(Store.repair(StoreOptions.at(directory), false, line -> {})).isTrue();
     try (Store store = open(directory)) {
       assertThat(messages(store)).isEqualTo(MESSAGES);
     }
@@ -333,7 +333,7 @@ class DamagedDatabaseTest {
   }
 
   private Path table(String column) {
-    try (Database database = Database.openReadOnly(StoreOptions.at(directory))) {
+    try (Database database = Database.openReadOnly(StoreOptions.at(directory), Column.LAYOUT)) {
       return database.tables().entrySet().stream()
           .filter(table -> table.getValue().equals(column))
           .map(table -> directory.resolve(table.getKey()))

@@ -142,7 +142,7 @@ class DatabaseTest {
   @Test
   void looking_at_a_database_that_is_not_there_makes_none() {
     Path missing = directory.resolve("missing");
-    assertThatThrownBy(() -> Database.openReadOnly(StoreOptions.at(missing)))
+    assertThatThrownBy(() -> Database.openReadOnly(StoreOptions.at(missing), Column.LAYOUT))
         .isInstanceOf(StoreException.class)
         .hasMessageContaining("there is no database in");
     assertThat(missing).doesNotExist();
@@ -165,7 +165,7 @@ class DatabaseTest {
   }
 
   private static void assertRefused(Path directory, String words) {
-    assertThatThrownBy(() -> Database.open(StoreOptions.at(directory)).close())
+    assertThatThrownBy(() -> Database.open(StoreOptions.at(directory), Column.LAYOUT).close())
         .isInstanceOf(StoreException.class)
         .hasMessageContaining(words)
         .hasMessageContaining(directory.toString());

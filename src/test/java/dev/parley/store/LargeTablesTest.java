@@ -34,7 +34,7 @@ class LargeTablesTest {
   @BeforeAll
   void fill(@TempDir Path directory) throws RocksDBException {
     StoreOptions options = StoreOptions.at(directory);
-    try (Database filled = Database.open(options);
+    try (Database filled = Database.open(options, Column.LAYOUT);
         WriteBatch rows = new WriteBatch()) {
       for (int i = 0; i < CHATS; i++) {
         chats.add(hash());
@@ -46,7 +46,7 @@ class LargeTablesTest {
       filled.write(rows, 0);
       filled.compact();
     }
-    database = Database.open(options.withCacheBytes(16_384L));
+    database = Database.open(options.withCacheBytes(16_384L), Column.LAYOUT);
   }
 
   @AfterAll

@@ -147,7 +147,7 @@ class ReadWritesTest {
 
   /** Databases from before the rule do not say what time it was. */
   private void forgetTime() throws RocksDBException {
-    try (Database database = Database.open(StoreOptions.at(directory))) {
+    try (Database database = Database.open(StoreOptions.at(directory), Column.LAYOUT)) {
       database.rocks().delete("clock".getBytes(StandardCharsets.US_ASCII));
     }
   }

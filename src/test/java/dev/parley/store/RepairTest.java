@@ -54,7 +54,7 @@ class RepairTest {
 
   private boolean repair() {
     StoreOptions options = StoreOptions.at(directory);
-    return Repair.records(options, false, told::add);
+    return Store.repair(options, false, told::add);
   }
 
   private List<String> verify() {
@@ -172,7 +172,7 @@ class RepairTest {
     DamagedFiles.delete(directory, "CURRENT");
     StoreOptions defaults = StoreOptions.at(directory);
     StoreOptions greedy = defaults.withMinFreeDiskBytes(1L << 60);
-    assertThatThrownBy(() -> Repair.records(greedy, false, told::add))
+    assertThatThrownBy(() -> Store.repair(greedy, false, told::add))
         .hasMessageContaining("MiB are free");
     assertThat(DamagedFiles.files(data, "db.*")).hasSize(1);
   }

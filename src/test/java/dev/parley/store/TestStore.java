@@ -69,7 +69,7 @@ final class TestStore implements AutoCloseable {
     nowMs = startMs;
     options = StoreOptions.at(directory);
     InstantSource time = () -> Instant.ofEpochMilli(nowMs);
-    database = Database.open(options);
+    database = Database.open(options, Column.LAYOUT);
     ArrivalLog.begin(database);
     index = SyncIndex.open(database);
     trees = index.trees();
