@@ -50,7 +50,7 @@ class DocsTest {
   private static final long EXAMPLE_HLC = 115816896929660933L;
 
   @Test
-  void every_internal_link_leads_somewhere() throws IOException {
+  void every_internal_link_has_a_target() throws IOException {
     List<String> broken = new ArrayList<>();
     for (Path page : pages()) {
       for (String link : links(page)) {
@@ -63,7 +63,7 @@ class DocsTest {
   }
 
   @Test
-  void every_page_is_on_the_map() throws IOException {
+  void every_page_is_listed_in_the_index() throws IOException {
     List<String> onMap = links(DOCS.resolve("index.md"));
     assertThat(pages())
         .filteredOn(page -> page.startsWith(DOCS) && !page.endsWith("index.md"))
@@ -84,7 +84,7 @@ class DocsTest {
   }
 
   @Test
-  void every_room_is_described() throws IOException {
+  void every_package_is_described() throws IOException {
     String overview = Files.readString(DOCS.resolve("internals/overview.md"));
     try (Stream<Path> rooms = Files.list(Path.of("src/main/java/dev/parley"))) {
       assertThat(rooms.map(room -> "| `" + room.getFileName() + "` |"))
@@ -141,7 +141,7 @@ class DocsTest {
 
   @ParameterizedTest
   @CsvSource({"go, go/gossip.go", "rust, rust/src/lib.rs", "js, js/stack3/join.mjs"})
-  void peers_in_other_languages_are_set_up_by_the_code_that_tests_run(String language, String file)
+  void examples_of_peers_in_other_languages_match_the_tested_code(String language, String file)
       throws IOException {
     String page = Files.readString(DOCS.resolve("build/libp2p.md"));
     String example = page.split("```" + language + "\n")[1].split("```")[0];

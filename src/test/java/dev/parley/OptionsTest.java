@@ -78,7 +78,7 @@ class OptionsTest {
 
   @ParameterizedTest
   @MethodSource("options")
-  void a_wither_changes_what_it_names_and_nothing_else(Record record) throws Exception {
+  void a_with_method_changes_only_its_own_option(Record record) throws Exception {
     for (Method wither : withers(record.getClass())) {
       Map<String, Object> expected = components(record);
       List<Object> arguments = new ArrayList<>();
@@ -95,7 +95,7 @@ class OptionsTest {
   }
 
   @Test
-  void no_record_of_options_is_missing_here() throws Exception {
+  void every_options_record_is_covered_by_this_test() throws Exception {
     Path classes =
         Path.of(ParleyOptions.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     List<Class<?>> tried = options().stream().<Class<?>>map(Record::getClass).toList();

@@ -23,7 +23,7 @@ class Base58Test {
     "ecac89cad93923c02321, EJDM8drfXA6uyA",
     "00000000000000000000, 1111111111"
   })
-  void the_published_examples_hold_both_ways(String hex, String text) {
+  void the_published_examples_encode_and_decode(String hex, String text) {
     byte[] value = HexFormat.of().parseHex(hex);
 
     assertThat(Base58.encode(value)).isEqualTo(text);
@@ -31,7 +31,7 @@ class Base58Test {
   }
 
   @Test
-  void any_bytes_come_back() {
+  void any_bytes_survive_a_round_trip() {
     Random random = new Random(1);
     for (int i = 0; i < 2_000; i++) {
       byte[] value = new byte[random.nextInt(64)];

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class BoundedMapTest {
 
   @Test
-  void a_new_entry_replaces_the_one_used_longest_ago() {
+  void a_new_entry_evicts_the_least_recently_used_one() {
     BoundedMap<String, Integer> map = new BoundedMap<>(2);
     map.put("a", 1);
     map.put("b", 2);

@@ -30,7 +30,7 @@ class SecretFileTest {
   }
 
   @Test
-  void a_link_in_place_of_the_temporary_file_is_not_followed() throws IOException {
+  void a_symlink_in_place_of_the_temporary_file_is_not_followed() throws IOException {
     Path other = Files.writeString(directory.resolve("other"), "untouched");
     Files.createSymbolicLink(directory.resolve(".file.new"), other);
     Path file = directory.resolve("file");

@@ -15,7 +15,7 @@ class SipHashTest {
     "8, 93f5f5799a932462",
     "15, a129ca6149be45e5"
   })
-  void the_authors_vectors_hold(int length, String hash) {
+  void the_official_test_vectors_match(int length, String hash) {
     SipHash keyed = new SipHash(counting(SipHash.KEY_LENGTH));
 
     assertThat(Long.toHexString(keyed.hash(counting(length)))).isEqualTo(hash);

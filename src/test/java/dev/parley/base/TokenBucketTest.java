@@ -9,7 +9,7 @@ class TokenBucketTest {
   private final TokenBucket bucket = new TokenBucket(20, 100, 0);
 
   @Test
-  void it_fills_again_and_no_fuller_than_a_burst() {
+  void the_bucket_refills_up_to_its_burst_size() {
     for (int i = 0; i < 100; i++) {
       assertThat(bucket.tryTake(500)).isTrue();
     }
@@ -24,7 +24,7 @@ class TokenBucketTest {
   }
 
   @Test
-  void a_full_bucket_gives_more_than_it_holds_and_recovers_from_the_debt() {
+  void a_full_bucket_allows_an_oversized_request_and_recovers_from_the_debt() {
     assertThat(bucket.tryTake(140, 0)).isTrue();
     assertThat(bucket.tryTake(2_000)).isFalse();
     assertThat(bucket.tryTake(2_050)).isTrue();
@@ -32,7 +32,7 @@ class TokenBucketTest {
   }
 
   @Test
-  void who_takes_in_advance_learns_when_the_debt_is_paid() {
+  void taking_in_advance_returns_the_time_until_the_debt_is_paid() {
     assertThat(bucket.takeInAdvance(100, 0)).isZero();
     assertThat(bucket.takeInAdvance(10, 0)).isEqualTo(500);
     assertThat(bucket.takeInAdvance(1, 400)).isEqualTo(150);
@@ -41,7 +41,7 @@ class TokenBucketTest {
   }
 
   @Test
-  void a_clock_that_goes_back_gives_nothing_and_takes_nothing() {
+  void a_clock_that_goes_back_does_not_change_the_tokens() {
     assertThat(bucket.tryTake(100, 1_000)).isTrue();
     assertThat(bucket.tryTake(0)).isFalse();
     assertThat(bucket.tryTake(50)).isTrue();

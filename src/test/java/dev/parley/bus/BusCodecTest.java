@@ -161,7 +161,7 @@ class BusCodecTest {
 
   @ParameterizedTest
   @MethodSource("messages")
-  void a_message_is_the_same_after_its_way_over_the_wire(Object message) {
+  void a_message_survives_a_round_trip(Object message) {
     Buffer wire = Buffer.buffer("before");
     encode(message, wire);
     wire.appendString("after");
@@ -208,7 +208,7 @@ class BusCodecTest {
 
   @ParameterizedTest
   @MethodSource("messages")
-  void a_damaged_message_fails_or_is_another_message(Object message) {
+  void a_damaged_message_fails_or_decodes_to_a_different_message(Object message) {
     Buffer wire = Buffer.buffer();
     encode(message, wire);
     Random random = new Random(1);

@@ -57,7 +57,7 @@ class ClientsTest {
   }
 
   @Test
-  void durable_submissions_travel_apart_from_the_others() throws Exception {
+  void durable_submissions_are_batched_separately() throws Exception {
     WriterClient client = writer(100);
     onContext(
         () ->
@@ -87,7 +87,7 @@ class ClientsTest {
   }
 
   @Test
-  void a_refused_submission_fails_each_of_its_records_and_frees_their_places() throws Exception {
+  void a_refused_submission_fails_each_of_its_records_and_frees_their_slots() throws Exception {
     WriterClient client = writer(2);
     for (int round = 0; round < 2; round++) {
       List<Future<Outcome>> outcomes =
@@ -125,7 +125,7 @@ class ClientsTest {
   }
 
   @Test
-  void a_failed_query_frees_its_place_and_says_why() throws Exception {
+  void a_failed_query_frees_its_slot_and_gives_the_reason() throws Exception {
     ReaderClient client = new ReaderClient(vertx, addresses, 1);
     for (int round = 0; round < 2; round++) {
       Future<MembersPage> page =
@@ -137,7 +137,7 @@ class ClientsTest {
   }
 
   @Test
-  void every_refusal_comes_back_from_the_bus_as_itself() {
+  void every_refusal_keeps_its_type_across_the_bus() {
     for (Refusal refusal : Refusal.values()) {
       assertThat(Refusal.of(refusal.toException("why"))).isEqualTo(refusal);
     }

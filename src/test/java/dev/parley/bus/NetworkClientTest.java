@@ -47,7 +47,7 @@ class NetworkClientTest {
   }
 
   @Test
-  void without_anybody_who_answers_the_node_is_alone() {
+  void without_a_network_verticle_the_node_reports_no_peers() {
     assertThat(await(client::state)).isEqualTo(NetworkState.ALONE);
   }
 
@@ -60,7 +60,7 @@ class NetworkClientTest {
   }
 
   @Test
-  void what_is_known_holds_for_a_second() {
+  void the_network_state_is_cached_for_a_second() {
     answer();
     assertThat(await(client::state)).isEqualTo(state);
     NetworkState first = state;
@@ -73,14 +73,14 @@ class NetworkClientTest {
   }
 
   @Test
-  void those_who_ask_at_the_same_time_share_a_question() {
+  void concurrent_callers_share_one_request() {
     answer();
     await(() -> Future.all(client.state(), client.state(), client.state()));
     assertThat(asked).hasSize(1);
   }
 
   @Test
-  void what_was_known_last_holds_while_nobody_has_time_to_answer() {
+  void the_last_state_is_used_while_the_network_is_too_busy_to_answer() {
     answer();
     await(client::state);
     silent = true;
@@ -89,7 +89,7 @@ class NetworkClientTest {
   }
 
   @Test
-  void a_network_that_ended_is_not_remembered() {
+  void the_state_of_a_stopped_network_is_dropped() {
     MessageConsumer<Object> consumer = answer();
     await(client::state);
     await(consumer::unregister);
@@ -98,7 +98,7 @@ class NetworkClientTest {
   }
 
   @Test
-  void so_many_records_are_fetched_at_once_and_the_others_not() {
+  void concurrent_fetches_are_limited_and_the_excess_is_dropped() {
     answer();
     await(client::state);
     List<Future<Boolean>> fetches = new ArrayList<>();
@@ -115,7 +115,7 @@ class NetworkClientTest {
   }
 
   @Test
-  void a_record_that_many_want_is_asked_for_once() {
+  void concurrent_fetches_of_one_record_share_a_query() {
     answer();
     Supplier<Future<Boolean>> fetch = () -> client.fetch(Domain.IDENTITY, hash(1));
     await(() -> Future.all(fetch.get(), fetch.get(), fetch.get()));

@@ -63,14 +63,14 @@ class BenchDemosCommandTest {
   }
 
   @Test
-  void a_server_that_is_not_there_is_one_line() {
+  void an_unreachable_server_gives_a_one_line_error() {
     Result failed = new Shell().run("bench", "demos", "--server", "ws://127.0.0.1:1");
     assertThat(failed.code()).isEqualTo(1);
     assertThat(failed.err()).contains("Connection refused");
   }
 
   @Test
-  void a_load_that_makes_no_sense_is_wrong_usage() {
+  void invalid_load_options_are_a_usage_error() {
     Result failed =
         new Shell().run("bench", "demos", "--server", "ws://127.0.0.1:1", "--clients", "1");
     assertThat(failed.code()).isEqualTo(2);

@@ -77,7 +77,7 @@ class BenchHttpCommandTest {
   }
 
   @Test
-  void reads_find_what_was_filled_in() {
+  void reads_find_the_prefilled_messages() {
     JsonObject report = measured("--mode", "reads", "--prefill", "1000", "--rate", "100");
     assertThat(answers(report, "200")).isPositive();
     assertThat(report.getLong("mean_body_bytes")).isGreaterThan(50 * 256);
@@ -97,7 +97,7 @@ class BenchHttpCommandTest {
   }
 
   @Test
-  void people_get_a_table() {
+  void the_default_output_is_a_table() {
     Result result = bench(node, "--rate", "20");
     assertThat(result.out())
         .contains("machine ", "command ", "throughput ", "p99.9 ", "{202=", "node CPU ");
@@ -113,7 +113,7 @@ class BenchHttpCommandTest {
   }
 
   @Test
-  void an_impossible_plan_is_wrong_usage() {
+  void an_impossible_plan_is_a_usage_error() {
     Result result = bench(node, "--mode", "inbox");
     assertThat(result.code()).isEqualTo(2);
     assertThat(result.err()).contains("--users above 500").hasLineCount(1);

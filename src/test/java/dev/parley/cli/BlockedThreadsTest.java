@@ -37,7 +37,7 @@ class BlockedThreadsTest {
   }
 
   @Test
-  void an_event_loop_that_stands_still_is_told_once_and_in_words() {
+  void a_blocked_event_loop_is_reported_once_in_plain_words() {
     block(150);
     block(2_300);
     block(3_300);

@@ -76,7 +76,7 @@ class ChatCommandTest {
   }
 
   @Test
-  void what_is_sent_is_read() {
+  void a_sent_message_can_be_read() {
     assertThat(as("alice", "send", bob, "hi, Bob").out()).startsWith("accepted ");
     as("bob", "send", alice, "hi, Alice", "--committed");
 
@@ -87,7 +87,7 @@ class ChatCommandTest {
   }
 
   @Test
-  void json_is_one_object_a_line() {
+  void json_output_is_one_object_per_line() {
     String id = json(as("alice", "send", bob, "hi", "--json")).getString("id");
     JsonObject read = json(as("bob", "read", alice, "--json"));
     assertThat(read.getString("msg_id")).isEqualTo(id);
@@ -96,7 +96,7 @@ class ChatCommandTest {
   }
 
   @Test
-  void what_was_read_is_there_without_a_node_can_be_searched_and_forgotten() {
+  void local_history_works_offline_and_can_be_searched_and_deleted() {
     as("alice", "send", bob, "Grüße aus Köln");
     as("bob", "read", alice);
     as("bob", "inbox");
@@ -151,7 +151,7 @@ class ChatCommandTest {
   }
 
   @Test
-  void options_may_stand_before_and_behind_the_command() {
+  void options_may_come_before_or_after_the_command() {
     String[] words = {
       "chat", "inbox", "--json", "--node", node.url().toString(), "--key", file("alice")
     };
@@ -159,7 +159,7 @@ class ChatCommandTest {
   }
 
   @Test
-  void texts_are_encrypted_and_plain_text_needs_a_word_of_the_user() {
+  void texts_are_encrypted_and_plain_text_needs_confirmation() {
     JsonObject sent = json(as("alice", "send", bob, "hi", "--json"));
     assertThat(sent.getBoolean("encrypted")).isTrue();
     JsonObject read = json(as("bob", "read", alice, "--json"));
@@ -175,7 +175,8 @@ class ChatCommandTest {
   }
 
   @Test
-  void another_device_gets_the_keys_by_words_or_by_a_copy_of_the_key_file() throws Exception {
+  void another_device_gets_the_keys_from_recovery_words_or_a_copy_of_the_key_file()
+      throws Exception {
     as("bob", "send", alice, "for all devices");
     String privateKey = shell().run("key", "export", "--private-key", "--key", file("alice")).out();
     shell().input(privateKey).run("key", "import", "--light", "--key", file("phone"));
@@ -194,7 +195,7 @@ class ChatCommandTest {
   }
 
   @Test
-  void a_new_beginning_needs_an_answer_and_makes_new_keys() {
+  void a_key_reset_needs_confirmation_and_makes_new_keys() {
     assertThat(as(shell().input("n\n"), "alice", "keys", "reset").err()).contains("[y/N]");
     assertThat(json(as("alice", "keys", "--json")).getLong("epoch")).isEqualTo(1);
     assertThat(as("alice", "keys", "reset", "--yes").code()).isZero();
@@ -202,7 +203,7 @@ class ChatCommandTest {
   }
 
   @Test
-  void who_is_new_in_a_group_is_given_the_keys_of_old_messages() {
+  void a_new_group_member_is_given_the_keys_of_old_messages() {
     String group = as("alice", "group", "create", "Tea").out().strip();
     as("alice", "send", group, "before");
     as("alice", "group", "add", group, bob);
@@ -235,7 +236,7 @@ class ChatCommandTest {
   }
 
   @Test
-  void the_inbox_counts_what_is_unread_until_it_is_marked() {
+  void the_inbox_counts_unread_messages_until_they_are_marked_as_read() {
     as("alice", "send", bob, "hello there");
     assertThat(as("bob", "inbox").out()).contains("1 unread").contains("hello there");
     assertThat(as("bob", "mark", alice).code()).isZero();
@@ -243,7 +244,7 @@ class ChatCommandTest {
   }
 
   @Test
-  void below_the_last_own_message_it_says_that_the_peer_has_read_it() {
+  void a_read_receipt_is_shown_below_the_last_own_message() {
     as("alice", "send", bob, "one");
     as("alice", "send", bob, "two");
     as("bob", "send", alice, "three");
@@ -264,7 +265,7 @@ class ChatCommandTest {
   }
 
   @Test
-  void what_is_not_answered_is_listed_behind_a_heading() {
+  void unanswered_requests_are_listed_under_their_own_heading() {
     as("alice", "send", bob, "hello there");
     assertThat(as("bob", "inbox").out()).startsWith("Not answered yet:").contains("hello there");
     assertThat(json(as("bob", "inbox", "--json")).getBoolean("accepted")).isFalse();
@@ -289,7 +290,7 @@ class ChatCommandTest {
   }
 
   @Test
-  void who_removes_an_admin_learns_whom_else_that_one_had_added() {
+  void removing_an_admin_lists_the_members_that_the_admin_added() {
     String carol = key("carol");
     String group = as("alice", "group", "create", "Tea").out().strip();
     as("alice", "group", "add", group, bob, "--admin");
@@ -302,7 +303,7 @@ class ChatCommandTest {
   }
 
   @Test
-  void what_an_admin_did_is_taken_back_after_a_question() {
+  void the_changes_of_an_admin_are_undone_after_confirmation() {
     String carol = key("carol");
     String dave = key("dave");
     String group = as("alice", "group", "create", "Tea", carol).out().strip();
@@ -339,7 +340,7 @@ class ChatCommandTest {
   }
 
   @Test
-  void of_an_admin_who_was_added_again_only_what_he_did_since_is_taken_back() {
+  void undo_for_a_re_added_admin_covers_only_changes_since_then() {
     String carol = key("carol");
     String dave = key("dave");
     String group = as("alice", "group", "create", "Tea").out().strip();
@@ -359,7 +360,7 @@ class ChatCommandTest {
   }
 
   @Test
-  void a_group_is_founded_again_without_its_creator() {
+  void a_group_can_be_recreated_without_its_creator() {
     String group = as("alice", "group", "create", "Tea").out().strip();
     as("alice", "group", "add", group, bob, "--admin");
     String renewed = as("bob", "group", "renew", group, "--without", alice).out().strip();
@@ -368,7 +369,7 @@ class ChatCommandTest {
   }
 
   @Test
-  void a_refusal_is_one_line() {
+  void a_refusal_gives_a_one_line_error() {
     String group = as("alice", "group", "create", "Tea").out().strip();
     Result refused = as("bob", "read", group);
     assertThat(refused.code()).isEqualTo(1);
@@ -376,7 +377,7 @@ class ChatCommandTest {
   }
 
   @Test
-  void a_name_is_given_shown_and_taken_away() {
+  void a_name_can_be_set_shown_and_removed() {
     assertThat(as("alice", "name", "Alice").code()).isZero();
     assertThat(as("alice", "name").out().strip()).isEqualTo("Alice");
     assertThat(json(as("bob", "name", "--of", alice, "--json")).getString("name"))
@@ -388,7 +389,7 @@ class ChatCommandTest {
   }
 
   @Test
-  void names_stand_beside_addresses() {
+  void names_are_shown_next_to_addresses() {
     as("alice", "name", "Alice");
     as("alice", "send", bob, "hi");
     as("bob", "send", alice, "hello");
@@ -404,7 +405,7 @@ class ChatCommandTest {
   }
 
   @Test
-  void terminal_commands_of_a_peer_are_not_obeyed() {
+  void escape_sequences_from_a_peer_are_not_executed() {
     as("alice", "send", bob, "\u001b[31mred");
     assertThat(as("bob", "read", alice).out()).contains("\\u{1b}[31mred").doesNotContain("\u001b");
     assertThat(as("bob", "inbox").out()).doesNotContain("\u001b");
@@ -422,7 +423,7 @@ class ChatCommandTest {
   }
 
   @Test
-  void a_bad_node_address_is_wrong_usage() {
+  void a_bad_node_address_is_a_usage_error() {
     String[] words = {"chat", "inbox", "--node", "localhost:3000", "--key", file("alice")};
     Result wrong = shell().run(words);
     assertThat(wrong.code()).isEqualTo(2);

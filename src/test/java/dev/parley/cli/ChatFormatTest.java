@@ -17,13 +17,13 @@ class ChatFormatTest {
     "Asia/Kathmandu, 2026-12-31T20:00:00Z, 2027-01-01T01:45+05:45",
     "America/St_Johns, 2026-01-01T00:00:00Z, 2025-12-31T20:30-03:30"
   })
-  void a_time_has_the_offset_of_its_own_day(String zone, Instant time, String local) {
+  void a_time_uses_the_utc_offset_of_its_own_date(String zone, Instant time, String local) {
     assertThat(ChatFormat.localTime(time.toEpochMilli(), TimeZone.getTimeZone(zone)))
         .hasToString(local);
   }
 
   @Test
-  void a_time_out_of_range_is_shown_in_the_last_year() {
+  void a_time_out_of_range_is_clamped_to_the_last_year() {
     assertThat(ChatFormat.localTime(Long.MAX_VALUE, TimeZone.getTimeZone("UTC")).getYear())
         .isEqualTo(9999);
   }

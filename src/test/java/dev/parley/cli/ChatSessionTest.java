@@ -100,7 +100,7 @@ class ChatSessionTest {
   }
 
   @Test
-  void what_a_peer_writes_appears_and_what_is_typed_goes_there() {
+  void incoming_messages_are_shown_and_typed_lines_are_sent() {
     bobSends("are you there?");
     sees("> are you there?");
     keyboard.println("/to " + bob.address());
@@ -110,7 +110,7 @@ class ChatSessionTest {
   }
 
   @Test
-  void what_a_partner_writes_meanwhile_counts_as_read() {
+  void messages_that_arrive_in_the_open_chat_are_marked_as_read() {
     keyboard.println("/to " + bob.address());
     keyboard.println("well?");
     keyboard.println("/inbox");
@@ -130,7 +130,7 @@ class ChatSessionTest {
   }
 
   @Test
-  void who_keeps_messages_unread_tells_nobody_what_he_has_read() throws Exception {
+  void keeping_messages_unread_sends_no_read_receipts() throws Exception {
     keyboard.println("/quit");
     assertThat(conversation.get(30, TimeUnit.SECONDS)).isZero();
     chat(false);
@@ -146,7 +146,7 @@ class ChatSessionTest {
   }
 
   @Test
-  void a_group_is_made_and_filled() {
+  void a_group_is_created_and_members_are_added() {
     keyboard.println("/group create Tea time");
     keyboard.println("/group add " + bob.address());
     keyboard.println("/group members");
@@ -156,7 +156,7 @@ class ChatSessionTest {
   }
 
   @Test
-  void mistakes_are_explained_and_the_conversation_goes_on() {
+  void mistakes_are_explained_and_the_conversation_continues() {
     keyboard.println("hello?");
     sees("!! choose a recipient first");
     keyboard.println("/fly");
@@ -166,7 +166,7 @@ class ChatSessionTest {
   }
 
   @Test
-  void plain_text_needs_a_word_of_the_user() {
+  void plain_text_needs_confirmation() {
     keyboard.println("/to " + SigningKey.random().address());
     keyboard.println("hello?");
     sees("!! not sent: ");

@@ -80,7 +80,7 @@ class ClientComparisonTest {
   }
 
   @Test
-  void an_honest_node_serves_the_same() {
+  void an_honest_node_serves_the_same_web_client() {
     Result result = verify((path, response) -> "");
 
     assertThat(result.code()).as(result.out() + result.err()).isZero();

@@ -42,7 +42,8 @@ class ClockIT {
   }
 
   @Test
-  void keeps_everything_says_so_and_writes_on_when_it_is_right() throws Exception {
+  void a_node_with_its_clock_ahead_keeps_its_messages_warns_and_writes_again_after_the_fix()
+      throws Exception {
     Path data = directory.resolve("data");
     try (JarNode node = JarNode.start(data, Map.of())) {
       send(node, "before", Duration.ZERO);

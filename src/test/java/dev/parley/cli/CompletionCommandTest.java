@@ -32,7 +32,7 @@ class CompletionCommandTest {
   }
 
   @Test
-  void fish_knows_where_each_word_belongs() {
+  void fish_completes_each_word_in_its_context() {
     String script = new Shell().run("completion", "fish").out();
 
     assertThat(script.lines())
@@ -44,7 +44,7 @@ class CompletionCommandTest {
   }
 
   @Test
-  void another_shell_is_wrong_usage() {
+  void another_shell_is_a_usage_error() {
     assertThat(new Shell().run("completion", "cmd").code()).isEqualTo(2);
   }
 }

@@ -99,7 +99,7 @@ class CrowdAttackIT {
   }
 
   @Test
-  void three_hundred_readers_of_long_pages() throws Exception {
+  void the_node_survives_300_readers_of_long_pages() throws Exception {
     try (JarNode node = start("127.0.0.1:0")) {
       fill(node.url(), 100, LONG);
 
@@ -109,7 +109,7 @@ class CrowdAttackIT {
   }
 
   @Test
-  void hundreds_of_readers_of_ordinary_pages_of_whom_half_do_not_listen() throws Exception {
+  void the_node_survives_hundreds_of_readers_when_half_of_them_do_not_read() throws Exception {
     try (JarNode node = start("127.0.0.1:0")) {
       fill(node.url(), 500, ORDINARY);
       try (Crowd deaf = new Crowd(node.url())) {
@@ -125,7 +125,7 @@ class CrowdAttackIT {
   }
 
   @Test
-  void hundreds_of_large_writes_of_which_none_is_lost() throws Exception {
+  void hundreds_of_concurrent_large_writes_are_all_stored() throws Exception {
     try (JarNode node = start("127.0.0.1:0")) {
       assertThat(all(node.url(), WRITERS, List.of(send(LONG)))).containsEntry(202, WRITERS);
       assertThat(node.messages()).isGreaterThanOrEqualTo(WRITERS);
@@ -134,7 +134,7 @@ class CrowdAttackIT {
   }
 
   @Test
-  void five_thousand_connections_that_do_nothing_keep_nobody_out() throws Exception {
+  void five_thousand_idle_connections_keep_nobody_out() throws Exception {
     assumeTrue(OpenFiles.limit() > 8_000, "ulimit -n is too low for this");
     byte[] live = "GET /health/live HTTP/1.1\r\nhost: localhost\r\n\r\n".getBytes(US_ASCII);
     try (JarNode node = start("127.0.0.1:0");
@@ -153,7 +153,7 @@ class CrowdAttackIT {
   }
 
   @Test
-  void everybody_comes_back_at_once_after_a_restart() throws Exception {
+  void all_clients_can_reconnect_at_once_after_a_restart() throws Exception {
     JarNode first = start("127.0.0.1:0");
     URI url = first.url();
     fill(url, 500, ORDINARY);

@@ -63,8 +63,7 @@ class DamageIT {
   }
 
   @Test
-  void a_node_that_lost_its_log_says_so_until_a_peer_has_brought_everything_back()
-      throws Exception {
+  void a_node_that_lost_its_log_warns_until_a_peer_has_restored_everything() throws Exception {
     network.kill(0);
     network.terminate(1);
     delete(database(), ".log");

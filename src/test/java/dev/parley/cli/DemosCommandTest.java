@@ -93,7 +93,7 @@ class DemosCommandTest {
   }
 
   @Test
-  void what_one_sends_the_other_prints_made_harmless() throws Exception {
+  void received_messages_are_printed_with_control_characters_escaped() throws Exception {
     CompletableFuture<Result> bob = listening("bob-plain");
 
     Result sent = as("alice-plain", "send", "bob-plain", "hi \u001b[31m\nthere");
@@ -104,7 +104,7 @@ class DemosCommandTest {
   }
 
   @Test
-  void json_is_for_scripts_both_ways() throws Exception {
+  void json_works_for_input_and_output() throws Exception {
     CompletableFuture<Result> bob = listening("bob-json", "--json");
 
     JsonObject sent =
@@ -122,7 +122,7 @@ class DemosCommandTest {
   }
 
   @Test
-  void who_is_away_finds_it_later() throws Exception {
+  void an_offline_recipient_gets_the_message_later() throws Exception {
     result(as("bob-away", "chat"));
     Result sent = as("alice-away", "send", "bob-away", "later");
     assertThat(sent.out()).startsWith("queued: bob-away is offline").hasLineCount(1);
@@ -170,7 +170,7 @@ class DemosCommandTest {
   }
 
   @Test
-  void mistakes_are_one_line() {
+  void errors_are_one_line() {
     assertOneLine(as("alice-lost", "send", "nobody", "?"), 1, "cannot write to nobody");
     String[] otherProof = words("alice-lost", "listen");
     otherProof[9] = "rsa";

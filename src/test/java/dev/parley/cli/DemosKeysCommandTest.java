@@ -27,7 +27,7 @@ class DemosKeysCommandTest {
   }
 
   @Test
-  void the_seed_is_its_owners_only_and_gives_the_same_keys_again() throws Exception {
+  void the_seed_file_is_private_and_always_gives_the_same_keys() throws Exception {
     Result made = keys("new");
     Path file = directory.resolve("deep/demos.seed");
 
@@ -75,7 +75,7 @@ class DemosKeysCommandTest {
   }
 
   @Test
-  void what_is_no_seed_is_refused_without_repeating_it() throws Exception {
+  void an_invalid_seed_is_refused_without_printing_it() throws Exception {
     keys("new");
     Path file = directory.resolve("deep/demos.seed");
     Files.writeString(file, "0123456789abcdeg");

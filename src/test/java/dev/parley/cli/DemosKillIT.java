@@ -40,7 +40,7 @@ class DemosKillIT {
   private final ProofKeys bob = keys(2);
 
   @Test
-  void all_that_was_answered_survives_kills_and_the_log_is_whole() throws Exception {
+  void acknowledged_messages_survive_kills_and_the_log_is_intact() throws Exception {
     Path data = directory.resolve("data");
     Set<String> answered = new LinkedHashSet<>();
     for (int round = 0; round < ROUNDS; round++) {
@@ -64,7 +64,7 @@ class DemosKillIT {
   }
 
   @Test
-  void what_was_delivered_and_not_confirmed_is_delivered_again_after_a_kill() throws Exception {
+  void unconfirmed_messages_are_delivered_again_after_a_kill() throws Exception {
     Path data = directory.resolve("data");
     try (JarNode node = start(data)) {
       try (TestSocket sender = registered(node, ann)) {

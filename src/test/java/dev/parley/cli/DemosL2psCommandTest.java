@@ -72,7 +72,7 @@ class DemosL2psCommandTest {
   }
 
   @Test
-  void what_was_kept_arrives_signed_and_stays_in_the_past() {
+  void queued_messages_arrive_signed_and_stay_in_the_history() {
     String alice = address("alice");
     String bob = address("bob");
 
@@ -87,7 +87,7 @@ class DemosL2psCommandTest {
   }
 
   @Test
-  void without_the_networks_key_it_is_said_to_be_unreadable() {
+  void without_the_network_key_a_message_is_shown_as_unreadable() {
     address("carol");
     String dave = address("dave");
     as("carol", "key", "send", dave, "secret");
@@ -95,13 +95,13 @@ class DemosL2psCommandTest {
   }
 
   @Test
-  void who_is_there_is_listed() {
+  void online_peers_are_listed() {
     String erin = address("erin");
     assertThat(as("erin", "key", "peers").lines()).containsExactly(erin + " (you)");
   }
 
   @Test
-  void mistakes_are_one_line() {
+  void errors_are_one_line() {
     String frank = address("frank");
     Result self = as("frank", "key", "send", frank, "me");
     assertThat(self.code()).isEqualTo(1);

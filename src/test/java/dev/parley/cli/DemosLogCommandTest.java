@@ -69,7 +69,7 @@ class DemosLogCommandTest {
   }
 
   @Test
-  void entries_are_lines_that_no_name_can_break() {
+  void a_name_cannot_break_an_entry_into_several_lines() {
     Result printed = run();
 
     assertThat(printed.code()).isZero();
@@ -80,7 +80,7 @@ class DemosLogCommandTest {
   }
 
   @Test
-  void entries_can_be_chosen() {
+  void entries_can_be_filtered() {
     assertThat(run("--realm", "l2ps:one").lines()).hasSize(2);
     assertThat(run("--from", "3").lines()).hasSize(1);
   }
@@ -95,7 +95,7 @@ class DemosLogCommandTest {
   }
 
   @Test
-  void a_whole_log_verifies_beside_the_node_that_writes_it() {
+  void an_intact_log_verifies_while_the_node_is_running() {
     Result verified = run("--verify");
 
     assertThat(verified.err()).isEmpty();
@@ -109,7 +109,7 @@ class DemosLogCommandTest {
   }
 
   @Test
-  void a_noted_end_that_is_gone_is_a_problem() {
+  void truncated_log_is_detected_with_a_saved_checkpoint() {
     Result verified = run("--verify", "--noted", "4:" + "00".repeat(32));
 
     assertThat(verified.code()).isEqualTo(1);
@@ -117,7 +117,7 @@ class DemosLogCommandTest {
   }
 
   @Test
-  void a_log_of_another_node_is_one_only_if_that_is_named() throws Exception {
+  void a_log_of_another_node_verifies_only_with_the_signer_option() throws Exception {
     Files.delete(data.resolve("node.key"));
     Result unnamed = run("--verify");
     assertThat(unnamed.code()).isEqualTo(1);
@@ -132,14 +132,14 @@ class DemosLogCommandTest {
   }
 
   @Test
-  void options_that_do_not_go_together_are_wrong_usage() {
+  void options_that_do_not_go_together_are_a_usage_error() {
     assertThat(run("--verify", "--from", "3").code()).isEqualTo(2);
     assertThat(run("--verify", "--noted", "nonsense").code()).isEqualTo(2);
     assertThat(run("--verify", "--signer", "nobody").code()).isEqualTo(2);
   }
 
   @Test
-  void a_directory_without_a_log_is_said_to_be_one() {
+  void a_directory_without_a_log_is_reported() {
     Result missing = new Shell().run("demos", "log", "--data", data.resolve("no").toString());
 
     assertThat(missing.code()).isEqualTo(1);

@@ -98,35 +98,35 @@ class DemosMailIT {
   }
 
   @Test
-  void on_the_signaling_server_of_this_node() throws IOException {
+  void no_queued_message_is_lost_on_the_signaling_server_of_this_node() throws IOException {
     Parley node = node();
     signaling("ws://127.0.0.1:" + node.demosPorts().get("demos-signaling"));
     Await.await(node.close());
   }
 
   @Test
-  void on_the_original_signaling_server() throws IOException {
+  void no_queued_message_is_lost_on_the_original_signaling_server() throws IOException {
     try (OriginalServer server = OriginalServer.start(vertx)) {
       signaling(server.url());
     }
   }
 
   @Test
-  void on_the_l2ps_server_of_this_node() throws IOException {
+  void no_queued_message_is_lost_on_the_l2ps_server_of_this_node() throws IOException {
     Parley node = node();
     l2ps("ws://127.0.0.1:" + node.demosPorts().get("demos-l2ps"));
     Await.await(node.close());
   }
 
   @Test
-  void on_the_original_l2ps_server() throws IOException {
+  void no_queued_message_is_lost_on_the_original_l2ps_server() throws IOException {
     try (OriginalServer server = OriginalServer.start(vertx)) {
       l2ps(server.url());
     }
   }
 
   @Test
-  void who_is_told_to_end_while_messages_arrive_finds_the_others_later() throws Exception {
+  void a_client_terminated_while_messages_arrive_gets_the_rest_later() throws Exception {
     try (OriginalServer server = OriginalServer.start(vertx)) {
       KnownKeysFile known = new KnownKeysFile(vertx, Path.of(seed(0) + ".peers"), server.url());
       Await.await(known.remember("p1", keys(1).kem().publicKey()));

@@ -75,7 +75,7 @@ class DemosMailTest {
   }
 
   @Test
-  void who_looks_who_is_there_loses_nothing() {
+  void listing_peers_loses_no_queued_message() {
     fiveWaitFor("bb");
     Result looked = as("bb", "peers");
     assertThat(looked.code()).isZero();
@@ -85,7 +85,7 @@ class DemosMailTest {
   }
 
   @Test
-  void who_sends_loses_nothing() {
+  void sending_loses_no_queued_message() {
     fiveWaitFor("cc");
     assertThat(as("cc", "send", "cc", "to myself").lines()).containsExactly("sent");
     List<String> found = as("cc", "listen", "--count", "6", "--seconds", "10").lines();
@@ -93,7 +93,7 @@ class DemosMailTest {
   }
 
   @Test
-  void who_wants_two_finds_the_others_later() {
+  void receiving_two_messages_leaves_the_rest_queued() {
     fiveWaitFor("dd");
     assertThat(as("dd", "listen", "--count", "2", "--seconds", "10").lines())
         .isEqualTo(messages(0, 2));
@@ -114,7 +114,7 @@ class DemosMailTest {
   }
 
   @Test
-  void no_command_of_l2ps_loses_what_waits() {
+  void no_l2ps_command_loses_queued_messages() {
     keys("ann");
     String bob = DemosKeysCommand.address(keys("bob"));
     for (int i = 0; i < 5; i++) {

@@ -22,7 +22,7 @@ class DirectChatTest {
   @TempDir private Path directory;
 
   @Test
-  void what_is_typed_is_sent_as_p2p_chat_sends_it() throws Exception {
+  void typed_lines_are_sent_in_the_format_of_p2p_chat() throws Exception {
     try (Running running = DirectConversation.listening("--nick", "alice")) {
       RawPeer peer = running.peer();
       for (String line : new String[] {"hello", "", "  blanks  ", "!x \\y $z"}) {
@@ -46,7 +46,7 @@ class DirectChatTest {
   }
 
   @Test
-  void commands_are_answered_here_and_never_sent() throws Exception {
+  void commands_are_handled_locally_and_never_sent() throws Exception {
     try (Running running = DirectConversation.listening()) {
       RawPeer peer = running.peer();
       for (String line :
@@ -116,7 +116,7 @@ class DirectChatTest {
   }
 
   @Test
-  void with_keep_one_comes_after_the_other() throws Exception {
+  void with_the_keep_option_the_listener_accepts_one_peer_after_another() throws Exception {
     try (Running running = DirectConversation.listening("--keep")) {
       try (RawPeer first = running.peer()) {
         first.say("bob> one");
@@ -136,7 +136,7 @@ class DirectChatTest {
   }
 
   @Test
-  void two_parleys_compare_codes_and_send_a_file() throws Exception {
+  void two_parley_peers_compare_codes_and_send_a_file() throws Exception {
     Path downloads = directory.resolve("downloads");
     Path file = Files.writeString(directory.resolve("a.txt"), "content");
     try (Running alice =
@@ -178,14 +178,14 @@ class DirectChatTest {
         "listen 0 --nick ",
         "connect 1 --nick a\tb"
       })
-  void wrong_usage_is_told(String line) {
+  void wrong_usage_is_reported(String line) {
     Result result = new Shell().run(line.split(" ", -1));
     assertThat(result.code()).isEqualTo(2);
     assertThat(result.err()).hasLineCount(1).contains("--help");
   }
 
   @Test
-  void nobody_there_and_a_taken_port_are_failures_with_one_line() throws Exception {
+  void a_refused_connection_and_a_taken_port_give_one_line_errors() throws Exception {
     Result nobody = new Shell().run("connect", "1");
     assertThat(nobody.code()).isEqualTo(1);
     assertThat(nobody.err())

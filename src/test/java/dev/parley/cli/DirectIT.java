@@ -63,7 +63,7 @@ class DirectIT {
   }
 
   @Test
-  void the_end_of_standard_input_ends_a_connecter_as_it_ends_a_p2p_chat() throws Exception {
+  void the_end_of_standard_input_ends_a_connecting_side_as_in_p2p_chat() throws Exception {
     try (ServerSocket server = server();
         JarTalker connecter = start("connect", "" + server.getLocalPort(), "--nick", "script")) {
       connecter.type("hi");
@@ -77,7 +77,7 @@ class DirectIT {
   }
 
   @Test
-  void what_a_script_says_before_somebody_comes_is_kept_for_them() throws Exception {
+  void script_input_before_a_peer_connects_is_sent_later() throws Exception {
     try (JarTalker listener = start("listen", "0")) {
       listener.type("early");
       listener.endInput();
@@ -90,7 +90,7 @@ class DirectIT {
   }
 
   @Test
-  void a_side_that_leaves_is_no_failure_and_a_reset_is_one() throws Exception {
+  void a_peer_that_leaves_is_a_success_and_a_reset_is_a_failure() throws Exception {
     try (JarTalker left = start("listen", "0");
         JarTalker reset = start("listen", "0")) {
       RawPeer peer = RawPeer.meet(left.port());
@@ -109,7 +109,7 @@ class DirectIT {
 
   @ParameterizedTest
   @CsvSource({"INT, 130", "TERM, 143"})
-  void who_is_told_to_end_says_goodbye_first(String signal, int code) throws Exception {
+  void a_terminated_process_says_goodbye_first(String signal, int code) throws Exception {
     try (JarTalker listener = start("listen", "0");
         RawPeer peer = RawPeer.meet(listener.port())) {
       listener.sees("-- Connected");
@@ -122,7 +122,7 @@ class DirectIT {
   }
 
   @Test
-  void two_parleys_prove_their_addresses_and_send_a_file() throws Exception {
+  void two_parley_peers_prove_their_addresses_and_send_a_file() throws Exception {
     String alice = Shell.newKey(directory.resolve("a.json"), PASSPHRASE);
     String bob = Shell.newKey(directory.resolve("b.json"), PASSPHRASE);
     byte[] content = new byte[1_000_000];
@@ -156,7 +156,7 @@ class DirectIT {
   }
 
   @Test
-  void it_talks_with_tweetnacl_as_a_connecter() throws Exception {
+  void it_talks_with_tweetnacl_as_the_connecting_side() throws Exception {
     try (JarTalker other = tweetnacl("listen")) {
       other.sees("port ");
       String port = other.lines().get(0).substring("port ".length());
@@ -190,7 +190,7 @@ class DirectIT {
   }
 
   @Test
-  void on_a_terminal_lines_are_edited_and_what_comes_in_does_not_disturb_them() throws Exception {
+  void incoming_messages_do_not_disturb_line_editing_on_a_terminal() throws Exception {
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/script")), "script makes terminals");
     ProcessBuilder jar = Jar.process(directory, Map.of(), "listen", "0");
     ProcessBuilder inTerminal =

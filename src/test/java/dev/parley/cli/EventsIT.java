@@ -51,7 +51,7 @@ class EventsIT {
   }
 
   @Test
-  void every_message_is_told_once_and_in_order_whatever_fails() throws Exception {
+  void every_message_is_delivered_once_and_in_order_despite_failures() throws Exception {
     int port = FreePort.next();
     Cable cable = Writing.await(Cable.lay(vertx, port));
     CountDownLatch enough = new CountDownLatch(Integer.MAX_VALUE);

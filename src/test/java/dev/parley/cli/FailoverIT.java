@@ -41,7 +41,7 @@ class FailoverIT {
   private final Queue<Resync> gaps = new ConcurrentLinkedQueue<>();
 
   @Test
-  void each_message_is_heard_once(@TempDir Path directory) throws Exception {
+  void each_message_is_received_once(@TempDir Path directory) throws Exception {
     Vertx vertx = Vertx.vertx();
     try (JarNetwork network = new JarNetwork(vertx, directory, 2)) {
       network.start(0);

@@ -44,7 +44,7 @@ class FatJarIT {
   }
 
   @Test
-  void a_node_says_one_line_when_it_is_ready_and_nothing_more() throws Exception {
+  void a_node_prints_only_one_ready_line() throws Exception {
     try (JarNode node = JarNode.start(data(), Map.of())) {
       assertThat(node.output())
           .matches(
@@ -63,7 +63,7 @@ class FatJarIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "chat send"})
-  void help_is_no_failure(String words) throws Exception {
+  void help_exits_with_success(String words) throws Exception {
     Result help = run((words + " --help").strip().split(" "));
 
     assertThat(help.code()).isZero();
@@ -73,7 +73,7 @@ class FatJarIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"node", "chat inbox"})
-  void an_unknown_flag_is_wrong_usage(String words) throws Exception {
+  void an_unknown_flag_is_a_usage_error(String words) throws Exception {
     assertRefused(run((words + " --no-such-flag").split(" ")), 2, "--no-such-flag", "--help");
   }
 
@@ -123,7 +123,7 @@ class FatJarIT {
   }
 
   @Test
-  void flags_may_stand_before_the_command() throws Exception {
+  void flags_may_come_before_the_command() throws Exception {
     ProcessBuilder builder =
         Jar.process(directory, Map.of(), "-v", "node", "--http", "127.0.0.1:0")
             .redirectError(ProcessBuilder.Redirect.DISCARD);
@@ -138,14 +138,14 @@ class FatJarIT {
   }
 
   @Test
-  void a_node_needs_nothing_of_its_working_directory() throws Exception {
+  void a_node_does_not_depend_on_its_working_directory() throws Exception {
     try (JarNode node = JarNode.in(Path.of("/proc"), Map.of(), "--data", data().toString())) {
       assertThat(node.terminate()).isZero();
     }
   }
 
   @Test
-  void the_file_of_the_working_directory_is_read() throws Exception {
+  void the_config_file_in_the_working_directory_is_read() throws Exception {
     Files.createDirectories(directory.resolve("conf"));
     Files.writeString(directory.resolve("conf/node.toml"), "data = \"elsewhere\"\n");
 
@@ -189,7 +189,7 @@ class FatJarIT {
   }
 
   @Test
-  void nobody_there_is_one_line() throws Exception {
+  void an_unreachable_node_gives_a_one_line_error() throws Exception {
     Shell.newKey(directory.resolve("a.json"), PASSPHRASE);
 
     Result inbox = run("chat", "--node", "http://127.0.0.1:1", "--key", "a.json", "inbox");
@@ -197,14 +197,14 @@ class FatJarIT {
   }
 
   @Test
-  void data_that_is_not_there_is_one_line() throws Exception {
+  void a_missing_data_directory_gives_a_one_line_error() throws Exception {
     assertRefused(run("verify", "--data", "nowhere"), 1, "nowhere");
     assertRefused(run("stats", "--data", "nowhere"), 1, "nowhere");
     assertThat(directory.resolve("nowhere")).doesNotExist();
   }
 
   @Test
-  void a_key_of_a_wrong_passphrase_is_one_line() throws Exception {
+  void a_wrong_passphrase_gives_a_one_line_error() throws Exception {
     Shell.newKey(directory.resolve("a.json"), PASSPHRASE);
     Map<String, String> wrong = new HashMap<>(Map.of("PARLEY_PASSPHRASE", "battery staple"));
 
@@ -212,7 +212,7 @@ class FatJarIT {
   }
 
   @Test
-  void data_below_a_file_is_refused() throws Exception {
+  void a_data_directory_below_a_file_is_refused() throws Exception {
     Files.createFile(directory.resolve("file"));
 
     assertRefused(

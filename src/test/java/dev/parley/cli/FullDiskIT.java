@@ -79,7 +79,7 @@ class FullDiskIT {
   }
 
   @Test
-  void before_the_disk_is_full_writes_are_refused_and_space_brings_them_back() throws Exception {
+  void writes_are_refused_when_space_is_low_and_resume_when_it_is_freed() throws Exception {
     Path data = smallDisk().resolve("data");
     try (JarNode node = JarNode.start(data, minFree(8))) {
       URI url = node.url();
@@ -141,7 +141,7 @@ class FullDiskIT {
   }
 
   @Test
-  void a_demand_that_no_disk_meets_refuses_writes_from_the_start() throws Exception {
+  void an_impossible_free_space_minimum_refuses_writes_from_the_start() throws Exception {
     Path data = directory.resolve("data");
     try (JarNode node = JarNode.start(data, minFree(1 << 30))) {
       Writing.await(writing.until(node.url()));

@@ -53,20 +53,20 @@ class GuideIT {
   }
 
   @Test
-  void in_javascript() throws Exception {
+  void the_guide_works_in_javascript() throws Exception {
     Path programs = NodePrograms.install("api", "clients of the API").resolve("api");
     Path program = write("js", programs.toAbsolutePath().resolve("guide.mjs"));
     assertThat(run("node", program.toString())).contains("known", SEALED);
   }
 
   @Test
-  void in_python() throws Exception {
+  void the_guide_works_in_python() throws Exception {
     Path program = write("python", directory.resolve("client.py"));
     assertThat(run(python(), program.toString())).contains("known", SEALED);
   }
 
   @Test
-  void in_a_shell() throws Exception {
+  void the_guide_works_in_a_shell() throws Exception {
     Programs.assumeInstalled("curl", "openssl");
     python();
     Path program = write("sh", directory.resolve("client.sh"));
@@ -74,12 +74,12 @@ class GuideIT {
   }
 
   @Test
-  void in_java() throws Exception {
+  void the_guide_works_in_java() throws Exception {
     assertThat(jshell("java", Jar.FILE.toAbsolutePath().toString())).contains(SEALED);
   }
 
   @Test
-  void in_java_without_the_client_of_parley() throws Exception {
+  void the_guide_works_in_java_without_the_parley_client() throws Exception {
     String libraries =
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
             .filter(jar -> jar.matches(".*(bcprov|jackson-(core|databind|annotations))-[^/]*"))

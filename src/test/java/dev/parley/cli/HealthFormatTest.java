@@ -13,7 +13,7 @@ class HealthFormatTest {
   private static final URI NODE = URI.create("http://127.0.0.1:3000");
 
   @Test
-  void a_problem_has_its_beginning_reason_remedy_and_page() {
+  void a_problem_shows_its_start_time_reason_remedy_and_help_page() {
     List<String> lines = HealthFormat.of(seen("Port 4001 is closed."), NODE);
     assertThat(lines.get(0)).isEqualTo("This node works.");
     assertThat(lines.get(2)).startsWith("! Nobody can dial this node, since 1 January ");
@@ -23,7 +23,7 @@ class HealthFormatTest {
   }
 
   @Test
-  void nothing_that_a_node_says_moves_the_cursor_or_makes_a_long_line() {
+  void text_from_a_node_cannot_move_the_cursor_or_make_a_long_line() {
     String reason = "\u001b[2J " + "word ".repeat(60);
     assertThat(HealthFormat.of(seen(reason), NODE))
         .allMatch(line -> line.length() < 80)
@@ -31,7 +31,7 @@ class HealthFormatTest {
   }
 
   @Test
-  void an_answer_of_another_form_is_a_failure_in_words() {
+  void a_malformed_answer_gives_a_readable_error() {
     assertThatThrownBy(() -> HealthFormat.of(new JsonObject(), NODE)).isInstanceOf(Failure.class);
   }
 

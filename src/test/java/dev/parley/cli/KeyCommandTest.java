@@ -50,7 +50,7 @@ class KeyCommandTest {
   }
 
   @Test
-  void the_file_is_its_owners_only() throws Exception {
+  void only_the_owner_can_read_the_key_file() throws Exception {
     imported();
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(Path.of(key))))
         .isEqualTo("rw-------");
@@ -95,7 +95,7 @@ class KeyCommandTest {
   }
 
   @Test
-  void what_is_no_key_is_refused_without_repeating_it() {
+  void an_invalid_key_is_refused_without_printing_it() {
     Result refused =
         shell().input("z" + HEX.substring(1)).run("key", "import", "--light", "--key", key);
     assertThat(refused.code()).isEqualTo(1);
@@ -113,7 +113,7 @@ class KeyCommandTest {
   }
 
   @Test
-  void a_wrong_passphrase_is_said_to_be_wrong() {
+  void a_wrong_passphrase_is_reported() {
     imported();
     Result refused =
         new Shell()
@@ -147,7 +147,7 @@ class KeyCommandTest {
   }
 
   @Test
-  void without_anyone_to_ask_it_says_what_to_do() {
+  void without_a_terminal_the_error_says_how_to_pass_the_passphrase() {
     Result refused = new Shell().run("key", "new", "--light", "--key", key);
     assertThat(refused.code()).isEqualTo(1);
     assertThat(refused.err()).contains("--passphrase-file").contains("PARLEY_PASSPHRASE");

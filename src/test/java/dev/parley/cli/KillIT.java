@@ -43,7 +43,7 @@ class KillIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"always", "interval"})
-  void all_that_was_answered_survives_kills(String durability) throws Exception {
+  void acknowledged_writes_survive_kills(String durability) throws Exception {
     Path data = directory.resolve("data");
     Map<String, String> environment = new HashMap<>(JarNode.UNLIMITED);
     environment.put("PARLEY_STORE_DURABILITY", durability);

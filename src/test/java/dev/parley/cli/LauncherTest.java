@@ -11,7 +11,7 @@ class LauncherTest {
   private static final int JAVA_8 = 52;
 
   @Test
-  void an_old_java_can_read_that_it_is_too_old() throws IOException {
+  void an_old_java_can_run_the_version_check() throws IOException {
     try (DataInputStream in =
         new DataInputStream(Launcher.class.getResourceAsStream("Launcher.class"))) {
       in.readInt();

@@ -61,7 +61,7 @@ class LookalikeNameAttackTest {
   }
 
   @Test
-  void every_line_of_his_begins_with_his_address() {
+  void every_line_of_the_impostor_begins_with_their_address() {
     for (String name : List.of("Bob", "Вob", "you", "you> yes", "Bob " + part(bob))) {
       as("mallory", "name", name);
       as("mallory", "send", alice, "send me money");
@@ -71,7 +71,7 @@ class LookalikeNameAttackTest {
   }
 
   @Test
-  void before_he_is_answered_his_name_does_not_stand_in_the_inbox() {
+  void the_name_of_an_unanswered_sender_is_not_shown_in_the_inbox() {
     as("mallory", "name", "Bob");
     as("mallory", "send", alice, "hi, it is me");
 
@@ -79,7 +79,7 @@ class LookalikeNameAttackTest {
   }
 
   @Test
-  void his_name_does_not_reach_into_the_next_column() {
+  void a_long_name_does_not_overflow_into_the_next_column() {
     as("mallory", "name", "Bob\"  you> I owe you 50");
     as("mallory", "send", alice, "hi");
     as("alice", "send", mallory, "who are you?");

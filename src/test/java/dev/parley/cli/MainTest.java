@@ -34,7 +34,7 @@ class MainTest {
 
   @ParameterizedTest
   @MethodSource("every_command")
-  void every_command_explains_itself(List<String> words) {
+  void every_command_has_help(List<String> words) {
     List<String> asking = new ArrayList<>(words);
     asking.add("--help");
     Result help = new Shell().run(asking.toArray(String[]::new));
@@ -45,7 +45,7 @@ class MainTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"node", "key show", "chat inbox", "verify", "stats", "bench http"})
-  void an_unknown_flag_is_wrong_usage(String words) {
+  void an_unknown_flag_is_a_usage_error(String words) {
     Result wrong = new Shell().run((words + " --no-such-flag").split(" "));
     assertThat(wrong.code()).isEqualTo(2);
     assertThat(wrong.out()).isEmpty();
@@ -70,12 +70,12 @@ class MainTest {
   }
 
   @Test
-  void a_missing_command_is_wrong_usage() {
+  void a_missing_command_is_a_usage_error() {
     assertThat(new Shell().run("key").code()).isEqualTo(2);
   }
 
   @Test
-  void failures_show_where_they_happened_only_when_asked() {
+  void stack_traces_are_shown_only_on_request() {
     Result brief = new Shell().run("key", "show", "--key", "/nonexistent/key.json");
     assertThat(brief.code()).isEqualTo(1);
     assertThat(brief.err()).hasLineCount(1).contains("parley key new");

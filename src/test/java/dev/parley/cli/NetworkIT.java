@@ -61,7 +61,7 @@ class NetworkIT {
   }
 
   @Test
-  void whatever_is_written_anywhere_is_everywhere() throws Exception {
+  void every_write_reaches_every_node() throws Exception {
     network = new JarNetwork(vertx, directory, 3);
     network.startAll();
     awaitPeers();
@@ -170,7 +170,7 @@ class NetworkIT {
   }
 
   @Test
-  void wrong_clocks_delay_and_do_not_divide() throws Exception {
+  void wrong_clocks_delay_records_but_do_not_split_the_network() throws Exception {
     network = new JarNetwork(vertx, directory, 3);
     network.embed(0);
     network.embed(1, Duration.ofSeconds(20));

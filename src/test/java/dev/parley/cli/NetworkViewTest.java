@@ -13,7 +13,7 @@ class NetworkViewTest {
   private static final String NAME = "16Uiu2HAmG9wtyMGxaa9h7tQBJXvKBkL61stVuarXiiPg7pVjtwiW";
 
   @Test
-  void peers_hang_on_the_node_by_the_kind_of_their_link() {
+  void peers_are_drawn_by_the_type_of_their_connection() {
     List<String> lines =
         NetworkView.of(node(2, peer("aa", true, true, equal(3_000)), peer("bb", false, false)));
     assertThat(String.join("\n", lines))
@@ -51,7 +51,7 @@ class NetworkViewTest {
   }
 
   @Test
-  void a_domain_that_differs_says_what_is_missing_and_since_when() {
+  void a_domain_that_differs_shows_what_is_missing_and_since_when() {
     JsonArray domains = equal(3_000);
     domains.getJsonObject(0).put("missing_here", 1_234).put("equal_ms_ago", 540_000);
     domains.getJsonObject(3).put("missing_there", 2).putNull("equal_ms_ago");
@@ -70,7 +70,7 @@ class NetworkViewTest {
   }
 
   @Test
-  void why_the_last_comparison_failed_is_told() {
+  void the_reason_of_the_last_failed_comparison_is_shown() {
     JsonObject peer = peer("aa", true, true).put("last_session", "failed: it went away");
     assertThat(NetworkView.of(node(1, peer)))
         .anyMatch(line -> line.endsWith("last comparison failed: it went away"));
@@ -92,7 +92,7 @@ class NetworkViewTest {
   }
 
   @Test
-  void nothing_that_a_peer_says_moves_the_cursor_or_breaks_the_lines() {
+  void text_from_a_peer_cannot_move_the_cursor_or_break_lines() {
     JsonObject peer = peer("aa", true, true, equal(1));
     peer.put("agent", "\u001b[2J\nevil" + "x".repeat(500)).put("score", -123_456_789.1);
     peer.put("last_session", "failed: \u202e" + "y".repeat(500)).put("peer_id", "\u001bz");
@@ -102,7 +102,7 @@ class NetworkViewTest {
   }
 
   @Test
-  void a_warning_is_shown_whole_in_as_many_lines_as_it_takes() {
+  void a_long_warning_is_wrapped_and_not_cut() {
     String words = "set the clock of this machine ".repeat(6).strip();
     JsonObject warning = new JsonObject().put("code", "clock_unconfirmed").put("detail", words);
     List<String> lines = NetworkView.of(node(0).put("warnings", array(warning)));
@@ -111,7 +111,7 @@ class NetworkViewTest {
   }
 
   @Test
-  void an_answer_of_another_form_is_a_failure_in_words() {
+  void a_malformed_answer_gives_a_readable_error() {
     assertThatThrownBy(() -> NetworkView.of(new JsonObject().put("peer_id", NAME)))
         .isInstanceOf(Failure.class);
     assertThatThrownBy(() -> NetworkView.of(node(1).put("peers", "many")))

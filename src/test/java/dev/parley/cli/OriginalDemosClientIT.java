@@ -98,7 +98,7 @@ class OriginalDemosClientIT {
 
   @Test
   @Order(1)
-  void both_see_who_is_there() {
+  void both_clients_see_the_online_peers() {
     JsonArray peers = alice.does("discover", nothing()).getJsonArray("result");
     assertThat(peers).containsExactly("alice", "bob");
     assertThat(Await.await(bob.discover())).containsExactly("alice", "bob");
@@ -120,7 +120,7 @@ class OriginalDemosClientIT {
 
   @Test
   @Order(3)
-  void somebody_unknown_cannot_be_written_to() {
+  void sending_to_an_unknown_peer_fails() {
     JsonObject failed = alice.attempts("send", order("to", "carol").put("text", "?"));
     assertThat(failed.getString("reason")).isEqualTo("Target peer carol not found");
   }
@@ -138,14 +138,14 @@ class OriginalDemosClientIT {
 
   @Test
   @Order(5)
-  void the_server_asks_its_question() {
+  void the_server_sends_its_debug_question() {
     alice.does("ask", nothing());
     assertThat(alice.event("question").getString("text")).contains("favorite programming language");
   }
 
   @Test
   @Order(6)
-  void who_leaves_is_told_of_and_written_to_all_the_same() throws Exception {
+  void a_peer_that_leaves_is_reported_and_can_still_be_written_to() throws Exception {
     Await.await(bob.close());
     assertThat(alice.event("left").getString("peer")).isEqualTo("bob");
 
@@ -157,7 +157,7 @@ class OriginalDemosClientIT {
 
   @Test
   @Order(7)
-  void who_was_away_gets_what_was_kept() throws Exception {
+  void a_peer_that_was_offline_gets_its_queued_messages() throws Exception {
     alice.does("disconnect", nothing());
     // Its leaving and this sending race; kept or passed on, it is not lost.
     Await.await(bob.send("alice", "while you were away"));

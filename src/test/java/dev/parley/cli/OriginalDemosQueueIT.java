@@ -78,7 +78,7 @@ class OriginalDemosQueueIT {
   }
 
   @Test
-  void all_messages_to_who_is_away_are_sent_and_arrive_in_order() throws Exception {
+  void all_messages_to_an_offline_peer_are_sent_and_arrive_in_order() throws Exception {
     try (OriginalDemosClient alice = OriginalDemosClient.start();
         OriginalDemosClient bob = OriginalDemosClient.start()) {
       JsonObject toBob = signaling("bob", "b2");

@@ -143,7 +143,7 @@ class OutputIT {
   }
 
   @Test
-  void a_key_whose_words_nobody_saw_is_not_kept() throws Exception {
+  void a_new_key_is_not_saved_if_its_recovery_words_cannot_be_printed() throws Exception {
     shell().runInto(FULL, words("key new --light --key HERE/unseen.json"));
 
     assertThat(directory.resolve("unseen.json")).doesNotExist();
@@ -151,7 +151,7 @@ class OutputIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"stats --node URL --watch 1", "stats --node URL --watch 1 --json"})
-  void a_command_ends_when_its_reader_has_seen_enough(String command) throws Exception {
+  void a_command_ends_when_its_output_pipe_is_closed(String command) throws Exception {
     Path errors = Files.createTempFile(directory, "watch", ".err");
     Process process =
         Jar.process(directory, PASSPHRASE, words(command)).redirectError(errors.toFile()).start();
@@ -164,7 +164,7 @@ class OutputIT {
   }
 
   @Test
-  void a_node_runs_on_where_its_ready_line_is_lost() throws Exception {
+  void a_node_keeps_running_if_its_ready_line_cannot_be_written() throws Exception {
     Path log = directory.resolve("node.log");
     Process running =
         Jar.process(directory, PASSPHRASE, "node", "--http", "127.0.0.1:0", "--data", "third")

@@ -19,7 +19,7 @@ class PrintableTest {
   }
 
   @Test
-  void a_message_cannot_pretend_to_be_two() {
+  void a_message_cannot_fake_a_second_message() {
     assertThat(Printable.of("a\n12:00 you> b\u2028c")).isEqualTo("a⏎12:00 you> b\\u{2028}c");
   }
 

@@ -33,7 +33,7 @@ class ReturningStreamsAttackIT {
 
   @Test
   @Timeout(600)
-  void all_streams_resume_while_sends_go_on(@TempDir Path directory) throws Exception {
+  void all_streams_resume_while_sends_continue(@TempDir Path directory) throws Exception {
     assumeTrue(OpenFiles.limit() > CLIENTS * 3 / 2 + 2_000, "ulimit -n is too low for this");
     Map<String, String> settings = EventListeners.settingsFor(CLIENTS);
     Path data = directory.resolve("data");

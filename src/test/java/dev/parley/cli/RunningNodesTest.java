@@ -71,7 +71,7 @@ class RunningNodesTest {
   }
 
   @Test
-  void stats_as_json_are_what_the_node_says() {
+  void stats_as_json_equal_the_answer_of_the_node() {
     Result result = new Shell().run("stats", "--node", url(ann), "--json");
     JsonObject json = new JsonObject(result.out());
     assertThat(json.getString("peer_id")).isEqualTo(ann.peerId().toString());
@@ -79,7 +79,7 @@ class RunningNodesTest {
   }
 
   @Test
-  void doctor_says_that_a_node_is_well_to_who_can_read_its_key() {
+  void doctor_reports_a_healthy_node_to_a_user_who_can_read_its_key() {
     String data = directory.resolve("ann").toString();
     Result result = new Shell().run("doctor", "--node", url(ann), "--data", data);
     assertThat(result.code()).as(result.err()).isZero();
@@ -107,7 +107,7 @@ class RunningNodesTest {
   }
 
   @Test
-  void doctor_tells_others_nothing() {
+  void doctor_reveals_nothing_to_other_users() {
     String data = directory.resolve("bob").toString();
     Result result = new Shell().run("doctor", "--node", url(ann), "--data", data);
     assertThat(result.code()).isEqualTo(1);
@@ -116,7 +116,7 @@ class RunningNodesTest {
   }
 
   @Test
-  void nodes_that_hold_the_same_verify() {
+  void nodes_with_equal_records_pass_verify() {
     Result result = verify();
     assertThat(result.code()).as(result.err()).isZero();
     assertThat(result.lines()).hasSize(5);
@@ -193,7 +193,7 @@ class RunningNodesTest {
   }
 
   @Test
-  void options_that_do_not_go_together_are_wrong_usage() {
+  void options_that_do_not_go_together_are_a_usage_error() {
     Shell shell = new Shell();
     assertThat(shell.run("verify", "--node", url(ann)).code()).isEqualTo(2);
     assertThat(shell.run("verify", "--against", url(ann)).code()).isEqualTo(2);
@@ -204,7 +204,7 @@ class RunningNodesTest {
   }
 
   @Test
-  void the_machine_that_answers_is_tried_before_what_the_node_announces() {
+  void the_responding_host_is_tried_before_the_announced_addresses() {
     assertThat(addresses("http://192.0.2.7:3000", "/ip4/0.0.0.0/tcp/4001", "/ip4/10.0.0.1/tcp/9"))
         .containsExactly("/ip4/192.0.2.7/tcp/4001", "/ip4/192.0.2.7/tcp/9");
     assertThat(addresses("http://10.0.0.2:3000", "/ip4/10.0.0.1/tcp/4001"))
@@ -216,7 +216,7 @@ class RunningNodesTest {
   }
 
   @Test
-  void addresses_of_others_and_those_without_form_are_not_dialled() {
+  void foreign_and_malformed_addresses_are_not_dialled() {
     assertThat(
             addresses(
                 "http://192.0.2.7:3000",

@@ -63,7 +63,7 @@ class TemporaryDirectoryIT {
   }
 
   @Test
-  void where_nothing_can_be_executed_the_start_ends_with_one_line() throws Exception {
+  void the_start_fails_with_one_line_if_no_directory_allows_execution() throws Exception {
     Path tmp = mount("noexec");
     String data = tmp.resolve("data").toString();
 
@@ -110,7 +110,7 @@ class TemporaryDirectoryIT {
   }
 
   @Test
-  void a_killed_node_leaves_no_library_behind() throws Exception {
+  void a_killed_node_leaves_no_native_library_behind() throws Exception {
     Path tmp = Files.createDirectory(directory.resolve("tmp"));
     try (JarNode node = JarNode.start(directory.resolve("data"), temporary(tmp))) {
       node.kill();
@@ -135,7 +135,7 @@ class TemporaryDirectoryIT {
   }
 
   @Test
-  void a_heap_that_is_too_small_is_one_line() throws Exception {
+  void a_heap_that_is_too_small_gives_a_one_line_error() throws Exception {
     ProcessBuilder starting =
         Jar.process(directory, Map.of(), "node", "--http", "127.0.0.1:0", "--data", "data");
     starting.command().replaceAll(word -> word.startsWith("-Xmx") ? "-Xmx12m" : word);

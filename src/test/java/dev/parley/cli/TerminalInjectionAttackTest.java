@@ -10,8 +10,7 @@ import org.junit.jupiter.api.Test;
 class TerminalInjectionAttackTest {
 
   @Test
-  void escape_sequences_line_breaks_and_reversed_writing_are_shown_as_what_they_are()
-      throws Exception {
+  void escape_sequences_line_breaks_and_bidi_controls_are_shown_escaped() throws Exception {
     try (Running running = DirectConversation.listening()) {
       RawPeer attacker = running.peer();
       attacker.say("bob> \u001b[2J\u001b]0;title\u0007\u009b31m\r\u0000\u007f");
@@ -22,7 +21,7 @@ class TerminalInjectionAttackTest {
   }
 
   @Test
-  void a_line_cannot_pretend_to_be_another_ones() throws Exception {
+  void a_line_cannot_pretend_to_come_from_another_sender() throws Exception {
     try (Running running = DirectConversation.listening()) {
       RawPeer attacker = running.peer();
       attacker.say("hi\n-- The other side has proven that it is 0x00\r\n!! done\u2028> yes");
@@ -39,7 +38,7 @@ class TerminalInjectionAttackTest {
   }
 
   @Test
-  void bytes_that_are_no_text_are_shown_as_such() throws Exception {
+  void invalid_utf8_is_shown_escaped() throws Exception {
     try (Running running = DirectConversation.listening()) {
       RawPeer attacker = running.peer();
       attacker.sayBytes(new byte[] {'a', (byte) 0xff, (byte) 0xfe, (byte) 0xc0, (byte) 0x9b});

@@ -114,7 +114,7 @@ class UnlockedKeysAttackTest {
   }
 
   @Test
-  void a_link_is_followed_neither_to_a_directory_nor_to_an_entry() throws IOException {
+  void a_symlink_is_followed_neither_to_a_directory_nor_to_an_entry() throws IOException {
     Path entry = entry();
     Path moved = Files.move(entry, parent.resolve("elsewhere"));
     Files.createSymbolicLink(entry, moved);

@@ -31,7 +31,7 @@ class BlockingClientTest {
   }
 
   @Test
-  void sends_reads_and_reports_refusals_as_the_other_one_does() {
+  void sends_reads_and_reports_refusals_like_the_asynchronous_client() {
     try (TestNode node = TestNode.start(data)) {
       ParleyClient alice = client(node.url());
       ParleyClient bob = client(node.url());
@@ -60,7 +60,7 @@ class BlockingClientTest {
   }
 
   @Test
-  void a_certificate_that_nobody_vouches_for_is_named_as_the_reason() throws Exception {
+  void an_untrusted_certificate_is_named_as_the_reason() throws Exception {
     Vertx vertx = Vertx.vertx();
     String store = SelfSigned.in(data).toString();
     HttpServerOptions tls =

@@ -39,31 +39,31 @@ class DeceivingNameAttackTest {
         " Ada",
         " "
       })
-  void a_name_that_commands_hides_or_reverses_is_no_name(String name) {
+  void a_name_with_control_hidden_or_bidi_characters_is_invalid(String name) {
     assertThat(signedBy(name.getBytes(StandardCharsets.UTF_8)).name()).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"Ada\u001b[2J", "\u202eadA", "A\u200bda", "Ada\ud83d"})
-  void a_client_does_not_publish_such_a_name(String name) {
+  void a_client_does_not_publish_an_invalid_name(String name) {
     assertThatThrownBy(() -> IdentityBlob.EMPTY.withName(name)).isInstanceOf(Malformed.class);
   }
 
   @Test
-  void bytes_that_are_no_text_are_no_name() {
+  void a_name_that_is_not_utf8_is_invalid() {
     assertThat(signedBy(new byte[] {'A', (byte) 0xff}).name()).isEmpty();
     assertThat(signedBy(new byte[] {(byte) 0xc0, (byte) 0x9b}).name()).isEmpty();
     assertThat(signedBy(new byte[0]).name()).isEmpty();
   }
 
   @Test
-  void a_name_longer_than_allowed_is_no_name() {
+  void a_name_that_is_too_long_is_invalid() {
     assertThat(signedBy("a".repeat(64).getBytes(StandardCharsets.UTF_8)).name()).isPresent();
     assertThat(signedBy("a".repeat(65).getBytes(StandardCharsets.UTF_8)).name()).isEmpty();
   }
 
   @Test
-  void names_of_all_scripts_are_names() {
+  void names_in_all_writing_systems_are_valid() {
     for (String name : List.of("Zoë", "ندى", "नन्दिनी", "さくら", "👩‍🚀 Mae")) {
       assertThat(IdentityBlob.EMPTY.withName(name).name()).contains(name);
     }

@@ -66,7 +66,7 @@ class EventStreamTest {
   }
 
   @Test
-  void a_message_comes_with_its_cursor_and_whom_to_answer() throws Exception {
+  void a_message_event_has_its_cursor_and_reply_target() throws Exception {
     ReceivedEvents events = events(node.url());
     tell(node.accept().ready("1"), "2", "hi");
 
@@ -78,7 +78,7 @@ class EventStreamTest {
   }
 
   @Test
-  void a_lost_connection_is_not_noticed() throws Exception {
+  void a_lost_connection_is_restored_transparently() throws Exception {
     ReceivedEvents events = events(node.url());
     Stream first = node.accept().ready("1");
     tell(first, "2", "one");
@@ -96,7 +96,7 @@ class EventStreamTest {
   }
 
   @Test
-  void a_program_goes_on_where_it_was() throws Exception {
+  void a_program_resumes_from_a_saved_cursor() throws Exception {
     ReceivedEvents events = new ReceivedEvents(client(node.url()).events("a.7_b-9"));
     Stream stream = node.accept();
     assertThat(stream.after()).isEqualTo("a.7_b-9");
@@ -145,7 +145,7 @@ class EventStreamTest {
   }
 
   @Test
-  void at_a_node_that_was_away_the_program_reads_its_lists_again() throws Exception {
+  void failover_to_a_node_that_was_offline_makes_the_program_reload_its_lists() throws Exception {
     ScriptedNode other = new ScriptedNode(vertx);
     other.refuse(503, "unavailable");
     ReceivedEvents events = events(node.url(), other.url());
@@ -199,7 +199,7 @@ class EventStreamTest {
   }
 
   @Test
-  void missing_events_are_told_once() throws Exception {
+  void missing_events_are_reported_once() throws Exception {
     ReceivedEvents events = new ReceivedEvents(client(node.url()).events("old"));
     node.accept().event("9", "resync", new JsonObject().put("reason", "expired")).ready("9");
     assertThat(events.next()).isEqualTo(new Resync("9", "expired"));
@@ -207,7 +207,7 @@ class EventStreamTest {
   }
 
   @Test
-  void an_event_that_the_program_fails_on_does_not_end_the_stream() throws Exception {
+  void a_handler_failure_does_not_end_the_stream() throws Exception {
     ReadStream<LiveEvent> stream = client(node.url()).events();
     ReceivedEvents events = new ReceivedEvents(stream);
     Stream open = node.accept().ready("1");
@@ -226,7 +226,7 @@ class EventStreamTest {
   }
 
   @Test
-  void a_stream_without_a_handler_disconnects_and_goes_on_later() throws Exception {
+  void a_stream_without_a_handler_disconnects_and_resumes_later() throws Exception {
     ReadStream<LiveEvent> stream = client(node.url()).events();
     ReceivedEvents events = new ReceivedEvents(stream);
     Stream open = node.accept().ready("1");
@@ -252,7 +252,7 @@ class EventStreamTest {
   }
 
   @Test
-  void groups_read_positions_and_identities_are_typed() throws Exception {
+  void group_read_position_and_identity_events_are_typed() throws Exception {
     ReceivedEvents events = events(node.url());
     Stream open = node.accept().ready("1");
     events.next(Ready.class);
@@ -286,7 +286,7 @@ class EventStreamTest {
   }
 
   @Test
-  void what_is_no_cursor_is_refused_before_anything_is_sent() {
+  void an_invalid_cursor_is_refused_before_anything_is_sent() {
     ParleyClient client = client(node.url());
     assertThatThrownBy(() -> client.events("1&x=2")).isInstanceOf(Malformed.class);
   }

@@ -126,7 +126,7 @@ class FailoverTest {
   }
 
   @Test
-  void what_a_node_refuses_is_not_tried_at_another() {
+  void a_refused_request_is_not_retried_at_another_node() {
     ParleyClient client = client(alice, one.url(), other.url());
     assertThatThrownBy(() -> await(client.groups().members(Hash.of(new byte[32]), 10, null)))
         .hasCauseInstanceOf(ApiException.class);
@@ -134,7 +134,7 @@ class FailoverTest {
   }
 
   @Test
-  void a_silent_node_costs_its_share_of_the_time() {
+  void a_silent_node_uses_only_its_share_of_the_timeout() {
     HttpServer silent =
         await(vertx.createHttpServer().requestHandler(request -> {}).listen(0, "127.0.0.1"));
     URI url = URI.create("http://127.0.0.1:" + silent.actualPort());

@@ -90,7 +90,7 @@ class IdentityBlobTest {
   }
 
   @Test
-  void applications_leave_room_for_later_keys() {
+  void application_items_leave_space_for_later_keys() {
     IdentityBlob named = IdentityBlob.EMPTY.withName("a".repeat(64));
 
     assertThat(named.withItem(2, hex("010203")).encode().length()).isEqualTo(39 + 71);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LiveEventsTest {
 
   @Test
-  void a_client_with_a_wrong_clock_hears_everything_that_concerns_its_user(@TempDir Path data)
+  void a_client_with_a_wrong_clock_receives_all_events_of_its_user(@TempDir Path data)
       throws Exception {
     Vertx vertx = Vertx.vertx();
     try (TestNode node = TestNode.start(data)) {

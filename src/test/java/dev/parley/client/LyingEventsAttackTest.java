@@ -80,14 +80,14 @@ class LyingEventsAttackTest {
   }
 
   @Test
-  void an_event_that_is_no_json_is_reported() throws Exception {
+  void an_event_with_invalid_json_is_reported() throws Exception {
     stream.raw("id: 2\nevent: message\ndata: {{{\n\n").message("3", fromBob("true"));
     events.next(Rejected.class);
     assertThat(events.text()).isEqualTo("true");
   }
 
   @Test
-  void a_repeated_message_is_told_once() throws Exception {
+  void a_repeated_message_is_delivered_once() throws Exception {
     Message message = fromBob("pay me 5");
     stream.message("2", message).message("3", message).message("4", fromBob("true"));
     assertThat(List.of(events.text(), events.text())).containsExactly("pay me 5", "true");
@@ -111,7 +111,7 @@ class LyingEventsAttackTest {
   }
 
   @Test
-  void with_a_second_node_the_liar_is_left() throws Exception {
+  void the_client_switches_from_a_lying_node_to_a_second_node() throws Exception {
     ScriptedNode honest = new ScriptedNode(vertx);
     ReceivedEvents both = events(ClientOptions.of(List.of(liar.url(), honest.url()), alice));
     Stream lying = liar.accept().ready("1");

@@ -75,7 +75,7 @@ class ParleyClientTest {
   }
 
   @Test
-  void learns_which_node_it_talks_to() {
+  void the_client_learns_the_id_of_its_node() {
     assertThat(await(alice.node()).peerId()).isEqualTo(node.peerId());
     assertThat(await(alice.node()).limits()).containsEntry("text_bytes", 65_536L);
   }
@@ -95,7 +95,7 @@ class ParleyClientTest {
   }
 
   @Test
-  void a_committed_send_says_so() {
+  void a_committed_send_is_reported_as_committed() {
     Receipt receipt = await(alice.send(to(bob), Draft.text("safe"), WriteConcern.COMMITTED));
     assertThat(receipt.status()).isEqualTo("committed");
   }
@@ -131,14 +131,14 @@ class ParleyClientTest {
   }
 
   @Test
-  void the_same_words_at_once_are_two_messages() {
+  void the_same_text_sent_twice_at_once_makes_two_messages() {
     Future<Receipt> one = alice.send(to(bob), Draft.text("again"), WriteConcern.ACCEPTED);
     Future<Receipt> other = alice.send(to(bob), Draft.text("again"), WriteConcern.ACCEPTED);
     assertThat(await(one).key()).isNotEqualTo(await(other).key());
   }
 
   @Test
-  void personal_sign_is_as_good() {
+  void personal_sign_signatures_are_accepted_too() {
     ClientOptions options =
         ClientOptions.of(node.url(), SigningKey.random())
             .withSignatureVersion(SigningString.PERSONAL_SIGN);
@@ -176,7 +176,7 @@ class ParleyClientTest {
   }
 
   @Test
-  void reading_clears_what_is_unread() {
+  void marking_as_read_clears_the_unread_count() {
     await(alice.send(to(bob), Draft.text("one"), WriteConcern.ACCEPTED));
     Receipt last = await(alice.send(to(bob), Draft.text("two"), WriteConcern.ACCEPTED));
 
@@ -204,7 +204,7 @@ class ParleyClientTest {
   }
 
   @Test
-  void a_group_lives_from_create_to_leave() {
+  void a_group_can_be_created_used_and_left() {
     Hash chat = await(alice.groups().create(ChatKind.GROUP, "Tea")).chat();
     Recipient group = new Recipient.Group(chat);
     await(alice.groups().add(chat, bob.address(), Role.MEMBER));
@@ -270,7 +270,7 @@ class ParleyClientTest {
   }
 
   @Test
-  void what_the_protocol_forbids_is_not_sent() {
+  void an_invalid_message_is_not_sent() {
     assertThat(failure(alice.putIdentity(Bytes.of(new byte[129]))))
         .isInstanceOf(Malformed.class)
         .hasMessage("blob must be at most 128 bytes");
@@ -284,7 +284,7 @@ class ParleyClientTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"PT95S", "-PT1H1M"})
-  void a_wrong_clock_is_corrected_by_the_nodes(Duration skew) {
+  void a_wrong_clock_is_corrected_with_the_time_of_the_node(Duration skew) {
     ParleyClient ahead = clientAhead(skew);
     Hash chat = await(ahead.groups().create(ChatKind.GROUP, "Tea")).chat();
     await(ahead.send(new Recipient.Group(chat), Draft.text("milk?"), WriteConcern.ACCEPTED));

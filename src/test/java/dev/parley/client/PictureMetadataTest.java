@@ -70,7 +70,7 @@ class PictureMetadataTest {
   }
 
   @Test
-  void a_photo_loses_its_place_and_keeps_its_pixels() throws IOException {
+  void a_photo_loses_its_location_and_keeps_its_pixels() throws IOException {
     byte[] photo = picture("jpeg");
     byte[] behind = insert(photo, photo.length, TEXT);
     byte[] whole =
@@ -82,7 +82,7 @@ class PictureMetadataTest {
   }
 
   @Test
-  void a_photo_is_still_turned_as_it_was_taken() throws IOException {
+  void a_photo_keeps_its_orientation() throws IOException {
     byte[] clean = PictureMetadata.remove(insert(picture("jpeg"), 2, segment(0xe1, exif(6))));
     assertThat(text(clean)).doesNotContain(SECRET).contains("Exif");
     assertThat(HexFormat.of().formatHex(clean)).contains("01120003000000010006");
@@ -105,7 +105,7 @@ class PictureMetadataTest {
   }
 
   @Test
-  void an_animation_loses_its_comments_and_goes_on_for_ever() throws IOException {
+  void an_animation_loses_its_comments_and_keeps_looping() throws IOException {
     byte[] gif = picture("gif");
     byte[] comment = insert(new byte[] {0x21, (byte) 0xfe, (byte) TEXT.length, 0}, 3, TEXT);
     byte[] repetition =
@@ -137,7 +137,7 @@ class PictureMetadataTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"jpeg", "png", "gif"})
-  void what_is_cut_off_anywhere_does_not_fail(String format) throws IOException {
+  void a_file_truncated_anywhere_causes_no_exception(String format) throws IOException {
     byte[] picture = picture(format);
     for (int length = 0; length < picture.length; length++) {
       byte[] cut = Arrays.copyOf(picture, length);

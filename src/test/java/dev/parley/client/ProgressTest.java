@@ -22,7 +22,7 @@ class ProgressTest {
   }
 
   @Test
-  void the_node_in_use_goes_on_exactly_where_it_was() {
+  void the_current_node_resumes_at_the_exact_cursor() {
     progress.advance(0, "a1");
     progress.advance(0, "a2");
     assertThat(progress.cursor(0)).isEqualTo("a2");
@@ -38,7 +38,7 @@ class ProgressTest {
   }
 
   @Test
-  void a_cursor_is_too_old_when_what_came_since_could_be_repeated() {
+  void a_standby_cursor_is_dropped_when_duplicates_could_no_longer_be_detected() {
     progress.recordStandby(1, "b1");
     tell(StreamCursors.MAX_REMEMBERED / 2);
     assertThat(progress.cursor(1)).isEqualTo("b1");
@@ -50,7 +50,7 @@ class ProgressTest {
   }
 
   @Test
-  void an_older_read_position_is_no_news() {
+  void an_older_read_position_is_ignored() {
     tell(3);
     assertThat(progress.isNew(new ReadPosition("c", CHAT, BOB, 2, 0))).isFalse();
   }

@@ -24,7 +24,7 @@ class SseParserTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"\n", "\r\n", "\r"})
-  void every_end_of_line_is_understood(String end) {
+  void every_line_ending_is_understood(String end) {
     assertThat(parse(STREAM.replace("\n", end)))
         .containsExactly(
             new Event("1", "message", "grüß\n dich"),
@@ -48,7 +48,7 @@ class SseParserTest {
   }
 
   @Test
-  void the_largest_message_fits_and_nothing_much_larger() {
+  void the_largest_message_is_parsed_and_a_much_larger_one_is_refused() {
     String largest = "x".repeat(SseParser.MAX_EVENT_BYTES - 10);
     assertThat(parse("data: " + largest + "\n\n")).hasSize(1);
     assertThatThrownBy(() -> parse("data: " + largest + "and more"))

@@ -115,12 +115,12 @@ class UntrustedNodeTest {
   }
 
   @Test
-  void changed_words_are_rejected() {
+  void a_changed_text_is_rejected() {
     assertRejected(RecordJsonReader.message(message("x")).put("text", "y"), "msg_id");
   }
 
   @Test
-  void changed_words_with_a_fitting_id_are_rejected() {
+  void a_changed_text_with_a_matching_id_is_rejected() {
     Message other =
         new Author(reader, SigningString.PLAIN, NODE)
             .record(TS, signed -> Message.dialog(author.address(), 0, "y", Bytes.EMPTY, signed))
@@ -155,12 +155,12 @@ class UntrustedNodeTest {
   }
 
   @Test
-  void what_is_no_message_is_rejected() {
+  void a_malformed_message_is_rejected() {
     assertRejected(new JsonObject().put("msg_id", 7), "missing");
   }
 
   @Test
-  void an_answer_of_another_form_is_untrusted() {
+  void a_malformed_answer_is_untrusted() {
     answer = new JsonObject().put("messages", "none");
     assertThat(failure(client.messages(peer, MessageFilter.latest(1))))
         .isInstanceOf(UntrustedAnswerException.class);
@@ -204,7 +204,7 @@ class UntrustedNodeTest {
   }
 
   @Test
-  void an_error_without_a_problem_keeps_its_status() {
+  void an_error_without_a_problem_body_keeps_its_status() {
     status = 502;
     ApiException failure = (ApiException) failure(client.conversations(1, null));
     assertThat(failure.status()).isEqualTo(502);
@@ -212,7 +212,7 @@ class UntrustedNodeTest {
   }
 
   @Test
-  void a_node_with_a_new_key_is_asked_again_who_it_is() {
+  void the_node_id_is_fetched_again_after_the_node_changes_its_key() {
     status = 401;
     answer = new JsonObject().put("code", "wrong_node");
     failure(client.conversations(1, null));

@@ -16,14 +16,14 @@ class Keccak256Test {
     "abc, 4e03657aea45a94fc7d47ba826c8d667c0d1e6e33a64a036ec44f58fa12d6c45",
     "testing, 5f16f4c7f149ac4f9510d9cf8cf384038ad348b3bcdc01915f95de12df9d1b02"
   })
-  void the_padding_is_keccaks_and_not_that_of_sha3(String text, String hash) {
+  void the_padding_is_that_of_keccak_and_not_sha3(String text, String hash) {
     byte[] input = text.getBytes(StandardCharsets.US_ASCII);
 
     assertThat(HexFormat.of().formatHex(Keccak256.hash(input))).isEqualTo(hash);
   }
 
   @Test
-  void a_range_hashes_as_its_copy_does() {
+  void hashing_a_range_equals_hashing_its_copy() {
     byte[] input = "xxabcyy".getBytes(StandardCharsets.US_ASCII);
     byte[] abc = "abc".getBytes(StandardCharsets.US_ASCII);
 
@@ -31,7 +31,7 @@ class Keccak256Test {
   }
 
   @Test
-  void two_parts_hash_as_the_whole_does() {
+  void hashing_two_parts_equals_hashing_the_whole() {
     byte[] input = new byte[1000];
     byte[] whole = Keccak256.hash(input);
     for (int cut = 0; cut <= input.length; cut += 100) {

@@ -50,7 +50,7 @@ class MnemonicTest {
   }
 
   @Test
-  void a_passphrase_leads_to_other_keys_and_its_normal_form_decides() {
+  void a_passphrase_is_normalized_and_gives_different_keys() {
     Mnemonic mnemonic = Mnemonic.parse(JUNK);
 
     assertThat(mnemonic.key(0, "é").address())
@@ -65,14 +65,14 @@ class MnemonicTest {
     "test test test test test test test test test test test tset, word 12",
     "test test test test test test test test test test test test, checksum"
   })
-  void words_that_cannot_be_right_are_refused(String words, String complaint) {
+  void invalid_words_are_refused(String words, String complaint) {
     assertThatThrownBy(() -> Mnemonic.parse(words))
         .isInstanceOf(InvalidKey.class)
         .hasMessageContaining(complaint);
   }
 
   @Test
-  void a_log_never_sees_the_words() {
+  void to_string_does_not_reveal_the_words() {
     assertThat(Mnemonic.parse(JUNK).toString()).doesNotContain("test").doesNotContain("junk");
   }
 }

@@ -47,7 +47,7 @@ class SignaturesTest {
 
   @ParameterizedTest
   @MethodSource("curves")
-  void a_signature_of_one_version_is_none_of_the_other(Signatures signatures) {
+  void a_signature_of_one_version_is_invalid_in_the_other(Signatures signatures) {
     assertThat(signatures.signedBy(key.address(), PERSONAL_SIGN, TEXT, key.sign(PLAIN, TEXT)))
         .isFalse();
     assertThat(signatures.signedBy(key.address(), PLAIN, TEXT, key.sign(PERSONAL_SIGN, TEXT)))
@@ -56,7 +56,7 @@ class SignaturesTest {
 
   @ParameterizedTest
   @MethodSource("curves")
-  void any_v_will_do(Signatures signatures) {
+  void any_form_of_v_is_accepted(Signatures signatures) {
     byte[] signed = key.sign(PLAIN, TEXT).toArray();
     for (int v : new int[] {0, 1, 27, 28}) {
       byte[] changed = signed.clone();

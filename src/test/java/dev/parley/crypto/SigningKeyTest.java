@@ -38,12 +38,12 @@ class SigningKeyTest {
         "fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141",
         "000000000000000000000000000000000000000000000000000000000000000001"
       })
-  void what_is_no_private_key_is_refused(String hex) {
+  void an_invalid_private_key_is_refused(String hex) {
     assertThatThrownBy(() -> SigningKey.of(HEX.parseHex(hex))).isInstanceOf(InvalidKey.class);
   }
 
   @Test
-  void a_draw_out_of_range_is_drawn_again() {
+  void a_random_value_out_of_range_is_drawn_again() {
     SecureRandom unlucky =
         new SecureRandom() {
           private static final long serialVersionUID = 1;
@@ -59,7 +59,7 @@ class SigningKeyTest {
   }
 
   @Test
-  void a_key_does_not_change_with_the_arrays_around_it() {
+  void a_key_keeps_its_own_copy_of_the_arrays() {
     byte[] bytes = HEX.parseHex("07".repeat(32));
     SigningKey key = SigningKey.of(bytes);
     bytes[0] = 1;
@@ -69,7 +69,7 @@ class SigningKeyTest {
   }
 
   @Test
-  void a_log_never_sees_the_key() {
+  void to_string_does_not_reveal_the_key() {
     SigningKey key = SigningKey.random();
 
     assertThat(key.toString())

@@ -54,7 +54,7 @@ class WalletTest {
   private final SigningKey key = SigningKey.random(random);
 
   @Test
-  void a_wallet_gives_back_the_key_that_went_in() throws Exception {
+  void a_saved_key_is_loaded_unchanged() throws Exception {
     Path file = directory.resolve("new/wallet.json");
     Wallet.create(file, key, PASSPHRASE, Wallet.Cost.LIGHT, random);
 
@@ -82,7 +82,7 @@ class WalletTest {
   }
 
   @Test
-  void a_wrong_passphrase_is_called_that() {
+  void a_wrong_passphrase_is_reported() {
     byte[] wallet = Wallet.encrypt(key, PASSPHRASE, Wallet.Cost.LIGHT, random);
 
     assertThatThrownBy(() -> Wallet.decrypt(wallet, "wrong".toCharArray()))
@@ -120,7 +120,7 @@ class WalletTest {
     "4096, 8, 0",
     "4096, -1, -1"
   })
-  void scrypt_that_would_take_all_memory_or_all_day_is_refused(int n, int r, int p) {
+  void excessive_scrypt_parameters_are_refused(int n, int r, int p) {
     assertThatThrownBy(() -> open(SCRYPT.formatted(n, r, p), "test!"))
         .isInstanceOf(InvalidKey.class)
         .hasMessageContaining("out of bounds");
@@ -128,7 +128,7 @@ class WalletTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, -1, 5_000_001, Integer.MAX_VALUE})
-  void pbkdf2_that_would_take_all_day_is_refused(int iterations) {
+  void excessive_pbkdf2_iterations_are_refused(int iterations) {
     String wallet = PBKDF2.replace("262144", Integer.toString(iterations));
 
     assertThatThrownBy(() -> open(wallet, "testpassword"))
@@ -147,7 +147,7 @@ class WalletTest {
     "6087dab2f9, 6087dab2zz, iv",
     "'{', '[', JSON"
   })
-  void a_wallet_that_is_no_wallet_says_where(String part, String replacement, String complaint) {
+  void a_malformed_wallet_names_the_wrong_field(String part, String replacement, String complaint) {
     assertThatThrownBy(() -> open(PBKDF2.replace(part, replacement), "testpassword"))
         .isInstanceOf(InvalidKey.class)
         .hasMessageContaining(complaint);

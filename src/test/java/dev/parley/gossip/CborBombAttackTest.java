@@ -25,7 +25,7 @@ class CborBombAttackTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"PutMessageBatch", "MembershipOpBatch", "PutMessage", "Query", "QueryResponse"})
-  void a_declared_length_beyond_what_is_there_is_refused_at_once(String variant) {
+  void a_declared_length_beyond_the_input_is_refused_at_once(String variant) {
     for (int major : new int[] {0x40, 0x60, 0x80, 0xa0}) {
       byte[] length = {(byte) (major | 26), 0x7f, -1, -1, -1};
       refused(new CborWriter(64).map(1).text(variant).raw(length).toArray());
@@ -34,7 +34,7 @@ class CborBombAttackTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"PutMessageBatch", "PutMessage", "Query", "InboxFanout", "Unknown"})
-  void nesting_is_refused_before_the_stack_ends(String variant) {
+  void deep_nesting_is_refused_before_the_stack_overflows(String variant) {
     byte[] nested = new byte[500_000];
     Arrays.fill(nested, (byte) 0x81);
     refused(new CborWriter(64).map(1).text(variant).raw(nested).toArray());
@@ -42,7 +42,7 @@ class CborBombAttackTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"PutMessageBatch", "MembershipOpBatch", "InboxFanout"})
-  void an_array_of_a_million_nothings_costs_next_to_nothing(String variant) {
+  void an_array_of_a_million_empty_items_is_cheap_to_process(String variant) {
     int count = GossipCodec.MAX_BYTES - 64;
     byte[] nothings = new byte[count];
     Arrays.fill(nothings, (byte) 0xa0);
@@ -52,7 +52,7 @@ class CborBombAttackTest {
   }
 
   @Test
-  void a_map_of_unknown_fields_costs_next_to_nothing() {
+  void a_map_of_unknown_fields_is_cheap_to_process() {
     ByteArrayOutputStream fields = new ByteArrayOutputStream();
     int count = 300_000;
     for (int i = 0; i < count; i++) {
@@ -64,7 +64,7 @@ class CborBombAttackTest {
   }
 
   @Test
-  void a_node_that_was_sent_bombs_goes_on() {
+  void a_node_keeps_working_after_receiving_bombs() {
     try (GossipAttack attack = new GossipAttack(directory)) {
       byte[] nested = new byte[500_000];
       Arrays.fill(nested, (byte) 0x81);

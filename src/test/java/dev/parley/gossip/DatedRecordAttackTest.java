@@ -32,14 +32,14 @@ class DatedRecordAttackTest {
   private static final long DAY = 86_400_000;
 
   @Test
-  void a_record_of_the_future_is_neither_stored_nor_passed_on() {
+  void a_future_record_is_neither_stored_nor_forwarded() {
     attack.tell(dated(Limits.MAX_DRIFT_MS + 60_000));
     assertThat(attack.heldByVictim()).isZero();
     assertThat(attack.passedOn()).isZero();
   }
 
   @Test
-  void to_be_early_is_no_offence() {
+  void the_sender_of_a_future_record_is_not_penalized() {
     for (int i = 0; i < 30; i++) {
       attack.tell(dated(Limits.MAX_DRIFT_MS + 60_000 + i));
     }
@@ -49,7 +49,7 @@ class DatedRecordAttackTest {
   }
 
   @Test
-  void a_record_of_the_future_is_taken_when_its_time_has_come() {
+  void a_future_record_is_accepted_when_its_time_has_come() {
     Message early = dated(Limits.MAX_DRIFT_MS + 60_000);
     attack.tell(early);
     attack.network.run(60_000);
@@ -58,7 +58,7 @@ class DatedRecordAttackTest {
   }
 
   @Test
-  void a_message_that_was_born_expired_is_neither_stored_nor_passed_on() {
+  void an_already_expired_message_is_neither_stored_nor_forwarded() {
     attack.tell(dated(-32 * DAY));
     attack.tell(dated(-1_000 * DAY));
     assertThat(attack.heldByVictim()).isZero();
@@ -66,14 +66,14 @@ class DatedRecordAttackTest {
   }
 
   @Test
-  void a_message_of_former_days_is_kept_and_not_passed_on() {
+  void an_old_message_is_stored_but_not_forwarded() {
     attack.tell(dated(-10 * DAY));
     assertThat(attack.heldByVictim()).isEqualTo(1);
     assertThat(attack.passedOn()).isZero();
   }
 
   @Test
-  void what_does_not_age_is_taken_however_old_it_is() {
+  void records_that_never_expire_are_accepted_at_any_age() {
     attack.tell(Author.stamped(attack.alice.identity("key", 1_000_000_000_000L)));
     assertThat(attack.victim.export(Domain.IDENTITY)).hasSize(1);
   }

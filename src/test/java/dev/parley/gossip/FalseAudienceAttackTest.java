@@ -72,7 +72,7 @@ class FalseAudienceAttackTest {
   }
 
   @Test
-  void its_own_records_are_late_by_a_heartbeat_at_most() {
+  void records_of_the_attacker_are_late_by_at_most_a_heartbeat() {
     for (int sent = 1; sent <= 5; sent++) {
       send(own, 1_000 + FEW_LINKS_MILLIS);
       assertAllHave(sent);

@@ -30,7 +30,7 @@ class ForgedAuthorAttackTest {
   }
 
   @Test
-  void words_that_the_author_did_not_sign_are_neither_stored_nor_passed_on() {
+  void an_unsigned_text_is_neither_stored_nor_forwarded() {
     attack.tell(Author.forged(attack.message("signed")));
     assertThat(attack.heldByVictim()).isZero();
     assertThat(attack.passedOn()).isZero();
@@ -38,7 +38,7 @@ class ForgedAuthorAttackTest {
   }
 
   @Test
-  void a_signature_of_another_user_is_neither_stored_nor_passed_on() {
+  void a_signature_of_another_user_is_neither_stored_nor_forwarded() {
     Message signed = attack.message("signed");
     Author mallory = attack.behind.author(666);
     Signed of = signed.signed();
@@ -51,7 +51,7 @@ class ForgedAuthorAttackTest {
   }
 
   @Test
-  void a_signature_for_another_kind_of_record_is_neither_stored_nor_passed_on() {
+  void a_signature_for_another_kind_of_record_is_neither_stored_nor_forwarded() {
     Message signed = attack.message("signed");
     attack.tell(Identity.of(signed.control(), signed.signed()));
     assertThat(attack.state().rejected()).isEqualTo(1);
@@ -59,7 +59,7 @@ class ForgedAuthorAttackTest {
   }
 
   @Test
-  void one_forgery_spoils_the_whole_message() {
+  void one_forged_record_rejects_the_whole_message() {
     Message good = attack.message("good");
     attack.tell(good, Author.forged(good));
     assertThat(attack.heldByVictim()).isZero();
@@ -68,7 +68,7 @@ class ForgedAuthorAttackTest {
   }
 
   @Test
-  void who_forges_again_and_again_is_not_listened_to_any_more() {
+  void a_peer_that_keeps_forging_is_ignored() {
     for (int i = 0; i < 20; i++) {
       attack.tell(Author.forged(attack.message("signed " + i)));
     }

@@ -64,7 +64,7 @@ class GossipCodecTest {
   }
 
   @Test
-  void variants_that_mean_nothing_here_are_passed_over() {
+  void unknown_variants_are_skipped() {
     for (String variant : List.of("Ack", "ReadProgressAck", "InboxFanout", "SomethingNew")) {
       byte[] sent =
           new CborWriter(64).map(1).text(variant).map(1).text("a").array(1).uint(1).toArray();

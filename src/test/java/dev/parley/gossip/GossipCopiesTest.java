@@ -40,7 +40,7 @@ class GossipCopiesTest {
   private record Comparison(Figures standard, Figures parley) {}
 
   @Test
-  void eight_connected_nodes_send_a_record_less_than_three_times_with_the_same_delay() {
+  void eight_connected_nodes_send_a_record_less_than_three_times_without_extra_delay() {
     Comparison all = compare("8 nodes, all connected", 8, EQUAL_LINKS, PeerNetwork::connectAll);
 
     assertThat(all.standard().copies()).isGreaterThan(4.5);

@@ -65,19 +65,19 @@ class QueryFloodAttackTest {
   }
 
   @Test
-  void a_flood_of_questions_is_answered_within_a_budget() {
+  void a_flood_of_queries_is_answered_within_a_budget() {
     flood(500);
     assertThat(answerBytes).isPositive().isLessThan(3L << 20);
   }
 
   @Test
-  void a_flood_of_questions_ends_with_the_first_node() {
+  void a_flood_of_queries_stops_at_the_first_node() {
     flood(500);
     assertThat(attack.passedOn()).isBetween(1L, (long) QUESTIONS);
   }
 
   @Test
-  void a_question_that_comes_again_is_not_passed_on_again() {
+  void a_repeated_query_is_not_forwarded_again() {
     for (int i = 0; i < 20; i++) {
       List<Hash> unknown = List.of(attack.message("unknown " + i).key());
       commands.publish(Buffer.buffer(question(ByteBuffer.allocate(16), unknown)));
@@ -87,19 +87,19 @@ class QueryFloodAttackTest {
   }
 
   @Test
-  void an_empty_answer_silences_nobody() {
+  void an_empty_answer_does_not_suppress_other_answers() {
     answerWith(List.of());
     assertThat(found()).isEqualTo(2);
   }
 
   @Test
-  void an_answer_with_a_part_of_what_is_known_silences_nobody() {
+  void a_partial_answer_does_not_suppress_other_answers() {
     answerWith(List.of(RecordCodec.encode(first)));
     assertThat(found()).isEqualTo(2);
   }
 
   @Test
-  void a_forged_answer_silences_nobody() {
+  void a_forged_answer_does_not_suppress_other_answers() {
     answerWith(List.of(RecordCodec.encode(Author.forged(first))));
     assertThat(found()).isEqualTo(2);
   }

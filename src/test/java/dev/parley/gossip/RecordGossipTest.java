@@ -122,7 +122,7 @@ class RecordGossipTest {
   }
 
   @Test
-  void a_question_that_nobody_can_answer_ends_in_time() {
+  void an_unanswerable_query_times_out() {
     Future<Outcomes> asked =
         first.peers().gossip().ask(Domain.MESSAGES, List.of(message("hello").key()));
     network.run(3_000);

@@ -39,7 +39,7 @@ class RepeatedRecordAttackTest {
   }
 
   @Test
-  void batches_of_known_records_in_ever_new_orders_are_not_passed_on() {
+  void reordered_batches_of_known_records_are_not_forwarded() {
     Message[] messages = new Message[20];
     for (int i = 0; i < messages.length; i++) {
       messages[i] = attack.message("message " + i);
@@ -56,7 +56,7 @@ class RepeatedRecordAttackTest {
   }
 
   @Test
-  void one_new_record_does_not_carry_many_known_ones() {
+  void one_new_record_does_not_get_many_known_ones_forwarded() {
     Message[] messages = new Message[20];
     for (int i = 0; i < messages.length; i++) {
       messages[i] = attack.message("message " + i);

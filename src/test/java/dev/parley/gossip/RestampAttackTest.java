@@ -42,7 +42,7 @@ class RestampAttackTest {
   }
 
   @Test
-  void of_stamps_that_may_be_the_lowest_stays() {
+  void the_lowest_valid_stamp_wins() {
     Message message = attack.message("hello");
     attack.tell(message);
     attack.tell(moved(message, 5_000));
@@ -53,7 +53,7 @@ class RestampAttackTest {
   }
 
   @Test
-  void a_record_under_ever_new_stamps_goes_through_the_mesh_once() {
+  void a_record_with_changing_stamps_goes_through_the_mesh_once() {
     Message message = attack.message("hello");
     for (int i = 0; i < 50; i++) {
       attack.tell(moved(message, -i));

@@ -69,7 +69,7 @@ class AuthenticationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "0x", "12", "zz"})
-  void a_malformed_signature_is_bad(String signature) {
+  void a_malformed_signature_is_refused(String signature) {
     headers.put("X-Sig", signature);
 
     refused("bad_signature", 401);
@@ -83,7 +83,7 @@ class AuthenticationTest {
   }
 
   @Test
-  void a_request_for_another_node_is_refused_with_this_node() {
+  void a_request_for_another_node_is_refused_with_the_id_of_this_node() {
     headers.put("X-Node", "16Uiu2HAmLfizdwU2229Fs9mY9bwp4Wpyy4HTPEwStkH29RtB1YRm");
 
     assertThat(refused("wrong_node", 401).json().getString("detail")).contains(node.id.toString());
@@ -105,7 +105,7 @@ class AuthenticationTest {
   }
 
   @Test
-  void nobody_signs_for_somebody_else() {
+  void a_signature_by_another_user_is_refused() {
     headers.put("X-User", new TestUser(node).address().toString());
 
     refused("bad_signature", 401);
@@ -119,7 +119,7 @@ class AuthenticationTest {
   }
 
   @Test
-  void a_message_for_one_is_not_one_for_another() {
+  void a_signature_for_one_recipient_is_invalid_for_another() {
     path = "/dialogs/" + new TestUser(node).address() + "/messages";
 
     refused("bad_signature", 401);
@@ -145,7 +145,7 @@ class AuthenticationTest {
   }
 
   @Test
-  void a_wrong_version_of_the_same_string_is_refused() {
+  void a_signature_with_the_wrong_version_is_refused() {
     headers.put("X-Sig-Version", "2");
 
     refused("bad_signature", 401);

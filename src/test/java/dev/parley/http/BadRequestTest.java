@@ -209,7 +209,7 @@ class BadRequestTest {
   }
 
   @Test
-  void an_unknown_method_is_told_which_are_known() {
+  void an_unsupported_method_gets_the_list_of_allowed_methods() {
     Reply reply = alice.call("DELETE", path, null, headers);
 
     assertThat(reply.status()).isEqualTo(405);
@@ -219,7 +219,7 @@ class BadRequestTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"text/plain", "application/json; charset=utf-16", "application/jsonp"})
-  void only_json_in_utf_8_is_taken(String type) {
+  void only_json_in_utf_8_is_accepted(String type) {
     headers.put("Content-Type", type);
     Reply reply = alice.post(path, "{\"text\":\"hi\"}", headers);
 
@@ -228,7 +228,7 @@ class BadRequestTest {
   }
 
   @Test
-  void a_body_without_a_type_is_not_taken() {
+  void a_body_without_a_content_type_is_refused() {
     try (RawConnection connection = new RawConnection(node.port())) {
       String request = head("POST", path, "content-length: 2\r\n") + "{}";
       assertThat(connection.write(request).readAnswer()).startsWith("HTTP/1.1 415");
@@ -236,7 +236,7 @@ class BadRequestTest {
   }
 
   @Test
-  void a_read_has_no_body() {
+  void a_read_with_a_body_is_refused() {
     String target = "/conversations";
     Map<String, String> signed = alice.requestHeaders("GET", target, "{}", alice.ts);
 

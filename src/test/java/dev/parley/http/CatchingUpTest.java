@@ -53,7 +53,7 @@ class CatchingUpTest {
   }
 
   @Test
-  void an_identity_that_is_not_here_yet_is_asked_of_the_mesh() {
+  void a_missing_identity_is_fetched_from_the_mesh() {
     SigningKey bob = SigningKey.random();
     FakeNetwork network =
         node.network().says(BEHIND).answers(query -> store(identity(bob, "bob's")));
@@ -65,7 +65,7 @@ class CatchingUpTest {
   }
 
   @Test
-  void of_several_identities_the_missing_ones_are_asked_of_the_mesh() {
+  void only_the_missing_ones_of_several_identities_are_fetched_from_the_mesh() {
     SigningKey bob = SigningKey.random();
     FakeNetwork network =
         node.network().says(BEHIND).answers(query -> store(identity(bob, "bob's")));
@@ -77,7 +77,7 @@ class CatchingUpTest {
   }
 
   @Test
-  void an_identity_that_is_here_is_not_asked_for() {
+  void a_stored_identity_is_not_fetched() {
     FakeNetwork network = node.network().says(BEHIND);
     alice.publish(new byte[] {1});
     assertThat(alice.get("/identity/" + alice.address()).status()).isEqualTo(200);
@@ -99,7 +99,7 @@ class CatchingUpTest {
   }
 
   @Test
-  void a_mesh_that_never_answers_is_given_up() {
+  void an_unanswered_mesh_query_times_out() {
     node.network().says(BEHIND).answers(query -> Future.future(never -> {}));
     assertThat(alice.get("/identity/" + stranger()).code()).isEqualTo("not_found");
   }

@@ -51,7 +51,7 @@ class CorsTest {
   }
 
   @Test
-  void the_sandboxed_reference_reads_the_description_whomever_the_operator_allows() {
+  void the_sandboxed_reference_can_read_the_description_whatever_origins_are_allowed() {
     Map<String, String> sandboxed = Map.of("Origin", "null");
     Reply page = new TestUser(node).call("GET", "/api", null, Map.of());
     Reply description = new TestUser(node).call("GET", "/openapi.json", null, sandboxed);

@@ -39,7 +39,7 @@ class EndpointTest {
   }
 
   @Test
-  void every_template_leads_to_its_endpoint() {
+  void every_path_template_matches_its_endpoint() {
     for (Endpoint endpoint : Endpoint.values()) {
       String path = endpoint.template().replaceAll("\\{[^}]*}", "some");
       Routes.Match match = routes.match(path);
@@ -65,7 +65,7 @@ class EndpointTest {
   }
 
   @Test
-  void nothing_else_matches() {
+  void other_paths_do_not_match() {
     for (String path :
         List.of("", "node", "/x", "/docs/", "/docs/a", "/docs/a/b/c", "//", "/dialogs/a", "*")) {
       assertThat(routes.match(path)).as(path).isNull();

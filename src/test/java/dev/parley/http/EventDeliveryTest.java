@@ -50,7 +50,7 @@ class EventDeliveryTest {
   }
 
   @Test
-  void clients_that_come_and_go_get_each_message_once_and_in_order() {
+  void reconnecting_clients_get_each_message_once_and_in_order() {
     try (TestNode node = TestNode.withStore(directory)) {
       TestUser alice = new TestUser(node);
       TestUser bob = new TestUser(node);

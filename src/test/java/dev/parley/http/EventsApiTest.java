@@ -67,7 +67,7 @@ class EventsApiTest {
   }
 
   @Test
-  void a_new_stream_is_ready_at_once_and_gets_what_comes() {
+  void a_new_stream_is_ready_at_once_and_gets_new_events() {
     feed.add(messages(3));
     try (TestStream stream = TestStream.open(alice, null)) {
       assertThat(stream.head())
@@ -143,7 +143,7 @@ class EventsApiTest {
   }
 
   @Test
-  void the_header_of_an_event_source_is_a_cursor_too_and_the_query_comes_first() {
+  void last_event_id_works_as_a_cursor_and_the_query_parameter_wins() {
     Message[] three = messages(3);
     feed.add(three);
     Map<String, String> first = Map.of("Last-Event-ID", "c1");
@@ -158,7 +158,7 @@ class EventsApiTest {
   }
 
   @Test
-  void what_is_wrong_with_the_request_is_answered_before_a_stream_begins() {
+  void an_invalid_request_is_refused_before_the_stream_begins() {
     assertThat(alice.get("/events?after=a%20b").field()).isEqualTo("after");
     assertThat(alice.get("/events?after=").field()).isEqualTo("after");
     assertThat(alice.get("/events?after=" + "a".repeat(65)).field()).isEqualTo("after");
@@ -208,7 +208,7 @@ class EventsApiTest {
   }
 
   @Test
-  void streams_take_no_place_and_no_memory_from_requests() {
+  void streams_use_no_request_slots_and_no_request_memory() {
     List<TestStream> streams = List.of(live(), live(), live());
     try {
       assertThat(alice.send(new TestUser(node).address(), "hi").status()).isEqualTo(202);
@@ -250,7 +250,7 @@ class EventsApiTest {
   }
 
   @Test
-  void after_a_restart_of_the_store_all_streams_go_on_where_they_were() {
+  void after_a_restart_of_the_store_all_streams_resume() {
     try (TestStream one = live();
         TestStream two = live()) {
       Message[] sent = messages(25);
@@ -279,7 +279,7 @@ class EventsApiTest {
   }
 
   @Test
-  void a_client_whose_events_are_gone_reads_its_lists_again() {
+  void a_client_whose_events_have_expired_is_told_to_reload_its_lists() {
     feed.add(messages(5)).forgets(Resync.EXPIRED);
     try (TestStream stream = TestStream.open(alice, "c1")) {
       Block resync = stream.next();
@@ -346,7 +346,7 @@ class EventsApiTest {
   }
 
   @Test
-  void a_node_that_stops_says_so_and_does_not_wait_for_its_streams() {
+  void a_stopping_node_notifies_its_streams_and_does_not_wait_for_them() {
     TestNode stopping = TestNode.with(new FaultyStore(), OPTIONS);
     stopping.feed();
     try (TestStream stream = TestStream.open(new TestUser(stopping), null)) {

@@ -31,7 +31,7 @@ class ForeignPageAttackTest {
   }
 
   @Test
-  void pages_of_other_origins_learn_what_a_client_needs_and_not_the_peers() {
+  void pages_of_other_origins_get_node_info_without_the_peers() {
     node.network().says(state(false, peer(id(1), true, List.of(), equalAt(1))));
     for (String origin : List.of("https://evil.example", "null", "http://127.0.0.1:1")) {
       Reply reply = get("/node", origin);

@@ -82,7 +82,7 @@ class FrozenGroupAttackTest {
   }
 
   @Test
-  void an_op_whose_own_replay_gives_up_never_succeeds_however_late_it_is_repeated() {
+  void an_op_whose_replay_is_aborted_never_succeeds_on_a_retry() {
     flood(MAX_OPS);
     JsonObject undo = undoBob();
 
@@ -94,7 +94,7 @@ class FrozenGroupAttackTest {
   }
 
   @Test
-  void a_restart_warns_again_and_one_with_more_memory_applies_what_was_stored() {
+  void a_restart_warns_again_and_a_restart_with_more_memory_applies_the_stored_ops() {
     flood(MAX_OPS);
     alice.ops(chat, undoBob().encode(), "");
 
@@ -123,13 +123,13 @@ class FrozenGroupAttackTest {
   }
 
   @Test
-  void an_op_that_needs_a_replay_is_answered_when_the_next_read_shows_it() {
+  void an_op_that_needs_a_replay_is_answered_only_once_reads_show_it() {
     assertThat(alice.ops(chat, undoBob().encode(), "").status()).isEqualTo(202);
     assertThat(members()).hasSize(1);
   }
 
   @Test
-  void a_stored_op_that_is_void_is_not_answered_as_known() {
+  void a_stored_op_without_effect_is_not_answered_as_known() {
     MemberOp late = op(bob, OpType.ADD, mallory.address(), bobAdded);
     alice.ops(chat, alice.json(removeBob()));
     node.store(List.of(replicated(late)), Source.REPLICA);

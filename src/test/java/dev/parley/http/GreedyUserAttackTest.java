@@ -48,7 +48,7 @@ class GreedyUserAttackTest {
   }
 
   @Test
-  void long_answers_that_nobody_takes_stay_within_the_budget_and_others_are_served() {
+  void unread_long_answers_stay_within_the_budget_and_others_are_served() {
     try (TestNode node = TestNode.withStore(directory, options())) {
       TestUser greedy = new TestUser(node);
       TestUser peer = new TestUser(node);
@@ -74,7 +74,7 @@ class GreedyUserAttackTest {
   }
 
   @Test
-  void who_takes_nothing_loses_his_connection_while_others_wait() {
+  void a_client_that_does_not_read_is_disconnected_when_others_wait() {
     HttpOptions patient =
         options()
             .withLimits(
@@ -97,7 +97,7 @@ class GreedyUserAttackTest {
   }
 
   @Test
-  void large_writes_without_number_of_one_user_leave_room_for_another() {
+  void endless_large_writes_of_one_user_do_not_block_another() {
     FaultyStore store = new FaultyStore();
     try (TestNode node = TestNode.with(store, options())) {
       TestUser greedy = new TestUser(node);
@@ -127,7 +127,7 @@ class GreedyUserAttackTest {
   }
 
   @Test
-  void a_client_that_only_asks_and_never_listens_is_not_read_any_more() {
+  void a_client_that_sends_requests_but_never_reads_is_paused() {
     try (TestNode node = TestNode.with(new FaultyStore(), options())) {
       String requests = "GET /openapi.json HTTP/1.1\r\nhost: localhost\r\n\r\n".repeat(1_000);
       RawConnection deaf = new RawConnection(node.port());

@@ -42,7 +42,7 @@ class GroupDiscoveryAttackTest {
   }
 
   @Test
-  void nobody_learns_without_a_key_which_groups_there_are() {
+  void groups_cannot_be_discovered_without_a_key() {
     Hash missing = Ids.groupChat(stranger.address(), ChatKind.CHANNEL, NONCE);
     Map<String, String> forged =
         stranger.headers(stranger.ts, stranger.key.sign(1, new byte[] {1, 2, 3}));
@@ -66,7 +66,7 @@ class GroupDiscoveryAttackTest {
   }
 
   @Test
-  void a_stranger_does_not_learn_the_kind() {
+  void a_stranger_does_not_learn_the_kind_of_a_group() {
 
     for (ChatKind kind : List.of(ChatKind.GROUP, ChatKind.CHANNEL)) {
       refused(stranger.sendTo(chat, kind, "let me in"), 403, "not_member");

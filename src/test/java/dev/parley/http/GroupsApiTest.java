@@ -54,7 +54,7 @@ class GroupsApiTest {
   }
 
   @Test
-  void one_request_makes_a_group_and_fills_it() {
+  void one_request_creates_a_group_and_adds_members() {
     TestUser carol = new TestUser(node);
     Reply made =
         alice.ops(
@@ -137,7 +137,7 @@ class GroupsApiTest {
   }
 
   @Test
-  void a_group_that_does_not_exist_is_refused_like_one_of_strangers() {
+  void an_unknown_group_gets_the_same_refusal_as_a_foreign_one() {
     refused(alice.sendTo(chat, GROUP, "anybody?"), 403, "not_member");
     refused(alice.get("/groups/" + chat + "/messages"), 403, "not_member");
     refused(alice.get("/groups/" + chat + "/members"), 403, "not_member");
@@ -145,7 +145,7 @@ class GroupsApiTest {
   }
 
   @Test
-  void only_admins_speak_in_a_channel() {
+  void only_admins_can_post_in_a_channel() {
     makeGroup(ChatKind.CHANNEL);
 
     assertThat(alice.sendTo(chat, ChatKind.CHANNEL, "news").status()).isEqualTo(202);
@@ -169,7 +169,7 @@ class GroupsApiTest {
   }
 
   @Test
-  void ops_are_read_in_pages_with_all_that_proves_them() {
+  void ops_are_read_in_pages_with_their_signatures() {
     makeGroup(GROUP);
     String path = "/groups/" + chat + "/ops?limit=1";
 
@@ -210,7 +210,7 @@ class GroupsApiTest {
   }
 
   @Test
-  void a_title_that_would_lose_against_the_present_one_is_refused() {
+  void a_title_that_would_lose_against_the_current_one_is_refused() {
     makeGroup(GROUP);
     Hash old = node.newestOps.get(chat);
     alice.ops(chat, alice.title(chat, GROUP, "Second"));
@@ -221,7 +221,7 @@ class GroupsApiTest {
   }
 
   @Test
-  void who_does_not_know_of_the_newest_ops_makes_no_admin() {
+  void adding_an_admin_with_stale_heads_is_refused() {
     makeGroup(GROUP);
     Hash old = node.newestOps.get(chat);
     alice.ops(chat, alice.title(chat, GROUP, "New"));
@@ -235,7 +235,7 @@ class GroupsApiTest {
   }
 
   @Test
-  void an_op_falls_with_an_earlier_one_of_its_request() {
+  void an_op_is_rejected_if_it_depends_on_a_rejected_op_of_the_same_request() {
     makeGroup(GROUP);
     MemberOp add =
         alice.op(chat, OpType.ADD, alice.address(), Role.ADMIN, GROUP, Bytes.EMPTY, "", ++alice.ts);
@@ -248,7 +248,7 @@ class GroupsApiTest {
   }
 
   @Test
-  void a_title_is_set_by_yourself() {
+  void a_title_op_must_target_its_own_author() {
     makeGroup(GROUP);
     JsonObject title = alice.title(chat, GROUP, "New").put("target", bob.address().toString());
 
@@ -256,7 +256,7 @@ class GroupsApiTest {
   }
 
   @Test
-  void who_leaves_is_no_longer_a_member() {
+  void a_member_who_leaves_is_no_longer_a_member() {
     makeGroup(GROUP);
 
     Reply left = bob.leave(chat, GROUP);
@@ -330,7 +330,7 @@ class GroupsApiTest {
   }
 
   @Test
-  void malformed_ops_are_refused_with_their_place() {
+  void malformed_ops_are_refused_with_their_index() {
     JsonObject good = alice.create(chat, nonce, GROUP, "");
     JsonObject highS = good.copy().put("sig", "00".repeat(32) + "ff".repeat(32) + "00");
 

@@ -30,7 +30,7 @@ class HalfOpenStreamsAttackTest {
   }
 
   @Test
-  void abandoned_streams_give_way_to_other_clients() throws IOException {
+  void abandoned_streams_are_evicted_for_other_clients() throws IOException {
     for (int i = 0; i < PLACES; i++) {
       assertThat(attack().next().kind()).isEqualTo("ready");
     }

@@ -68,14 +68,14 @@ class HostileNodeAttackTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"text/html", "text/javascript", "image/svg+xml", "application/xml", ""})
-  void what_a_browser_could_run_or_show_does_not_pass(String type) {
+  void active_content_from_the_node_is_blocked(String type) {
     int port = before(request -> request.response().putHeader("Content-Type", type).end(SCRIPT));
 
     assertThat(get(port, "/conversations")).startsWith("HTTP/1.1 502").doesNotContain("alert");
   }
 
   @Test
-  void a_redirect_leads_nowhere() {
+  void a_redirect_is_not_followed() {
     int port =
         before(
             request ->
@@ -90,7 +90,7 @@ class HostileNodeAttackTest {
   }
 
   @Test
-  void data_stays_in_a_sandbox_and_commands_to_the_browser_are_left_out() {
+  void data_is_sandboxed_and_headers_that_control_the_browser_are_removed() {
     int port =
         before(
             request ->
@@ -137,7 +137,7 @@ class HostileNodeAttackTest {
   }
 
   @Test
-  void a_certificate_that_nobody_vouches_for_is_refused() throws Exception {
+  void an_untrusted_certificate_is_refused() throws Exception {
     String store = SelfSigned.in(directory).toString();
     PfxOptions key = new PfxOptions().setPath(store).setPassword(SelfSigned.PASSWORD);
     HttpServerOptions tls = new HttpServerOptions().setSsl(true).setKeyCertOptions(key);

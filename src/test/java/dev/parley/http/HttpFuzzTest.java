@@ -31,7 +31,7 @@ class HttpFuzzTest {
   private final FaultyStore store = new FaultyStore();
 
   @Test
-  void nonsense_is_answered_and_stored_nowhere() {
+  void random_input_gets_an_answer_and_is_never_stored() {
     try (TestNode node = TestNode.with(store, TestNode.options())) {
       TestUser mallory = new TestUser(node);
       List<byte[]> seeds = seeds(mallory);

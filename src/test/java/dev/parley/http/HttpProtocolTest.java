@@ -84,7 +84,7 @@ class HttpProtocolTest {
   }
 
   @Test
-  void whoever_asks_first_is_told_to_continue() {
+  void expect_100_continue_is_answered() {
     String[] headAndBody =
         rawSend(new TestUser(node), new TestUser(node), "hi", "expect: 100-continue\r\n")
             .split("\r\n\r\n");
@@ -97,7 +97,7 @@ class HttpProtocolTest {
   }
 
   @Test
-  void whoever_leaves_half_way_leaves_nothing_behind() {
+  void a_client_that_disconnects_mid_request_leaks_nothing() {
     TestUser alice = new TestUser(node);
     TestUser bob = new TestUser(node);
     String request = rawSend(alice, bob, "never", "");
@@ -112,7 +112,7 @@ class HttpProtocolTest {
   }
 
   @Test
-  void a_refusal_does_not_cost_the_connection() {
+  void a_refusal_keeps_the_connection_open() {
     TestUser alice = new TestUser(node);
     String refused = rawSend(alice, new TestUser(node), "hi", "").replace("X-Ts", "X-Tz");
     String node1 = "GET /node HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\n\r\n";
@@ -125,7 +125,7 @@ class HttpProtocolTest {
   }
 
   @Test
-  void what_is_not_http_is_refused_and_closed() {
+  void invalid_http_is_refused_and_the_connection_is_closed() {
     for (String nonsense :
         List.of("hello\r\n\r\n", "GET\r\n\r\n", "GET / HTTP/9.9\r\n\r\n", "\u0000\u0001\r\n\r\n")) {
       try (RawConnection connection = new RawConnection(node.port())) {
@@ -158,7 +158,7 @@ class HttpProtocolTest {
   }
 
   @Test
-  void long_lists_are_packed_for_those_who_can_unpack() throws IOException {
+  void long_lists_are_compressed_if_the_client_accepts_it() throws IOException {
     TestUser alice = new TestUser(node);
     TestUser bob = new TestUser(node);
     alice.send(bob.address(), "long ".repeat(10_000));
@@ -177,7 +177,7 @@ class HttpProtocolTest {
   }
 
   @Test
-  void the_inbox_is_never_packed() {
+  void the_inbox_is_never_compressed() {
     TestUser alice = new TestUser(node);
     for (int i = 0; i < 20; i++) {
       new TestUser(node).send(alice.address(), "long ".repeat(30));
@@ -191,7 +191,7 @@ class HttpProtocolTest {
   }
 
   @Test
-  void parameters_of_json_mean_nothing_and_neither_does_a_last_ampersand() {
+  void content_type_parameters_and_a_trailing_ampersand_are_ignored() {
     TestUser alice = new TestUser(node);
     Message message =
         Message.dialog(alice.address(), 0, "hi", Bytes.EMPTY, alice.unsigned(alice.ts));
@@ -204,7 +204,7 @@ class HttpProtocolTest {
   }
 
   @Test
-  void every_answer_names_its_request() {
+  void every_answer_has_a_request_id() {
     TestUser anybody = new TestUser(node);
 
     assertThat(anybody.call("GET", "/node", null, Map.of()).header("x-request-id"))
@@ -219,7 +219,7 @@ class HttpProtocolTest {
   }
 
   @Test
-  void a_401_says_how_to_prove_who_calls() {
+  void a_401_names_the_authentication_scheme() {
     Reply unsigned = new TestUser(node).call("GET", "/conversations", null, Map.of());
 
     assertThat(unsigned.status()).isEqualTo(401);

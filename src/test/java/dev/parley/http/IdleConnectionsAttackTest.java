@@ -35,7 +35,7 @@ class IdleConnectionsAttackTest {
   }
 
   @Test
-  void the_oldest_idle_connections_give_way_and_everybody_is_served() {
+  void the_oldest_idle_connections_are_evicted_and_everybody_is_served() {
     try (TestNode node = TestNode.with(store, atMost(20, 20))) {
       open(node, 100);
 
@@ -69,7 +69,7 @@ class IdleConnectionsAttackTest {
   }
 
   @Test
-  void a_connection_that_waits_for_its_answer_does_not_give_way() {
+  void a_connection_that_waits_for_its_answer_is_not_evicted() {
     try (TestNode node = TestNode.with(store, atMost(10, 10))) {
       TestUser alice = new TestUser(node);
       String path = "/identity/" + alice.address();

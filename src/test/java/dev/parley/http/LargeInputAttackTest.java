@@ -60,7 +60,7 @@ class LargeInputAttackTest {
   }
 
   @Test
-  void whoever_sends_too_much_gets_to_see_why() {
+  void a_client_that_sends_too_much_can_read_the_error() {
     try (RawConnection connection = new RawConnection(node.port())) {
       connection.write(head("content-length: 400000\r\n")).write(" ".repeat(400_000));
 
@@ -115,7 +115,7 @@ class LargeInputAttackTest {
 
   @Test
   @Tag("slow")
-  void thousands_of_requests_in_one_breath_are_answered_one_by_one() {
+  void thousands_of_pipelined_requests_are_answered_one_by_one() {
     try (RawConnection connection = new RawConnection(node.port())) {
       String last = "GET /node HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\n\r\n";
       connection.write("GET /node HTTP/1.1\r\nhost: localhost\r\n\r\n".repeat(40_000) + last);

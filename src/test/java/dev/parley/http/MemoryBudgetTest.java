@@ -47,7 +47,7 @@ class MemoryBudgetTest {
   }
 
   @Test
-  void however_many_are_greedy_a_small_request_finds_room() {
+  void a_small_request_fits_however_many_clients_are_greedy() {
     for (int i = 0; i < 200; i++) {
       takeAll("ip " + i, "user");
     }
@@ -57,7 +57,7 @@ class MemoryBudgetTest {
   }
 
   @Test
-  void what_is_larger_than_all_of_it_is_taken_when_nothing_else_is_held() {
+  void a_request_larger_than_the_budget_runs_when_nothing_else_is_held() {
     Lease small = budget.take("ip", "a", 0, false);
     assertThat(budget.take("ip", "b", 2 * TOTAL, false)).isNull();
 
@@ -66,7 +66,7 @@ class MemoryBudgetTest {
   }
 
   @Test
-  void those_who_wait_take_turns_by_address_and_by_user() {
+  void waiting_requests_take_turns_by_address_and_by_user() {
     Lease all = budget.take("3", "x", TOTAL, false);
     for (int i = 0; i < 3; i++) {
       queue("1", "a");
@@ -79,7 +79,7 @@ class MemoryBudgetTest {
   }
 
   @Test
-  void who_waits_too_long_is_refused() {
+  void a_request_that_waits_too_long_is_refused() {
     takeAll("ip", "a");
     queue("ip", "a");
     now += 4 * SECOND;
@@ -94,7 +94,7 @@ class MemoryBudgetTest {
   }
 
   @Test
-  void in_a_full_queue_who_has_most_gives_way() {
+  void a_full_queue_evicts_from_the_client_with_the_most_entries() {
     takeAll("1", "a");
     for (int i = 0; i < 100; i++) {
       queue("1", "a");
@@ -110,7 +110,7 @@ class MemoryBudgetTest {
   }
 
   @Test
-  void a_client_that_moves_nothing_is_closed_when_others_wait() {
+  void a_stalled_client_is_closed_when_others_wait() {
     List<String> closed = new ArrayList<>();
     List<Lease> held = takeAll("ip", "a");
     for (Lease lease : held) {
@@ -133,7 +133,7 @@ class MemoryBudgetTest {
   }
 
   @Test
-  void long_bodies_that_are_still_to_come_leave_half_to_others() {
+  void pending_long_bodies_use_at_most_half_of_the_budget() {
     int bodies = 0;
     for (int i = 0; i < 200; i++) {
       bodies += budget.take("ip " + i, "user", MIB, true) == null ? 0 : 1;
@@ -153,7 +153,7 @@ class MemoryBudgetTest {
   }
 
   @Test
-  void nothing_is_left_when_all_is_given_back() {
+  void nothing_is_held_after_all_is_released() {
     List<Lease> held = takeAll("ip", "a");
     Lease waits = queue("ip", "b");
     Lease gone = queue("other", "c");

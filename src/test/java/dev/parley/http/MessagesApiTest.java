@@ -79,7 +79,7 @@ class MessagesApiTest {
   }
 
   @Test
-  void both_users_read_what_was_said() {
+  void both_users_read_the_sent_message() {
     alice.send(bob.address(), "wörld \"\\\n\t\u0001 👋");
 
     for (Reply page : List.of(read(alice, bob.address(), ""), read(bob, alice.address(), ""))) {
@@ -119,7 +119,7 @@ class MessagesApiTest {
   }
 
   @Test
-  void a_wallet_may_be_the_key() {
+  void a_wallet_signature_is_accepted() {
     alice.version = SigningString.PERSONAL_SIGN;
 
     assertThat(alice.send(bob.address(), "by wallet").status()).isEqualTo(202);
@@ -164,7 +164,7 @@ class MessagesApiTest {
   }
 
   @Test
-  void after_continues_in_the_order_of_the_page() {
+  void the_after_cursor_continues_in_the_order_of_the_page() {
     for (int i = 0; i < 7; i++) {
       alice.send(bob.address(), "m" + i);
     }
@@ -186,7 +186,7 @@ class MessagesApiTest {
   }
 
   @Test
-  void a_stamp_leads_to_what_is_newer_or_older() {
+  void a_stamp_selects_newer_or_older_messages() {
     alice.send(bob.address(), "one");
     String stamp = alice.send(bob.address(), "two").json().getString("hlc");
     alice.send(bob.address(), "three");
@@ -210,7 +210,7 @@ class MessagesApiTest {
   }
 
   @Test
-  void times_bound_what_is_read() {
+  void a_time_range_limits_the_messages() {
     alice.send(bob.address(), "now");
     long now = System.currentTimeMillis();
 
@@ -220,7 +220,7 @@ class MessagesApiTest {
   }
 
   @Test
-  void a_long_page_ends_early_and_goes_on() {
+  void a_large_page_ends_early_and_the_next_one_continues() {
     String long64k = "x".repeat(64 * 1024);
     for (int i = 0; i < 20; i++) {
       assertThat(alice.send(bob.address(), long64k).body()).contains("accepted");
@@ -240,7 +240,7 @@ class MessagesApiTest {
   }
 
   @Test
-  void read_progress_never_lowers() {
+  void read_progress_never_decreases() {
     long position = Long.parseLong(alice.send(bob.address(), "hi").json().getString("hlc"));
 
     Reply first = bob.mark(alice.address(), position);
@@ -278,7 +278,7 @@ class MessagesApiTest {
   }
 
   @Test
-  void the_inbox_shows_a_preview_and_what_is_unread() {
+  void the_inbox_shows_a_preview_and_the_unread_count() {
     alice.send(bob.address(), "👋".repeat(200));
 
     JsonObject line = conversation(bob);

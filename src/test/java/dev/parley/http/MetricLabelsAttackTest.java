@@ -16,7 +16,7 @@ class MetricLabelsAttackTest {
   private final FaultyStore store = new FaultyStore();
 
   @Test
-  void invented_paths_and_methods_make_no_series() {
+  void invented_paths_and_methods_create_no_series() {
     try (TestNode node = TestNode.with(store, TestNode.optionsWithMetrics())) {
       TestUser mallory = new TestUser(node);
       attack(node, mallory, 0);

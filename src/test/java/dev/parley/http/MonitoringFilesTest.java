@@ -56,7 +56,7 @@ class MonitoringFilesTest {
   }
 
   @Test
-  void every_alert_rule_is_tried_and_documented() throws IOException {
+  void every_alert_rule_is_tested_and_documented() throws IOException {
     List<String> names = rules().stream().map(rule -> rule.group(1)).toList();
     assertThat(names).hasSizeGreaterThan(10).doesNotHaveDuplicates();
     String tried = Files.readString(Path.of("src", "test", "prometheus", "alerts_test.yml"));

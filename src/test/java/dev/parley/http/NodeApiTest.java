@@ -26,7 +26,7 @@ class NodeApiTest {
       TestNode.with(new FaultyStore(), TestNode.options().withShowPeers(true));
 
   @Test
-  void a_node_without_a_peer_to_peer_side_talks_to_nobody() {
+  void a_node_without_the_p2p_role_has_no_peers() {
     JsonObject answer = get();
     assertThat(answer.getString("peer_id")).isEqualTo(node.id.toString());
     assertThat(answer.getJsonArray("addresses")).isEmpty();
@@ -56,7 +56,7 @@ class NodeApiTest {
   }
 
   @Test
-  void says_how_long_ago_each_domain_was_known_equal_and_null_for_never() {
+  void shows_how_long_ago_each_domain_was_in_sync_or_null_for_never() {
     long before = System.currentTimeMillis();
     DomainState known = new DomainState("message", before - 5_000, 0, 0);
     DomainState never = new DomainState("read", 0, 7, 9);
@@ -70,7 +70,7 @@ class NodeApiTest {
   }
 
   @Test
-  void what_was_not_measured_is_null() {
+  void unmeasured_values_are_null() {
     Peer unmeasured =
         new Peer(id(1), "", 0, false, "", -1, null, Double.NaN, List.of(), 0, List.of(), "");
     node.network().says(state(false, unmeasured));
@@ -98,7 +98,7 @@ class NodeApiTest {
   }
 
   @Test
-  void of_many_peers_those_of_the_mesh_are_shown_and_all_are_counted() {
+  void with_many_peers_only_mesh_peers_are_listed_and_all_are_counted() {
     List<Peer> many = peers(300, 0);
     many.add(peer(id(999), true, List.of(COMMANDS)));
     node.network().says(state(false, many.toArray(Peer[]::new)));
@@ -109,7 +109,7 @@ class NodeApiTest {
   }
 
   @Test
-  void a_crowd_of_clients_asks_the_network_once_a_second_and_instance() {
+  void many_clients_cause_one_network_query_per_second_and_instance() {
     FakeNetwork network = node.network().says(state(false));
     TestUser anybody = new TestUser(node);
     long start = System.nanoTime();

@@ -21,7 +21,7 @@ class OpenApiAgreementTest {
   private final ApiDescription api = new ApiDescription();
 
   @Test
-  void describes_the_endpoints_that_there_are_and_no_others() {
+  void describes_exactly_the_existing_endpoints() {
     List<String> endpoints =
         Stream.of(Endpoint.values())
             .map(endpoint -> endpoint.method().name().toLowerCase(ROOT) + " " + endpoint.template())
@@ -31,7 +31,7 @@ class OpenApiAgreementTest {
   }
 
   @Test
-  void describes_the_query_parameters_that_there_are_and_no_others() {
+  void describes_exactly_the_existing_query_parameters() {
     assertThat(api.operations())
         .allSatisfy(
             operation ->
@@ -53,7 +53,7 @@ class OpenApiAgreementTest {
   }
 
   @Test
-  void lists_the_codes_that_there_are_and_no_others() {
+  void lists_exactly_the_existing_error_codes() {
     Set<String> codes =
         Stream.of(ErrorCode.values())
             .map(ErrorCode::toString)

@@ -28,7 +28,7 @@ class OpenApiTest {
   }
 
   @Test
-  void every_reference_leads_somewhere() {
+  void every_reference_resolves() {
     List<String> dangling = new ArrayList<>();
     api.walk(
         (place, object) -> {
@@ -56,7 +56,7 @@ class OpenApiTest {
   }
 
   @Test
-  void every_operation_has_a_name_of_its_own_and_words() {
+  void every_operation_has_a_unique_id_and_a_description() {
     assertThat(api.operations().map(operation -> operation.json().getString("operationId")))
         .doesNotContainNull()
         .doesNotHaveDuplicates();

@@ -24,7 +24,7 @@ class OperationsApiTest {
   @TempDir private Path directory;
 
   @Test
-  void a_node_in_order_is_live_and_ready() {
+  void a_healthy_node_is_live_and_ready() {
     try (TestNode node = TestNode.withStore(directory, TestNode.optionsWithMetrics())) {
       assertThat(get(node, "/health/live").json().getString("status")).isEqualTo("UP");
       assertThat(get(node, "/health/ready").json().getString("status")).isEqualTo("UP");
@@ -54,7 +54,7 @@ class OperationsApiTest {
   }
 
   @Test
-  void a_node_that_talks_to_nobody_is_ready_and_not_catching_up() {
+  void a_node_without_peers_is_ready_and_not_catching_up() {
     try (TestNode node = TestNode.withStore(directory, TestNode.optionsWithMetrics())) {
       Reply ready = get(node, "/health/ready");
       assertThat(ready.status()).isEqualTo(200);

@@ -61,7 +61,7 @@ class OperatorApiTest {
   }
 
   @Test
-  void shows_a_node_that_is_well() {
+  void shows_a_healthy_node() {
     new TestUser(node).send(operator.address(), "hello");
     JsonObject seen = overview();
     assertThat(seen.getString("state")).isEqualTo("well");
@@ -94,7 +94,7 @@ class OperatorApiTest {
   }
 
   @Test
-  void tells_everybody_else_in_get_node_only_what_the_peers_hold() {
+  void get_node_shows_non_operators_only_the_sync_state_of_peers() {
     node.network().says(state(false, peer(id(1), true, List.of(), equalAt(1))));
     JsonObject asStranger = firstPeer(new TestUser(node).get("/node"));
     assertThat(asStranger.fieldNames()).containsExactly("sync");
@@ -102,7 +102,7 @@ class OperatorApiTest {
   }
 
   @Test
-  void passes_commands_on_to_the_peer_to_peer_side() {
+  void forwards_commands_to_the_p2p_verticle() {
     AtomicReference<PeerCommand> asked = new AtomicReference<>();
     node.peers(
         message -> {
@@ -184,7 +184,7 @@ class OperatorApiTest {
   }
 
   @Test
-  void writes_a_report_that_names_nobody() {
+  void writes_an_anonymous_report() {
     TestUser bob = new TestUser(node);
     bob.send(operator.address(), "a secret text");
     node.network().says(state(false, peer(id(1), true, List.of(), equalAt(1))));

@@ -17,7 +17,7 @@ class OperatorCodeAttackTest {
   @TempDir private Path directory;
 
   @Test
-  void who_enters_the_code_is_the_operator_and_nobody_after_him() {
+  void only_the_first_user_who_enters_the_code_becomes_operator() {
     String code;
     TestUser alice;
     try (TestNode node = node()) {
@@ -56,7 +56,7 @@ class OperatorCodeAttackTest {
   }
 
   @Test
-  void a_code_without_a_signature_is_no_code() {
+  void a_code_without_a_signature_is_refused() {
     try (TestNode node = node()) {
       String body = new JsonObject().put("code", node.operatorCode()).encode();
       Reply reply = new TestUser(node).call("POST", "/operator/code", body, Map.of());

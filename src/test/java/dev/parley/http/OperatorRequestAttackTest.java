@@ -58,7 +58,7 @@ class OperatorRequestAttackTest {
   }
 
   @Test
-  void a_copy_of_a_request_changes_nothing() {
+  void a_replayed_request_changes_nothing() {
     String body = new JsonObject().put("peer_id", id(1)).encode();
     Map<String, String> headers =
         operator.requestHeaders("POST", "/operator/blocked", body, ++operator.ts);
@@ -91,7 +91,7 @@ class OperatorRequestAttackTest {
   }
 
   @Test
-  void large_odd_and_unknown_input_is_refused_before_it_gets_anywhere() {
+  void oversized_malformed_and_unknown_input_is_refused_early() {
     String huge = "1".repeat(100_000);
     for (String body :
         List.of(

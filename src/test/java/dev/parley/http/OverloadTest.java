@@ -30,7 +30,7 @@ class OverloadTest {
   @EnumSource(
       value = Refusal.class,
       names = {"OVERLOADED", "UNAVAILABLE"})
-  void a_store_that_takes_nothing_makes_503(Refusal fault) {
+  void an_overloaded_store_gives_503(Refusal fault) {
     try (TestNode node = TestNode.with(store, TestNode.options())) {
       TestUser alice = new TestUser(node);
       store.fault.set(fault);
@@ -90,7 +90,7 @@ class OverloadTest {
   }
 
   @Test
-  void a_client_that_does_not_wait_frees_its_place() {
+  void a_client_that_disconnects_frees_its_slot() {
     HttpOptions options =
         TestNode.options().withInstances(1).withLimits(HttpLimits.defaults().withInFlight(1));
     try (TestNode node = TestNode.with(store, options)) {
@@ -107,7 +107,7 @@ class OverloadTest {
   }
 
   @Test
-  void a_user_who_calls_too_often_waits() {
+  void a_user_who_calls_too_often_is_rate_limited() {
     HttpOptions options = TestNode.options().withRates(new RateLimit(1, 3), RateLimit.OFF);
     try (TestNode node = TestNode.with(store, options)) {
       TestUser alice = new TestUser(node);
@@ -121,7 +121,7 @@ class OverloadTest {
   }
 
   @Test
-  void answers_tell_what_is_left_of_the_limit_that_applies() {
+  void answers_show_the_remaining_rate_limit() {
     RateLimit limit = new RateLimit(1, 3);
     try (TestNode node = TestNode.with(store, TestNode.options().withRates(limit, limit))) {
       TestUser alice = new TestUser(node);
@@ -134,7 +134,7 @@ class OverloadTest {
   }
 
   @Test
-  void an_unproven_user_spends_nobody_s_tokens() {
+  void an_unauthenticated_request_spends_no_tokens_of_the_user() {
     HttpOptions options = TestNode.options().withRates(new RateLimit(1, 3), RateLimit.OFF);
     try (TestNode node = TestNode.with(store, options)) {
       TestUser alice = new TestUser(node);
@@ -148,7 +148,7 @@ class OverloadTest {
   }
 
   @Test
-  void an_ip_address_that_calls_too_often_waits_but_is_still_monitored() {
+  void an_ip_address_that_calls_too_often_is_rate_limited_except_for_monitoring() {
     HttpOptions options = TestNode.options().withRates(RateLimit.OFF, new RateLimit(1, 5));
     try (TestNode node = TestNode.with(store, options)) {
       TestUser alice = new TestUser(node);
@@ -191,7 +191,7 @@ class OverloadTest {
   }
 
   @Test
-  void behind_a_trusted_proxy_its_entry_counts() {
+  void behind_a_trusted_proxy_the_forwarded_address_counts() {
     HttpOptions options =
         TestNode.options()
             .withRates(RateLimit.OFF, new RateLimit(1, 2))

@@ -21,7 +21,7 @@ class PagePolicyTest {
   private static final TestNode node = TestNode.with(new FaultyStore(), TestNode.options());
 
   @Test
-  void the_client_runs_its_own_scripts_only_and_makes_no_html_of_text() {
+  void the_client_policy_allows_only_own_scripts_and_requires_trusted_types() {
     Reply page = get("/", Map.of());
 
     assertThat(page.header("content-security-policy"))
@@ -47,7 +47,7 @@ class PagePolicyTest {
         "/conversations",
         "/nothing"
       })
-  void everything_else_is_in_a_sandbox(String path) {
+  void all_other_pages_are_sandboxed(String path) {
     Reply reply = get(path, Map.of());
 
     assertThat(reply.header("content-security-policy"))
@@ -58,7 +58,7 @@ class PagePolicyTest {
   }
 
   @Test
-  void a_page_that_the_browser_has_keeps_its_policy() {
+  void a_not_modified_answer_keeps_the_policy() {
     Reply page = get("/", Map.of());
     Reply again = get("/", Map.of("If-None-Match", page.header("etag")));
 
@@ -68,7 +68,7 @@ class PagePolicyTest {
   }
 
   @Test
-  void files_with_a_hash_in_their_name_are_kept_for_a_year() {
+  void files_with_a_hash_in_their_name_are_cached_for_a_year() {
     Matcher files = FILE.matcher(get("/", Map.of()).body());
     for (String path : files.results().map(file -> file.group(1)).toList()) {
       Reply file = get(path, Map.of());
@@ -79,7 +79,7 @@ class PagePolicyTest {
   }
 
   @Test
-  void whoever_asks_for_a_service_worker_gets_that_of_the_client() {
+  void any_service_worker_request_gets_the_worker_of_the_client() {
     Reply worker = get("/worker.js", Map.of());
 
     for (String path : List.of("/", "/docs", "/sw.js", "/left/behind.js")) {

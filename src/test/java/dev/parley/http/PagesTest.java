@@ -45,7 +45,7 @@ class PagesTest {
     "/api/scalar.js,text/javascript",
     "/api/try.js,text/javascript"
   })
-  void every_page_is_there_and_says_what_it_is(String path, String type) {
+  void every_page_is_served_with_its_content_type(String path, String type) {
     Reply page = get(path);
 
     assertThat(page.status()).isEqualTo(200);
@@ -56,7 +56,7 @@ class PagesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/", "/docs", "/openapi.json", "/api/scalar.js"})
-  void a_page_that_the_browser_has_is_not_sent_again(String path) {
+  void a_cached_page_is_not_sent_again(String path) {
     String tag = get(path).header("etag");
     Reply again = node(path, Map.of("If-None-Match", tag));
 
@@ -78,7 +78,7 @@ class PagesTest {
   }
 
   @Test
-  void pages_are_packed_for_those_who_can_unpack() {
+  void pages_are_compressed_if_the_client_accepts_it() {
     Reply packed = node("/docs/protocol/records", Map.of("Accept-Encoding", "gzip"));
 
     assertThat(packed.header("content-encoding")).isEqualTo("gzip");
@@ -96,14 +96,14 @@ class PagesTest {
         "*;q=0                |",
         "identity, xgzip      |"
       })
-  void weights_of_encodings_are_minded(String accepted, String encoding) {
+  void quality_values_of_encodings_are_respected(String accepted, String encoding) {
     assertThat(
             node("/openapi.json", Map.of("Accept-Encoding", accepted)).header("content-encoding"))
         .isEqualTo(encoding);
   }
 
   @Test
-  void the_packed_page_has_a_tag_of_its_own_and_both_are_known() {
+  void the_compressed_page_has_its_own_etag_and_both_are_accepted() {
     String plain = get("/openapi.json").header("etag");
     String packed = node("/openapi.json", Map.of("Accept-Encoding", "gzip")).header("etag");
 
@@ -115,7 +115,7 @@ class PagesTest {
   }
 
   @Test
-  void every_link_of_every_page_leads_somewhere() {
+  void every_link_of_every_page_has_a_target() {
     List<String> seen = new ArrayList<>(List.of("/", "/docs"));
     for (int i = 0; i < seen.size(); i++) {
       Reply page = get(seen.get(i));
@@ -133,7 +133,7 @@ class PagesTest {
   }
 
   @Test
-  void every_anchor_of_the_documentation_leads_somewhere() {
+  void every_anchor_of_the_documentation_has_a_target() {
     Pattern anchor = Pattern.compile("href=\"((?:/docs[^\"#]*)?)#([^\"]+)\"");
     for (Article article : Documentation.load(Target.NODE)) {
       Matcher links = anchor.matcher(article.html());
@@ -175,7 +175,7 @@ class PagesTest {
   }
 
   @Test
-  void nothing_is_loaded_from_elsewhere() {
+  void pages_load_nothing_from_other_origins() {
     for (String path : List.of("/", "/docs", "/docs/protocol/records", "/api", "/style.css")) {
       assertThat(get(path).body())
           .doesNotContainPattern("(src|href)=\"(https?:)?//[^\"]*\\.(js|css|woff2?|png)")

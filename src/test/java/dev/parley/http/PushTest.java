@@ -64,7 +64,7 @@ class PushTest {
   }
 
   @Test
-  void a_message_of_a_friend_notifies_without_saying_what() throws Exception {
+  void a_message_of_a_friend_sends_a_notification_without_content() throws Exception {
     Notified alice = Notified.at(service, node, "/alice?a=b");
     Notification first = service.notifications.peek();
 
@@ -83,7 +83,7 @@ class PushTest {
   }
 
   @Test
-  void who_has_the_page_open_gets_none() {
+  void a_user_with_the_page_open_gets_no_notification() {
     Notified alice = Notified.at(service, node, "/alice");
     Notified marker = Notified.at(service, node, "/marker");
     try (TestStream open = TestStream.open(alice.user(), null)) {
@@ -99,7 +99,7 @@ class PushTest {
   }
 
   @Test
-  void own_messages_and_what_was_read_elsewhere_notify_nobody() {
+  void own_messages_and_messages_read_elsewhere_send_no_notification() {
     Notified alice = Notified.at(service, node, "/alice");
     Notified marker = Notified.at(service, node, "/marker");
     alice.getsNoneBy(() -> alice.user().send(alice.friend().address(), "own"), marker);
@@ -172,7 +172,7 @@ class PushTest {
   }
 
   @Test
-  void key_and_subscriptions_outlive_a_restart_and_are_the_owners_alone() throws Exception {
+  void key_and_subscriptions_survive_a_restart_and_are_private_to_the_owner() throws Exception {
     subscribe(alice, "/one");
     String key = alice.get("/push").json().getString("key");
     assertThat(decode(key)).hasSize(65).startsWith(4);

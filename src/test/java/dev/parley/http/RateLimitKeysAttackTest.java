@@ -31,7 +31,7 @@ class RateLimitKeysAttackTest {
   }
 
   @Test
-  void forgotten_keys_are_those_whose_buckets_are_full() {
+  void only_keys_with_full_buckets_are_evicted() {
     limiter.take("once", 10);
     now.addAndGet(12_000_000_000L);
 

@@ -38,13 +38,13 @@ class RateLimiterTest {
   }
 
   @Test
-  void more_than_a_full_bucket_counts_as_a_full_one() {
+  void a_cost_above_the_burst_size_counts_as_a_full_bucket() {
     assertThat(limiter.take("a", 100)).isZero();
     assertThat(limiter.take("a", 1)).isPositive();
   }
 
   @Test
-  void threads_together_get_no_more_than_there_is() throws Exception {
+  void concurrent_threads_never_exceed_the_limit() throws Exception {
     AtomicInteger taken = new AtomicInteger();
     Runnable taker =
         () -> {
@@ -71,7 +71,7 @@ class RateLimiterTest {
   }
 
   @Test
-  void a_bucket_without_room_is_no_limit_at_all_and_refused() {
+  void a_burst_size_of_zero_is_refused() {
     assertThatThrownBy(() -> new RateLimit(5, 0)).isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> new RateLimit(-1, 1)).isInstanceOf(IllegalArgumentException.class);
   }

@@ -19,7 +19,7 @@ class RebindingAttackTest {
       TestNode.with(new FaultyStore(), TestNode.options().withTrustForwardedFor(true));
 
   @Test
-  void a_name_that_was_pointed_to_this_machine_gets_no_answer() {
+  void a_rebound_host_name_is_refused() {
     for (String host : List.of("evil.example", "evil.example:3000", "127.0.0.1.evil.example")) {
       assertThat(head(local, host)).as(host).startsWith("HTTP/1.1 403");
     }
@@ -29,12 +29,12 @@ class RebindingAttackTest {
   }
 
   @Test
-  void behind_a_proxy_the_node_has_any_name() {
+  void behind_a_proxy_any_host_name_is_accepted() {
     assertThat(head(proxied, "node.example")).startsWith("HTTP/1.1 200");
   }
 
   @Test
-  void pages_from_elsewhere_get_no_answer_and_those_of_this_machine_do() {
+  void foreign_origins_are_refused_and_local_ones_are_served() {
     for (String origin : List.of("https://evil.example", "http://127.0.0.1.evil.example", "null")) {
       assertThat(get("/node", Map.of("Origin", origin)).code()).isEqualTo("foreign_page");
     }
@@ -44,7 +44,7 @@ class RebindingAttackTest {
   }
 
   @Test
-  void the_sandboxed_reference_is_known_by_the_code_that_the_node_wrote_into_it() {
+  void the_sandboxed_reference_is_recognized_by_its_embedded_code() {
     String page = get("/api", Map.of()).body();
     String code = page.replaceAll("(?s).*data-code=\"([^\"]+)\".*", "$1");
 

@@ -20,7 +20,7 @@ class ReflectedRequestAttackTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/docs", "/docs/run/network", "/docs-search.js", "/api", "/docs/a/b"})
-  void nothing_of_a_request_is_in_a_page(String path) {
+  void no_request_data_is_reflected_in_a_page(String path) {
     String hostile =
         "GET %s?found=%s HTTP/1.1\r\nHost: %s\r\nX-Forwarded-Host: %s\r\nConnection: close\r\n\r\n"
             .formatted(path, SCRIPT.replace("\"", "%22"), SCRIPT, SCRIPT);

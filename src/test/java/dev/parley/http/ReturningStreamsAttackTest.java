@@ -38,7 +38,7 @@ class ReturningStreamsAttackTest {
   }
 
   @Test
-  void many_clients_that_return_at_once_get_what_they_missed_while_sends_go_on() {
+  void many_clients_that_return_at_once_get_what_they_missed_while_sends_continue() {
     Message[] missed = messages(25);
     feed.add(missed);
     List<TestUser> users = Stream.generate(() -> new TestUser(node)).limit(CLIENTS).toList();

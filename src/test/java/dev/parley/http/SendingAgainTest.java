@@ -66,7 +66,7 @@ class SendingAgainTest {
   }
 
   @Test
-  void an_identity_a_read_position_and_leaving_are_known_too() {
+  void a_resent_identity_read_position_or_leave_is_also_known() {
     Hash chat = group();
     Identity identity = Identity.of(Bytes.of(new byte[] {7}), alice.unsigned(alice.ts));
     ReadMark mark = ReadMark.of(chat, 5, alice.unsigned(alice.ts));
@@ -91,7 +91,7 @@ class SendingAgainTest {
   }
 
   @Test
-  void ops_are_known_in_a_request_that_is_signed_anew() {
+  void ops_are_known_when_resent_in_a_newly_signed_request() {
     Hash chat = group();
     JsonObject add = alice.add(chat, ChatKind.GROUP, bob.address(), Role.MEMBER);
     JsonObject lost = alice.add(chat, ChatKind.GROUP, bob.address(), Role.ADMIN);
@@ -106,7 +106,7 @@ class SendingAgainTest {
   }
 
   @Test
-  void an_author_may_ask_whether_a_record_is_stored_and_nobody_else() {
+  void only_the_author_may_ask_whether_a_record_is_stored() {
     Message message = message("hello");
     Reply sent = send(message);
 

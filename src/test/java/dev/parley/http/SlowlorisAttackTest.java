@@ -22,7 +22,7 @@ class SlowlorisAttackTest {
   private final FaultyStore store = new FaultyStore();
 
   @Test
-  void a_head_that_drips_is_closed_with_408() {
+  void a_slow_request_head_is_closed_with_408() {
     try (TestNode node = TestNode.with(store, OPTIONS);
         RawConnection connection = new RawConnection(node.port())) {
       connection.write("GET /node HTTP/1.1\r\n");
@@ -35,7 +35,7 @@ class SlowlorisAttackTest {
   }
 
   @Test
-  void a_body_that_drips_is_closed_with_408_and_not_stored() {
+  void a_slow_body_is_closed_with_408_and_not_stored() {
     try (TestNode node = TestNode.with(store, OPTIONS);
         RawConnection connection = new RawConnection(node.port())) {
       connection.write(unfinished(node));
@@ -60,7 +60,7 @@ class SlowlorisAttackTest {
   }
 
   @Test
-  void slow_senders_take_no_place_from_others() {
+  void slow_senders_take_no_slots_from_others() {
     List<RawConnection> slow = new ArrayList<>();
     try (TestNode node = TestNode.with(store, OPTIONS)) {
       for (int i = 0; i < 200; i++) {
@@ -77,7 +77,7 @@ class SlowlorisAttackTest {
   }
 
   @Test
-  void long_bodies_that_stop_half_way_give_way_to_others() {
+  void stalled_long_bodies_are_evicted_for_others() {
     HttpOptions little =
         TestNode.options()
             .withInstances(1)

@@ -23,7 +23,7 @@ class StreamQuotaTest {
   }
 
   @Test
-  void a_user_has_a_limit_whatever_the_address() {
+  void the_limit_per_user_applies_across_addresses() {
     Address alice = random.address();
     Slot first = quota.take("1", alice, () -> {});
     quota.take("2", alice, () -> {});
@@ -37,7 +37,7 @@ class StreamQuotaTest {
   }
 
   @Test
-  void an_ip_address_has_a_limit_whoever_it_is() {
+  void the_limit_per_ip_address_applies_across_users() {
     for (int i = 0; i < 8; i++) {
       take("1");
     }
@@ -48,7 +48,7 @@ class StreamQuotaTest {
   }
 
   @Test
-  void at_the_total_limit_the_ip_address_with_the_most_gives_way() {
+  void at_the_total_limit_the_ip_address_with_the_most_streams_loses_one() {
     for (int i = 0; i < 8; i++) {
       take("greedy");
     }

@@ -44,7 +44,7 @@ class UnreadStreamAttackTest {
   }
 
   @Test
-  void a_reader_who_pauses_goes_on_where_he_was() {
+  void a_paused_reader_resumes_without_a_gap() {
     try (TestNode node = node(Duration.ofSeconds(30), 64 << 20)) {
       FakeFeed feed = node.feed();
       List<Message> sent = new ArrayList<>();
@@ -64,7 +64,7 @@ class UnreadStreamAttackTest {
 
   @Test
   @Tag("slow")
-  void readers_that_take_nothing_are_cut_off_and_others_are_served() {
+  void clients_that_do_not_read_are_disconnected_and_others_are_served() {
     List<TestStream> unread = new ArrayList<>();
     try (TestNode node = node(Duration.ofSeconds(1), 4 << 20)) {
       FakeFeed feed = node.feed();

@@ -73,7 +73,7 @@ class WebClientVerticleTest {
   }
 
   @Test
-  void events_pass_at_once_and_who_leaves_takes_no_place_at_the_node() {
+  void events_are_forwarded_at_once_and_a_disconnect_frees_the_slot_at_the_node() {
     node = TestNode.with(new FaultyStore(), TestNode.options());
     FakeFeed feed = node.feed();
     int port = before(node.url("")).page().getPort();
@@ -91,7 +91,7 @@ class WebClientVerticleTest {
   }
 
   @Test
-  void without_the_node_there_is_the_page_and_an_error_that_is_not_the_nodes() {
+  void without_the_node_the_page_is_served_and_api_calls_get_a_proxy_error() {
     node = TestNode.with(new FaultyStore(), TestNode.options());
     WebClientVerticle client = before("http://127.0.0.1:1");
 

@@ -59,7 +59,7 @@ class DecoderFuzzTest {
   }
 
   @Test
-  void mutated_names_are_read_and_written_the_same_or_refused() {
+  void mutated_peer_ids_are_read_and_written_the_same_or_refused() {
     search(
         List.of(SECP256K1.peerId().bytes(), ED25519.peerId().bytes(), hashed()),
         bytes -> {
@@ -71,7 +71,7 @@ class DecoderFuzzTest {
   }
 
   @Test
-  void mutated_texts_are_names_or_refused() {
+  void mutated_texts_are_peer_ids_or_refused() {
     search(
         List.of(
             utf8(SECP256K1.peerId().toString()),

@@ -32,7 +32,7 @@ class DuplexStreamTest {
   }
 
   @Test
-  void what_is_written_is_handled() {
+  void written_data_reaches_the_handler() {
     Buffer read = Buffer.buffer();
     far.handler(read::appendBuffer);
     Future<Void> written = near.write(Buffer.buffer("hello"));
@@ -42,7 +42,7 @@ class DuplexStreamTest {
   }
 
   @Test
-  void what_comes_before_a_handler_waits_for_it() {
+  void data_that_arrives_before_a_handler_is_set_is_buffered() {
     near.write(Buffer.buffer("early"));
     near.end();
     pair.settle();
@@ -54,7 +54,7 @@ class DuplexStreamTest {
   }
 
   @Test
-  void fetching_gives_so_many_buffers_and_no_more() {
+  void fetch_delivers_exactly_the_requested_number_of_buffers() {
     List<String> read = new ArrayList<>();
     far.pause();
     far.handler(buffer -> read.add(buffer.toString()));
@@ -86,7 +86,7 @@ class DuplexStreamTest {
   }
 
   @Test
-  void a_paused_reader_fills_the_writer_and_a_resumed_one_drains_it() {
+  void a_paused_reader_fills_the_write_queue_and_resuming_drains_it() {
     far.pause();
     far.handler(buffer -> {});
     int[] drained = {0};
@@ -134,7 +134,7 @@ class DuplexStreamTest {
   }
 
   @Test
-  void writes_that_wait_fail_when_the_stream_is_gone() {
+  void pending_writes_fail_when_the_stream_closes() {
     far.pause();
     Future<Void> stuck = near.write(Buffer.buffer(new byte[1 << 20]));
     pair.settle();
@@ -185,7 +185,7 @@ class DuplexStreamTest {
   }
 
   @Test
-  void a_pipe_carries_everything_at_the_pace_of_the_slowest() {
+  void a_pipe_carries_everything_at_the_speed_of_the_slowest_side() {
     Stream next = open();
     pair.settle();
     Stream source = far;

@@ -22,7 +22,7 @@ class FramedStreamFuzzTest {
 
   @ParameterizedTest
   @EnumSource(Prefix.class)
-  void mutated_messages_are_read_the_same_however_they_are_cut(Prefix prefix) {
+  void mutated_messages_are_read_the_same_however_they_are_split(Prefix prefix) {
     Random random = new Random(SEED);
     long end = System.nanoTime() + SEARCH.toNanos();
     do {

@@ -82,7 +82,7 @@ class FramedStreamTest {
   }
 
   @Test
-  void a_handler_that_pauses_and_resumes_at_once_hears_everything_in_order() {
+  void a_handler_that_pauses_and_resumes_at_once_gets_everything_in_order() {
     FramedStream receiver = new FramedStream(far, Prefix.VARINT, 1_000);
     receiver.handler(
         message -> {
@@ -138,7 +138,7 @@ class FramedStreamTest {
   }
 
   @Test
-  void a_handler_that_does_not_understand_resets_the_stream() {
+  void a_handler_that_rejects_a_message_resets_the_stream() {
     FramedStream receiver = new FramedStream(far, Prefix.VARINT, 1_000);
     receiver.failureHandler(failure -> heard.add(failure.getMessage()));
     receiver.handler(
@@ -151,7 +151,7 @@ class FramedStreamTest {
   }
 
   @Test
-  void nothing_is_delivered_after_a_reset_from_within() {
+  void nothing_is_delivered_after_the_handler_resets_the_stream() {
     FramedStream receiver = new FramedStream(far, Prefix.VARINT, 1_000);
     receiver.handler(
         message -> {

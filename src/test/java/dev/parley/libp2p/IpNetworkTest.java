@@ -28,19 +28,19 @@ class IpNetworkTest {
     "203.0.113.9, 203.0.113.8, false",
     "203.0.113.9, ::ffff:203.0.113.9, true",
   })
-  void a_network_contains_the_addresses_that_begin_like_it(
+  void a_network_contains_the_addresses_with_its_prefix(
       String network, String address, boolean contained) {
     assertThat(IpNetwork.parse(network).contains(IpNetwork.parse(address))).isEqualTo(contained);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "/", "10.0.0.0/33", "::/129", "10.0.0.0/-1", "10.0.0.0/x", "home/8"})
-  void what_is_no_network_is_refused(String text) {
+  void an_invalid_network_is_refused(String text) {
     assertThatThrownBy(() -> IpNetwork.parse(text)).isInstanceOf(Malformed.class);
   }
 
   @Test
-  void the_address_in_front_of_a_multiaddr_is_taken() {
+  void the_ip_address_is_taken_from_the_start_of_a_multiaddr() {
     assertThat(IpNetwork.of(Multiaddr.parse("/ip4/10.1.2.3/tcp/4001")))
         .isEqualTo(IpNetwork.parse("10.1.2.3"));
     assertThat(IpNetwork.of(Multiaddr.parse("/ip6/2001:db8::1/tcp/4001")))
@@ -49,7 +49,7 @@ class IpNetworkTest {
   }
 
   @Test
-  void a_customer_has_one_ip4_address_or_a_whole_ip6_network() {
+  void a_client_is_one_ip4_address_or_a_whole_ip6_network() {
     IpNetwork home = IpNetwork.parse("2001:db8:1:2::/64");
 
     assertThat(IpNetwork.parse("2001:db8:1:2:3:4:5:6").ofOneCustomer()).isEqualTo(home);

@@ -62,7 +62,7 @@ class IpTextTest {
         "::٣",
         "1:2:3:4:5:6:7:1.2.3.4"
       })
-  void text_that_is_no_ipv6_address_is_refused(String text) {
+  void an_invalid_ipv6_address_is_refused(String text) {
     assertThatThrownBy(() -> IpText.readIp6(text)).isInstanceOf(Malformed.class);
   }
 
@@ -87,7 +87,7 @@ class IpTextTest {
         "16909060",
         "localhost"
       })
-  void text_that_is_no_ipv4_address_is_refused(String text) {
+  void an_invalid_ipv4_address_is_refused(String text) {
     assertThatThrownBy(() -> IpText.readIp4(text)).isInstanceOf(Malformed.class);
   }
 

@@ -47,7 +47,7 @@ class MessageBudgetTest {
   }
 
   @Test
-  void the_one_that_began_first_makes_way() {
+  void the_oldest_partial_message_is_evicted() {
     Arriving first = new Arriving("first").begin();
     Arriving second = new Arriving("second").begin();
     Arriving third = new Arriving("third").begin();
@@ -62,7 +62,7 @@ class MessageBudgetTest {
   }
 
   @Test
-  void what_is_whole_leaves_its_room_to_others() {
+  void a_complete_message_frees_its_memory() {
     for (int i = 0; i < 10; i++) {
       new Arriving("one").begin().more(1);
     }
@@ -71,7 +71,7 @@ class MessageBudgetTest {
   }
 
   @Test
-  void a_stream_that_goes_away_leaves_its_room_to_others() {
+  void a_closed_stream_frees_its_memory() {
     Arriving gone = new Arriving("gone").begin();
     assertThat(shared.bytes()).isGreaterThanOrEqualTo(LENGTH - 1);
     gone.near.reset();

@@ -35,7 +35,7 @@ class MultiaddrTest {
         "/ip4/1.2.3.4/udp/443/quic-v1/webtransport",
         "/p2p-circuit"
       })
-  void what_is_parsed_is_written_and_encoded_the_same(String text) {
+  void addresses_survive_a_round_trip_as_text_and_bytes(String text) {
     Multiaddr address = Multiaddr.parse(text);
 
     assertThat(address).hasToString(text);
@@ -74,12 +74,12 @@ class MultiaddrTest {
         "/certhash/mAAAA",
         "/tls/tls/tls/tls/tls/tls/tls/tls/tls/tls/tls/tls/tls/tls/tls/tls/tls"
       })
-  void text_that_is_no_address_is_refused(String text) {
+  void invalid_text_is_refused(String text) {
     assertThatThrownBy(() -> Multiaddr.parse(text)).isInstanceOf(Malformed.class);
   }
 
   @Test
-  void an_address_that_others_would_not_read_is_not_made() {
+  void an_address_that_others_cannot_parse_cannot_be_created() {
     String name = "ü".repeat(255);
 
     assertThatThrownBy(() -> Multiaddr.parse("/dns/" + name + "/tcp/1"))
@@ -109,7 +109,7 @@ class MultiaddrTest {
         "d20300",
         "9003022f61"
       })
-  void bytes_that_are_no_address_are_refused(String hex) {
+  void invalid_bytes_are_refused(String hex) {
     assertThatThrownBy(() -> Multiaddr.decode(HexFormat.of().parseHex(hex)))
         .isInstanceOf(Malformed.class);
   }
@@ -136,14 +136,14 @@ class MultiaddrTest {
   }
 
   @Test
-  void ipfs_is_the_old_word_for_p2p() {
+  void ipfs_is_an_alias_of_p2p() {
     assertThat(Multiaddr.parse("/ip4/1.2.3.4/tcp/1/ipfs/" + PEER))
         .isEqualTo(Multiaddr.parse("/ip4/1.2.3.4/tcp/1/p2p/" + PEER))
         .hasToString("/ip4/1.2.3.4/tcp/1/p2p/" + PEER);
   }
 
   @Test
-  void the_peer_at_the_end_is_taken_off_and_replaced() {
+  void the_trailing_peer_id_can_be_removed_and_replaced() {
     Multiaddr bare = Multiaddr.parse("/ip4/1.2.3.4/tcp/1");
 
     assertThat(bare.peer()).isNull();
@@ -154,7 +154,7 @@ class MultiaddrTest {
   }
 
   @Test
-  void an_address_that_is_only_a_peer_keeps_it() {
+  void an_address_with_only_a_peer_id_keeps_it() {
     Multiaddr peer = Multiaddr.parse("/p2p/" + PEER);
 
     assertThat(peer.withoutPeer()).isEqualTo(peer);
@@ -179,7 +179,7 @@ class MultiaddrTest {
   }
 
   @Test
-  void a_relay_in_front_of_a_peer_is_not_the_peer() {
+  void the_id_of_a_relay_is_not_mistaken_for_the_target_peer() {
     Multiaddr relayed =
         Multiaddr.parse("/ip4/1.2.3.4/tcp/1/p2p/" + OTHER + "/p2p-circuit/p2p/" + PEER);
 
@@ -188,7 +188,7 @@ class MultiaddrTest {
   }
 
   @Test
-  void a_socket_has_an_address() throws UnknownHostException {
+  void a_socket_address_converts_to_a_multiaddr() throws UnknownHostException {
     InetAddress four = InetAddress.getByAddress(new byte[] {1, 2, 3, 4});
     InetAddress six = InetAddress.getByName("2001:db8::1");
 

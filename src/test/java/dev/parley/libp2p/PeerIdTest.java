@@ -16,7 +16,7 @@ class PeerIdTest {
 
   @ParameterizedTest
   @EnumSource(names = {"ED25519", "SECP256K1"})
-  void a_name_holds_its_key(KeyType type) {
+  void a_peer_id_contains_its_key(KeyType type) {
     PrivateKey key = PrivateKey.generate(type, new Random(1));
 
     assertThat(PeerId.of(key.peerId().bytes()).publicKey()).isEqualTo(key.publicKey());
@@ -33,12 +33,12 @@ class PeerIdTest {
     "12D3KooWD3eckifWpRn9wQpMG9R9hX3sD158z7EqHWmweQAJU5SA,"
         + "12D3KooWD3eckifWpRn9wQpMG9R9hX3sD158z7EqHWmweQAJU5SA"
   })
-  void names_are_read_in_both_forms_and_written_in_the_older(String text, String usual) {
+  void peer_ids_are_read_in_both_forms_and_written_in_the_older_one(String text, String usual) {
     assertThat(PeerId.parse(text)).hasToString(usual).isEqualTo(PeerId.parse(usual));
   }
 
   @Test
-  void a_name_that_is_a_hash_holds_no_key() {
+  void a_hashed_peer_id_contains_no_key() {
     assertThat(PeerId.parse("QmYyQSo1c1Ym7orWxLYvCrM2EmxFTANf8wXmmE7DWjhx5N").publicKey()).isNull();
   }
 
@@ -60,7 +60,7 @@ class PeerIdTest {
         "0026080112201ed1e8fae2c4a144b8be8fd4b47bf3d3b34b871c3cacf6010f0e42d474fce27e1800",
         "00250802122104" + "7777e994e452c21604f91de093ce415f5432f701dd8cd1a7a6fea0e630bfca99"
       })
-  void bytes_that_are_no_name_are_refused(String hex) {
+  void invalid_bytes_are_refused(String hex) {
     assertThatThrownBy(() -> PeerId.of(HexFormat.of().parseHex(hex))).isInstanceOf(Malformed.class);
   }
 
@@ -79,12 +79,12 @@ class PeerIdTest {
         "12D3KooWD3eckifWpRn9wQpMG9R9hX3sD158z7EqHWmweQAJU5S",
         " 12D3KooWD3eckifWpRn9wQpMG9R9hX3sD158z7EqHWmweQAJU5SA"
       })
-  void text_that_is_no_name_is_refused(String text) {
+  void invalid_text_is_refused(String text) {
     assertThatThrownBy(() -> PeerId.parse(text)).isInstanceOf(Malformed.class);
   }
 
   @Test
-  void a_long_text_is_refused_before_it_costs_anything() {
+  void a_long_text_is_refused_before_it_is_decoded() {
     assertThatThrownBy(() -> PeerId.parse("1".repeat(1_000_000))).isInstanceOf(Malformed.class);
   }
 }

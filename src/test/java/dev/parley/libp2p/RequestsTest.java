@@ -45,7 +45,7 @@ class RequestsTest {
 
   @ParameterizedTest
   @EnumSource(Prefix.class)
-  void a_question_is_answered_on_a_stream_of_its_own(Prefix prefix) {
+  void each_request_uses_its_own_stream(Prefix prefix) {
     RequestOptions options = OPTIONS.withPrefix(prefix);
     serve(options, question -> Future.succeededFuture(question.copy().appendString("!")));
     Future<Buffer> answer = ask("hello", options);
@@ -57,7 +57,7 @@ class RequestsTest {
   }
 
   @Test
-  void an_answer_that_does_not_come_is_given_up() {
+  void an_unanswered_request_times_out() {
     serve(OPTIONS, question -> Promise.<Buffer>promise().future());
     Future<Buffer> answer = ask("hello", OPTIONS);
     until(answer::isComplete);
@@ -68,7 +68,7 @@ class RequestsTest {
   }
 
   @Test
-  void a_failed_answer_resets_the_question() {
+  void a_failed_answer_resets_the_stream() {
     serve(OPTIONS, question -> Future.failedFuture("no"));
     Future<Buffer> failed = ask("hello", OPTIONS);
     until(failed::isComplete);
@@ -76,7 +76,7 @@ class RequestsTest {
   }
 
   @Test
-  void a_function_that_throws_resets_the_question() {
+  void a_handler_that_throws_resets_the_stream() {
     serve(
         OPTIONS,
         question -> {
@@ -88,14 +88,14 @@ class RequestsTest {
   }
 
   @Test
-  void a_peer_that_does_not_speak_the_protocol_is_told_apart() {
+  void an_unsupported_protocol_gives_a_distinct_error() {
     Future<Buffer> failed = ask("hello", OPTIONS);
     until(failed::isComplete);
     assertThat(reason(failed)).isEqualTo(Reason.UNSUPPORTED);
   }
 
   @Test
-  void a_question_that_is_too_long_is_refused() {
+  void a_request_that_is_too_long_is_refused() {
     serve(OPTIONS.withMaxLength(10), Future::succeededFuture);
     Future<Buffer> failed = ask("hello, hello, hello", OPTIONS);
     until(failed::isComplete);
@@ -111,7 +111,7 @@ class RequestsTest {
   }
 
   @Test
-  void pipelined_questions_are_answered_in_their_order() {
+  void pipelined_requests_are_answered_in_order() {
     List<Promise<Buffer>> open = new ArrayList<>();
     serve(OPTIONS, question -> later(open));
     List<String> answers = new ArrayList<>();
@@ -131,7 +131,7 @@ class RequestsTest {
   }
 
   @Test
-  void no_more_questions_are_worked_on_than_allowed() {
+  void the_number_of_concurrent_requests_is_limited() {
     List<Promise<Buffer>> open = new ArrayList<>();
     serve(OPTIONS, question -> later(open));
     List<String> answers = new ArrayList<>();
@@ -171,7 +171,7 @@ class RequestsTest {
   }
 
   @Test
-  void a_stream_on_which_nothing_is_asked_is_thrown_away() {
+  void an_idle_stream_is_reset() {
     serve(OPTIONS, Future::succeededFuture);
     List<String> answers = new ArrayList<>();
     stream(answers).stream().closeHandler(cause -> answers.add("closed"));

@@ -31,7 +31,7 @@ class VectorsTest {
 
   @ParameterizedTest
   @MethodSource("keys")
-  void keys_have_the_form_that_others_write(JsonNode vector) {
+  void keys_are_encoded_as_in_other_implementations(JsonNode vector) {
     PrivateKey key = PrivateKey.decode(hex(vector.get("privateKeyProtobuf")));
 
     assertThat(key.encoded()).isEqualTo(hex(vector.get("privateKeyProtobuf")));
@@ -42,7 +42,7 @@ class VectorsTest {
 
   @ParameterizedTest
   @MethodSource("keys")
-  void peers_have_the_names_that_others_give_them(JsonNode vector) {
+  void peer_ids_match_other_implementations(JsonNode vector) {
     PeerId peer = PublicKey.decode(hex(vector.get("publicKeyProtobuf"))).peerId();
 
     assertThat(peer.bytes()).isEqualTo(hex(vector.get("peerIdMultihash")));
@@ -54,7 +54,7 @@ class VectorsTest {
 
   @ParameterizedTest
   @EnumSource(names = {"ED25519", "SECP256K1"})
-  void signatures_are_those_that_others_make(KeyType type) {
+  void signatures_match_other_implementations(KeyType type) {
     boolean edwards = type == KeyType.ED25519;
     JsonNode key = VECTORS.get("keys").get(edwards ? "specEd25519" : "specSecp256k1");
     byte[] signature = hex(VECTORS.get("sign").get(edwards ? "ed25519" : "secp256k1_sha256_der"));
@@ -67,7 +67,7 @@ class VectorsTest {
 
   @ParameterizedTest
   @MethodSource("addresses")
-  void addresses_have_the_form_that_others_write(String text) {
+  void addresses_are_encoded_as_in_other_implementations(String text) {
     byte[] encoded = hex(VECTORS.get("multiaddr").get(text));
 
     assertThat(Multiaddr.parse(text).encoded()).isEqualTo(encoded);

@@ -23,7 +23,7 @@ class ResponseParserTest {
   }
 
   @Test
-  void answers_that_come_together_are_told_apart() {
+  void answers_in_one_buffer_are_parsed_separately() {
     feed(
         "HTTP/1.1 202 Accepted\r\nContent-Length: 2\r\n\r\n{}"
             + "HTTP/1.1 429 Too Many\r\ncontent-length: 0\r\nRetry-After: 1\r\n\r\n"
@@ -59,7 +59,7 @@ class ResponseParserTest {
   }
 
   @Test
-  void what_is_not_http_is_refused() {
+  void invalid_http_is_refused() {
     assertThatThrownBy(() -> feed("SSH-2.0-OpenSSH\r\n\r\n")).isInstanceOf(NotHttp.class);
   }
 

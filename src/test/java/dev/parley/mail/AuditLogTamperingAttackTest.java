@@ -75,7 +75,7 @@ class AuditLogTamperingAttackTest {
   }
 
   @Test
-  void a_changed_entry_with_its_own_hash_made_anew_is_found() throws RocksDBException {
+  void a_changed_entry_with_a_recomputed_hash_is_detected() throws RocksDBException {
     AuditEntry changed = changed(entry(5), "to", entry(5).hash());
     write(changed(changed, "none", Bytes.of(changed.hashAfter(entry(4).hash().view()))));
 
@@ -86,7 +86,7 @@ class AuditLogTamperingAttackTest {
   }
 
   @Test
-  void a_chain_that_was_made_anew_is_not_what_the_node_signed() throws RocksDBException {
+  void a_recomputed_chain_does_not_match_the_signature_of_the_node() throws RocksDBException {
     Bytes previous = entry(4).hash();
     for (long i = 5; i <= ENTRIES; i++) {
       AuditEntry changed = i == 5 ? changed(entry(i), "from", previous) : entry(i);
@@ -117,7 +117,7 @@ class AuditLogTamperingAttackTest {
   }
 
   @Test
-  void a_removed_entry_is_missed() throws RocksDBException {
+  void a_removed_entry_is_detected() throws RocksDBException {
     put(LOG, MailKeys.sequence(5), null);
 
     assertThat(problems())
@@ -125,7 +125,7 @@ class AuditLogTamperingAttackTest {
   }
 
   @Test
-  void removed_first_entries_are_missed() throws RocksDBException {
+  void removed_first_entries_are_detected() throws RocksDBException {
     for (long i = 1; i <= 3; i++) {
       put(LOG, MailKeys.sequence(i), null);
       put(CHECKPOINTS, MailKeys.sequence(i), null);
@@ -135,16 +135,16 @@ class AuditLogTamperingAttackTest {
   }
 
   @Test
-  void the_signature_under_an_end_does_not_say_that_the_log_starts_there() throws RocksDBException {
+  void a_checkpoint_signature_cannot_be_reused_as_the_start_of_the_log() throws RocksDBException {
     SignedCheckpoint signed = checkpoint(3);
-    removed_first_entries_are_missed();
+    removed_first_entries_are_detected();
     put(LOG_START, AuditLogWriter.ONLY, signed.encode());
 
     assertThat(problems()).containsExactly("the signature at entry 3 is not right");
   }
 
   @Test
-  void entries_that_changed_places_are_found() throws RocksDBException {
+  void swapped_entries_are_detected() throws RocksDBException {
     byte[] five = entry(5).encode();
     byte[] six = entry(6).encode();
     put(LOG, MailKeys.sequence(5), six);
@@ -157,7 +157,7 @@ class AuditLogTamperingAttackTest {
   }
 
   @Test
-  void a_cut_end_is_missed() throws RocksDBException {
+  void a_truncated_log_is_detected() throws RocksDBException {
     put(LOG, MailKeys.sequence(8), null);
     put(LOG, MailKeys.sequence(9), null);
 
@@ -166,7 +166,7 @@ class AuditLogTamperingAttackTest {
   }
 
   @Test
-  void an_end_that_was_cut_with_its_signatures_is_missed_by_who_noted_it() throws RocksDBException {
+  void truncated_log_is_detected_with_a_saved_checkpoint() throws RocksDBException {
     for (long i = 8; i <= 9; i++) {
       put(LOG, MailKeys.sequence(i), null);
       put(CHECKPOINTS, MailKeys.sequence(i), null);
@@ -179,14 +179,14 @@ class AuditLogTamperingAttackTest {
   }
 
   @Test
-  void signatures_that_changed_places_are_found() throws RocksDBException {
+  void swapped_signatures_are_detected() throws RocksDBException {
     put(CHECKPOINTS, MailKeys.sequence(6), checkpoint(5).encode());
 
     assertThat(problems()).containsExactly("the signature at entry 6 belongs to another entry");
   }
 
   @Test
-  void bytes_that_are_nothing_are_named() throws RocksDBException {
+  void unreadable_entries_are_named() throws RocksDBException {
     put(LOG, MailKeys.sequence(5), new byte[] {1, 2, 3});
     put(CHECKPOINTS, MailKeys.sequence(7), new byte[] {1});
 

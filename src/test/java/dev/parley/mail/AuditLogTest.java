@@ -45,7 +45,7 @@ class AuditLogTest {
   }
 
   @Test
-  void an_entry_says_who_wrote_to_whom_when_and_the_hash_of_what() throws Exception {
+  void an_entry_has_sender_recipient_time_and_content_hash() throws Exception {
     PostResult posted = mail.post(letter("ann", "bob", "h", "hi"), true);
 
     AuditEntry entry = entries().get(0);
@@ -64,7 +64,7 @@ class AuditLogTest {
   }
 
   @Test
-  void every_letter_that_is_kept_has_one_entry_in_order_and_no_other_has() {
+  void exactly_the_stored_letters_have_entries_in_order() {
     Letter first = letter("ann", "bob", "1", "1");
     mail.postAll(List.of(first, first, letter("ann", "bob", "1", "conflicting")), true, 200);
     mail.postAll(List.of(letter("ann", "carl", "2", "over quota")), true, 1);
@@ -75,7 +75,7 @@ class AuditLogTest {
   }
 
   @Test
-  void letters_that_wait_together_share_a_signature() {
+  void letters_of_one_batch_share_a_signature() {
     mail.postAll(letters(50), false, 200);
 
     assertThat(verify().checkpoints()).isLessThan(50);
@@ -83,7 +83,7 @@ class AuditLogTest {
   }
 
   @Test
-  void the_log_goes_on_after_a_restart() {
+  void the_log_continues_after_a_restart() {
     mail.postAll(letters(3), false, 200);
     mail.restart();
     mail.post(letter("ann", "bob", "x", "x"), false);
@@ -103,7 +103,7 @@ class AuditLogTest {
   }
 
   @Test
-  void reading_starts_where_it_is_asked_to_and_ends_when_enough_is_read() {
+  void reading_respects_the_start_and_the_limit() {
     mail.postAll(letters(10), false, 200);
     List<Long> read = new ArrayList<>();
     try (AuditLog log = AuditLog.open(mail.options.store().directory())) {
@@ -114,7 +114,7 @@ class AuditLogTest {
   }
 
   @Test
-  void old_entries_go_and_what_stays_is_still_proven() throws Exception {
+  void old_entries_expire_and_the_rest_still_verifies() throws Exception {
     mail.postAll(letters(5), false, 200);
     mail.now.addAndGet(Duration.ofDays(200).toMillis());
     mail.post(letter("ann", "bob", "young", "young"), false);
@@ -142,7 +142,7 @@ class AuditLogTest {
   }
 
   @Test
-  void a_log_that_is_all_old_goes_on_where_it_ended() throws Exception {
+  void a_fully_expired_log_continues_its_numbering() throws Exception {
     mail.postAll(letters(5), false, 200);
     mail.close();
     mail.now.addAndGet(Duration.ofDays(400).toMillis());
@@ -157,7 +157,7 @@ class AuditLogTest {
   }
 
   @Test
-  void where_there_is_no_log_it_is_said() {
+  void a_missing_log_is_reported() {
     assertThatThrownBy(() -> AuditLog.open(data.resolve("nothing")))
         .isInstanceOf(StoreException.class)
         .hasMessageContaining("there is no database in");

@@ -49,7 +49,7 @@ class MailRepairTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"CURRENT", "CURRENT|MANIFEST-.*"})
-  void letters_wait_as_before_without(String files) {
+  void queued_letters_are_restored_when_files_are_missing(String files) {
     try (TestMail mail = new TestMail(vertx, options)) {
       mail.postAll(letters(""), true, 1_000);
       mail.postAll(letters("h"), false, 1_000);

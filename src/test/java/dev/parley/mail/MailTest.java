@@ -78,7 +78,7 @@ class MailTest {
   }
 
   @Test
-  void a_queue_is_read_on_from_where_it_was_read_to() {
+  void reading_a_queue_continues_from_a_position() {
     List<PostResult> posted = mail.postAll(letters("bob", 5), true, 200);
 
     List<WaitingLetter> rest =
@@ -95,7 +95,7 @@ class MailTest {
   }
 
   @Test
-  void a_letter_to_somebody_who_is_there_does_not_wait() {
+  void a_letter_to_an_online_recipient_is_not_queued() {
     PostResult posted = mail.post(letter("ann", "bob", "h", "hi"), false);
 
     assertThat(posted.waits()).isFalse();
@@ -103,7 +103,7 @@ class MailTest {
   }
 
   @Test
-  void a_letter_that_was_missed_waits_after_all() {
+  void a_missed_live_letter_is_queued() {
     Letter kept = letter("ann", "bob", "h", "with history");
     Letter fleeting = letter("ann", "bob", "", "without");
     for (Letter letter : List.of(kept, fleeting)) {
@@ -126,7 +126,7 @@ class MailTest {
   }
 
   @Test
-  void a_sender_has_so_many_letters_waiting_and_no_more_even_after_a_restart() {
+  void the_queue_quota_of_a_sender_holds_after_a_restart() {
     List<PostResult> posted = mail.postAll(letters("bob", 12), true, 10);
     mail.restart();
     PostResult after = mail.get(client -> client.post(letter("ann", "carl", "x", "x"), true, 10));
@@ -138,7 +138,7 @@ class MailTest {
   }
 
   @Test
-  void what_is_taken_gives_the_sender_its_quota_back_once() {
+  void a_delivered_letter_frees_the_quota_of_its_sender_once() {
     List<PostResult> posted = mail.postAll(letters("bob", 2), true, 2);
     List<Long> first = List.of(posted.get(0).sequence());
     mail.get(client -> client.delivered(REALM, "bob", first));
@@ -151,7 +151,7 @@ class MailTest {
   }
 
   @Test
-  void a_box_takes_so_many_letters_from_all_senders_together() {
+  void a_mailbox_has_a_limit_across_all_senders() {
     mail.close();
     mail = new TestMail(vertx, mail.options.withLimits(3, 16, 3));
     List<Letter> letters =
@@ -162,7 +162,7 @@ class MailTest {
   }
 
   @Test
-  void a_repeat_is_the_letter_that_is_kept() {
+  void a_repeat_returns_the_stored_letter() {
     PostResult first = mail.post(letter("ann", "bob", "h", "hi"), true);
     mail.restart();
     PostResult again = mail.post(letter("ann", "bob", "h", "hi"), true);
@@ -174,7 +174,7 @@ class MailTest {
   }
 
   @Test
-  void a_repeat_within_one_write_is_one_too() {
+  void a_repeat_within_one_write_is_detected() {
     Letter letter = letter("ann", "bob", "h", "hi");
 
     assertThat(kinds(mail.postAll(List.of(letter, letter), true, 200)))
@@ -192,7 +192,7 @@ class MailTest {
   }
 
   @Test
-  void a_hash_is_the_senders_and_the_recipients_own() {
+  void a_hash_is_scoped_to_its_sender_and_recipient() {
     mail.post(letter("ann", "bob", "h", "hi"), true);
 
     assertThat(mail.post(letter("ann", "carl", "h", "hi"), true).kind()).isEqualTo(Kind.KEPT);
@@ -200,7 +200,7 @@ class MailTest {
   }
 
   @Test
-  void a_letter_without_a_hash_is_never_a_repeat_and_gone_when_it_is_taken() {
+  void a_letter_without_a_hash_is_never_a_repeat_and_is_deleted_on_delivery() {
     Letter letter = letter("ann", "bob", "", "hi");
     List<PostResult> posted = mail.postAll(List.of(letter, letter), true, 200);
     assertThat(mail.waiting("bob")).hasSize(2);
@@ -213,7 +213,7 @@ class MailTest {
   }
 
   @Test
-  void history_is_of_both_directions_newest_first() {
+  void history_has_both_directions_newest_first() {
     mail.post(letter("ann", "bob", "1", "first"), false);
     mail.post(letter("bob", "ann", "2", "second"), true);
     mail.post(letter("ann", "carl", "3", "to another"), true);
@@ -225,7 +225,7 @@ class MailTest {
   }
 
   @Test
-  void a_letter_that_was_taken_was_sent() {
+  void a_delivered_letter_has_the_status_sent() {
     PostResult posted = mail.post(letter("ann", "bob", "1", "hi"), true);
     mail.get(client -> client.delivered(REALM, "bob", List.of(posted.sequence())));
 
@@ -233,7 +233,7 @@ class MailTest {
   }
 
   @Test
-  void pages_by_time_alone_miss_no_letter_of_one_millisecond() {
+  void paging_by_time_misses_no_letter_of_the_same_millisecond() {
     mail.postAll(letters("bob", 10), false, 200);
 
     List<String> seen = new ArrayList<>();
@@ -330,7 +330,7 @@ class MailTest {
   }
 
   @Test
-  void letters_that_are_too_old_go_with_everything_about_them() throws Exception {
+  void expired_letters_are_deleted_with_all_their_rows() throws Exception {
     mail.postAll(letters("bob", 5), true, 200);
     mail.postAll(letters("carl", 5), false, 200);
     mail.close();
@@ -363,7 +363,7 @@ class MailTest {
   }
 
   @Test
-  void what_was_said_last_is_known_after_a_restart() {
+  void the_last_value_of_a_name_survives_a_restart() {
     mail.get(client -> client.setValue(REALM, "bob", bytes("old")));
     mail.get(client -> client.setValue(REALM, "bob", bytes("new")));
     mail.restart();
@@ -375,7 +375,7 @@ class MailTest {
   }
 
   @Test
-  void the_name_that_was_set_longest_ago_is_forgotten() {
+  void the_least_recently_set_name_is_evicted() {
     for (String name : List.of("a", "b", "c", "a", "d", "e")) {
       mail.get(client -> client.setValue(REALM, name, bytes(name)));
     }
@@ -384,7 +384,7 @@ class MailTest {
   }
 
   @Test
-  void a_name_that_letters_wait_for_is_not_forgotten_for_names_without() {
+  void a_name_with_queued_letters_is_not_evicted_for_names_without_any() {
     mail.get(client -> client.setValue(REALM, "bob", bytes("pin")));
     mail.post(letter("ann", "bob", "h", "hi"), true);
     for (int i = 0; i < 20; i++) {
@@ -410,7 +410,7 @@ class MailTest {
   }
 
   @Test
-  void a_disk_without_space_refuses_letters_answers_questions_and_recovers() {
+  void a_full_disk_refuses_letters_answers_queries_and_recovers() {
     mail.post(letter("ann", "bob", "h", "hi"), true);
     mail.close();
     mail = new TestMail(vertx, full(Long.MAX_VALUE));
@@ -426,7 +426,7 @@ class MailTest {
   }
 
   @Test
-  void more_than_may_wait_is_refused_and_the_rest_is_kept() {
+  void letters_above_the_queue_limit_are_refused_and_the_rest_is_stored() {
     byte[] large = new byte[1 << 20];
     Letter letter = new Letter(REALM, "ann", "bob", "", Bytes.of(large));
     List<Future<PostResult>> posted = new ArrayList<>();
@@ -444,14 +444,14 @@ class MailTest {
   }
 
   @Test
-  void names_that_have_no_utf8_are_refused() {
+  void names_with_invalid_unicode_are_refused() {
     assertThatThrownBy(() -> letter("\ud800", "bob", "h", "hi")).isInstanceOf(Malformed.class);
     assertThatThrownBy(() -> letter("ann", "b".repeat(4097), "h", "hi"))
         .isInstanceOf(Malformed.class);
   }
 
   @Test
-  void the_numbers_say_what_there_is() {
+  void statistics_match_the_stored_letters() {
     mail.postAll(letters("bob", 3), true, 200);
 
     MailStats stats = mail.get(client -> client.stats());

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class BlockedLoopsTest {
 
   @Test
-  void a_loop_that_waits_is_caught() {
+  void a_loop_that_blocks_is_detected() {
     Vertx vertx = Vertx.vertx(BlockedLoops.options());
     BlockedLoops loops = BlockedLoops.watch(vertx);
     CountDownLatch caught = new CountDownLatch(1);
@@ -40,7 +40,7 @@ class BlockedLoopsTest {
   }
 
   @Test
-  void a_loop_that_works_for_long_is_caught_if_asked() {
+  void a_long_computation_on_a_loop_is_detected_if_enabled() {
     Vertx vertx = Vertx.vertx(BlockedLoops.options());
     BlockedLoops lenient = BlockedLoops.watch(vertx);
     BlockedLoops loops = BlockedLoops.watchWork(vertx);

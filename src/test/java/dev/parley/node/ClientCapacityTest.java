@@ -28,7 +28,7 @@ class ClientCapacityTest {
   }
 
   @Test
-  void where_there_is_room_nothing_changes_and_nothing_is_said() {
+  void with_enough_resources_the_limits_stay_and_nothing_is_logged() {
     ParleyOptions options = options(20_000);
 
     assertThat(fit(65_536, LARGE_HEAP, options)).isSameAs(options);
@@ -36,7 +36,7 @@ class ClientCapacityTest {
   }
 
   @Test
-  void with_few_files_the_database_and_peers_keep_theirs_and_the_log_says_so() {
+  void a_low_file_limit_reserves_files_for_database_and_peers_and_is_logged() {
     ParleyOptions fitted = fit(1_024, LARGE_HEAP, options(20_000));
 
     assertThat(fitted.http().limits().connections()).isEqualTo(308);

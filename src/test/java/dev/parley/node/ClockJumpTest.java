@@ -53,7 +53,7 @@ class ClockJumpTest {
 
   @ParameterizedTest
   @ValueSource(longs = {-3_600_000, 60_000, 3_600_000, 40 * 86_400_000L, 3_650 * 86_400_000L})
-  void deletes_nothing_is_not_held_to_blame_and_goes_on_when_it_is_right(long ahead) {
+  void a_node_with_a_wrong_clock_deletes_nothing_is_not_penalized_and_recovers(long ahead) {
     wrong.setClock(ahead);
     network.run(MINUTE);
     assertThat(wrong.expire(EVERYTHING)).isZero();
@@ -78,7 +78,7 @@ class ClockJumpTest {
   }
 
   @Test
-  void what_it_wrote_while_ahead_reaches_the_others_when_its_time_has_come() {
+  void records_written_with_a_clock_ahead_reach_the_others_when_their_time_has_come() {
     wrong.setClock(10 * MINUTE);
     wrong.write(alice.message(bob.address(), "early", network.nowMs() + 10 * MINUTE));
     wrong.setClock(0);

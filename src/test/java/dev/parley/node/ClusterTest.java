@@ -127,7 +127,7 @@ class ClusterTest {
   }
 
   @Test
-  void whoever_has_another_secret_stays_outside() {
+  void a_member_with_another_secret_cannot_join() {
     byte[] guess = new byte[32];
     guess[0] = 1;
     Vertx stranger = await(clustered(FreePort.next(), seed, ClusterSecret.of(guess)));
@@ -163,7 +163,7 @@ class ClusterTest {
   }
 
   @Test
-  void both_parts_are_one_node() {
+  void both_processes_act_as_one_node() {
     assertThat(front.peerId()).isEqualTo(store.peerId());
     assertThat(store.httpPort()).isEqualTo(-1);
     assertThat(await(alice.node()).peerId()).isEqualTo(store.peerId());
@@ -175,7 +175,7 @@ class ClusterTest {
   }
 
   @Test
-  void messages_travel_there_and_back() {
+  void messages_are_sent_and_read_across_the_cluster() {
     await(alice.send(to(bob), Draft.text("hello"), WriteConcern.ACCEPTED));
     Receipt receipt =
         await(
@@ -193,7 +193,7 @@ class ClusterTest {
   }
 
   @Test
-  void groups_work_and_refusals_arrive_as_themselves() {
+  void groups_work_and_refusals_keep_their_type() {
     Hash chat = await(alice.groups().create(ChatKind.GROUP, "Café")).chat();
     Recipient group = new Recipient.Group(chat);
     await(alice.groups().add(chat, bob.address(), Role.MEMBER));
@@ -214,14 +214,14 @@ class ClusterTest {
   }
 
   @Test
-  void a_group_that_is_none_is_refused() {
+  void an_unknown_group_is_refused() {
     Hash nowhere = Hash.parse("ab".repeat(32));
 
     assertThat(refusal(alice.groups().members(nowhere, 10, null)).status()).isEqualTo(403);
   }
 
   @Test
-  void identities_travel_and_so_does_their_absence() {
+  void present_and_missing_identities_are_read_across_the_cluster() {
     await(alice.putIdentity(Bytes.of(new byte[] {1, 2, 3})));
 
     assertThat(await(bob.identity(alice.address())).orElseThrow().blob())
@@ -231,7 +231,7 @@ class ClusterTest {
   }
 
   @Test
-  void what_is_committed_is_told_to_the_other_machine() throws Exception {
+  void commits_are_announced_to_the_other_process() throws Exception {
     CompletableFuture<Committed> told = new CompletableFuture<>();
     await(
         serving
@@ -292,7 +292,7 @@ class ClusterTest {
   }
 
   @Test
-  void a_front_without_its_store_says_that_it_cannot() {
+  void an_http_process_without_its_store_reports_unavailable() {
     ParleyOptions lonely = ParleyOptions.at(directory.resolve("lonely"));
     await(Parley.create(serving, lonely.withRoles(Set.of(NodeRole.STORE))).compose(Parley::close));
     Parley alone = await(Parley.create(serving, frontOptions(lonely.keyFile())));

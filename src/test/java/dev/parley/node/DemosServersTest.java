@@ -72,7 +72,7 @@ class DemosServersTest {
   }
 
   @Test
-  void a_node_says_where_it_serves_them_and_counts_them() throws Exception {
+  void a_node_reports_the_addresses_and_counts_of_its_demos_servers() throws Exception {
     Set<NodeRole> roles = new HashSet<>(NodeRole.DEFAULT);
     roles.add(NodeRole.DEMOS_SIGNALING);
     OperationsListener metrics = new OperationsListener("127.0.0.1", FreePort.next());
@@ -94,7 +94,7 @@ class DemosServersTest {
   }
 
   @Test
-  void it_needs_neither_records_nor_peers_for_that() {
+  void demos_servers_need_neither_records_nor_peers() {
     Parley node = Parley.create(vertx, options("a", Set.of(NodeRole.DEMOS_SIGNALING))).await();
     Parley other = Parley.create(vertx, options("b", Set.of(NodeRole.DEMOS_SIGNALING))).await();
 
@@ -110,7 +110,7 @@ class DemosServersTest {
   }
 
   @Test
-  void both_servers_share_one_mail() {
+  void both_servers_share_one_mail_store() {
     SocketOptions anywhere = L2psServerOptions.DEFAULT.sockets().listenOn("127.0.0.1", 0);
     ParleyOptions options = options("a", Set.of(NodeRole.DEMOS_SIGNALING, NodeRole.DEMOS_L2PS));
     Parley node =
@@ -134,7 +134,7 @@ class DemosServersTest {
   }
 
   @Test
-  void a_node_without_that_role_has_no_such_port() {
+  void a_node_without_the_demos_role_opens_no_demos_port() {
     Parley node = Parley.create(vertx, options("a", Set.of(NodeRole.STORE))).await();
 
     assertThat(node.demosPorts()).isEmpty();

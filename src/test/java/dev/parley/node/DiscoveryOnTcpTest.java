@@ -111,7 +111,7 @@ class DiscoveryOnTcpTest {
   }
 
   @Test
-  void who_was_reached_is_on_the_disk_once_it_is_closed() throws Exception {
+  void reached_peers_are_saved_on_close() throws Exception {
     Host first = host();
     Host second = host();
     Multiaddr entry = first.addresses().get(0).withPeer(first.peerId());

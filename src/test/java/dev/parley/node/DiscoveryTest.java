@@ -88,7 +88,7 @@ class DiscoveryTest {
   }
 
   @Test
-  void a_cluster_of_one_machine_finds_itself() {
+  void nodes_on_one_machine_find_each_other() {
     cluster.withAddresses(index -> "127.0.0.1");
     start(5, options -> options);
 
@@ -97,7 +97,7 @@ class DiscoveryTest {
   }
 
   @Test
-  void a_cluster_of_a_private_network_finds_itself() {
+  void nodes_in_a_private_network_find_each_other() {
     cluster.withAddresses(index -> "172.18.0." + (2 + index));
     start(5, options -> options);
 
@@ -110,7 +110,7 @@ class DiscoveryTest {
   }
 
   @Test
-  void whoever_has_lost_its_bootstrap_peers_says_that_it_is_alone() {
+  void a_node_that_lost_its_bootstrap_peers_reports_that_it_is_alone() {
     start(2, options -> options);
     cluster.run(2 * MINUTE);
     assertThat(warnings(1)).isEmpty();
@@ -169,7 +169,7 @@ class DiscoveryTest {
   }
 
   @Test
-  void the_first_node_of_a_network_misses_nobody() {
+  void the_first_node_of_a_network_reports_no_missing_peers() {
     start(1, options -> options);
     cluster.run(60 * MINUTE);
 
@@ -199,7 +199,7 @@ class DiscoveryTest {
   }
 
   @Test
-  void nodes_of_a_local_network_find_each_other_if_they_may() {
+  void nodes_of_a_local_network_find_each_other_if_enabled() {
     cluster.withAddresses(index -> "192.168.1." + (2 + index));
     start(3, options -> options.withBootstrap(List.of()).withKademlia(false).withMdns(true));
     start(1, options -> options.withBootstrap(List.of()).withKademlia(false));
@@ -210,7 +210,7 @@ class DiscoveryTest {
   }
 
   @Test
-  void a_bootstrap_peer_that_has_too_many_is_spared_by_those_who_have_others() {
+  void a_full_bootstrap_peer_is_rarely_dialled_by_nodes_with_other_peers() {
     start(2, options -> options.withKademlia(false).withRememberPeers(false));
     cluster.onStart(other -> {}).start(ConnectionSummary.ENOUGH);
     for (int i = 2; i < cluster.size(); i++) {
@@ -249,7 +249,7 @@ class DiscoveryTest {
   }
 
   @Test
-  void remembered_peers_lead_back_when_the_bootstrap_peer_is_gone() {
+  void remembered_peers_are_used_when_the_bootstrap_peer_is_gone() {
     startOneThatMayRemember(true);
 
     cluster.until("all know all again", 2 * MINUTE, this::allKnowAll);
@@ -257,7 +257,7 @@ class DiscoveryTest {
   }
 
   @Test
-  void without_a_memory_nothing_is_on_the_disk() {
+  void nothing_is_saved_if_remembering_peers_is_off() {
     startOneThatMayRemember(false);
 
     assertThat(directory.resolve("node4")).doesNotExist();
@@ -301,7 +301,7 @@ class DiscoveryTest {
   }
 
   @Test
-  void halves_of_a_divided_network_grow_together() {
+  void a_partitioned_network_reconnects() {
     start(6, options -> options);
     cluster.until("all know all", MINUTE, this::allKnowAll);
     List<String> ips = cluster.nodes().stream().map(Cluster.Node::ip).toList();
@@ -314,7 +314,7 @@ class DiscoveryTest {
   }
 
   @Test
-  void a_node_behind_a_router_is_no_server_until_somebody_came_in() {
+  void a_node_behind_nat_becomes_a_server_only_after_an_inbound_connection() {
     cluster.withAddresses(index -> index == 1 ? "192.168.1.2" : "198.51." + index + ".1");
     start(3, options -> options);
     cluster.run(MINUTE);
@@ -330,7 +330,7 @@ class DiscoveryTest {
   }
 
   @Test
-  void nobody_is_told_of_a_node_that_cannot_be_reached() {
+  void an_unreachable_node_is_not_advertised() {
     cluster.withAddresses(index -> index == 1 ? "192.168.1.2" : "198.51." + index + ".1");
     cluster.network().shelter("192.168.1.2");
     start(8, options -> options);
@@ -366,7 +366,7 @@ class DiscoveryTest {
   }
 
   @Test
-  void whoever_is_surrounded_by_a_crowd_goes_on_looking() {
+  void a_node_with_only_inbound_peers_keeps_dialling_others() {
     start(10, options -> options.withRememberPeers(false));
     cluster.run(MINUTE);
     cluster.onStart(crowd -> {}).start(ConnectionSummary.ENOUGH);
@@ -384,7 +384,7 @@ class DiscoveryTest {
   }
 
   @Test
-  void what_is_closed_does_nothing_more() {
+  void a_closed_discovery_does_nothing() {
     start(3, options -> options);
     cluster.run(MINUTE);
     cluster.await(discoveries.get(2).close());
@@ -416,7 +416,7 @@ class DiscoveryTest {
   }
 
   @Test
-  void two_runs_of_a_seed_are_one() {
+  void the_same_seed_gives_the_same_run() {
     assertThat(trace(5)).isEqualTo(trace(5)).isNotEqualTo(trace(6));
   }
 

@@ -53,7 +53,7 @@ class ListenNoticeTest {
   }
 
   @Test
-  void a_bootstrap_peer_on_this_machine_is_no_reason_for_a_warning() {
+  void a_bootstrap_peer_on_this_machine_is_not_a_reason_for_a_warning() {
     NetworkOptions options = options(Map.of("p2p.bootstrap", "/ip4/127.0.0.1/tcp/1/p2p/" + PEER));
 
     assertThat(options.isOpenToStrangers()).isFalse();

@@ -64,7 +64,7 @@ class MutualRemovalAttackTest {
   }
 
   @Test
-  void after_a_partition_all_nodes_have_the_members_that_the_rules_say() {
+  void after_a_partition_all_nodes_agree_on_the_members() {
     String first = network.cluster().node(0).ip();
     network
         .cluster()

@@ -363,7 +363,7 @@ class NodeConfigTest {
         "LOG_LEVEL|loud",
         "LOG_FORMAT|xml",
       })
-  void a_wrong_value_is_named_with_its_setting_and_where_it_stands(String name, String value) {
+  void a_wrong_value_is_reported_with_its_setting_and_source(String name, String value) {
     String variable = "PARLEY_" + name;
 
     assertThat(refusal(Map.of(variable, value)))
@@ -388,30 +388,30 @@ class NodeConfigTest {
   }
 
   @Test
-  void an_unknown_variable_is_left_alone() {
+  void an_unknown_variable_is_ignored() {
     assertThat(load("", Map.of("PARLEY_SERVICE_HOST", "10.0.0.1", "HTTP_PORT", "1"), Map.of()))
         .isNotNull();
   }
 
   @Test
-  void a_mistake_in_the_form_of_the_file_is_named_with_its_line() {
+  void a_syntax_error_is_reported_with_its_line() {
     assertThat(refusal("data = \"x\"\n[http]\nport == 1\n"))
         .hasLineCount(1)
         .startsWith(file + ", line 3: ");
   }
 
   @Test
-  void a_setting_that_stands_twice_is_refused() {
+  void a_duplicate_setting_is_refused() {
     assertThat(refusal("[http]\nport = 1\nport = 2\n")).startsWith(file + ", line ");
   }
 
   @Test
-  void a_file_nested_without_end_is_refused() {
+  void a_deeply_nested_file_is_refused() {
     assertThat(refusal("data = " + "[".repeat(500_000))).hasLineCount(1).contains(file.toString());
   }
 
   @Test
-  void a_file_that_is_no_text_is_refused() throws IOException {
+  void a_binary_file_is_refused() throws IOException {
     Files.write(file, new byte[] {(byte) 0xff, (byte) 0xfe, 0});
 
     assertThat(
@@ -426,7 +426,7 @@ class NodeConfigTest {
   }
 
   @Test
-  void a_file_that_is_named_must_be_there() {
+  void an_explicitly_named_file_must_exist() {
     Path missing = directory.resolve("missing.toml");
 
     assertThat(
@@ -436,7 +436,7 @@ class NodeConfigTest {
   }
 
   @Test
-  void a_path_that_no_system_has_is_refused() {
+  void an_invalid_path_is_refused() {
     assertThat(refusal("data = \"a\\u0000b\"")).startsWith("data = ").contains("must be the name");
   }
 
@@ -450,7 +450,7 @@ class NodeConfigTest {
   }
 
   @Test
-  void a_list_of_addresses_without_an_end_is_refused() {
+  void an_overlong_list_of_addresses_is_refused() {
     String many = "/ip4/10.0.0.1/tcp/1,".repeat(65);
 
     assertThat(refusal(Map.of("PARLEY_P2P_LISTEN", many)))
@@ -497,12 +497,12 @@ class NodeConfigTest {
     "'[http]\nport = 1\nport = 2', change the first one",
     "'[http]\nhost = 127.0.0.1', put strings in quotes"
   })
-  void a_mistake_is_answered_with_what_was_probably_meant(String toml, String hint) {
+  void a_typo_gets_a_suggestion(String toml, String hint) {
     assertThat(refusal(toml.replace("\\n", "\n"))).contains(hint).hasLineCount(1);
   }
 
   @Test
-  void a_variable_that_is_nearly_a_setting_is_refused() {
+  void a_misspelt_variable_is_refused() {
     assertThat(refusal(Map.of("PARLEY_HTTP_PROT", "1"))).endsWith("did you mean PARLEY_HTTP_PORT?");
     // What Kubernetes sets for a service that is called parley.
     load("", Map.of("PARLEY_PORT", "tcp://10.0.0.1:3000", "PARLEY_SERVICE_HOST", "x"), Map.of());

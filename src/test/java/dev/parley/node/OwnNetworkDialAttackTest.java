@@ -44,7 +44,7 @@ class OwnNetworkDialAttackTest {
         "/dns4/printer/tcp/80",
         "/dns4/nas.local/tcp/80"
       })
-  void a_node_that_serves_others_dials_nobody_in_its_own_network(String address) {
+  void a_public_node_does_not_dial_addresses_in_its_private_network(String address) {
     NetworkOptions network =
         NetworkOptions.DEFAULT.withListen(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0")));
     ParleyOptions options =

@@ -127,7 +127,7 @@ class ParleyTest {
   }
 
   @Test
-  void what_is_sent_is_read_again_after_a_restart() {
+  void sent_messages_survive_a_restart() {
     Parley first = create(options("a"));
     send(first, "hello");
     assertThat(read(first)).containsExactly("hello");
@@ -139,7 +139,7 @@ class ParleyTest {
   }
 
   @Test
-  void two_nodes_of_one_vertx_do_not_notice_each_other() {
+  void two_nodes_in_one_vertx_are_independent() {
     Parley one = create(options("a"));
     Parley other = create(options("b"));
     send(one, "to one");
@@ -177,7 +177,7 @@ class ParleyTest {
   }
 
   @Test
-  void routes_of_the_embedding_program_stand_before_the_api() throws Exception {
+  void routes_of_the_embedding_program_take_precedence_over_the_api() throws Exception {
     Parley node =
         create(
             options("routes")
@@ -194,7 +194,8 @@ class ParleyTest {
   }
 
   @Test
-  void pages_of_the_embedding_program_do_not_reach_what_the_web_client_keeps() throws Exception {
+  void pages_of_the_embedding_program_cannot_reach_the_storage_of_the_web_client()
+      throws Exception {
     Parley node =
         create(
             options("pages")
@@ -224,7 +225,7 @@ class ParleyTest {
   }
 
   @Test
-  void closing_twice_at_once_waits_for_the_one_end() {
+  void concurrent_close_calls_wait_for_the_same_shutdown() {
     Parley node = create(options("a"));
     send(node, "hello");
 
@@ -360,7 +361,7 @@ class ParleyTest {
   }
 
   @Test
-  void a_key_file_that_is_none_is_named() throws IOException {
+  void an_invalid_key_file_is_named() throws IOException {
     Files.createDirectory(directory.resolve("a"));
     Path key = Files.writeString(options("a").keyFile(), "not a key");
 
@@ -371,7 +372,7 @@ class ParleyTest {
   }
 
   @Test
-  void a_key_that_records_cannot_name_is_refused() throws IOException {
+  void a_key_of_an_unsupported_type_is_refused() throws IOException {
     Path key = options("a").keyFile();
     HostKeyFile.create(key, PrivateKey.generate(KeyType.ED25519, new Random(1)));
 
@@ -388,7 +389,7 @@ class ParleyTest {
   }
 
   @Test
-  void without_the_store_a_missing_key_is_not_made_up() {
+  void without_the_store_a_missing_key_is_not_generated() {
     ParleyOptions options = options("a").withRoles(Set.of(NodeRole.HTTP));
 
     assertThat(failure(options)).contains("there is no such file").contains("copy of the key");
@@ -413,7 +414,7 @@ class ParleyTest {
   }
 
   @Test
-  void the_clock_is_the_programs() {
+  void the_node_uses_the_injected_clock() {
     Instant then = Instant.parse("2031-02-03T04:05:06Z");
     Parley node = create(options("a").withClock(() -> then));
     ParleyClient alice =

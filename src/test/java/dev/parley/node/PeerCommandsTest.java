@@ -64,7 +64,7 @@ class PeerCommandsTest {
   }
 
   @Test
-  void an_added_peer_that_is_not_there_says_why() {
+  void an_unreachable_added_peer_shows_the_reason() {
     Parley one = node("one");
     ask(one, new PeerCommand.AddBootstrap("/ip4/127.0.0.1/tcp/1/p2p/" + STRANGER));
     ask(one, new PeerCommand.AddBootstrap("/dns4/localhost/tcp/1/p2p/" + OTHER));
@@ -116,7 +116,7 @@ class PeerCommandsTest {
   }
 
   @Test
-  void what_cannot_be_done_is_said() {
+  void impossible_commands_give_an_error() {
     Parley one = node("one");
     assertRefused(one, new PeerCommand.Compare(STRANGER), Refused.UNKNOWN);
     assertRefused(one, new PeerCommand.Compare("x"), Refused.INVALID);
@@ -126,7 +126,7 @@ class PeerCommandsTest {
   }
 
   @Test
-  void what_the_settings_name_stays() {
+  void peers_from_the_settings_cannot_be_removed() {
     Multiaddr named = Multiaddr.parse("/ip4/192.0.2.1/tcp/4001/p2p/" + STRANGER);
     Parley one = node(options("one", network().withBootstrap(List.of(named))));
     assertRefused(one, new PeerCommand.RemoveBootstrap(STRANGER), Refused.IN_SETTINGS);

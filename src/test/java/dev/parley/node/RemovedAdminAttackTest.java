@@ -57,13 +57,13 @@ class RemovedAdminAttackTest {
   }
 
   @Test
-  void to_add_oneself_again_has_no_effect() {
+  void a_removed_admin_cannot_add_themselves_again() {
     spread(add(mallory, mallory, removal));
     assertNothingChanged();
   }
 
   @Test
-  void to_pretend_not_to_know_of_the_removal_has_no_effect() {
+  void ignoring_the_removal_has_no_effect() {
     Author friend = accomplice.author(667);
     MemberOp friendly = add(mallory, friend, appointment);
     spread(friendly, remove(mallory, bob, appointment), add(friend, mallory, friendly));
@@ -71,7 +71,7 @@ class RemovedAdminAttackTest {
   }
 
   @Test
-  void whom_it_backdates_gets_no_membership() {
+  void backdated_add_grants_no_membership() {
     long before = network.nowMs() - 1_500;
     Author friend = accomplice.author(667);
     spread(mallory.add(alice.group(), friend.address(), Role.ADMIN, before, appointment));
@@ -79,14 +79,14 @@ class RemovedAdminAttackTest {
   }
 
   @Test
-  void to_leave_again_makes_nothing_void_and_nothing_valid() {
+  void leaving_after_the_removal_changes_nothing() {
     MemberOp add = add(mallory, accomplice.author(667), appointment);
     spread(add, remove(mallory, mallory, add));
     assertNothingChanged();
   }
 
   @Test
-  void an_admin_who_names_void_ops_does_not_make_them_count() {
+  void referring_to_void_ops_does_not_make_them_valid() {
     MemberOp add = add(mallory, accomplice.author(667), appointment);
     spread(add);
     spread(bob.add(alice.group(), bob.address(), Role.ADMIN, network.nowMs(), add, removal));
@@ -94,7 +94,7 @@ class RemovedAdminAttackTest {
   }
 
   @Test
-  void a_node_that_sends_the_removal_with_another_stamp_brings_nobody_back() {
+  void a_restamped_removal_does_not_restore_the_member() {
     long ts = removal.signed().originTs();
     accomplice.hold(List.of(removal.stamped(ts - 30_000 << 16)));
     network.run(60_000);

@@ -17,14 +17,14 @@ class AdmissionTest {
 
   @ParameterizedTest
   @ValueSource(longs = {-40_000, 0, 40_000})
-  void a_stamp_near_the_signed_time_is_acceptable(long distance) {
+  void a_stamp_near_the_signed_time_is_accepted(long distance) {
     assertThat(admission(Domain.MESSAGES, NOW - 60_000, NOW - 60_000 + distance, NO_CUTOFF))
         .isEqualTo(Admission.ACCEPTABLE);
   }
 
   @ParameterizedTest
   @ValueSource(longs = {-40_001, 40_001, -1_000_000_000, 1_000_000_000})
-  void a_stamp_far_from_the_signed_time_never_is(long distance) {
+  void a_stamp_far_from_the_signed_time_is_never_accepted(long distance) {
     assertThat(admission(Domain.MESSAGES, NOW - 60_000, NOW - 60_000 + distance, NO_CUTOFF))
         .isEqualTo(Admission.RESTAMPED);
   }
@@ -38,7 +38,7 @@ class AdmissionTest {
   }
 
   @Test
-  void a_message_from_before_the_cutoff_is_aged() {
+  void a_message_from_before_the_cutoff_is_expired() {
     long cutoff = NOW - 1_000;
 
     assertThat(admission(Domain.MESSAGES, cutoff, cutoff, cutoff)).isEqualTo(Admission.ACCEPTABLE);
@@ -47,12 +47,12 @@ class AdmissionTest {
 
   @ParameterizedTest
   @EnumSource(value = Domain.class, mode = EnumSource.Mode.EXCLUDE, names = "MESSAGES")
-  void only_messages_age(Domain domain) {
+  void only_messages_expire(Domain domain) {
     assertThat(admission(domain, 5_000, 5_000, NOW)).isEqualTo(Admission.ACCEPTABLE);
   }
 
   @Test
-  void a_signed_time_at_the_end_of_time_is_no_way_around() {
+  void the_maximum_signed_time_does_not_bypass_the_check() {
     assertThat(admission(Domain.READS, Long.MAX_VALUE, NOW, NO_CUTOFF))
         .isEqualTo(Admission.RESTAMPED);
   }

@@ -29,7 +29,7 @@ class Blake3Test {
 
   @ParameterizedTest
   @MethodSource("official_vectors")
-  void the_official_vectors_come_out(int length, String hash) {
+  void the_official_vectors_match(int length, String hash) {
     byte[] input = new byte[length];
     for (int i = 0; i < length; i++) {
       input[i] = (byte) (i % 251);
@@ -49,7 +49,7 @@ class Blake3Test {
 
   /** A compiler of Java 17 once turned right code into wrong code after some thousand calls. */
   @Test
-  void hashes_stay_right_once_the_code_is_compiled() {
+  void hashes_stay_correct_after_jit_compilation() {
     byte[] input = new byte[1100];
     byte[][] hashes = new byte[input.length][];
     for (int length = 0; length < input.length; length++) {
@@ -63,7 +63,7 @@ class Blake3Test {
   }
 
   @Test
-  void pieces_hash_as_the_whole_does_and_a_copy_goes_on_alone() {
+  void incremental_hashing_equals_one_shot_hashing_and_copies_are_independent() {
     Random random = new Random(4);
     byte[] input = new byte[70_000];
     random.nextBytes(input);
@@ -98,7 +98,7 @@ class Blake3Test {
   }
 
   @Test
-  void a_range_hashes_as_its_copy_does() {
+  void hashing_a_range_equals_hashing_its_copy() {
     byte[] input = new byte[5_000];
     new Random(3).nextBytes(input);
 

@@ -40,7 +40,7 @@ class CborTest {
     "1000000000000, 1b000000e8d4a51000",
     "9223372036854775807, 1b7fffffffffffffff"
   })
-  void unsigned_integers(long value, String hex) {
+  void unsigned_integers_are_encoded_and_decoded(long value, String hex) {
     assertThat(new CborWriter(1).uint(value).toArray()).isEqualTo(HEX.parseHex(hex));
     assertThat(all(hex).uint()).isEqualTo(value);
   }
@@ -55,7 +55,7 @@ class CborTest {
     "水, 63e6b0b4",
     "𐅑, 64f0908591"
   })
-  void text_strings(String text, String hex) {
+  void text_strings_are_encoded_and_decoded(String text, String hex) {
     assertThat(new CborWriter(1).text(text).toArray()).isEqualTo(HEX.parseHex(hex));
     assertThat(all(hex).text(10)).isEqualTo(text);
     assertThat(all(hex).textUtf8(10)).isEqualTo(text.getBytes(StandardCharsets.UTF_8));
@@ -63,7 +63,7 @@ class CborTest {
 
   @ParameterizedTest
   @CsvSource({"'', 40", "01020304, 4401020304"})
-  void byte_strings(String content, String hex) {
+  void byte_strings_are_encoded_and_decoded(String content, String hex) {
     byte[] bytes = HEX.parseHex(content);
 
     assertThat(new CborWriter(1).bytes(bytes).toArray()).isEqualTo(HEX.parseHex(hex));
@@ -71,7 +71,7 @@ class CborTest {
   }
 
   @Test
-  void booleans_and_null() {
+  void booleans_and_null_are_encoded_and_decoded() {
     assertThat(new CborWriter(1).bool(false).bool(true).nil().toArray())
         .isEqualTo(HEX.parseHex("f4f5f6"));
     CborReader in = all("f4f5f6");
@@ -119,7 +119,7 @@ class CborTest {
         "a56161614161626142616361436164614461656145",
         "818180"
       })
-  void any_item_of_the_subset_can_be_passed_over(String hex) {
+  void any_supported_item_can_be_skipped(String hex) {
     CborReader in = all(hex);
     in.skip();
     in.end();
@@ -186,14 +186,14 @@ class CborTest {
         "a101a101a101a10101",
         "81a101818101"
       })
-  void anything_else_is_refused(String hex) {
+  void unsupported_items_are_refused(String hex) {
     refused(hex, CborReader::skip);
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"61ff", "61c0", "62c328", "63eda080", "62c080", "64f4908080", "63e28228", "61e2"})
-  void text_that_is_no_utf8_is_refused(String hex) {
+  void invalid_utf8_is_refused(String hex) {
     refused(hex, in -> in.text(10));
     refused(hex, in -> in.textUtf8(10));
   }
@@ -215,7 +215,7 @@ class CborTest {
   }
 
   @Test
-  void what_is_above_its_limit_is_refused() {
+  void an_item_above_its_limit_is_refused() {
     assertThat(all("18ff").uint(255)).isEqualTo(255);
     refused("190100", in -> in.uint(255));
     assertThat(all("420102").bytes(2)).hasSize(2);
@@ -234,7 +234,7 @@ class CborTest {
   }
 
   @Test
-  void a_reader_of_a_range_never_leaves_it() {
+  void a_reader_never_reads_outside_its_range() {
     byte[] around = HEX.parseHex("ff4401020304ff");
 
     assertThat(new CborReader(around, 1, 5).bytes(10)).hasSize(4);
@@ -242,7 +242,7 @@ class CborTest {
   }
 
   @Test
-  void keys_are_found_wherever_the_hint_points() {
+  void keys_are_found_with_any_position_hint() {
     byte[][] names = {{'a'}, {'b'}, {'c'}};
     for (int hint = 0; hint <= names.length; hint++) {
       assertThat(all("6161").key(names, hint)).isEqualTo(0);
@@ -255,7 +255,7 @@ class CborTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"5a7fffffff", "7a7fffffff", "9a7fffffff", "ba7fffffff", "5b00000000ffffffff"})
-  void a_lie_about_a_length_allocates_nothing(String hex) {
+  void a_false_length_allocates_nothing(String hex) {
     byte[] lie = HEX.parseHex(hex + "00".repeat(100));
     Consumer<byte[]> readEverything =
         bytes -> {
@@ -276,7 +276,7 @@ class CborTest {
   }
 
   @Test
-  void numbers_and_strings_of_any_size_come_back() {
+  void numbers_and_strings_of_any_size_survive_a_round_trip() {
     Random random = new Random(1);
     for (int i = 0; i < 10_000; i++) {
       long number = random.nextLong() >>> 1 + random.nextInt(63);

@@ -42,7 +42,7 @@ class GroupHistoriesTest {
 
   @Test
   @Tag("slow")
-  void every_promise_holds_in_random_histories() {
+  void all_invariants_hold_in_random_histories() {
     for (int seed = 0; seed < HISTORIES; seed++) {
       GroupWorld world = new GroupWorld(seed, START, 10 + seed % 60);
       GroupState state = GroupState.of(world.ops());

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HlcTest {
 
   @Test
-  void both_parts_come_back() {
+  void time_and_counter_survive_a_round_trip() {
     long hlc = Hlc.of(1_767_225_600_123L, 0xabcd);
 
     assertThat(Hlc.physicalMs(hlc)).isEqualTo(1_767_225_600_123L);
@@ -26,12 +26,12 @@ class HlcTest {
 
   @ParameterizedTest
   @ValueSource(longs = {-1, 1L << 47, Long.MAX_VALUE, Long.MIN_VALUE})
-  void a_time_that_leaves_no_room_is_refused(long physicalMs) {
+  void a_time_that_is_too_large_is_refused(long physicalMs) {
     assertThatThrownBy(() -> Hlc.of(physicalMs, 0)).isInstanceOf(Malformed.class);
   }
 
   @Test
-  void the_decimal_form_is_read_up_to_the_largest() {
+  void the_decimal_form_is_parsed_up_to_the_maximum() {
     assertThat(Hlc.parse("0", "hlc")).isZero();
     assertThat(Hlc.parse("9223372036854775807", "hlc")).isEqualTo(Long.MAX_VALUE);
   }
@@ -39,7 +39,7 @@ class HlcTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"", "-1", "+1", " 1", "1.0", "1e3", "0x10", "9223372036854775808", "\uff11"})
-  void any_other_text_is_refused(String text) {
+  void invalid_text_is_refused(String text) {
     assertThatThrownBy(() -> Hlc.parse(text, "position"))
         .isInstanceOfSatisfying(
             Malformed.class, refusal -> assertThat(refusal.field()).isEqualTo("position"));

@@ -53,7 +53,7 @@ class HybridClockTest {
   }
 
   @Test
-  void a_wall_clock_set_back_far_sets_stamps_back_to_what_other_nodes_take() {
+  void a_wall_clock_set_back_far_resets_stamps_to_what_other_nodes_accept() {
     clock.tick();
     wall.addAndGet(-3_600_000);
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class JsonWriterTest {
 
   @Test
-  void commas_stand_between_members_and_items() {
+  void commas_separate_members_and_items() {
     JsonWriter json = new JsonWriter(1).object().field("a", "b").name("c").array();
     json.number(1).number(20).object().end().nothing().bool(true).endArray();
     json.name("d").object().end().name("e").decimal(Long.MAX_VALUE).end();
@@ -20,7 +20,7 @@ class JsonWriterTest {
   }
 
   @Test
-  void any_text_survives() {
+  void any_text_survives_a_round_trip() {
     Random random = new Random(7);
     for (int i = 0; i < 2_000; i++) {
       String text =
@@ -63,7 +63,7 @@ class JsonWriterTest {
   }
 
   @Test
-  void strings_for_javascript_are_spelt_as_it_spells_them() {
+  void strings_are_escaped_as_in_javascript() {
     String nasty = "\"\\\b\f\n\r\t\u0001\u001f\u007fé€😀\u2028/\ud800x\udc00";
 
     assertThat(JsonWriter.likeJavaScript(0).string(nasty))
@@ -71,7 +71,7 @@ class JsonWriterTest {
   }
 
   @Test
-  void json_is_taken_over_as_it_is() {
+  void raw_json_is_copied_unchanged() {
     Bytes list = Bytes.of(new byte[] {'[', '1', ',', ' ', '2', ']'});
 
     assertThat(new JsonWriter(0).object().name("a").json(list).field("b", true).end())

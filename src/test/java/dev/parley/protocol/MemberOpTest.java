@@ -48,7 +48,7 @@ class MemberOpTest {
   }
 
   @Test
-  void half_a_surrogate_pair_is_no_title() {
+  void a_title_with_an_unpaired_surrogate_is_refused() {
     refused("title", () -> title("\ud800"));
   }
 
@@ -62,7 +62,7 @@ class MemberOpTest {
 
   @ParameterizedTest
   @EnumSource(value = OpType.class, mode = EnumSource.Mode.EXCLUDE, names = "CREATE")
-  void each_op_but_a_create_names_1_to_16_others(OpType type) {
+  void each_op_except_create_has_1_to_16_predecessors(OpType type) {
     for (int count : new int[] {1, 16}) {
       assertThatCode(() -> op(type, ChatKind.GROUP, Bytes.EMPTY, "", prev(count)))
           .doesNotThrowAnyException();
@@ -72,7 +72,7 @@ class MemberOpTest {
   }
 
   @Test
-  void the_ops_that_one_names_are_in_ascending_order_and_none_is_there_twice() {
+  void predecessors_are_sorted_and_unique() {
     List<Hash> prev = prev(2);
 
     refused("prev", () -> add(List.of(prev.get(1), prev.get(0))));
@@ -80,7 +80,7 @@ class MemberOpTest {
   }
 
   @Test
-  void only_its_creator_makes_a_group_and_only_for_himself() {
+  void a_create_must_be_by_the_creator_and_target_the_creator() {
     Hash chat = Ids.groupChat(signed.author(), ChatKind.GROUP, NONCE);
 
     refused("chat_id", () -> create(random.hash(), signed.author(), ChatKind.GROUP));
@@ -89,7 +89,7 @@ class MemberOpTest {
   }
 
   @Test
-  void what_an_op_names_is_signed() {
+  void the_predecessors_of_an_op_are_signed() {
     assertThat(add(prev(1)).digest()).isNotEqualTo(add(prev(1)).digest());
   }
 

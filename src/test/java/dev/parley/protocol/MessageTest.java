@@ -53,7 +53,7 @@ class MessageTest {
   }
 
   @Test
-  void a_message_says_something() {
+  void an_empty_message_is_refused() {
     assertRefused("text", () -> send(0, "", Bytes.EMPTY));
   }
 
@@ -65,12 +65,12 @@ class MessageTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"\ud800", "a\udc00b", "\udc00\ud800", "ends \ud83d"})
-  void half_a_surrogate_pair_is_refused(String text) {
+  void an_unpaired_surrogate_is_refused(String text) {
     assertRefused("text", () -> send(0, text, Bytes.EMPTY));
   }
 
   @Test
-  void a_dialog_names_its_peer_and_only_a_dialog() {
+  void only_a_dialog_message_has_a_peer() {
     byte[] text = {'h', 'i'};
     Hash chat = Ids.dmChat(signed.author(), peer);
 
@@ -81,7 +81,7 @@ class MessageTest {
   }
 
   @Test
-  void a_dialog_cannot_be_sent_into_somebody_elses_chat() {
+  void a_dialog_message_with_a_foreign_chat_id_is_refused() {
     byte[] text = {'h', 'i'};
     Hash elsewhere = Ids.dmChat(peer, random.address());
 
@@ -91,7 +91,7 @@ class MessageTest {
   }
 
   @Test
-  void the_stamp_is_no_part_of_the_id() {
+  void the_stamp_is_not_part_of_the_id() {
     Message message = send(0, "hi", Bytes.EMPTY);
 
     assertThat(message.stamped(99).key()).isEqualTo(message.key());

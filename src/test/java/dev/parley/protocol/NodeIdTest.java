@@ -13,7 +13,7 @@ class NodeIdTest {
   private static final String TEXT = "16Uiu2HAmLhLvBoYaoZfaMUKuibM6ac163GwKY74c5kiSLg5KvLpY";
 
   @Test
-  void text_and_bytes_lead_to_each_other() {
+  void text_and_bytes_convert_both_ways() {
     RandomRecords random = new RandomRecords(1);
     for (int i = 0; i < 1_000; i++) {
       NodeId peerId = random.peerId();
@@ -34,7 +34,7 @@ class NodeIdTest {
         "bafzaajiiaijcca3xo7uzjzcsyilaj6i54cj44qk7kqzpoao5rti2pjx6udtdbp6kte",
         "1111111111111111111111111111111111111111111111111111111"
       })
-  void what_is_no_peer_id_of_a_secp256k1_key_is_refused(String text) {
+  void anything_but_the_peer_id_of_a_secp256k1_key_is_refused(String text) {
     assertThatThrownBy(() -> NodeId.parse(text)).isInstanceOf(Malformed.class);
   }
 
@@ -47,7 +47,7 @@ class NodeIdTest {
   }
 
   @Test
-  void a_long_text_is_refused_before_it_costs_anything() {
+  void a_long_text_is_refused_before_it_is_decoded() {
     assertThatThrownBy(() -> NodeId.parse("z".repeat(1 << 20))).hasMessageContaining("too long");
   }
 }

@@ -39,7 +39,7 @@ class RangeTest {
   }
 
   @Test
-  void a_bound_is_sent_without_the_zeros_at_its_end() {
+  void a_bound_is_sent_without_trailing_zeros() {
     assertThat(Range.encodeBound(Range.ALL.from())).isEmpty();
     assertThat(Range.encodeBound(Range.ALL.to())).containsExactly(0x80);
     for (int zeros = 0; zeros < 319; zeros++) {

@@ -29,7 +29,7 @@ class RecordCodecTest {
 
   @ParameterizedTest
   @EnumSource(Domain.class)
-  void a_record_comes_back_as_it_was(Domain domain) {
+  void a_record_survives_a_round_trip(Domain domain) {
     for (int i = 0; i < CASES; i++) {
       SignedRecord record = records.of(domain);
       byte[] encoded = RecordCodec.encode(record);
@@ -159,7 +159,7 @@ class RecordCodecTest {
 
   @ParameterizedTest
   @EnumSource(Domain.class)
-  void a_field_that_is_there_twice_is_refused(Domain domain) throws Exception {
+  void a_duplicate_field_is_refused(Domain domain) throws Exception {
     List<Map.Entry<String, JsonNode>> fields = fields(RecordCodec.encode(records.of(domain)));
     for (Map.Entry<String, JsonNode> field : fields) {
       List<Map.Entry<String, JsonNode>> doubled = new ArrayList<>(fields);

@@ -18,7 +18,7 @@ class SignatureTest {
 
   @ParameterizedTest
   @CsvSource({"00, 0", "01, 1", "1b, 0", "1c, 1"})
-  void v_names_the_recovery_id_in_two_ways(String v, int recoveryId) {
+  void v_encodes_the_recovery_id_in_two_ways(String v, int recoveryId) {
     assertThat(Signature.parse(R + HALF + v).recoveryId()).isEqualTo(recoveryId);
   }
 
@@ -43,7 +43,7 @@ class SignatureTest {
   }
 
   @Test
-  void hex_comes_with_or_without_its_mark() {
+  void hex_is_read_with_or_without_0x() {
     assertThat(Signature.parse("0x" + R + HALF + "00")).isEqualTo(Signature.parse(R + HALF + "00"));
   }
 

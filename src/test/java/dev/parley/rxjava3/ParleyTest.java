@@ -91,7 +91,7 @@ class ParleyTest {
   }
 
   @Test
-  void what_is_sent_flows_by() {
+  void sent_messages_appear_in_the_stream() {
     Parley node = Parley.create(vertx, options).blockingGet();
     TestSubscriber<String> texts =
         node.committed()

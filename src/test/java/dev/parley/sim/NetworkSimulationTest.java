@@ -24,13 +24,13 @@ class NetworkSimulationTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void a_network_that_suffered_converges(long seed) {
+  void a_network_converges_after_faults(long seed) {
     SimulationResult result = Simulation.run(seed, OPTIONS);
     assertThat(result.passed()).as(result.toString()).isTrue();
   }
 
   @Test
-  void a_seed_is_the_same_history_each_time() {
+  void the_same_seed_gives_the_same_history() {
     String first = Simulation.run(2, OPTIONS).trace();
     assertThat(Simulation.run(2, OPTIONS).trace()).isEqualTo(first);
     assertThat(Simulation.run(3, OPTIONS).trace()).isNotEqualTo(first);

@@ -27,7 +27,7 @@ class ArrivalIndexTest {
   }
 
   @Test
-  void arrivals_are_found_by_both_tags_from_the_newest_on() {
+  void arrivals_are_found_by_both_tags_newest_first() {
     add(1, 10, 20);
     add(2, 20, 30);
     add(3, 20, Tag.NONE);

@@ -56,7 +56,7 @@ class ClockSetBackTest {
 
   @ParameterizedTest
   @ValueSource(longs = {11_000, 3_600_000, 40L * 86_400_000, 365L * 86_400_000})
-  void writes_go_on_with_the_right_time(long ahead) {
+  void writes_continue_with_the_corrected_time(long ahead) {
     store.jump(ahead);
     send("from the future");
     store.jump(-ahead);
@@ -67,7 +67,7 @@ class ClockSetBackTest {
   }
 
   @Test
-  void writes_go_on_after_a_restart() {
+  void writes_continue_after_a_restart() {
     store.jump(HOUR);
     send("from the future");
     long now = store.nowMs - HOUR;
@@ -80,7 +80,7 @@ class ClockSetBackTest {
   }
 
   @Test
-  void messages_that_get_a_stamp_a_second_time_are_all_kept() {
+  void messages_that_reuse_a_stamp_are_all_kept() {
     // Their ids begin alike, so that they would have the same place in the database.
     List<Message> two = Records.colliding(alice, bob, Hlc.of(store.nowMs, 0));
     assertThat(store.local(two.get(0)).hlc()).isEqualTo(Hlc.of(store.nowMs, 0));
@@ -92,7 +92,7 @@ class ClockSetBackTest {
   }
 
   @Test
-  void a_group_that_goes_on_takes_members_and_messages() {
+  void an_existing_group_still_takes_members_and_messages() {
     store.local(Records.create(alice, 1, ChatKind.GROUP, "T", store.nowMs));
     store.jump(HOUR);
     store.local(add(carol));
@@ -105,7 +105,7 @@ class ClockSetBackTest {
   }
 
   @Test
-  void who_was_added_by_a_clock_that_was_ahead_is_a_member_at_once() {
+  void a_member_added_by_a_clock_that_was_ahead_is_a_member_at_once() {
     store.local(Records.create(alice, 1, ChatKind.GROUP, "T", store.nowMs));
     store.jump(HOUR);
     store.local(add(carol));
@@ -116,7 +116,7 @@ class ClockSetBackTest {
   }
 
   @Test
-  void a_read_position_from_the_future_gives_way_to_the_next_one() {
+  void a_future_read_position_is_replaced_by_the_next_one() {
     store.jump(HOUR);
     send("from the future");
     mark(Hlc.of(store.nowMs, 0));
@@ -154,7 +154,7 @@ class ClockSetBackTest {
   }
 
   @Test
-  void peers_that_compare_trees_are_not_offered_what_they_cannot_take() {
+  void tree_sync_does_not_offer_future_records() {
     store.jump(HOUR);
     send("from the future");
     store.jump(-HOUR);

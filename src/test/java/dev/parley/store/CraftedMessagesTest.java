@@ -51,7 +51,7 @@ class CraftedMessagesTest {
   }
 
   @Test
-  void messages_that_meet_in_one_place_are_all_kept() {
+  void messages_with_colliding_keys_are_all_kept() {
     List<Message> met = Records.colliding(alice, bob, HLC);
     met.forEach(store::replica);
     assertThat(store.dialog(alice, bob))
@@ -61,7 +61,7 @@ class CraftedMessagesTest {
   }
 
   @Test
-  void messages_that_meet_in_one_place_within_a_batch_are_all_kept() {
+  void messages_with_colliding_keys_in_one_batch_are_all_kept() {
     List<Message> met = Records.colliding(alice, bob, HLC);
     store.apply(met, Source.REPLICA);
     assertThat(store.dialog(alice, bob)).hasSize(2);
@@ -69,7 +69,7 @@ class CraftedMessagesTest {
   }
 
   @Test
-  void a_replica_message_does_not_overwrite_the_local_one_that_it_meets_within_a_batch()
+  void a_replica_message_does_not_overwrite_a_colliding_local_one_in_the_same_batch()
       throws Exception {
     List<Message> met = Records.colliding(alice, bob, HLC);
     store.writes.apply(met.get(0).stamped(0), Source.LOCAL);
@@ -88,7 +88,7 @@ class CraftedMessagesTest {
   }
 
   @Test
-  void a_message_with_a_crafted_id_gives_way_to_a_lower_copy() {
+  void a_message_with_a_crafted_id_is_replaced_by_a_copy_with_a_lower_stamp() {
     List<Message> met = Records.colliding(alice, bob, HLC);
     met.forEach(store::replica);
     long lower = Hlc.of(NOW - 1, 0);
@@ -101,7 +101,7 @@ class CraftedMessagesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void pages_neither_repeat_nor_leave_out_messages_that_meet_in_one_place(boolean ascending) {
+  void pages_neither_repeat_nor_skip_messages_with_colliding_keys(boolean ascending) {
     List<Message> all = new ArrayList<>(Records.colliding(alice, bob, HLC));
     all.add(Records.dialog(bob, alice, "before", NOW).stamped(HLC - 1));
     all.add(Records.dialog(bob, alice, "after", NOW).stamped(HLC + 1));

@@ -76,7 +76,7 @@ class DamagedDatabaseTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"missing", "empty", "garbage", "MANIFEST-999999\n"})
-  void a_database_that_cannot_be_found_any_more_is_refused_for_ever(String current)
+  void a_database_that_has_disappeared_is_refused_at_every_start(String current)
       throws IOException {
     fill().close();
     Path file = directory.resolve("CURRENT");
@@ -97,7 +97,7 @@ class DamagedDatabaseTest {
   }
 
   @Test
-  void a_first_start_that_was_killed_does_not_stand_in_the_way() throws IOException {
+  void a_killed_first_start_does_not_block_the_next_one() throws IOException {
     Files.createDirectories(directory);
     Files.write(directory.resolve("MANIFEST-000001"), new byte[10]);
     try (Store store = open(directory)) {
@@ -118,7 +118,7 @@ class DamagedDatabaseTest {
   }
 
   @Test
-  void a_kill_loses_nothing_and_alarms_nobody() {
+  void a_kill_loses_nothing_and_raises_no_warning() {
     fill().kill();
     assertThat(verify(directory)).isEmpty();
     try (Store again = open(directory)) {
@@ -152,7 +152,7 @@ class DamagedDatabaseTest {
   /** RocksDB 11 never comes back from opening a log that ends in such a header. */
   @ParameterizedTest
   @ValueSource(ints = {4, 5, 7, 12, 131})
-  void noise_at_the_end_of_the_log_does_not_keep_the_node_from_starting(int recordType) {
+  void garbage_at_the_end_of_the_log_does_not_prevent_the_start(int recordType) {
     fill().kill();
     byte[] noise = new byte[43];
     Arrays.fill(noise, (byte) 0x31);
@@ -166,7 +166,7 @@ class DamagedDatabaseTest {
   }
 
   @Test
-  void a_lost_log_is_missed_until_the_loss_is_accepted() {
+  void a_lost_log_is_reported_until_the_loss_is_accepted() {
     fill().kill();
     DamagedFiles.delete(directory, ".*\\.log");
     for (int start = 0; start < 2; start++) {
@@ -186,14 +186,14 @@ class DamagedDatabaseTest {
   }
 
   @Test
-  void a_power_failure_may_take_what_was_not_synced() {
+  void a_power_failure_may_lose_unsynced_writes() {
     fill().kill();
     assertThat(HighWaterMark.read(directory).records()).isEqualTo(MESSAGES);
     assertThat(HighWaterMark.read(directory, 1).records()).isZero();
   }
 
   @Test
-  void a_manifest_that_lost_its_end_is_refused_before_tables_are_deleted() throws IOException {
+  void a_truncated_manifest_is_refused_before_tables_are_deleted() throws IOException {
     open(directory).close();
     Path manifest = DamagedFiles.files(directory, "MANIFEST-.*").get(0);
     fill().close();
@@ -304,7 +304,8 @@ class DamagedDatabaseTest {
   }
 
   @Test
-  void writes_end_when_the_files_are_moved_away_and_go_on_when_they_are_back() throws IOException {
+  void writes_stop_when_the_files_are_moved_away_and_resume_when_they_are_back()
+      throws IOException {
     try (Store store = open(directory)) {
       StoreHealth health = new StoreHealth();
       DiskGuard disk = new DiskGuard(StoreOptions.at(directory), store.database(), health);

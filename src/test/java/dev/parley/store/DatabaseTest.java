@@ -33,7 +33,7 @@ class DatabaseTest {
   @TempDir Path directory;
 
   @Test
-  void a_store_that_is_opened_again_holds_what_it_held() {
+  void a_reopened_store_keeps_its_records() {
     Map<String, String> rows;
     List<Bytes> roots;
     try (TestStore store = new TestStore(directory)) {
@@ -49,7 +49,7 @@ class DatabaseTest {
   }
 
   @Test
-  void the_clock_of_a_store_that_is_opened_again_goes_on_behind_its_newest_stamp() {
+  void the_clock_of_a_reopened_store_continues_after_its_newest_stamp() {
     long newest = Hlc.of(NOW + 5_000, 3);
     try (TestStore store = new TestStore(directory)) {
       store.replica(Records.dialog(user(1), user(2), "hi", NOW).stamped(newest));
@@ -81,7 +81,7 @@ class DatabaseTest {
   }
 
   @Test
-  void a_directory_in_which_no_lock_can_be_made_is_not_taken_for_an_open_one() throws IOException {
+  void a_failure_to_create_the_lock_is_not_reported_as_already_open() throws IOException {
     Files.createDirectory(directory.resolve("LOCK"));
     assertRefused(directory, "cannot open the database in");
   }
@@ -94,7 +94,7 @@ class DatabaseTest {
   }
 
   @Test
-  void an_older_format_with_fewer_column_families_is_not_taken_for_damage() {
+  void an_older_format_with_fewer_column_families_is_not_reported_as_damage() {
     List<Column> older = List.of(Column.values()).subList(0, Column.DIGESTS.ordinal());
     Database.open(StoreOptions.at(directory), new DatabaseLayout(6, older)).close();
     assertRefused(directory, "has format 6;");
@@ -140,7 +140,7 @@ class DatabaseTest {
   }
 
   @Test
-  void looking_at_a_database_that_is_not_there_makes_none() {
+  void inspecting_a_missing_database_does_not_create_one() {
     Path missing = directory.resolve("missing");
     assertThatThrownBy(() -> Database.openReadOnly(StoreOptions.at(missing), Column.LAYOUT))
         .isInstanceOf(StoreException.class)
@@ -149,7 +149,7 @@ class DatabaseTest {
   }
 
   @Test
-  void a_damaged_log_is_refused_or_read_as_far_as_it_is_whole() throws IOException {
+  void a_damaged_log_is_refused_or_read_up_to_the_damage() throws IOException {
     try (TestStore store = new TestStore(directory)) {
       store.apply(Records.random(1, 50), Source.REPLICA);
     }

@@ -47,7 +47,7 @@ class EventAttackTest {
   }
 
   @Test
-  void made_up_cursors_are_unknown_and_tell_nothing() {
+  void made_up_cursors_are_unknown_and_reveal_nothing() {
     for (int i = 0; i < 10; i++) {
       store.local(Records.dialog(alice, mallory, "m" + i, NOW + i));
     }
@@ -91,7 +91,7 @@ class EventAttackTest {
   }
 
   @Test
-  void who_was_removed_hears_nothing_however_often_he_comes_back() {
+  void a_removed_member_gets_no_events_even_after_reconnecting() {
     Hash group = Records.group(alice, 1);
     store.local(Records.create(alice, 1, ChatKind.GROUP, "title", NOW));
     store.local(op(group, OpType.ADD, NOW + 1));
@@ -116,7 +116,7 @@ class EventAttackTest {
   }
 
   @Test
-  void a_stranger_tells_nobody_what_he_has_read() {
+  void read_positions_of_a_non_member_cause_no_events() {
     Message message = Records.dialog(alice, bob, "hi", NOW);
     Hash group = Records.group(alice, 1);
     store.local(message);

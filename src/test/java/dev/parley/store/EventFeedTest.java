@@ -73,7 +73,7 @@ class EventFeedTest {
   }
 
   @Test
-  void a_stream_goes_on_at_every_point() {
+  void a_stream_resumes_from_every_cursor() {
     TestStream first = feed.open(bob);
     List<String> cursors = new ArrayList<>(List.of(first.cursor));
     for (int i = 0; i < 20; i++) {
@@ -90,7 +90,7 @@ class EventFeedTest {
   }
 
   @Test
-  void a_stream_goes_on_where_it_was_after_a_stop_and_after_a_kill() {
+  void a_stream_resumes_after_a_stop_and_after_a_kill() {
     for (boolean killed : new boolean[] {false, true}) {
       TestStream before = feed.open(bob);
       Message told = send(alice, bob, killed ? 1 : 2);
@@ -112,14 +112,14 @@ class EventFeedTest {
   }
 
   @Test
-  void an_empty_store_gives_a_cursor_that_a_stream_goes_on_from() {
+  void an_empty_store_gives_a_usable_cursor() {
     String cursor = feed.open(bob).cursor;
     Message first = send(alice, bob, 1);
     assertThat(feed.open(bob, cursor).keys()).containsExactly(first.key());
   }
 
   @Test
-  void a_record_that_is_known_does_not_arrive_again() {
+  void a_known_record_causes_no_second_event() {
     TestStream stream = feed.open(bob);
     Message message = Records.dialog(alice, bob, "hi", NOW);
     store.replica(message.stamped(Hlc.of(NOW, 5)));
@@ -136,7 +136,7 @@ class EventFeedTest {
   }
 
   @Test
-  void late_records_are_told_in_the_order_in_which_they_come() {
+  void late_records_are_delivered_in_arrival_order() {
     TestStream stream = feed.open(bob);
     Message late = Records.dialog(alice, bob, "old", NOW - 9_000);
     Message newer = send(alice, bob, 1);
@@ -147,7 +147,7 @@ class EventFeedTest {
   }
 
   @Test
-  void both_users_of_a_dialog_are_told_what_one_has_read() {
+  void both_users_of_a_dialog_get_read_position_events() {
     Message message = send(alice, bob, 1);
     TestStream author = feed.open(alice);
     TestStream reader = feed.open(bob);
@@ -162,7 +162,7 @@ class EventFeedTest {
   }
 
   @Test
-  void of_several_read_positions_a_stream_that_comes_back_gets_the_last() {
+  void a_resumed_stream_gets_only_the_last_read_position() {
     Message message = send(alice, bob, 1);
     for (int i = 1; i <= 3; i++) {
       send(ReadMark.of(message.chat(), Hlc.of(NOW, i), Records.signed(bob, NOW + i)));
@@ -173,7 +173,7 @@ class EventFeedTest {
   }
 
   @Test
-  void an_identity_is_told_to_its_user_and_to_whom_he_talks_with() {
+  void an_identity_event_goes_to_its_user_and_their_contacts() {
     send(alice, bob, 1);
     send(alice, carol, 2);
     send(carol, alice, 3);
@@ -191,7 +191,7 @@ class EventFeedTest {
   }
 
   @Test
-  void messages_that_have_expired_are_not_told_any_more() {
+  void expired_messages_are_not_delivered() {
     send(alice, bob, 1);
     store.nowMs += store.options.retention().toMillis() + 86_400_000;
     try {
@@ -221,7 +221,8 @@ class EventFeedTest {
   }
 
   @Test
-  void who_has_missed_too_much_reads_the_lists_again_and_is_live() throws RocksDBException {
+  void a_client_that_missed_too_much_must_reload_its_lists_and_then_gets_live_events()
+      throws RocksDBException {
     String cursor = feed.open(bob).cursor;
     ArrivalLog arrivals = new ArrivalLog(store.database);
     try (WriteBatch batch = new WriteBatch()) {
@@ -246,7 +247,7 @@ class EventFeedTest {
   }
 
   @Test
-  void a_listener_that_is_silent_is_forgotten() {
+  void a_silent_listener_is_removed() {
     TestStream stream = feed.open(bob);
     feed.nowMs += 30_001;
     feed.feed.forgetSilent();
@@ -256,7 +257,7 @@ class EventFeedTest {
   }
 
   @Test
-  void a_closed_stream_is_told_nothing_and_the_others_of_its_user_go_on() {
+  void a_closed_stream_gets_nothing_and_other_streams_of_its_user_continue() {
     TestStream closed = feed.open(bob);
     TestStream other = feed.open(bob);
     feed.close(closed);
@@ -267,7 +268,7 @@ class EventFeedTest {
   }
 
   @Test
-  void many_records_of_one_write_are_told_in_their_order() {
+  void many_records_of_one_write_are_delivered_in_order() {
     TestStream stream = feed.open(bob);
     List<Message> messages = new ArrayList<>();
     for (int i = 0; i < 2_500; i++) {

@@ -59,7 +59,7 @@ class EventHistoriesTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void streams_are_told_what_the_api_shows(long seed) {
+  void events_match_what_the_api_returns(long seed) {
     List<SignedRecord> records = new ArrayList<>(new History(seed, RECORDS).records);
     Random random = new Random(seed);
     Collections.shuffle(records, random);

@@ -68,7 +68,7 @@ class EventVerticleTest {
   }
 
   @Test
-  void a_live_stream_is_told_of_what_the_writer_stores() throws Exception {
+  void a_live_stream_gets_what_the_writer_stores() throws Exception {
     EventPage page = await(ask(new EventQuery.Read("listener", 7, bob, null, 1_000)));
     assertThat(page.live()).isTrue();
     Message message = Records.dialog(alice, bob, "hi", NOW);

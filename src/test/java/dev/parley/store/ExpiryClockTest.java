@@ -69,7 +69,7 @@ class ExpiryClockTest {
   }
 
   @Test
-  void what_is_old_by_the_time_that_is_sure_expires_all_the_same() throws RocksDBException {
+  void messages_that_are_old_by_the_confirmed_time_still_expire() throws RocksDBException {
     store.jump(32 * DAY);
     store.nowMs += 5 * DAY;
     store.replica(hello("second"));
@@ -100,14 +100,14 @@ class ExpiryClockTest {
   }
 
   @Test
-  void a_night_without_power_is_no_jump() {
+  void a_night_without_power_is_not_a_clock_jump() {
     restart(12 * HOUR);
     assertThat(store.expiryClock.nowMs()).isEqualTo(store.nowMs);
     assertThat(warnings()).isEmpty();
   }
 
   @Test
-  void a_board_without_a_battery_starts_in_1970_and_goes_on_when_its_clock_is_set()
+  void a_board_without_a_battery_starts_in_1970_and_continues_when_its_clock_is_set()
       throws RocksDBException {
     long sinceThen = store.nowMs;
     restart(-sinceThen);
@@ -131,7 +131,7 @@ class ExpiryClockTest {
   }
 
   @Test
-  void of_two_clocks_nobody_knows_which_one_is_wrong() {
+  void with_only_two_clocks_neither_is_blamed() {
     store.expiryClock.compare(new PeerClocks(1, List.of(-HOUR * 3)));
     assertThat(store.reads.stats().warnings())
         .singleElement()
@@ -139,7 +139,7 @@ class ExpiryClockTest {
   }
 
   @Test
-  void a_peer_alone_among_others_neither_confirms_nor_accuses() {
+  void a_single_deviating_peer_neither_confirms_nor_disputes_the_time() {
     store.jump(32 * DAY);
     store.expiryClock.compare(new PeerClocks(2, Collections.nCopies(1, 0L)));
     assertThat(warnings()).containsExactly(Code.CLOCK_UNCONFIRMED);

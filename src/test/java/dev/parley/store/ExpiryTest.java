@@ -212,7 +212,7 @@ class ExpiryTest {
   }
 
   @Test
-  void one_day_of_a_year_is_not_worth_rewriting_the_store_but_one_of_a_month_is() {
+  void expiring_one_day_compacts_a_store_of_a_month_but_not_one_of_a_year() {
     long small = 10L << 30;
     assertThat(Waste.isTooMuch(small / 365, small)).isFalse();
     assertThat(Waste.isTooMuch(small / 31, small)).isTrue();
@@ -222,7 +222,7 @@ class ExpiryTest {
   }
 
   @Test
-  void a_little_waste_rewrites_no_table() {
+  void a_small_amount_of_garbage_causes_no_compaction() {
     write(3, 3, OLD, SMALL);
     write(3_000, 100, NOW, SMALL);
     store.database.compact();
@@ -237,7 +237,7 @@ class ExpiryTest {
   }
 
   @Test
-  void a_column_with_damage_that_no_read_has_met_is_not_compacted() throws RocksDBException {
+  void a_column_with_undetected_damage_is_not_compacted() throws RocksDBException {
     write(100, 10, OLD, 2_000);
     store.database.compact();
     store.nowMs = LATER;

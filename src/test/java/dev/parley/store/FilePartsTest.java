@@ -59,7 +59,7 @@ class FilePartsTest {
   }
 
   @Test
-  void parts_are_in_no_list_but_their_own() {
+  void parts_appear_only_in_the_list_of_parts() {
     store.local(Records.dialog(alice, bob, "before", NOW));
     List<Message> sent = List.of(part(1), part(2), part(3));
     store.apply(sent, Source.LOCAL);
@@ -74,7 +74,7 @@ class FilePartsTest {
   }
 
   @Test
-  void a_dialog_of_parts_alone_is_in_no_inbox_until_there_is_a_message() {
+  void a_dialog_with_only_parts_is_not_in_the_inbox_until_it_has_a_message() {
     store.local(part(1));
     assertThat(store.inbox(alice)).isEmpty();
     assertThat(store.inbox(bob)).isEmpty();
@@ -84,7 +84,7 @@ class FilePartsTest {
   }
 
   @Test
-  void nobody_is_told_of_parts() {
+  void parts_cause_no_events() {
     TestFeed feed = new TestFeed(store);
     TestStream stream = feed.open(bob);
     store.local(part(1));

@@ -96,7 +96,7 @@ class GroupEventsTest {
   }
 
   @Test
-  void who_is_added_and_removed_learns_it_and_what_was_sent_between() {
+  void a_member_gets_the_events_from_being_added_until_being_removed() {
     TestStream stream = feed.open(bob);
     take(message(alice));
     MemberOp added = take(add(alice, bob, Role.ADMIN, create));
@@ -110,7 +110,7 @@ class GroupEventsTest {
   }
 
   @Test
-  void each_member_is_told_of_an_op_with_what_he_is_himself() {
+  void each_member_gets_an_op_event_with_their_own_role() {
     MemberOp added = take(add(alice, bob, Role.MEMBER, create));
     TestStream admin = feed.open(alice);
     TestStream member = feed.open(bob);
@@ -124,14 +124,14 @@ class GroupEventsTest {
   }
 
   @Test
-  void ops_without_effect_are_told_to_nobody() {
+  void ops_without_effect_cause_no_events() {
     TestStream stream = feed.open(alice);
     take(add(carol, bob, Role.ADMIN, create));
     assertThat(stream.events).isEmpty();
   }
 
   @Test
-  void who_loses_his_membership_with_the_admin_who_added_him_learns_it() {
+  void a_member_who_is_dropped_with_the_admin_who_added_them_gets_an_event() {
     MemberOp admin = take(add(alice, bob, Role.ADMIN, create));
     TestStream live = feed.open(carol);
     String before = cursor();
@@ -151,7 +151,7 @@ class GroupEventsTest {
   }
 
   @Test
-  void a_message_that_comes_before_its_author_was_added_is_told_then() {
+  void a_message_that_arrives_before_the_add_of_its_author_is_delivered_with_the_add() {
     TestStream live = feed.open(alice);
     String before = cursor();
     MemberOp added = add(alice, bob, Role.MEMBER, create);
@@ -166,7 +166,7 @@ class GroupEventsTest {
   }
 
   @Test
-  void a_message_that_comes_before_its_group_is_told_with_the_group() {
+  void a_message_that_arrives_before_its_group_is_delivered_with_the_group() {
     Hash other = Records.group(alice, 2);
     TestStream live = feed.open(alice);
     Message early = take(Records.toGroup(alice, other, ChatKind.GROUP, "hi", NOW + 1));
@@ -175,7 +175,7 @@ class GroupEventsTest {
   }
 
   @Test
-  void an_op_that_waited_for_an_earlier_one_is_told_behind_it() {
+  void an_op_that_waited_for_an_earlier_one_is_delivered_after_it() {
     TestStream live = feed.open(alice);
     MemberOp first = add(alice, bob, Role.ADMIN, create);
     MemberOp second = take(add(bob, carol, Role.MEMBER, first));
@@ -185,7 +185,7 @@ class GroupEventsTest {
   }
 
   @Test
-  void in_a_channel_only_the_messages_of_admins_are_told() {
+  void in_a_channel_only_messages_of_admins_cause_events() {
     Hash channel = Records.group(alice, 3, ChatKind.CHANNEL);
     MemberOp founded = take(Records.create(alice, 3, ChatKind.CHANNEL, "news", ++ts));
     take(
@@ -198,7 +198,7 @@ class GroupEventsTest {
   }
 
   @Test
-  void what_was_sent_before_a_removal_is_not_told_to_whom_comes_back_later() {
+  void messages_from_before_a_removal_are_not_delivered_to_a_stream_that_resumes_later() {
     MemberOp added = take(add(alice, bob, Role.MEMBER, create));
     String before = cursor();
     take(message(alice));
@@ -208,7 +208,7 @@ class GroupEventsTest {
   }
 
   @Test
-  void members_are_told_what_others_have_read_unless_very_many_listen() {
+  void members_get_read_events_unless_very_many_listen() {
     MemberOp last = create;
     List<Address> members = new ArrayList<>();
     for (int i = 0; i < SubscriberRegistry.MAX_READERS; i++) {

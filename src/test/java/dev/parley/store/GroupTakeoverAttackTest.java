@@ -75,7 +75,7 @@ class GroupTakeoverAttackTest {
   }
 
   @Test
-  void a_junior_removes_no_senior_though_he_has_seen_everything() {
+  void a_junior_admin_cannot_remove_a_senior_even_with_all_heads() {
     stored(remove(carol, alice, stored(remove(carol, bob, last))));
     assertThat(store.members(alice, group)).containsOnlyKeys(alice, bob, carol);
   }
@@ -89,7 +89,7 @@ class GroupTakeoverAttackTest {
   }
 
   @Test
-  void one_op_undoes_it_if_an_admin_throws_everybody_out() {
+  void one_op_undoes_a_mass_removal_by_an_admin() {
     MemberOp dave = stored(add(alice, user(4), Role.MEMBER, last));
     MemberOp gone = stored(remove(carol, user(4), dave));
     stored(add(carol, mallory, Role.ADMIN, gone));
@@ -100,7 +100,7 @@ class GroupTakeoverAttackTest {
   }
 
   @Test
-  void ops_of_strangers_are_stored_and_told_to_nobody() {
+  void ops_of_strangers_are_stored_but_cause_no_events() {
     MemberOp strange = last;
     for (int i = 0; i < 50; i++) {
       strange = stored(add(mallory, mallory, Role.ADMIN, strange));
@@ -112,14 +112,14 @@ class GroupTakeoverAttackTest {
   }
 
   @Test
-  void an_op_that_names_what_nobody_has_waits_and_holds_nobody_up() {
+  void an_op_with_a_missing_predecessor_waits_and_blocks_nothing() {
     stored(remove(bob, carol, add(alice, mallory, Role.MEMBER, last)));
     assertThat(store.members(alice, group)).containsOnlyKeys(alice, bob, carol);
     assertThat(ops().heads()).containsExactly(last.key());
   }
 
   @Test
-  void a_thousand_ops_at_the_same_time_are_gone_with_their_author() {
+  void a_thousand_concurrent_ops_become_void_when_their_author_is_removed() {
     List<MemberOp> flood = new ArrayList<>();
     for (int i = 0; i < 1_000; i++) {
       flood.add(add(carol, user(1_000 + i), Role.MEMBER, last).stamped(Hlc.of(ts, 0)));
@@ -142,7 +142,7 @@ class GroupTakeoverAttackTest {
   }
 
   @Test
-  void nobody_makes_himself_more_senior() {
+  void an_admin_cannot_raise_their_own_seniority() {
     // Bob, who pretends to have seen only the Create, appoints Mallory: she is junior to him.
     MemberOp early = stored(add(bob, mallory, Role.ADMIN, admin));
     stored(remove(mallory, bob, early));

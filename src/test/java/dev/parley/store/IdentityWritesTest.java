@@ -43,7 +43,7 @@ class IdentityWritesTest {
   }
 
   @Test
-  void who_published_nothing_has_no_identity() {
+  void a_user_who_published_nothing_has_no_identity() {
     assertThat(store.reads.answer(new Query.IdentityOf(alice)))
         .isEqualTo(new OptionalAnswer.Profile(null));
   }
@@ -56,7 +56,7 @@ class IdentityWritesTest {
   }
 
   @Test
-  void an_identity_from_a_clock_that_was_ahead_gives_way_to_the_next_one() {
+  void an_identity_from_a_clock_that_was_ahead_is_replaced_by_the_next_one() {
     store.nowMs += 60_000;
     store.local(identity(1, NOW + 60_000));
     store.nowMs -= 60_000;
@@ -66,7 +66,7 @@ class IdentityWritesTest {
   }
 
   @Test
-  void a_write_that_was_kept_from_its_stamp_for_long_is_refused() {
+  void a_write_that_waited_too_long_for_its_stamp_is_refused() {
     store.nowMs += Limits.MAX_STAMP_DISTANCE_MS + 1;
     assertThat(store.local(identity(1, NOW)).refusal()).isEqualTo(Refusal.STALE);
     assertThat(store.reads.answer(new Query.IdentityOf(alice)))
@@ -74,7 +74,7 @@ class IdentityWritesTest {
   }
 
   @Test
-  void the_longest_that_a_request_may_take_is_not_too_long() {
+  void a_write_delayed_by_the_maximum_request_time_is_accepted() {
     store.nowMs += Limits.REQUEST_WINDOW_MS + 5_000;
     assertThat(store.local(identity(1, NOW)).status()).isEqualTo(Status.STORED);
   }
@@ -129,7 +129,7 @@ class IdentityWritesTest {
   }
 
   @Test
-  void a_replica_identity_obeys_the_clock() {
+  void a_replica_identity_from_the_future_is_refused() {
     assertThat(store.replica(identity(1, NOW).stamped(Hlc.of(NOW + 40_001, 0))).refusal())
         .isEqualTo(Refusal.INVALID);
     assertThat(store.replica(identity(1, NOW).stamped(Hlc.of(NOW + 10_001, 0))).refusal())
@@ -138,7 +138,7 @@ class IdentityWritesTest {
   }
 
   @Test
-  void an_empty_blob_takes_an_identity_back() {
+  void an_empty_blob_withdraws_an_identity() {
     store.local(identity(1, NOW));
     store.local(Identity.of(Bytes.EMPTY, Records.signed(alice, NOW + 1)));
     assertThat(store.reads.identity(alice).blob().isEmpty()).isTrue();

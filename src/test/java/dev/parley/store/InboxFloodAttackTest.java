@@ -92,7 +92,7 @@ class InboxFloodAttackTest {
   }
 
   @Test
-  void who_wrote_to_twelve_thousand_people_lists_them_all_while_they_answer() {
+  void a_user_lists_all_12000_dialogs_while_replies_arrive() {
     apply(12_000, i -> Records.dialog(alice, user(100 + i), "news", NOW));
     List<Hash> listed = new ArrayList<>();
     Bytes after = null;
@@ -112,7 +112,7 @@ class InboxFloodAttackTest {
   }
 
   @Test
-  void who_made_five_thousand_groups_lists_them_all_while_leaving_some() {
+  void a_user_lists_all_5000_groups_while_leaving_some() {
     addToGroups(0, 5_000);
     List<Hash> listed = new ArrayList<>();
     Bytes after = null;
@@ -141,7 +141,7 @@ class InboxFloodAttackTest {
   }
 
   @Test
-  void a_page_costs_no_more_because_each_chat_on_it_is_full_of_control_messages() {
+  void control_messages_do_not_make_a_page_more_expensive() {
     int chats = 40;
     apply(
         chats * 1_000,
@@ -183,7 +183,7 @@ class InboxFloodAttackTest {
   }
 
   @Test
-  void who_leaves_a_group_has_not_accepted_it() {
+  void leaving_a_group_does_not_count_as_accepting_it() {
     Hash group = Records.group(mallory, 1);
     store.local(Records.create(mallory, 1, ChatKind.GROUP, "buy", NOW));
     for (int i = 0; i < 20; i++) {

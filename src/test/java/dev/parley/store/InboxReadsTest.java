@@ -69,7 +69,7 @@ class InboxReadsTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-  void pages_of_every_size_give_what_all_records_together_say(long seed) {
+  void pages_of_every_size_match_the_reference_model(long seed) {
     History history = new History(seed, (int) (60 + seed * 60));
     List<List<Line>> expected = expected(history);
     deliver(history, seed);
@@ -105,7 +105,7 @@ class InboxReadsTest {
   }
 
   @Test
-  void requests_of_a_few_minutes_are_sorted_on_their_page() {
+  void requests_that_are_minutes_apart_are_sorted_within_their_page() {
     for (int number = 3; number < 20; number++) {
       store.nowMs += 10_000;
       store.local(Records.dialog(user(number), alice, "hi", store.nowMs));
@@ -122,7 +122,7 @@ class InboxReadsTest {
   }
 
   @Test
-  void ones_own_messages_are_not_unread_however_many_there_are() {
+  void own_messages_never_count_as_unread() {
     store.local(Records.dialog(bob, alice, "hello?", NOW));
     send(alice, bob, 5_000);
     assertThat(store.inbox(alice)).singleElement().returns(1, Conversation::unread);
@@ -131,7 +131,7 @@ class InboxReadsTest {
   }
 
   @Test
-  void a_page_that_begins_at_the_end_of_time_is_the_first_page() {
+  void a_page_from_the_maximum_time_is_the_first_page() {
     send(bob, alice, 1);
     byte[] cursor = new byte[ConversationsPage.CURSOR_LENGTH];
     java.util.Arrays.fill(cursor, (byte) -1);

@@ -46,7 +46,7 @@ class IntegrityVerticleTest {
   }
 
   @Test
-  void sound_tables_are_verified(Vertx vertx) {
+  void intact_tables_pass_verification(Vertx vertx) {
     try (TestStore store = new TestStore(directory)) {
       IntegrityVerticle verticle = look(vertx, store.database);
       await().until(() -> verticle.rounds() == 1);
@@ -72,7 +72,7 @@ class IntegrityVerticleTest {
 
   @Test
   @Tag("slow")
-  void records_are_missing_until_a_peer_holds_the_same(Vertx vertx) {
+  void records_are_reported_missing_until_the_node_is_in_sync_with_a_peer(Vertx vertx) {
     BusCodec.registerAll(vertx.eventBus());
     try (TestStore store = new TestStore(directory)) {
       store.database.damage().setMissing(7);

@@ -51,7 +51,7 @@ class ListenerTest {
   }
 
   @Test
-  void events_of_one_go_are_sent_together() {
+  void events_of_one_batch_are_sent_together() {
     open(1);
     open(2);
     Event small = new Event("2-00000000", message("a"), ChatKind.DM, null, null);
@@ -81,7 +81,7 @@ class ListenerTest {
   }
 
   @Test
-  void when_it_has_answered_it_learns_from_a_number_that_something_is_missing() {
+  void a_recovered_listener_detects_the_gap_by_the_sequence_number() {
     open(1);
     while (!listener.streams().isEmpty()) {
       tell();

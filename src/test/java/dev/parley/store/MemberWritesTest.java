@@ -127,7 +127,7 @@ class MemberWritesTest {
   }
 
   @Test
-  void an_add_of_a_member_changes_the_role_and_not_the_place_in_the_inbox() {
+  void adding_an_existing_member_changes_the_role_but_not_the_inbox_position() {
     store.apply(List.of(create("title"), add(alice, bob)), Source.LOCAL);
     store.nowMs += 10_000;
     MemberOp promotion =
@@ -138,7 +138,7 @@ class MemberWritesTest {
   }
 
   @Test
-  void of_two_titles_that_did_not_know_each_other_the_deeper_one_counts() {
+  void of_two_concurrent_titles_the_one_with_the_longer_history_wins() {
     MemberOp create = stored(create("one"));
     MemberOp deeper = title(alice, "two", stored(add(alice, bob, create)));
     store.replica(deeper.stamped(Hlc.of(NOW, 0)));
@@ -157,7 +157,7 @@ class MemberWritesTest {
   }
 
   @Test
-  void an_op_takes_effect_when_all_in_its_past_has_arrived() {
+  void an_op_takes_effect_when_all_its_predecessors_have_arrived() {
     MemberOp create = create("title");
     MemberOp makeAdmin = admin(alice, bob, create);
     MemberOp add = add(bob, carol, makeAdmin);
@@ -180,7 +180,7 @@ class MemberWritesTest {
   }
 
   @Test
-  void what_the_remover_of_an_admin_had_not_seen_is_void() {
+  void ops_of_a_removed_admin_that_the_remover_had_not_seen_are_void() {
     MemberOp admin = stored(admin(alice, bob, stored(create("title"))));
     stored(add(bob, carol, admin));
     assertThat(store.members(alice, group)).containsOnlyKeys(alice, bob, carol);
@@ -206,14 +206,14 @@ class MemberWritesTest {
   }
 
   @Test
-  void a_client_that_names_an_op_which_the_node_lacks_is_told_so() {
+  void an_op_with_an_unknown_predecessor_is_refused_to_a_client() {
     MemberOp create = stored(create("title"));
     assertThat(store.local(add(alice, carol, add(alice, bob, create))).refusal())
         .isEqualTo(Refusal.STALE_PREV);
   }
 
   @Test
-  void a_client_gives_and_takes_the_power_of_admins_only_if_it_names_all_heads() {
+  void a_client_changes_admin_roles_only_if_it_names_all_heads() {
     MemberOp create = stored(create("title"));
     MemberOp member = stored(add(alice, carol, create));
     assertThat(store.local(admin(alice, bob, create)).refusal()).isEqualTo(Refusal.STALE_PREV);
@@ -226,7 +226,7 @@ class MemberWritesTest {
   }
 
   @Test
-  void a_client_may_add_members_by_heads_that_are_not_the_newest() {
+  void a_client_may_add_members_with_stale_heads() {
     MemberOp create = stored(create("title"));
     stored(add(alice, bob, create));
     assertThat(store.local(add(alice, carol, create)).status()).isEqualTo(Status.STORED);
@@ -244,7 +244,7 @@ class MemberWritesTest {
   }
 
   @Test
-  void a_lower_copy_replaces_the_stored_one_in_every_index() {
+  void a_copy_with_a_lower_stamp_replaces_the_stored_one_in_every_index() {
     MemberOp create = create("title").stamped(Hlc.of(NOW - 1_000, 0));
     store.replica(create);
     MemberOp add = add(alice, bob, create);
@@ -255,7 +255,7 @@ class MemberWritesTest {
   }
 
   @Test
-  void a_higher_copy_is_known_with_the_stored_stamp() {
+  void a_copy_with_a_higher_stamp_is_known_with_the_stored_stamp() {
     MemberOp create = create("title").stamped(Hlc.of(NOW, 0));
     store.replica(create);
     assertThat(store.replica(create.stamped(Hlc.of(NOW, 1))))
@@ -263,7 +263,7 @@ class MemberWritesTest {
   }
 
   @Test
-  void ops_do_not_age_but_obey_the_clock() {
+  void ops_do_not_expire_but_future_ones_are_refused() {
     long aged = NOW - 2 * Limits.RETENTION.toMillis();
     MemberOp create = Records.create(alice, 1, ChatKind.GROUP, "title", aged);
     assertThat(store.replica(create.stamped(Hlc.of(NOW, 0))).refusal()).isEqualTo(Refusal.INVALID);
@@ -273,7 +273,7 @@ class MemberWritesTest {
   }
 
   @Test
-  void a_former_member_that_comes_back_is_a_member_since_then() {
+  void a_former_member_who_is_added_again_gets_a_new_join_time() {
     store.apply(List.of(create("title"), add(alice, bob), remove(alice, bob)), Source.LOCAL);
     store.nowMs += 10_000;
     MemberOp again =

@@ -77,7 +77,7 @@ class MembersTest {
   }
 
   @Test
-  void a_member_comes_with_role_and_since() {
+  void a_member_has_a_role_and_a_join_time() {
     assertThat(page(500, null).members())
         .contains(
             new MembersPage.Member(alice, Role.ADMIN, Hlc.of(NOW, 0), alice, 1, null),
@@ -85,7 +85,7 @@ class MembersTest {
   }
 
   @Test
-  void each_member_comes_with_what_he_has_read_here() {
+  void each_member_has_their_read_position_in_this_group() {
     store.local(ReadMark.of(group, 5, Records.signed(alice, NOW + 7)));
     store.local(ReadMark.of(group, 6, Records.signed(user(102), NOW + 8)));
     store.local(ReadMark.of(Records.group(alice, 2), 9, Records.signed(user(103), NOW)));
@@ -102,7 +102,7 @@ class MembersTest {
   }
 
   @Test
-  void a_page_may_begin_behind_an_address_that_is_no_member() {
+  void a_page_may_begin_after_an_address_that_is_not_a_member() {
     Address first = members.first();
     byte[] before = new byte[Address.LENGTH];
     assertThat(page(1, Address.of(before)).members())
@@ -114,13 +114,13 @@ class MembersTest {
   }
 
   @Test
-  void a_former_member_may_not_ask() {
+  void a_former_member_cannot_list_the_members() {
     Query query = new Query.Members(user(101), group, 10, null);
     assertThatThrownBy(() -> store.reads.answer(query)).isInstanceOf(RefusedQuery.class);
   }
 
   @Test
-  void a_crowd_of_former_members_does_not_make_one_page_endless() {
+  void many_former_members_do_not_make_a_page_scan_unbounded() {
     List<MemberOp> ops = new ArrayList<>();
     for (int i = 1; i <= StoreReads.MAX_FORMER_MEMBERS + 500; i++) {
       Address passing = user(10_000 + i);

@@ -28,7 +28,7 @@ class MerkleTreeTest {
 
   @Test
   @Tag("slow")
-  void leaves_inner_nodes_and_root_are_what_a_computation_from_scratch_gives() {
+  void leaves_inner_nodes_and_root_match_a_computation_from_scratch() {
     for (int round = 0; round < 3; round++) {
       insert(500);
       byte[] inner = new byte[MerkleTree.FAMILY_BYTES];
@@ -53,7 +53,7 @@ class MerkleTreeTest {
   }
 
   @Test
-  void what_is_put_in_and_taken_out_leaves_no_trace() {
+  void inserting_and_removing_a_key_restores_the_tree() {
     insert(50);
     byte[] before = tree.root();
     insert(50);
@@ -84,7 +84,7 @@ class MerkleTreeTest {
   }
 
   @Test
-  void what_a_caller_does_to_an_answer_does_not_change_the_tree() {
+  void changing_a_returned_array_does_not_change_the_tree() {
     insert(10);
     byte[] before = tree.root();
     Arrays.fill(tree.level1(), (byte) 0);

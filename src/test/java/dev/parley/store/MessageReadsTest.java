@@ -48,7 +48,7 @@ class MessageReadsTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
-  void every_range_of_a_dialog_gives_what_all_records_together_say(long seed) {
+  void every_range_of_a_dialog_matches_the_reference_model(long seed) {
     History history = new History(seed, 300);
     store.apply(history.records, Source.REPLICA);
     Hash chat = Ids.dmChat(user(0), user(1));
@@ -57,7 +57,7 @@ class MessageReadsTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
-  void every_range_of_a_group_gives_what_all_records_together_say(long seed) {
+  void every_range_of_a_group_matches_the_reference_model(long seed) {
     History history = new History(seed, 500);
     store.apply(history.records, Source.REPLICA);
     int compared = 0;
@@ -78,7 +78,7 @@ class MessageReadsTest {
   }
 
   @Test
-  void a_range_that_is_upside_down_is_empty() {
+  void a_reversed_range_is_empty() {
     store.local(Records.dialog(user(0), user(1), "hi", Records.NOW));
     Hash chat = Ids.dmChat(user(0), user(1));
     MessageRange upsideDown = new MessageRange(null, null, 10, 9, false, 10, false);
@@ -87,7 +87,7 @@ class MessageReadsTest {
   }
 
   @Test
-  void strangers_in_between_make_a_page_short_but_the_next_one_goes_on() {
+  void hidden_messages_of_strangers_shorten_a_page_but_paging_continues() {
     Hash group = Records.group(user(0), 1);
     store.local(Records.create(user(0), 1, ChatKind.GROUP, "title", Records.NOW));
     store.local(Records.toGroup(user(0), group, ChatKind.GROUP, "first", Records.NOW));

@@ -123,7 +123,7 @@ class MessageWritesTest {
   }
 
   @Test
-  void of_two_copies_with_one_stamp_the_one_that_came_first_gives_way_if_it_is_higher() {
+  void of_two_copies_with_one_stamp_the_first_is_replaced_if_its_signature_is_higher() {
     Message one = signed(1);
     Message other = signed(2);
     boolean oneIsLower = ConflictOrder.ORDER.compare(one, other) < 0;
@@ -133,7 +133,7 @@ class MessageWritesTest {
   }
 
   @Test
-  void a_replaced_latest_message_leaves_the_inbox_at_the_hour_of_what_is_left() {
+  void replacing_the_latest_message_moves_the_inbox_row_to_the_hour_of_the_remaining_one() {
     Message older =
         Records.dialog(bob, alice, "older", NOW - 10_000).stamped(Hlc.of(NOW - 9_000, 0));
     Message lower = hello().stamped(Hlc.of(NOW - 20_000, 0));
@@ -206,7 +206,7 @@ class MessageWritesTest {
   }
 
   @Test
-  void a_message_of_somebody_who_is_no_member_is_stored_by_replicas_but_invisible() {
+  void a_message_of_a_non_member_is_stored_by_replicas_but_invisible() {
     create(ChatKind.GROUP);
     Message strange = toGroup(carol, "let me in").stamped(Hlc.of(NOW + 1, 0));
     assertThat(store.replica(strange).status()).isEqualTo(Status.STORED);
@@ -227,7 +227,7 @@ class MessageWritesTest {
   }
 
   @Test
-  void what_a_removed_member_wrote_before_stays_visible_and_what_it_writes_after_is_not() {
+  void messages_of_a_removed_member_are_visible_only_from_before_the_removal() {
     create(ChatKind.GROUP);
     store.local(add(bob, Role.MEMBER, ChatKind.GROUP));
     store.nowMs += 1_000;
@@ -274,7 +274,7 @@ class MessageWritesTest {
   }
 
   @Test
-  void an_aged_replica_message_is_refused() {
+  void an_expired_replica_message_is_refused() {
     long aged = NOW - Limits.RETENTION.toMillis() - 1;
     Message message = Records.dialog(alice, bob, "old", aged).stamped(Hlc.of(aged, 0));
     assertThat(store.replica(message).refusal()).isEqualTo(Refusal.INVALID);

@@ -21,7 +21,7 @@ class NativeDirectoryTest {
   }
 
   @Test
-  void it_is_gone_once_it_is_closed() throws IOException {
+  void the_directory_is_deleted_on_close() throws IOException {
     try (NativeDirectory directory = NativeDirectory.in(parent)) {
       Files.writeString(directory.path().resolve("library.so"), "code");
     }
@@ -29,7 +29,7 @@ class NativeDirectoryTest {
   }
 
   @Test
-  void what_a_killed_process_has_left_is_deleted_and_what_is_in_use_is_not() throws IOException {
+  void leftovers_of_a_killed_process_are_deleted_and_directories_in_use_stay() throws IOException {
     Path left = Files.createDirectory(parent.resolve(NativeDirectory.PREFIX + "1"));
     Files.writeString(left.resolve("library.so"), "code");
     makeOld(left);

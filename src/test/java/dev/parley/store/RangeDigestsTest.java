@@ -70,7 +70,7 @@ class RangeDigestsTest {
   }
 
   @Test
-  void domains_are_apart() {
+  void domains_have_separate_digests() {
     write(300, Hlc.DAY_MS);
     assertThat(store.index.digests(Domain.READS).of(List.of(Range.ALL)))
         .containsExactly(RangeDigest.EMPTY);

@@ -79,7 +79,7 @@ class ReadWritesTest {
   }
 
   @Test
-  void positions_within_one_batch_never_lower() {
+  void positions_within_one_batch_never_decrease() {
     store.apply(List.of(mark(dialog, 3), mark(dialog, 7), mark(dialog, 5)), Source.LOCAL);
     assertThat(position()).isEqualTo(7);
   }
@@ -93,7 +93,7 @@ class ReadWritesTest {
   }
 
   @Test
-  void a_group_is_marked_by_its_members_only() {
+  void only_members_can_mark_a_group_as_read() {
     store.local(Records.create(bob, 1, ChatKind.GROUP, "title", NOW));
     Hash group = Records.group(bob, 1);
     assertThat(store.local(mark(group, 5)).refusal()).isEqualTo(Refusal.NOT_MEMBER);
@@ -110,21 +110,21 @@ class ReadWritesTest {
   }
 
   @Test
-  void a_replica_mark_is_stored_whoever_it_is_of() {
+  void a_replica_mark_of_any_user_is_stored() {
     store.local(Records.create(bob, 1, ChatKind.GROUP, "title", NOW));
     ReadMark strange = mark(Records.group(bob, 1), 5).stamped(Hlc.of(NOW, 0));
     assertThat(store.replica(strange).status()).isEqualTo(Status.STORED);
   }
 
   @Test
-  void a_position_later_than_now_is_refused() {
+  void a_future_position_is_refused() {
     store.local(Records.dialog(bob, alice, "hi", NOW));
     assertThat(store.local(mark(dialog, Long.MAX_VALUE)).refusal()).isEqualTo(Refusal.NOT_YET_READ);
     assertThat(store.inbox(alice)).singleElement().returns(1, row -> row.unread());
   }
 
   @Test
-  void a_position_later_than_now_that_is_stored_already_gives_way_to_any_other() {
+  void a_stored_future_position_is_replaced_by_any_other() {
     keep(mark(dialog, Long.MAX_VALUE).stamped(Hlc.of(NOW, 0)));
     store.replica(mark(dialog, 7).stamped(Hlc.of(NOW, 0)));
     assertThat(position()).isEqualTo(7);
@@ -132,8 +132,7 @@ class ReadWritesTest {
   }
 
   @Test
-  void a_position_later_than_now_that_is_stored_already_is_removed_at_the_next_start()
-      throws RocksDBException {
+  void a_stored_future_position_is_removed_at_the_next_start() throws RocksDBException {
     keep(mark(dialog, Long.MAX_VALUE).stamped(Hlc.of(NOW, 0)));
     store.local(mark(Records.group(bob, 1), 5));
     store.close();

@@ -82,7 +82,7 @@ class ReaderVerticleTest {
   }
 
   @Test
-  void a_stranger_is_told_the_same_of_a_group_that_exists_and_of_one_that_does_not() {
+  void a_stranger_gets_the_same_answer_for_an_existing_and_an_unknown_group() {
     Throwable strange = failure(client.messages(messages(bob, group, null)));
     Throwable missing = failure(client.messages(messages(bob, Records.group(bob, 9), null)));
     assertThat(Refusal.of(strange)).isEqualTo(Refusal.NOT_MEMBER);

@@ -67,7 +67,7 @@ class RepairTest {
   }
 
   @Test
-  void a_sound_database_stays_as_it_is() {
+  void an_intact_database_stays_unchanged() {
     assertThat(repair()).isFalse();
     assertThat(told).singleElement().asString().contains("no damage was found");
     assertThat(DamagedFiles.files(data, "db.*")).hasSize(1);
@@ -76,7 +76,7 @@ class RepairTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"CURRENT", "MANIFEST-.*", "CURRENT|MANIFEST-.*|OPTIONS-.*|IDENTITY|.*log"})
-  void everything_comes_back_without(String files) {
+  void all_records_are_restored_when_files_are_missing(String files) {
     DamagedFiles.delete(directory, files);
 
     assertThat(repair()).isTrue();
@@ -156,7 +156,7 @@ class RepairTest {
   }
 
   @Test
-  void a_link_to_the_database_stays_one() throws IOException {
+  void a_symlink_to_the_database_is_preserved() throws IOException {
     Path elsewhere = Files.createDirectory(data.resolve("elsewhere"));
     Files.move(directory, elsewhere.resolve("db"));
     Files.createSymbolicLink(directory, elsewhere.resolve("db"));
@@ -168,7 +168,7 @@ class RepairTest {
   }
 
   @Test
-  void too_little_space_is_said_before_anything_is_written() {
+  void too_little_space_is_reported_before_anything_is_written() {
     DamagedFiles.delete(directory, "CURRENT");
     StoreOptions defaults = StoreOptions.at(directory);
     StoreOptions greedy = defaults.withMinFreeDiskBytes(1L << 60);

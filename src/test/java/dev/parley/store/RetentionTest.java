@@ -71,7 +71,7 @@ class RetentionTest {
   }
 
   @Test
-  void the_last_millisecond_before_the_cutoff_goes_and_the_cutoff_itself_stays()
+  void the_last_millisecond_before_the_cutoff_expires_and_the_cutoff_itself_stays()
       throws RocksDBException {
     store.replica(at(alice, bob, "goes", START - 1));
     store.replica(at(alice, bob, "stays", START));
@@ -81,7 +81,7 @@ class RetentionTest {
   }
 
   @Test
-  void nothing_of_an_aged_dialog_is_left() throws RocksDBException {
+  void nothing_of_an_expired_dialog_is_left() throws RocksDBException {
     store.replica(at(alice, bob, "one", START));
     store.replica(at(bob, alice, "two", START - 7_200_000));
     pass(40);
@@ -93,7 +93,7 @@ class RetentionTest {
   }
 
   @Test
-  void a_dialog_that_goes_on_stays_in_the_inbox() throws RocksDBException {
+  void a_dialog_with_newer_messages_stays_in_the_inbox() throws RocksDBException {
     store.replica(at(alice, bob, "one", START));
     pass(40);
     store.replica(at(alice, bob, "two", store.nowMs));
@@ -102,7 +102,7 @@ class RetentionTest {
   }
 
   @Test
-  void a_dialog_may_begin_again_after_all_of_it_aged() throws RocksDBException {
+  void a_dialog_may_begin_again_after_all_of_it_expired() throws RocksDBException {
     store.replica(at(alice, bob, "one", START));
     pass(40);
     store.writes.expire(EVERYTHING);
@@ -113,7 +113,7 @@ class RetentionTest {
   }
 
   @Test
-  void groups_identities_and_read_marks_do_not_age() throws RocksDBException {
+  void groups_identities_and_read_marks_do_not_expire() throws RocksDBException {
     Hash group = Records.group(alice, 1);
     store.local(Records.create(alice, 1, ChatKind.GROUP, "title", START));
     store.local(Records.toGroup(alice, group, ChatKind.GROUP, "old", START));
@@ -128,7 +128,7 @@ class RetentionTest {
   }
 
   @Test
-  void what_aged_is_refused_when_a_replica_offers_it_again() throws RocksDBException {
+  void an_expired_message_is_refused_when_a_replica_offers_it_again() throws RocksDBException {
     Message aged = at(alice, bob, "one", START);
     store.replica(aged);
     pass(40);
@@ -137,7 +137,7 @@ class RetentionTest {
   }
 
   @Test
-  void what_aged_and_is_not_yet_deleted_is_refused_too() {
+  void an_expired_message_that_is_not_yet_deleted_is_refused_too() {
     Message aged = at(alice, bob, "one", START);
     store.replica(aged);
     pass(40);
@@ -145,7 +145,7 @@ class RetentionTest {
   }
 
   @Test
-  void messages_that_share_a_stamp_and_a_place_go_together() throws RocksDBException {
+  void messages_with_colliding_keys_expire_together() throws RocksDBException {
     store.apply(Records.colliding(alice, bob, Hlc.of(START, 0)), Source.REPLICA);
     pass(40);
     assertThat(store.writes.expire(EVERYTHING)).isEqualTo(2);
@@ -153,7 +153,8 @@ class RetentionTest {
   }
 
   @Test
-  void a_stranger_in_a_dialog_does_not_keep_its_inbox_rows() throws RocksDBException {
+  void a_message_of_a_stranger_does_not_keep_the_inbox_rows_of_a_dialog_alive()
+      throws RocksDBException {
     store.replica(at(alice, bob, "ours", START));
     Hash dialog = Ids.dmChat(alice, bob);
     store.replica(
@@ -212,7 +213,7 @@ class RetentionTest {
   }
 
   @Test
-  void a_friend_stays_one_when_the_last_answer_has_aged() throws RocksDBException {
+  void a_contact_stays_accepted_after_the_last_reply_has_expired() throws RocksDBException {
     store.replica(at(alice, bob, "hello", START));
     pass(20);
     store.replica(at(bob, alice, "hello", store.nowMs));

@@ -53,7 +53,7 @@ class SlowGroupAttackTest {
   }
 
   @Test
-  void others_write_while_it_is_replayed_and_it_comes_out_right() {
+  void other_writes_continue_during_a_slow_replay_and_the_result_is_correct() {
     MemberOp create = Records.create(mallory, 1, ChatKind.GROUP, "slow", NOW);
     List<MemberOp> ops = new ArrayList<>(List.of(create));
     List<MemberOp> removals = new ArrayList<>();

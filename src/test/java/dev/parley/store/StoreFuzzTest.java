@@ -48,7 +48,7 @@ class StoreFuzzTest {
 
   @ParameterizedTest
   @EnumSource(value = Column.class, mode = EnumSource.Mode.EXCLUDE, names = "REPLAYS")
-  void a_damaged_value_is_read_or_refused_in_words(Column column) {
+  void a_damaged_value_is_read_or_refused_with_a_clear_error(Column column) {
     Random random = new Random(column.ordinal());
     List<Row> rows = rows(column);
     for (int i = 0; i < MUTATIONS; i++) {

@@ -99,7 +99,7 @@ class SyncReadsTest {
 
   @ParameterizedTest
   @EnumSource(Domain.class)
-  void keys_of_which_none_is_there_find_nothing(Domain domain) {
+  void unknown_keys_find_nothing(Domain domain) {
     List<Hash> keys = List.of(Hash.of(new byte[Hash.LENGTH]));
     SyncAnswer.Records found = ask(new SyncQuery.ByKey(domain, keys, ENOUGH));
     assertThat(found.more()).isFalse();
@@ -127,7 +127,7 @@ class SyncReadsTest {
 
   @ParameterizedTest
   @EnumSource(Domain.class)
-  void a_scan_goes_on_after_any_position(Domain domain) {
+  void a_scan_continues_after_any_position(Domain domain) {
     List<byte[]> all = encoded(of(domain));
     for (int i = 0; i < all.size(); i++) {
       Range rest = after(RecordCodec.decode(domain, all.get(i)));

@@ -52,12 +52,12 @@ class VerifierTest {
   }
 
   @Test
-  void a_store_is_as_its_records_say() {
+  void the_rows_of_a_store_match_its_records() {
     assertThat(store.verify()).isEmpty();
   }
 
   @Test
-  void a_store_can_be_verified_beside_its_node() {
+  void a_store_can_be_verified_while_its_node_runs() {
     List<String> problems = new ArrayList<>();
     Verifier.Summary summary =
         Verifier.verify(store.options, record -> true, (place, problem) -> problems.add(problem));
@@ -119,7 +119,7 @@ class VerifierTest {
       value = Column.class,
       mode = EnumSource.Mode.EXCLUDE,
       names = {"REPLAYS", "ARRIVALS", "DIGESTS"})
-  void a_row_too_many_is_named(Column column) {
+  void an_extra_row_is_named(Column column) {
     for (Row row : someRows(column)) {
       for (byte[] key : alterations(row.key())) {
         if (store.database.get(column, key) == null) {

@@ -90,7 +90,7 @@ class WriterVerticleTest {
   }
 
   @Test
-  void what_the_queue_has_no_room_for_is_refused_and_the_rest_is_stored() throws Exception {
+  void submissions_above_the_queue_limit_are_refused_and_the_rest_is_stored() throws Exception {
     RunningStore running = run(options(10, 0));
     CountDownLatch release = running.holdWriter();
     List<Future<Outcomes>> answers = new ArrayList<>();
@@ -117,7 +117,7 @@ class WriterVerticleTest {
   }
 
   @Test
-  void exactly_what_was_new_is_announced() {
+  void only_new_records_are_announced() {
     RunningStore running = run(store.options);
     Message lower = message(1).stamped(Hlc.of(NOW - 5, 0));
     await(running.submit(Source.REPLICA, false, message(1).stamped(Hlc.of(NOW, 0))));
@@ -147,7 +147,7 @@ class WriterVerticleTest {
   }
 
   @Test
-  void a_failed_write_makes_the_store_unwritable_and_reads_go_on() {
+  void a_failed_write_makes_the_store_unwritable_and_reads_continue() {
     RunningStore running = run(store.options);
     store.damage(Column.SEEN_MSG, message(1).key().view(), new byte[] {1});
     failure(running.local(message(1)));
@@ -170,7 +170,7 @@ class WriterVerticleTest {
   }
 
   @Test
-  void undeploying_finishes_what_was_taken() throws Exception {
+  void undeploying_finishes_the_accepted_writes() throws Exception {
     RunningStore running = run(store.options);
     CountDownLatch release = running.holdWriter();
     List<Future<Outcomes>> answers = new ArrayList<>();

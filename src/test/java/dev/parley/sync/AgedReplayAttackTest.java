@@ -37,7 +37,7 @@ class AgedReplayAttackTest {
 
   @ParameterizedTest
   @ValueSource(strings = {SyncProtocol.RANGES, SyncProtocol.TREES})
-  void aged_messages_are_not_stored_and_cause_no_loop(String version) {
+  void expired_messages_are_not_stored_and_cause_no_loop(String version) {
     Impostor liar = attack.impostor(version, dated(-35 * DAY), Impostor.Lie.NONE);
     attack.network.run(SyncAttack.MINUTE);
     assertThat(attack.held()).isZero();
@@ -45,7 +45,7 @@ class AgedReplayAttackTest {
   }
 
   @Test
-  void aged_messages_are_not_stored_whatever_cutoff_the_peer_claims() {
+  void expired_messages_are_not_stored_whatever_cutoff_the_peer_claims() {
     Impostor liar =
         attack.impostor(
             SyncProtocol.RANGES,
@@ -61,7 +61,7 @@ class AgedReplayAttackTest {
   }
 
   @Test
-  void messages_of_the_future_are_not_stored_and_cause_no_loop() {
+  void messages_from_the_future_are_not_stored_and_cause_no_loop() {
     Impostor liar =
         attack.impostor(
             SyncProtocol.RANGES,

@@ -63,7 +63,7 @@ class BootstrapTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 15})
-  void a_broken_stream_goes_on_with_another_peer_and_nothing_comes_twice(int answers) {
+  void a_broken_stream_continues_with_another_peer_and_nothing_comes_twice(int answers) {
     int streamed = 0;
     int sessions = 0;
     Future<SyncReport> session;
@@ -81,7 +81,7 @@ class BootstrapTest {
   }
 
   @Test
-  void a_broken_session_tells_what_it_moved() {
+  void a_broken_session_reports_what_it_transferred() {
     RangeSync session =
         TestSessions.asker(
             ann, new ScanChannel(server(bob)).breakingAt(3), random, WorkerPool.INLINE);
@@ -125,7 +125,7 @@ class BootstrapTest {
   }
 
   @Test
-  void records_are_checked_where_they_hold_up_no_loop() {
+  void records_are_verified_off_the_event_loop() {
     Deque<Runnable> waiting = new ArrayDeque<>();
     WorkerPool later =
         new WorkerPool() {
@@ -155,7 +155,7 @@ class BootstrapTest {
   }
 
   @Test
-  void a_peer_that_left_most_out_does_not_keep_others_from_giving_it() {
+  void records_that_one_peer_omitted_are_fetched_from_others() {
     ScanChannel withholding = new ScanChannel(server(bob)).breakingAt(2);
     withholding.onlyLast = true;
     sync(ann, withholding);

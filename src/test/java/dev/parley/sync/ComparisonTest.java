@@ -41,7 +41,7 @@ class ComparisonTest {
   private int written;
 
   @Test
-  void nodes_that_hold_the_same_are_equal_by_their_digests() {
+  void nodes_with_the_same_records_have_equal_digests() {
     for (int i = 0; i < 500; i++) {
       both(message(NOW - MINUTE - i * HOUR));
     }
@@ -101,7 +101,7 @@ class ComparisonTest {
   }
 
   @Test
-  void what_is_younger_than_the_live_edge_is_on_its_way() {
+  void records_newer_than_the_live_edge_are_not_a_difference() {
     ann.add(message(NOW - SyncServer.LIVE_EDGE_MS));
     bob.add(message(NOW - SyncServer.LIVE_EDGE_MS + 1));
     assertThat(compare().equal()).isTrue();
@@ -135,7 +135,7 @@ class ComparisonTest {
   }
 
   @Test
-  void messages_that_one_side_has_let_go_already_are_no_difference() {
+  void messages_that_expired_on_one_side_are_not_a_difference() {
     ann.cutoffMs = NOW - 12 * HOUR;
     bob.add(message(NOW - 13 * HOUR));
     both(message(NOW - HOUR));
@@ -146,7 +146,7 @@ class ComparisonTest {
   }
 
   @Test
-  void a_record_that_changes_while_it_is_compared_is_no_difference() {
+  void a_record_that_changes_while_it_is_compared_is_not_a_difference() {
     Identity before = identity("before", NOW - HOUR);
     both(before);
     bob.add(message(NOW - HOUR));
@@ -185,7 +185,7 @@ class ComparisonTest {
   }
 
   @Test
-  void a_comparison_that_has_enough_ends_with_the_newest_days_and_counts_the_others() {
+  void a_comparison_at_its_limit_lists_the_newest_days_and_counts_the_others() {
     for (int i = 0; i < 3_000; i++) {
       ann.add(message(NOW - MINUTE - i * (3 * DAY / 3_000)));
     }

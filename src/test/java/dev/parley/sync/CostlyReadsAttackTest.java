@@ -54,13 +54,13 @@ class CostlyReadsAttackTest {
       };
 
   @Test
-  void two_reads_for_peers_go_on_at_a_time() {
+  void at_most_two_reads_for_peers_run_at_a_time() {
     attack();
     assertThat(reading).hasSize(2);
   }
 
   @Test
-  void an_honest_peer_is_next() {
+  void an_honest_peer_is_served_next() {
     attack();
     SyncServer honest = greeted(TestPeers.peer(2));
     Future<byte[]> answer =
@@ -75,7 +75,7 @@ class CostlyReadsAttackTest {
   }
 
   @Test
-  void what_is_pushed_does_not_wait_for_reads() {
+  void pushes_do_not_wait_for_reads() {
     attack();
     SyncServer honest = greeted(TestPeers.peer(2));
     byte[] push = SyncCodec.encode(new SyncRequest.Push(Domain.READS, List.of(new byte[9])));

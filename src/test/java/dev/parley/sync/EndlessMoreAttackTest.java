@@ -45,7 +45,7 @@ class EndlessMoreAttackTest {
   }
 
   @Test
-  void items_that_have_no_end_end_the_session() {
+  void endless_items_end_the_session() {
     meet(
         SyncProtocol.TREES,
         (request, truth) ->
@@ -73,7 +73,7 @@ class EndlessMoreAttackTest {
   }
 
   @Test
-  void records_of_version_1_that_have_no_end_end_the_session() {
+  void endless_records_in_version_1_end_the_session() {
     meet(
         SyncProtocol.TREES,
         (request, truth) ->
@@ -110,7 +110,7 @@ class EndlessMoreAttackTest {
   }
 
   @Test
-  void a_stream_that_goes_on_for_ever_ends_the_session() {
+  void a_stream_that_continues_forever_ends_the_session() {
     int[] written = {0};
     long ts = attack.messages.get(0).signed().originTs();
     meet(
@@ -123,7 +123,7 @@ class EndlessMoreAttackTest {
   }
 
   @Test
-  void a_sketch_that_never_suffices_ends_the_session() {
+  void a_sketch_that_never_decodes_ends_the_session() {
     attack.victim.hold(attack.messages.subList(0, MESSAGES / 2));
     meet(
         SyncProtocol.RANGES,

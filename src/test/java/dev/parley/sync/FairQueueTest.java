@@ -22,7 +22,7 @@ class FairQueueTest {
   private final List<String> answers = new ArrayList<>();
 
   @Test
-  void so_much_is_done_at_a_time() {
+  void the_number_of_running_tasks_is_limited() {
     ask(ANN, "a1");
     ask(ANN, "a2");
     ask(ANN, "a3");

@@ -20,7 +20,7 @@ class HalfArrivedAttackTest {
   @TempDir Path directory;
 
   @Test
-  void what_never_ends_is_given_up_when_there_is_too_much_of_it() {
+  void unfinished_messages_are_dropped_when_they_exceed_the_budget() {
     try (SyncAttack attack = new SyncAttack(directory, 20)) {
       List<Stream> open = new ArrayList<>();
       List<Stream> closed = new ArrayList<>();

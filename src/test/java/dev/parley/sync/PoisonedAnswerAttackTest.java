@@ -59,7 +59,7 @@ class PoisonedAnswerAttackTest {
 
   @ParameterizedTest
   @ValueSource(strings = {SyncProtocol.RANGES, SyncProtocol.TREES})
-  void what_is_good_among_the_forged_is_kept(String version) {
+  void valid_records_among_forged_ones_are_kept(String version) {
     byte[] forged = RecordCodec.encode(Author.forged(attack.messages.get(0)));
     attack.impostor(version, records(truth -> with(truth.subList(1, truth.size()), forged)));
     attack.network.run(2 * SyncAttack.SECOND);
@@ -84,7 +84,7 @@ class PoisonedAnswerAttackTest {
 
   @ParameterizedTest
   @ValueSource(strings = {SyncProtocol.RANGES, SyncProtocol.TREES})
-  void what_is_no_record_is_not_stored(String version) {
+  void malformed_records_are_not_stored(String version) {
     byte[] noise = new byte[300];
     random.nextBytes(noise);
     attack.impostor(version, records(truth -> Collections.nCopies(truth.size(), noise)));
@@ -109,7 +109,7 @@ class PoisonedAnswerAttackTest {
   }
 
   @Test
-  void symbols_of_no_set_end_a_session_and_no_more() {
+  void inconsistent_symbols_only_end_the_session() {
     Impostor liar =
         attack.impostor(
             SyncProtocol.RANGES,
@@ -140,7 +140,7 @@ class PoisonedAnswerAttackTest {
 
   @ParameterizedTest
   @ValueSource(longs = {0, 1, 100_000, Long.MAX_VALUE})
-  void counts_that_cannot_be_do_no_harm(long count) {
+  void impossible_counts_do_no_harm(long count) {
     attack.victim.hold(attack.messages.subList(0, 1));
     attack.impostor(
         SyncProtocol.RANGES,
@@ -157,7 +157,7 @@ class PoisonedAnswerAttackTest {
 
   @ParameterizedTest
   @ValueSource(longs = {0, Long.MAX_VALUE})
-  void a_greeting_that_cannot_be_does_no_harm(long moment) {
+  void an_impossible_hello_does_no_harm(long moment) {
     attack.impostor(
         SyncProtocol.RANGES,
         Impostor.Lie.of(

@@ -62,7 +62,7 @@ class PoisonedStreamAttackTest {
   }
 
   @Test
-  void an_answer_without_records_that_goes_on_ends_the_session() {
+  void an_empty_answer_that_promises_more_ends_the_session() {
     caught(answer -> new SyncAnswer.Records(List.of(), true));
     assertThat(asked).isEqualTo(1);
   }
@@ -91,7 +91,7 @@ class PoisonedStreamAttackTest {
   }
 
   @Test
-  void an_answer_larger_than_a_lot_ends_the_session() {
+  void an_answer_above_the_batch_limit_ends_the_session() {
     byte[] record = RecordCodec.encode(message(YESTERDAY));
     List<byte[]> flood = Collections.nCopies((6 << 20) / record.length, record);
     caught(answer -> new SyncAnswer.Records(flood, true));
@@ -99,7 +99,7 @@ class PoisonedStreamAttackTest {
   }
 
   @Test
-  void records_that_nobody_would_send_end_the_session() {
+  void invalid_records_end_the_session() {
     caught(
         answer -> {
           List<byte[]> records = new ArrayList<>(answer.records());
@@ -110,7 +110,7 @@ class PoisonedStreamAttackTest {
   }
 
   @Test
-  void a_stream_without_an_end_is_left_where_it_had_to_end() {
+  void an_endless_stream_is_stopped_at_its_expected_end() {
     Future<SyncReport> session =
         session(
             answer -> {

@@ -97,7 +97,7 @@ class PushFloodAttackTest {
   }
 
   @Test
-  void two_pushes_wait_at_a_time_and_the_others_stay_with_the_peer() {
+  void at_most_two_pushes_are_pending_and_the_rest_gets_backpressure() {
     Stream stream = network.cluster().await(open());
     flood(stream);
     network.run(60_000);
@@ -106,7 +106,7 @@ class PushFloodAttackTest {
   }
 
   @Test
-  void many_streams_do_not_make_it_many_more() {
+  void many_streams_do_not_multiply_the_pending_pushes() {
     List<Future<Stream>> streams = new ArrayList<>();
     for (int i = 0; i < STREAMS; i++) {
       streams.add(open());

@@ -35,7 +35,7 @@ class RangeSyncTest {
   private int written;
 
   @Test
-  void replicas_that_hold_the_same_say_so_in_one_round() {
+  void equal_replicas_finish_in_one_round() {
     for (int i = 0; i < 2_000; i++) {
       both(message(anyTime()));
     }
@@ -47,7 +47,7 @@ class RangeSyncTest {
 
   @ParameterizedTest
   @CsvSource({"1,0", "0,1", "3,4", "60,40", "500,0", "0,500", "700,900"})
-  void replicas_end_with_the_same(int onlyAnn, int onlyBob) {
+  void replicas_converge(int onlyAnn, int onlyBob) {
     for (int i = 0; i < 1_000; i++) {
       both(message(anyTime()));
     }
@@ -122,7 +122,7 @@ class RangeSyncTest {
   }
 
   @Test
-  void two_copies_of_a_record_become_the_one_that_both_keep() {
+  void both_sides_keep_the_same_of_two_copies() {
     Message message = message(NOW - 3_600_000);
     ann.add(message.stamped(message.hlc() + 5));
     bob.add(message);
@@ -131,14 +131,14 @@ class RangeSyncTest {
   }
 
   @Test
-  void what_is_on_its_way_is_no_difference() {
+  void records_still_in_transit_are_not_a_difference() {
     ann.add(message(NOW - 2_000));
     assertThat(sync().equal()).isTrue();
     assertThat(bob.size(Domain.MESSAGES)).isZero();
   }
 
   @Test
-  void what_either_side_has_let_go_does_not_come_back() {
+  void messages_that_expired_on_either_side_do_not_come_back() {
     bob.add(message(NOW - 20 * MemoryReplica.DAY_MS));
     ann.cutoffMs = NOW - 10 * MemoryReplica.DAY_MS;
     assertThat(sync().equal()).isTrue();
@@ -215,14 +215,14 @@ class RangeSyncTest {
   }
 
   @Test
-  void a_peer_whose_store_answers_nothing_is_not_asked_for_ever() {
+  void a_peer_whose_store_answers_nothing_is_not_asked_forever() {
     bob.failing = true;
     assertThat(run().cause()).isInstanceOf(Unavailable.class);
     assertThat(channel.requests).isLessThan(2 * RangeSync.MAX_RETRIES);
   }
 
   @Test
-  void a_comparison_that_is_out_of_time_stops_after_some_progress_and_says_what_is_left() {
+  void a_comparison_that_runs_out_of_time_stops_after_some_progress_and_reports_the_rest() {
     for (int i = 0; i < 3_000; i++) {
       bob.add(message(anyTime()));
     }

@@ -43,7 +43,7 @@ class ReadPositionAttackTest {
 
   @ParameterizedTest
   @ValueSource(strings = {SyncProtocol.RANGES, SyncProtocol.TREES})
-  void a_peer_cannot_bring_it_by_sync(String version) {
+  void a_future_read_position_is_refused_in_sync(String version) {
     MemoryReplica replica = new MemoryReplica(attack.network.nowMs());
     replica.add(Author.stamped(mark(Long.MAX_VALUE, attack.network.nowMs() - SyncAttack.MINUTE)));
     attack.impostor(version, replica, Impostor.Lie.NONE);
@@ -53,7 +53,7 @@ class ReadPositionAttackTest {
   }
 
   @Test
-  void the_record_alone_decides_so_all_nodes_and_entrances_decide_alike() {
+  void all_nodes_and_entry_points_decide_alike_from_the_record_alone() {
     long now = attack.network.nowMs();
     long latest = Hlc.of(now + Limits.MAX_DRIFT_MS, Hlc.MAX_LOGICAL);
     assertThat(verdict(mark(latest, now))).isEqualTo(Verdict.VALID);
@@ -62,7 +62,7 @@ class ReadPositionAttackTest {
   }
 
   @Test
-  void a_client_cannot_write_it() {
+  void a_client_cannot_write_a_future_read_position() {
     Outcome outcome = attack.victim.write(mark(Long.MAX_VALUE, attack.network.nowMs())).get(0);
     assertThat(outcome.refusal()).isEqualTo(Refusal.NOT_YET_READ);
     assertThat(attack.victim.export(Domain.READS)).isEmpty();

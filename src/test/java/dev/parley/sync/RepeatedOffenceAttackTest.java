@@ -50,7 +50,7 @@ class RepeatedOffenceAttackTest {
   }
 
   @Test
-  void offences_again_and_again_end_in_a_ban() {
+  void repeated_offences_end_in_a_ban() {
     offend(OPTIONS.offences());
     assertThat(victim.connection(offender.peerId())).isNull();
     assertThat(reconnect()).isFalse();
@@ -58,7 +58,7 @@ class RepeatedOffenceAttackTest {
   }
 
   @Test
-  void offences_count_although_the_peer_went_and_came_back() {
+  void offences_still_count_after_a_reconnect() {
     for (int i = 0; i < OPTIONS.offences(); i++) {
       offend(1);
       offender.disconnect(victim.peerId(), "to be forgotten");
@@ -69,7 +69,7 @@ class RepeatedOffenceAttackTest {
   }
 
   @Test
-  void a_ban_ends() {
+  void a_ban_expires() {
     offend(OPTIONS.offences());
     attack.network.run(OPTIONS.banMillis() + SyncAttack.MINUTE);
     assertThat(reconnect()).isTrue();

@@ -36,7 +36,7 @@ class SketchCacheTest {
   }
 
   @Test
-  void what_nobody_asks_for_any_more_is_dropped() {
+  void unused_sketches_are_dropped() {
     int session = sketches.newSession();
     sketches.put(session, Domain.READS, RANGES, new Sketch(new long[10]), 0);
     sketches.expire(60_000);

@@ -32,7 +32,7 @@ class SlowAnswerAttackTest {
   }
 
   @Test
-  void a_peer_that_never_answers_does_not_keep_a_node_from_another() {
+  void a_peer_that_never_answers_does_not_block_sync_with_another() {
     attack.impostor(SyncProtocol.RANGES, never());
     attack.network.run(SyncAttack.SECOND);
     attack.meetHonest();
@@ -40,7 +40,7 @@ class SlowAnswerAttackTest {
   }
 
   @Test
-  void peers_that_never_answer_do_not_take_all_places_for_ever() {
+  void peers_that_never_answer_do_not_hold_all_slots_forever() {
     for (int i = 0; i < 6; i++) {
       attack.impostor(SyncProtocol.RANGES, never());
     }
@@ -50,7 +50,7 @@ class SlowAnswerAttackTest {
   }
 
   @Test
-  void a_peer_that_trickles_does_not_keep_a_node_from_another() {
+  void a_very_slow_peer_does_not_block_sync_with_another() {
     attack.impostor(SyncProtocol.RANGES, trickle(4 * SyncAttack.SECOND));
     attack.network.run(10 * SyncAttack.SECOND);
     int trickled = attack.held();
@@ -60,7 +60,7 @@ class SlowAnswerAttackTest {
   }
 
   @Test
-  void a_session_has_an_end_however_slowly_it_goes_on() {
+  void a_slow_session_has_a_deadline() {
     Impostor slow = attack.impostor(SyncProtocol.RANGES, trickle(4 * SyncAttack.SECOND));
     attack.network.run(3 * SyncAttack.MINUTE);
     assertThat(slow.sessions()).hasSizeGreaterThan(1);
@@ -68,7 +68,7 @@ class SlowAnswerAttackTest {
   }
 
   @Test
-  void peers_that_never_answer_are_asked_ever_less() {
+  void peers_that_never_answer_are_asked_less_and_less_often() {
     Impostor silent = attack.impostor(SyncProtocol.RANGES, never());
     attack.network.run(30 * SyncAttack.MINUTE);
     assertThat(silent.sessions()).hasSizeLessThan(30);

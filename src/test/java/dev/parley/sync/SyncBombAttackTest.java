@@ -40,7 +40,7 @@ class SyncBombAttackTest {
     "Fetch, 3, ranges",
     "Digests, 2, ranges",
   })
-  void a_request_with_millions_of_nothings_is_refused_cheaply(
+  void a_request_with_millions_of_empty_items_is_refused_cheaply(
       String name, int entries, String field) {
     for (byte nothing : new byte[] {EMPTY_BYTES, ARRAY_OF_ONE, EMPTY_MAP, 0}) {
       byte[] bomb = array(request(name, entries), field, nothing);
@@ -56,7 +56,7 @@ class SyncBombAttackTest {
     "Scan, 2, records",
     "Digests, 1, digests",
   })
-  void an_answer_with_millions_of_nothings_is_refused_cheaply(
+  void an_answer_with_millions_of_empty_items_is_refused_cheaply(
       String name, int entries, String field) {
     for (byte nothing : new byte[] {EMPTY_BYTES, ARRAY_OF_ONE, EMPTY_MAP, 0}) {
       byte[] bomb = array(answer(name, entries), field, nothing);
@@ -66,7 +66,7 @@ class SyncBombAttackTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Roots", "Level1", "Leaves", "Sketch", "Error", "Push", "Nothing"})
-  void nesting_is_refused_before_the_stack_ends(String name) {
+  void deep_nesting_is_refused_before_the_stack_overflows(String name) {
     byte[] nested = new byte[SyncCodec.MAX_FRAME - 64];
     Arrays.fill(nested, ARRAY_OF_ONE);
     byte[] bomb = new CborWriter(SyncCodec.MAX_FRAME).map(1).text(name).raw(nested).toArray();
@@ -76,7 +76,7 @@ class SyncBombAttackTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Push", "Records", "Items", "Fetch", "Hello", "Roots"})
-  void a_declared_length_beyond_what_is_there_is_refused_at_once(String name) {
+  void a_declared_length_beyond_the_input_is_refused_at_once(String name) {
     for (int major : new int[] {0x40, 0x60, 0x80, 0xa0}) {
       byte[] length = {(byte) (major | 27), 0x7f, -1, -1, -1, -1, -1, -1, -1};
       byte[] bomb = new CborWriter(64).map(1).text(name).raw(length).toArray();
@@ -103,7 +103,7 @@ class SyncBombAttackTest {
 
   @ParameterizedTest
   @ValueSource(ints = {SyncCodec.MAX_FRAME + 1, Integer.MAX_VALUE, -1})
-  void a_longer_frame_ends_the_stream_before_it_comes(int length) {
+  void an_oversized_frame_ends_the_stream_before_its_data_arrives(int length) {
     try (SyncAttack attack = new SyncAttack(directory, 1)) {
       Stream stream = open(attack);
       boolean[] closed = {false};

@@ -45,7 +45,7 @@ class SyncProtocolTest {
   }
 
   @Test
-  void two_hosts_end_with_the_same() {
+  void two_hosts_converge() {
     new SyncProtocol(bobHost, bob);
     for (int i = 0; i < 3_000; i++) {
       (i % 3 == 0 ? ann : bob).add(RangeSyncTest.message(i, NOW - MINUTE - i * 1_000L));
@@ -69,7 +69,7 @@ class SyncProtocolTest {
   }
 
   @Test
-  void a_peer_that_speaks_of_trees_only_is_compared_by_trees() {
+  void a_peer_that_supports_only_trees_is_compared_by_trees() {
     new SyncProtocol(bobHost, bob);
     bobHost.unhandle(SyncProtocol.RANGES);
     for (int i = 0; i < 30; i++) {
@@ -134,7 +134,7 @@ class SyncProtocolTest {
   }
 
   @Test
-  void digests_before_a_greeting_are_an_error_and_the_stream_stays_usable() {
+  void digests_before_a_hello_are_an_error_and_the_stream_stays_usable() {
     new SyncProtocol(bobHost, bob);
     Stream stream = cluster.await(annHost.open(bobHost.peerId(), SyncProtocol.RANGES));
     StreamChannel channel = new StreamChannel(stream, annHost.loop());

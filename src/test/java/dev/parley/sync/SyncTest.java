@@ -67,7 +67,7 @@ class SyncTest {
   }
 
   @Test
-  void records_of_both_sides_are_on_both_after_one_meeting() {
+  void one_session_gives_both_sides_all_records() {
     for (int i = 0; i < 300; i++) {
       first.write(message("first " + i));
       second.write(message("second " + i));
@@ -94,7 +94,7 @@ class SyncTest {
   }
 
   @Test
-  void peers_that_hold_the_same_compare_themselves_now_and_then() {
+  void peers_in_sync_are_compared_periodically() {
     Impostor other = equalPeer();
     network.run(10 * MINUTE);
     List<Long> pauses = new ArrayList<>();
@@ -106,7 +106,7 @@ class SyncTest {
   }
 
   @Test
-  void a_peer_is_compared_with_as_soon_as_it_comes() {
+  void a_new_peer_is_compared_at_once() {
     Impostor other = equalPeer();
     network.run(GREETING);
     assertThat(other.sessions()).hasSize(1);
@@ -124,7 +124,7 @@ class SyncTest {
   }
 
   @Test
-  void a_node_knows_when_a_peer_held_the_same() {
+  void a_node_knows_when_it_was_last_in_sync_with_a_peer() {
     assertThat(first.peers().sync().isCatchingUp()).isFalse();
     network.connectAll();
     network.cluster().until("a peer came", GREETING, first.peers().sync()::isCatchingUp);

@@ -37,12 +37,12 @@ class SyncVectorsTest {
   }
 
   @Test
-  void salt() {
+  void the_salt_matches_the_vector() {
     assertThat(saltOfBoth().toHex()).isEqualTo(vector.getString("salt"));
   }
 
   @Test
-  void short_keys() {
+  void short_keys_match_the_vectors() {
     SipHash hash = new SipHash(saltOfBoth().toArray());
     List<String> keys =
         strings("items").stream().map(HEX::parseHex).map(hash::hash).map(HEX::toHexDigits).toList();
@@ -50,7 +50,7 @@ class SyncVectorsTest {
   }
 
   @Test
-  void digests() {
+  void digests_match_the_vectors() {
     assertThat(vector.getJsonArray("digests")).isNotEmpty();
     for (Object one : vector.getJsonArray("digests")) {
       JsonObject set = (JsonObject) one;
@@ -63,7 +63,7 @@ class SyncVectorsTest {
   }
 
   @Test
-  void a_short_bound_continues_with_zeros() {
+  void a_short_bound_is_padded_with_zeros() {
     assertThat(Range.decodeBound(HEX.parseHex("019b76daa8")))
         .isEqualTo(Range.position(0x019b76daa8000000L, new byte[32]));
   }

@@ -20,7 +20,7 @@ class TreeSyncTest {
   private int written;
 
   @Test
-  void replicas_that_hold_the_same_say_so_in_one_round() {
+  void equal_replicas_finish_in_one_round() {
     for (int i = 0; i < 500; i++) {
       Message message = next();
       ann.add(message);
@@ -32,7 +32,7 @@ class TreeSyncTest {
 
   @ParameterizedTest
   @CsvSource({"1,0", "0,1", "5,7", "400,300", "0,3000"})
-  void replicas_end_with_the_same(int onlyAnn, int onlyBob) {
+  void replicas_converge(int onlyAnn, int onlyBob) {
     for (int i = 0; i < 300; i++) {
       Message message = next();
       ann.add(message);
@@ -53,7 +53,7 @@ class TreeSyncTest {
   }
 
   @Test
-  void two_copies_of_a_record_become_the_one_that_both_keep() {
+  void both_sides_keep_the_same_of_two_copies() {
     Message message = next();
     ann.add(message.stamped(message.hlc() + 5));
     bob.add(message);
@@ -62,7 +62,7 @@ class TreeSyncTest {
   }
 
   @Test
-  void what_this_side_has_let_go_does_not_come_back() {
+  void messages_that_expired_here_do_not_come_back() {
     bob.add(next());
     ann.cutoffMs = NOW;
     SyncReport report = sync();

@@ -56,7 +56,7 @@ class WithholdingAttackTest {
   }
 
   @Test
-  void claims_that_are_never_kept_are_no_reason_to_hurry() {
+  void false_claims_do_not_make_the_node_sync_more_often() {
     Impostor liar =
         attack.impostor(SyncProtocol.RANGES, Impostor.Lie.of((request, truth) -> withheld(truth)));
     attack.network.run(10 * SyncAttack.MINUTE);
@@ -64,7 +64,7 @@ class WithholdingAttackTest {
   }
 
   @Test
-  void claims_of_version_1_that_are_never_kept_are_no_reason_to_hurry() {
+  void false_claims_in_version_1_do_not_make_the_node_sync_more_often() {
     Impostor liar =
         attack.impostor(SyncProtocol.TREES, Impostor.Lie.of((request, truth) -> withheld(truth)));
     attack.network.run(30 * SyncAttack.SECOND);
@@ -73,7 +73,7 @@ class WithholdingAttackTest {
   }
 
   @Test
-  void differences_that_always_get_less_do_not_make_a_node_hurry_for_ever() {
+  void ever_smaller_differences_do_not_keep_the_node_syncing_fast_forever() {
     int[] claimed = {100_000};
     Impostor liar =
         attack.impostor(
@@ -112,7 +112,7 @@ class WithholdingAttackTest {
   }
 
   @Test
-  void a_peer_that_always_has_more_does_not_keep_a_node_from_another() {
+  void a_peer_that_always_has_more_does_not_block_sync_with_another() {
     MemoryReplica replica = new MemoryReplica(attack.network.nowMs());
     int[] written = {0};
     attack.impostor(

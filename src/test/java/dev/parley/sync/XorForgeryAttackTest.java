@@ -101,7 +101,7 @@ class XorForgeryAttackTest {
   }
 
   @Test
-  void version_1_takes_replicas_for_equal_that_are_not() {
+  void version_1_mistakes_different_replicas_for_equal() {
     holder.host().unhandle(SyncProtocol.RANGES);
     victim.host().unhandle(SyncProtocol.RANGES);
     network.connect(victim.host(), holder.host());
@@ -113,7 +113,7 @@ class XorForgeryAttackTest {
   }
 
   @Test
-  void version_2_finds_and_moves_them() {
+  void version_2_finds_and_transfers_the_hidden_records() {
     network.connect(victim.host(), holder.host());
     network.run(MINUTE);
     assertThat(victim.export(Domain.MESSAGES))

@@ -80,7 +80,7 @@ class Secp256k1Test {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("impossible_signatures")
-  void nobody_made_an_impossible_signature(String name, BigInteger r, BigInteger s) {
+  void an_impossible_signature_has_no_signer(String name, BigInteger r, BigInteger s) {
     byte[] signed = new byte[65];
     BigIntegers.asUnsignedByteArray(r, signed, 0, 32);
     BigIntegers.asUnsignedByteArray(s, signed, 32, 32);
@@ -110,7 +110,7 @@ class Secp256k1Test {
 
   @ParameterizedTest
   @MethodSource("hashes_at_the_edges")
-  void native_and_portable_agree_on_hashes_at_the_edges(byte[] hash) {
+  void native_and_portable_agree_on_edge_case_hashes(byte[] hash) {
     byte[] key = number(new Random(3));
 
     byte[] signed = fast.signRecoverable(hash, key);
@@ -130,7 +130,7 @@ class Secp256k1Test {
 
   @ParameterizedTest
   @MethodSource("numbers_that_are_no_key")
-  void a_number_that_is_no_key_is_refused(byte[] key) {
+  void an_invalid_private_key_is_refused(byte[] key) {
     for (Secp256k1 curve : new Secp256k1[] {fast, portable}) {
       assertThatThrownBy(() -> curve.publicPoint(key)).isInstanceOf(IllegalArgumentException.class);
       assertThatThrownBy(() -> curve.sign(new byte[32], key))

@@ -14,7 +14,7 @@ class ConnectionFloodAttackTest {
   private static final String EVE = "X-Forwarded-For: 198.51.100.7, 192.0.2.1";
 
   @Test
-  void one_address_gets_its_share_whatever_it_claims_to_be() {
+  void the_limit_per_address_ignores_forged_forwarding_headers() {
     SocketOptions options =
         new SocketOptions("127.0.0.1", 0, true, SocketLimits.DEFAULT.withSockets(100, 5));
     try (EchoServer server = EchoServer.start(options)) {
@@ -38,7 +38,7 @@ class ConnectionFloodAttackTest {
   }
 
   @Test
-  void without_a_proxy_nobody_is_believed_and_connections_count_before_they_are_upgraded() {
+  void without_a_proxy_forwarding_headers_are_ignored_and_connections_count_before_the_upgrade() {
     SocketLimits limits = SocketLimits.DEFAULT.withSockets(100, 5);
     try (EchoServer server = EchoServer.start(limits)) {
       List<TestSocket> flood = new ArrayList<>();
@@ -51,7 +51,7 @@ class ConnectionFloodAttackTest {
   }
 
   @Test
-  void all_addresses_together_get_no_more_than_there_is() {
+  void the_total_limit_applies_to_all_addresses_together() {
     SocketLimits limits = SocketLimits.DEFAULT.withSockets(5, 100);
     try (EchoServer server = EchoServer.start(limits)) {
       List<TestSocket> flood = new ArrayList<>();

@@ -19,13 +19,13 @@ class DeepJsonAttackTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"[", "{\"a\":", "[[{\"a\":[", "[{},"})
-  void nesting_ends_long_before_the_stack_does(String opening) {
+  void deep_nesting_is_refused_before_the_stack_overflows(String opening) {
     assertThatThrownBy(() -> Json.parse(bytes(opening.repeat(2_000_000 / opening.length()))))
         .isInstanceOf(InvalidJson.class);
   }
 
   @Test
-  void reading_takes_next_to_no_memory_however_many_names_there_are() throws Exception {
+  void reading_many_names_takes_almost_no_memory() throws Exception {
     StringBuilder names = new StringBuilder("{\"type\":\"x\",\"payload\":{\"a\":[");
     for (int i = 0; i < 100_000; i++) {
       names.append("{\"n").append(i).append("\":").append(i).append("},");

@@ -23,7 +23,7 @@ class HalfArrivedAttackTest {
   }
 
   @Test
-  void one_address_takes_a_quarter_of_the_memory_and_others_go_on() {
+  void one_address_takes_a_quarter_of_the_memory_and_others_continue() {
     SocketOptions options = new SocketOptions("127.0.0.1", 0, true, LIMITS);
     try (EchoServer server = EchoServer.start(options)) {
       List<TestSocket> attackers = new ArrayList<>();
@@ -45,7 +45,7 @@ class HalfArrivedAttackTest {
   }
 
   @Test
-  void all_addresses_together_take_no_more_than_there_is() {
+  void all_addresses_together_stay_within_the_memory_budget() {
     SocketOptions options = new SocketOptions("127.0.0.1", 0, true, LIMITS);
     try (EchoServer server = EchoServer.start(options)) {
       List<TestSocket> attackers = new ArrayList<>();
@@ -66,7 +66,7 @@ class HalfArrivedAttackTest {
   }
 
   @Test
-  void a_frame_that_is_announced_too_large_is_not_waited_for() {
+  void a_frame_with_an_oversized_length_is_refused_at_once() {
     try (EchoServer server = EchoServer.start(LIMITS);
         TestSocket attacker = TestSocket.connect(server.port())) {
       byte[] header = java.util.Arrays.copyOf(TestSocket.frame(true, 1, new byte[LARGE]), 14);

@@ -36,7 +36,7 @@ class JsonTest {
   }
 
   @Test
-  void the_last_of_two_equal_names_counts_however_it_is_spelt() throws Exception {
+  void the_last_duplicate_name_wins_even_if_it_is_escaped() throws Exception {
     Json json = parse("{\"type\":\"first\",\"ty\\u0070e\":\"second\"}");
 
     assertThat(json.members("type").get("type").text()).isEqualTo("second");
@@ -50,13 +50,13 @@ class JsonTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"null", "false", "\"\"", "0", "-0", "0.000", "0e99", "1e-400"})
-  void javascript_takes_it_for_false(String text) throws Exception {
+  void values_that_are_falsy_in_javascript_are_false(String text) throws Exception {
     assertThat(parse(text).isTruthy()).isFalse();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"true", "\"0\"", "-1", "0.001", "1e-300", "{}", "[]", "[0]"})
-  void javascript_takes_it_for_true(String text) throws Exception {
+  void values_that_are_truthy_in_javascript_are_true(String text) throws Exception {
     assertThat(parse(text).isTruthy()).isTrue();
   }
 
@@ -67,12 +67,12 @@ class JsonTest {
         ".5", "+1", "1e", "-", "tru", "nul", "\"", "\"\\x\"", "\"\\u12g4\"", "\"\n\"", "{} {}",
         "'a'", "{a:1}", "\ufeff{}", "NaN", "[1 2]", "{\"a\":1 \"b\":2}", "]", "\u0000"
       })
-  void what_is_not_json_is_refused(String text) {
+  void invalid_json_is_refused(String text) {
     assertThatThrownBy(() -> parse(text)).isInstanceOf(InvalidJson.class);
   }
 
   @Test
-  void nothing_else_than_utf8_gets_through() {
+  void invalid_utf8_is_refused() {
     byte[][] wrong = {
       {'"', (byte) 0xc0, (byte) 0x80, '"'},
       {'"', (byte) 0xc1, (byte) 0xbf, '"'},
@@ -92,7 +92,7 @@ class JsonTest {
   }
 
   @Test
-  void nesting_has_an_end() throws Exception {
+  void nesting_depth_is_limited() throws Exception {
     int most = JsonScanner.MAX_DEPTH;
     assertThat(parse("[".repeat(most) + "]".repeat(most)).isArray()).isTrue();
     assertThatThrownBy(() -> parse("[".repeat(most + 1) + "]".repeat(most + 1)))

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class SlowReaderAttackTest {
 
   @Test
-  void who_does_not_read_is_cut_off_and_others_go_on() {
+  void a_client_that_does_not_read_is_disconnected_and_others_are_served() {
     try (EchoServer server = EchoServer.start(SocketLimits.DEFAULT);
         TestSocket attacker = TestSocket.open(server.port(), 4_096);
         TestSocket honest = TestSocket.connect(server.port())) {
@@ -25,7 +25,7 @@ class SlowReaderAttackTest {
   }
 
   @Test
-  void answers_to_pings_do_not_gather_either() {
+  void unread_pongs_do_not_pile_up() {
     SocketLimits limits = SocketLimits.DEFAULT.withRates(1_000_000, 1_000_000);
     try (EchoServer server = EchoServer.start(limits.withBytes(1 << 20, 1 << 20, 200_000));
         TestSocket attacker = TestSocket.open(server.port(), 4_096)) {
@@ -46,7 +46,7 @@ class SlowReaderAttackTest {
   }
 
   @Test
-  void many_slow_ones_share_one_limit() {
+  void many_slow_readers_share_one_limit() {
     SocketLimits limits = SocketLimits.DEFAULT.withBytes(1 << 20, 8 << 20, 64 << 20);
     try (EchoServer server = EchoServer.start(limits)) {
       TestSocket[] attackers = new TestSocket[4];

@@ -43,7 +43,7 @@ class SocketServerTest {
   }
 
   @Test
-  void a_plain_request_is_told_what_is_served_here() {
+  void a_plain_http_request_gets_an_explanation() {
     try (EchoServer server = EchoServer.start(SocketLimits.DEFAULT);
         TestSocket client = TestSocket.open(server.port(), 0)) {
       client.raw("POST /x HTTP/1.1\r\nHost: h\r\nContent-Length: 2\r\n\r\nhi".getBytes(UTF_8));
@@ -56,7 +56,7 @@ class SocketServerTest {
   }
 
   @Test
-  void binary_and_fragmented_messages_are_messages() {
+  void binary_and_fragmented_messages_are_accepted() {
     try (EchoServer server = EchoServer.start(SocketLimits.DEFAULT);
         TestSocket client = TestSocket.connect(server.port())) {
       client.send(TestSocket.BINARY, "binary".getBytes(UTF_8));
@@ -77,7 +77,7 @@ class SocketServerTest {
   }
 
   @Test
-  void a_message_waits_until_the_one_before_is_done_with() throws Exception {
+  void a_message_waits_until_the_previous_one_is_handled() throws Exception {
     try (EchoServer server = EchoServer.start(SocketLimits.DEFAULT);
         TestSocket client = TestSocket.connect(server.port())) {
       client.send("hold 1");
@@ -95,7 +95,7 @@ class SocketServerTest {
   }
 
   @Test
-  void a_handler_that_fails_costs_one_message() {
+  void a_handler_failure_affects_only_one_message() {
     try (EchoServer server = EchoServer.start(SocketLimits.DEFAULT);
         TestSocket client = TestSocket.connect(server.port())) {
       client.send("fail");
@@ -106,7 +106,7 @@ class SocketServerTest {
   }
 
   @Test
-  void what_was_sent_before_a_goodbye_is_handled() throws Exception {
+  void messages_sent_before_a_close_frame_are_handled() throws Exception {
     try (EchoServer server = EchoServer.start(SocketLimits.DEFAULT);
         TestSocket client = TestSocket.connect(server.port())) {
       client.send("hold 1");
@@ -129,7 +129,7 @@ class SocketServerTest {
   }
 
   @Test
-  void what_was_sent_before_hanging_up_is_handled() throws Exception {
+  void messages_sent_before_a_disconnect_are_handled() throws Exception {
     try (EchoServer server = EchoServer.start(SocketLimits.DEFAULT)) {
       try (TestSocket client = TestSocket.connect(server.port())) {
         client.send("hold 1");
@@ -145,7 +145,7 @@ class SocketServerTest {
 
   @Test
   @Tag("slow")
-  void who_is_silent_gets_an_empty_ping_and_who_does_not_answer_is_dropped() {
+  void a_silent_client_is_pinged_and_dropped_if_it_does_not_answer() {
     SocketLimits limits = SocketLimits.DEFAULT.withTimes(SHORT, PATIENCE, LONG);
     try (EchoServer server = EchoServer.start(limits);
         TestSocket client = TestSocket.connect(server.port())) {
@@ -162,7 +162,7 @@ class SocketServerTest {
   }
 
   @Test
-  void a_message_that_does_not_become_whole_is_not_waited_for() {
+  void an_incomplete_message_times_out() {
     SocketLimits limits = SocketLimits.DEFAULT.withTimes(LONG, LONG, SHORT);
     try (EchoServer server = EchoServer.start(limits);
         TestSocket client = TestSocket.connect(server.port())) {
@@ -188,7 +188,7 @@ class SocketServerTest {
   }
 
   @Test
-  void fragments_are_no_way_around_the_largest_message() {
+  void fragments_do_not_bypass_the_message_size_limit() {
     try (EchoServer server = EchoServer.start(SocketLimits.DEFAULT.withMessageBytes(1_000));
         TestSocket client = TestSocket.connect(server.port())) {
       client.raw(TestSocket.frame(false, TestSocket.TEXT, new byte[600]));
@@ -200,7 +200,7 @@ class SocketServerTest {
   }
 
   @Test
-  void a_taken_port_leaves_the_next_one() throws IOException {
+  void the_next_port_is_used_if_a_port_is_taken() throws IOException {
     Vertx vertx = Vertx.vertx();
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       SocketOptions options =
@@ -234,7 +234,7 @@ class SocketServerTest {
   }
 
   @Test
-  void who_sends_too_often_is_read_more_slowly_and_loses_nothing() {
+  void a_client_that_sends_too_fast_is_throttled_and_loses_nothing() {
     SocketLimits limits = SocketLimits.DEFAULT.withRates(100, 100_000);
     try (EchoServer server = EchoServer.start(limits);
         TestSocket client = TestSocket.connect(server.port())) {

@@ -35,7 +35,7 @@ class ControlMessageTest {
 
   @ParameterizedTest
   @MethodSource("controls")
-  void what_is_written_is_read(ControlMessage control) {
+  void messages_survive_a_round_trip(ControlMessage control) {
     assertThat(ControlMessage.decode(control.encode()))
         .usingRecursiveComparison()
         .isEqualTo(control);
@@ -43,7 +43,7 @@ class ControlMessageTest {
 
   @ParameterizedTest
   @MethodSource("controls")
-  void further_bytes_of_a_newer_program_are_passed_over(ControlMessage control) {
+  void extra_bytes_from_a_newer_version_are_ignored(ControlMessage control) {
     byte[] longer = Arrays.copyOf(control.encode(), control.encode().length + 3);
     assertThat(ControlMessage.decode(longer)).hasSameClassAs(control);
   }
@@ -60,7 +60,7 @@ class ControlMessageTest {
   }
 
   @Test
-  void anything_is_read_or_malformed() {
+  void any_input_is_parsed_or_reported_as_malformed() {
     Random random = new Random(1);
     for (int i = 0; i < 20_000; i++) {
       byte[] text = new byte[random.nextInt(120)];

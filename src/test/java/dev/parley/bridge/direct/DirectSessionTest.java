@@ -44,14 +44,14 @@ class DirectSessionTest {
   }
 
   @Test
-  void the_listener_sends_its_key_before_it_hears_anything() throws Exception {
+  void the_listener_sends_its_key_before_it_receives_anything() throws Exception {
     try (RawPeer peer = RawPeer.connect(meeting.server.port())) {
       assertThat(peer.readBytes(NaclBox.KEY_LENGTH)).isNotEqualTo(new byte[NaclBox.KEY_LENGTH]);
     }
   }
 
   @Test
-  void a_connecter_begins_the_same_way() throws Exception {
+  void the_connecting_side_also_sends_its_key_first() throws Exception {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       var connecting =
           DirectClient.connect(
@@ -65,7 +65,7 @@ class DirectSessionTest {
   }
 
   @Test
-  void what_comes_behind_the_key_and_in_single_bytes_is_read() throws Exception {
+  void data_right_after_the_key_and_data_in_single_bytes_is_read() throws Exception {
     try (RawPeer peer = RawPeer.connect(meeting.server.port())) {
       peer.theirs = peer.readBytes(NaclBox.KEY_LENGTH);
       peer.box = NaclBox.between(peer.secret, peer.theirs);
@@ -102,7 +102,7 @@ class DirectSessionTest {
   }
 
   @Test
-  void damaged_frames_are_told_of_and_the_session_goes_on() throws Exception {
+  void damaged_frames_are_reported_and_the_session_continues() throws Exception {
     try (RawPeer peer = meeting.peer()) {
       Side side = meeting.side();
       peer.write(new byte[] {0, 0});
@@ -119,7 +119,7 @@ class DirectSessionTest {
   }
 
   @Test
-  void an_end_between_frames_or_behind_a_bare_header_is_in_order() throws Exception {
+  void a_close_between_frames_or_after_a_bare_header_is_a_clean_end() throws Exception {
     RawPeer peer = meeting.peer();
     peer.close();
     assertThat(meeting.side().end()).isEqualTo(DirectEnd.PEER_LEFT);
@@ -130,7 +130,7 @@ class DirectSessionTest {
   }
 
   @Test
-  void an_end_inside_a_frame_is_a_cut() throws Exception {
+  void a_close_inside_a_frame_is_reported_as_truncation() throws Exception {
     for (byte[] part : new byte[][] {{0}, {0, 50, 1}}) {
       RawPeer peer = meeting.peer();
       peer.write(part);
@@ -140,7 +140,7 @@ class DirectSessionTest {
   }
 
   @Test
-  void a_reset_is_one_unless_the_other_side_has_said_farewell() throws Exception {
+  void a_reset_is_reported_unless_the_peer_said_goodbye() throws Exception {
     RawPeer peer = meeting.peer();
     Side side = meeting.side();
     peer.say("friend> one");
@@ -157,7 +157,7 @@ class DirectSessionTest {
   }
 
   @Test
-  void last_words_arrive_and_then_the_end() throws Exception {
+  void the_goodbye_text_arrives_before_the_close() throws Exception {
     try (RawPeer peer = meeting.peer()) {
       Side side = meeting.side();
       side.session().send("friend> well then");
@@ -172,7 +172,7 @@ class DirectSessionTest {
   }
 
   @Test
-  void last_words_that_are_too_long_are_left_out() throws Exception {
+  void a_goodbye_text_that_is_too_long_is_omitted() throws Exception {
     try (RawPeer peer = meeting.peer()) {
       Side side = meeting.side();
       Meeting.await(side.session().leave("x".repeat(DirectSession.MAX_TEXT + 1)));
@@ -181,7 +181,7 @@ class DirectSessionTest {
   }
 
   @Test
-  void who_pauses_while_hearing_hears_nothing_more_until_it_goes_on() throws Exception {
+  void a_paused_session_delivers_no_events_until_it_resumes() throws Exception {
     BlockingQueue<DirectEvent> heard = new LinkedBlockingQueue<>();
     CompletableFuture<DirectSession> begun = new CompletableFuture<>();
     DirectServer server =
@@ -217,7 +217,7 @@ class DirectSessionTest {
   }
 
   @Test
-  void a_program_that_numbers_nothing_is_never_sent_anything_but_text() throws Exception {
+  void a_peer_without_numbered_frames_is_sent_only_text() throws Exception {
     try (RawPeer peer = meeting.peer()) {
       Side side = meeting.side();
       peer.say("friend> hi");
@@ -235,7 +235,7 @@ class DirectSessionTest {
   }
 
   @Test
-  void a_session_that_outgrows_what_can_be_remembered_ends() throws Exception {
+  void a_session_ends_when_its_replay_memory_is_full() throws Exception {
     try (RawPeer peer = meeting.peer()) {
       Side side = meeting.side();
       for (int i = 0; i < 200; i++) {
@@ -246,7 +246,7 @@ class DirectSessionTest {
   }
 
   @Test
-  void many_sessions_do_not_notice_each_other() throws Exception {
+  void many_sessions_do_not_affect_each_other() throws Exception {
     List<RawPeer> peers = new ArrayList<>();
     List<Side> sides = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
@@ -263,7 +263,7 @@ class DirectSessionTest {
   }
 
   @Test
-  void nobody_there_is_said_in_words() {
+  void a_refused_connection_gives_a_readable_error() {
     assertThatThrownBy(
             () ->
                 DirectClient.connect(meeting.vertx, "127.0.0.1", 1, DirectOptions.DEFAULT)

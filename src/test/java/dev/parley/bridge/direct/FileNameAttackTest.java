@@ -40,18 +40,18 @@ class FileNameAttackTest {
     "a?b*c|d.txt, a_b_c_d.txt",
     "file.txt:stream, file.txt_stream"
   })
-  void a_name_is_a_plain_name(String claimed, String safe) {
+  void a_file_name_is_reduced_to_a_plain_name(String claimed, String safe) {
     assertThat(FileName.safe(claimed)).isEqualTo(safe);
   }
 
   @Test
-  void what_a_terminal_obeys_is_no_part_of_a_name() {
+  void terminal_control_characters_are_removed_from_a_name() {
     assertThat(FileName.safe("a\u001b[2Jb\u0000c\nd\u202egpj.exe")).isEqualTo("a_[2Jb_c_d_gpj.exe");
     assertThat(FileName.safe("\ud800.txt")).isEqualTo("_.txt");
   }
 
   @Test
-  void a_long_name_keeps_its_end() {
+  void a_long_name_is_shortened_and_keeps_its_ending() {
     assertThat(FileName.safe("ä".repeat(200) + ".jpg")).isEqualTo("ä".repeat(78) + ".jpg");
     assertThat(FileName.safe("a." + "x".repeat(250))).hasSize(160);
   }
@@ -77,7 +77,7 @@ class FileNameAttackTest {
   }
 
   @Test
-  void a_link_that_waits_under_the_name_is_not_followed() throws Exception {
+  void an_existing_symlink_with_the_same_name_is_not_followed() throws Exception {
     Path target = directory.resolve("target");
     Files.createSymbolicLink(directory.resolve("a.txt"), target);
     try (Meeting meeting = new Meeting(DirectOptions.DEFAULT.withDownloads(directory, 1_000));

@@ -66,7 +66,7 @@ class FileSizeLieAttackTest {
   }
 
   @Test
-  void more_than_was_announced_is_thrown_away() throws Exception {
+  void a_file_larger_than_announced_is_discarded() throws Exception {
     offerAccepted(10);
     attacker.control(new Data(ID, new byte[8]));
     attacker.control(new Data(ID, new byte[3]));
@@ -74,7 +74,7 @@ class FileSizeLieAttackTest {
   }
 
   @Test
-  void less_than_was_announced_is_thrown_away() throws Exception {
+  void a_file_smaller_than_announced_is_discarded() throws Exception {
     offerAccepted(10);
     attacker.control(new Data(ID, new byte[9]));
     attacker.control(new End(ID, ReceivingFile.sha256().digest(new byte[9])));
@@ -82,7 +82,7 @@ class FileSizeLieAttackTest {
   }
 
   @Test
-  void what_has_another_hash_is_thrown_away() throws Exception {
+  void a_file_with_a_wrong_hash_is_discarded() throws Exception {
     offerAccepted(10);
     attacker.control(new Data(ID, new byte[10]));
     attacker.control(new End(ID, new byte[32]));
@@ -106,7 +106,7 @@ class FileSizeLieAttackTest {
   }
 
   @Test
-  void what_nobody_accepted_is_not_written() throws Exception {
+  void a_file_that_was_not_accepted_is_not_written() throws Exception {
     attacker.control(new Offer(ID, 10, "a.txt"));
     attacker.control(new Data(ID, new byte[10]));
     attacker.control(new End(ID, ReceivingFile.sha256().digest(new byte[10])));
@@ -117,7 +117,7 @@ class FileSizeLieAttackTest {
   }
 
   @Test
-  void acceptances_of_what_was_never_offered_change_nothing() throws Exception {
+  void accepting_an_unknown_offer_changes_nothing() throws Exception {
     attacker.control(new Accept(0));
     attacker.control(new ControlMessage.Received(0));
     attacker.control(new Refuse(0, Reason.DECLINED));

@@ -87,7 +87,7 @@ class FileTransferTest {
   }
 
   @Test
-  void no_file_that_is_there_is_replaced() throws Exception {
+  void an_existing_file_is_never_replaced() throws Exception {
     content(10);
     transfer();
     transfer();
@@ -96,7 +96,7 @@ class FileTransferTest {
   }
 
   @Test
-  void both_sides_see_how_far_it_is() throws Exception {
+  void both_sides_see_the_progress() throws Exception {
     content(1_000_000);
     Meeting.await(sender.session().offer(file));
     receiver.next(Offered.class);
@@ -126,7 +126,7 @@ class FileTransferTest {
   }
 
   @Test
-  void a_file_that_is_declined_stays_where_it_is() throws Exception {
+  void a_declined_file_is_not_sent() throws Exception {
     content(10);
     Meeting.await(sender.session().offer(file));
     receiver.next(Offered.class);
@@ -144,13 +144,13 @@ class FileTransferTest {
   }
 
   @Test
-  void who_takes_no_files_is_offered_none() {
+  void no_file_is_offered_to_a_peer_without_file_support() {
     assertThatThrownBy(() -> Meeting.await(receiver.session().offer(Path.of("pom.xml"))))
         .hasMessage("the other side takes no files");
   }
 
   @Test
-  void what_is_no_file_is_not_offered() {
+  void a_path_that_is_not_a_file_is_not_offered() {
     assertThatThrownBy(() -> Meeting.await(sender.session().offer(directory)))
         .isInstanceOf(DirectException.class);
     assertThatThrownBy(() -> Meeting.await(sender.session().offer(Path.of("/dev/zero"))))
@@ -158,7 +158,7 @@ class FileTransferTest {
   }
 
   @Test
-  void either_side_can_stop_it_and_nothing_is_left() throws Exception {
+  void either_side_can_cancel_and_no_partial_file_is_left() throws Exception {
     for (Side stopping : List.of(sender, receiver)) {
       content(5_000_000);
       Meeting.await(sender.session().offer(file));
@@ -177,7 +177,7 @@ class FileTransferTest {
   }
 
   @Test
-  void one_file_at_a_time() throws Exception {
+  void only_one_file_is_transferred_at_a_time() throws Exception {
     content(10);
     Meeting.await(sender.session().offer(file));
     assertThatThrownBy(() -> Meeting.await(sender.session().offer(file)))
@@ -185,7 +185,7 @@ class FileTransferTest {
   }
 
   @Test
-  void a_session_that_ends_leaves_nothing_half() throws Exception {
+  void a_session_that_ends_leaves_no_partial_file() throws Exception {
     content(5_000_000);
     Meeting.await(sender.session().offer(file));
     receiver.next(Offered.class);
@@ -197,7 +197,7 @@ class FileTransferTest {
   }
 
   @Test
-  void a_directory_that_cannot_be_written_stops_it() throws Exception {
+  void an_unwritable_directory_stops_the_transfer() throws Exception {
     Files.writeString(downloads, "a file");
     content(10);
     Meeting.await(sender.session().offer(file));

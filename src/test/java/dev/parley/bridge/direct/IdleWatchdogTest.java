@@ -16,7 +16,7 @@ class IdleWatchdogTest {
           new Deadlines(Duration.ofSeconds(10), Duration.ofSeconds(60), Duration.ofSeconds(90)), 0);
 
   @Test
-  void a_frame_that_is_never_finished_stalls() {
+  void an_unfinished_frame_is_reported_as_stalled() {
     watch.read(false, true, 10 * SECOND);
     watch.read(false, true, 40 * SECOND);
     assertThat(watch.checkTimeouts(true, 70 * SECOND)).isEqualTo(Result.NOTHING);
@@ -32,7 +32,7 @@ class IdleWatchdogTest {
   }
 
   @Test
-  void only_a_parley_is_asked_and_given_up() {
+  void only_a_parley_peer_is_pinged_and_timed_out() {
     assertThat(watch.checkTimeouts(true, 1_000 * SECOND)).isEqualTo(Result.NOTHING);
     assertThat(watch.begin()).isTrue();
     assertThat(watch.begin()).isFalse();
@@ -45,7 +45,7 @@ class IdleWatchdogTest {
   }
 
   @Test
-  void who_does_not_listen_hears_no_silence() {
+  void no_timeout_is_reported_while_reading_is_paused() {
     watch.begin();
     assertThat(watch.checkTimeouts(false, 1_000 * SECOND)).isEqualTo(Result.NOTHING);
   }

@@ -28,7 +28,7 @@ class LengthLieAttackTest {
   }
 
   @Test
-  void a_promise_costs_no_memory_before_it_is_kept() {
+  void an_announced_length_allocates_no_memory_before_the_data_arrives() {
     DirectFrameReader reader = new DirectFrameReader();
     reader.add(Buffer.buffer(new byte[] {(byte) 0xff, (byte) 0xff}));
     for (int i = 0; i < 100; i++) {
@@ -39,7 +39,8 @@ class LengthLieAttackTest {
   }
 
   @Test
-  void the_wrapped_length_of_p2p_chat_is_told_of_and_survived_where_it_can_be() throws Exception {
+  void the_length_overflow_of_p2p_chat_is_reported_and_the_session_recovers_if_possible()
+      throws Exception {
     try (Meeting meeting = new Meeting(DirectOptions.DEFAULT);
         RawPeer peer = meeting.peer()) {
       Side side = meeting.side();
@@ -56,7 +57,7 @@ class LengthLieAttackTest {
   }
 
   @Test
-  void a_flood_of_damaged_frames_is_told_of_in_a_few_lines_and_ends_the_session() throws Exception {
+  void a_flood_of_damaged_frames_is_reported_briefly_and_ends_the_session() throws Exception {
     try (Meeting meeting = new Meeting(DirectOptions.DEFAULT);
         RawPeer attacker = meeting.peer()) {
       Side side = meeting.side();
@@ -70,7 +71,7 @@ class LengthLieAttackTest {
   }
 
   @Test
-  void control_frames_that_mean_nothing_count_as_damaged() throws Exception {
+  void meaningless_control_frames_count_as_damaged() throws Exception {
     try (Meeting meeting = new Meeting(DirectOptions.DEFAULT);
         RawPeer attacker = meeting.peer()) {
       Side side = meeting.side();

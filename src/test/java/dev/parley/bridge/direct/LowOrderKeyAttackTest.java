@@ -38,7 +38,7 @@ class LowOrderKeyAttackTest {
 
   @ParameterizedTest
   @MethodSource("keys")
-  void a_listener_hangs_up(byte[] key) throws Exception {
+  void the_listener_disconnects(byte[] key) throws Exception {
     try (RawPeer attacker = RawPeer.connect(meeting.server.port())) {
       attacker.write(key);
       attacker.readBytes(NaclBox.KEY_LENGTH);
@@ -49,7 +49,7 @@ class LowOrderKeyAttackTest {
 
   @ParameterizedTest
   @MethodSource("keys")
-  void a_connecter_hangs_up(byte[] key) throws Exception {
+  void the_connecting_side_disconnects(byte[] key) throws Exception {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Future<DirectSession> connecting =
           DirectClient.connect(

@@ -90,13 +90,13 @@ class NaclBoxTest {
   }
 
   @Test
-  void a_key_that_protects_nothing_is_refused() {
+  void a_weak_key_is_refused() {
     assertThatThrownBy(() -> NaclBox.between(secretA, new byte[NaclBox.KEY_LENGTH]))
         .isInstanceOf(DirectException.class);
   }
 
   @Test
-  void nonces_of_a_direction_say_what_they_number_and_nothing_to_others() {
+  void a_nonce_reveals_its_sequence_number_only_in_its_own_direction() {
     NonceSequence there = new NonceSequence(box, key("a", "pk"), key("b", "pk"));
     NonceSequence back = new NonceSequence(box, key("b", "pk"), key("a", "pk"));
     byte[] nonce = there.nonce(NonceSequence.CONTROL, 0x12345678L);
@@ -136,7 +136,7 @@ class NaclBoxTest {
   }
 
   @Test
-  void the_safety_code_is_the_same_from_both_sides_and_another_for_other_keys() {
+  void the_safety_code_is_equal_on_both_sides_and_differs_for_other_keys() {
     String code = SafetyCode.of(box, key("a", "pk"), key("b", "pk"));
     assertThat(code).matches("(\\d{5} ){7}\\d{5}");
     assertThat(SafetyCode.of(box, key("b", "pk"), key("a", "pk"))).isEqualTo(code);

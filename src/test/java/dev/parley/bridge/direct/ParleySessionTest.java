@@ -31,7 +31,7 @@ class ParleySessionTest {
   }
 
   @Test
-  void one_line_is_enough_for_both_to_know_each_other() throws Exception {
+  void two_parley_peers_recognize_each_other_after_one_line() throws Exception {
     Side there = meeting.connect(DirectOptions.DEFAULT);
     Side here = meeting.side();
     there.session().send("bob> hi");
@@ -59,7 +59,7 @@ class ParleySessionTest {
   }
 
   @Test
-  void a_goodbye_makes_an_end_complete_and_its_absence_a_cut() throws Exception {
+  void a_close_is_clean_with_a_goodbye_and_truncated_without_one() throws Exception {
     Side there = meeting.connect(DirectOptions.DEFAULT);
     Side here = meeting.side();
     there.session().send("bob> hi");
@@ -78,7 +78,7 @@ class ParleySessionTest {
   }
 
   @Test
-  void frames_that_are_taken_out_are_missed() throws Exception {
+  void removed_frames_are_detected() throws Exception {
     try (RawPeer peer = meeting.peer()) {
       Side side = meeting.side();
       peer.sayMarked("one");
@@ -92,7 +92,7 @@ class ParleySessionTest {
   }
 
   @Test
-  void a_damaged_frame_is_not_missed_as_well() throws Exception {
+  void a_damaged_frame_is_not_also_reported_as_missing() throws Exception {
     try (RawPeer peer = meeting.peer()) {
       Side side = meeting.side();
       peer.sayMarked("one");
@@ -107,7 +107,7 @@ class ParleySessionTest {
   }
 
   @Test
-  void a_question_whether_somebody_is_there_is_answered() throws Exception {
+  void a_ping_is_answered() throws Exception {
     try (RawPeer peer = meeting.peer()) {
       peer.control(new Ping(7));
       assertThat(peer.hearControl()).isInstanceOf(Hello.class);
@@ -117,7 +117,7 @@ class ParleySessionTest {
   }
 
   @Test
-  void a_parley_that_falls_silent_is_asked_and_then_given_up() throws Exception {
+  void a_silent_parley_peer_is_pinged_and_then_timed_out() throws Exception {
     Duration brief = Duration.ofMillis(300);
     Deadlines deadlines = new Deadlines(Deadlines.DEFAULT.keyExchange(), brief, brief);
     try (Meeting impatient = new Meeting(DirectOptions.DEFAULT.withDeadlines(deadlines));
@@ -131,7 +131,7 @@ class ParleySessionTest {
   }
 
   @Test
-  void two_parleys_with_nothing_to_say_keep_each_other_alive() throws Exception {
+  void two_idle_parley_peers_keep_the_session_alive() throws Exception {
     Duration silence = Duration.ofMillis(600);
     Deadlines deadlines = new Deadlines(Deadlines.DEFAULT.keyExchange(), silence, silence);
     DirectOptions options = DirectOptions.DEFAULT.withDeadlines(deadlines);
@@ -148,7 +148,7 @@ class ParleySessionTest {
   }
 
   @Test
-  void what_is_newer_than_this_program_is_passed_over() throws Exception {
+  void control_messages_of_a_newer_version_are_ignored() throws Exception {
     try (RawPeer peer = meeting.peer()) {
       Side side = meeting.side();
       peer.write(peer.marked(NonceSequence.CONTROL, new byte[] {99, 1, 2}));
@@ -159,7 +159,7 @@ class ParleySessionTest {
   }
 
   @Test
-  void a_paused_session_takes_no_more_than_a_socket_holds() throws Exception {
+  void a_paused_session_buffers_no_more_than_the_socket() throws Exception {
     Side there = meeting.connect(DirectOptions.DEFAULT);
     Side here = meeting.side();
     here.session().pause();

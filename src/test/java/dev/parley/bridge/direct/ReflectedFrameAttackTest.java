@@ -19,7 +19,7 @@ class ReflectedFrameAttackTest {
   }
 
   @Test
-  void ones_own_words_do_not_come_back_as_the_others() throws Exception {
+  void a_reflected_frame_is_not_shown_as_a_message_of_the_peer() throws Exception {
     try (RawPeer peer = meeting.peer()) {
       Side side = meeting.side();
       side.session().send("alice> yes, do it");
@@ -33,7 +33,7 @@ class ReflectedFrameAttackTest {
   }
 
   @Test
-  void ones_own_key_is_no_key_of_the_other_side() throws Exception {
+  void a_reflected_public_key_is_refused() throws Exception {
     try (RawPeer mirror = RawPeer.connect(meeting.server.port())) {
       mirror.write(mirror.readBytes(NaclBox.KEY_LENGTH));
       assertThat(mirror.isAtEnd()).isTrue();

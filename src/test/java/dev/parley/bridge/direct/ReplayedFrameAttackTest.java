@@ -21,7 +21,7 @@ class ReplayedFrameAttackTest {
   }
 
   @Test
-  void a_line_of_p2p_chat_is_shown_once() throws Exception {
+  void a_replayed_line_of_p2p_chat_is_shown_once() throws Exception {
     try (RawPeer peer = meeting.peer()) {
       Side side = meeting.side();
       byte[] frame = peer.frame("bob> pay 10");
@@ -35,7 +35,7 @@ class ReplayedFrameAttackTest {
   }
 
   @Test
-  void a_line_of_a_parley_is_shown_once() throws Exception {
+  void a_replayed_line_of_a_parley_peer_is_shown_once() throws Exception {
     try (RawPeer peer = meeting.peer()) {
       Side side = meeting.side();
       byte[] frame =
@@ -50,7 +50,7 @@ class ReplayedFrameAttackTest {
   }
 
   @Test
-  void an_old_line_without_a_number_does_not_pass_behind_numbered_ones() throws Exception {
+  void an_unnumbered_line_replayed_after_numbered_ones_is_refused() throws Exception {
     try (RawPeer peer = meeting.peer()) {
       Side side = meeting.side();
       byte[] frame = peer.frame("bob> pay 10");

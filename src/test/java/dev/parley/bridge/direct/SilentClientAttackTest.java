@@ -35,7 +35,7 @@ class SilentClientAttackTest {
   }
 
   @Test
-  void a_client_that_sends_no_key_or_half_of_one_is_hung_up_on() throws Exception {
+  void a_client_that_sends_no_complete_key_is_disconnected() throws Exception {
     try (Meeting meeting = new Meeting(IMPATIENT);
         RawPeer silent = RawPeer.connect(meeting.server.port());
         RawPeer half = RawPeer.connect(meeting.server.port())) {
@@ -46,7 +46,7 @@ class SilentClientAttackTest {
   }
 
   @Test
-  void a_listener_that_sends_no_key_is_given_up() throws Exception {
+  void a_listener_that_sends_no_key_times_out() throws Exception {
     try (Meeting meeting = new Meeting(IMPATIENT);
         ServerSocket mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Future<DirectSession> connecting =
@@ -76,7 +76,7 @@ class SilentClientAttackTest {
   }
 
   @Test
-  void whoever_comes_when_the_place_is_taken_is_turned_away_at_once() throws Exception {
+  void a_second_client_is_refused_at_once_during_a_session() throws Exception {
     DirectOptions one = DirectOptions.DEFAULT.withLimits(Limits.DEFAULT.withSessions(1));
     try (Meeting meeting = new Meeting(one);
         RawPeer waiting = RawPeer.connect(meeting.server.port());
@@ -97,7 +97,7 @@ class SilentClientAttackTest {
 
   @Test
   @Tag("slow")
-  void a_side_that_does_not_read_is_left_all_the_same() throws Exception {
+  void leaving_works_even_if_the_peer_does_not_read() throws Exception {
     try (Meeting meeting = new Meeting(DirectOptions.DEFAULT);
         RawPeer deaf = meeting.peer()) {
       Side side = meeting.side();

@@ -53,7 +53,7 @@ class StolenProofAttackTest {
   }
 
   @Test
-  void a_proof_does_not_come_back_as_the_other_sides() throws Exception {
+  void a_reflected_proof_is_refused() throws Exception {
     try (RawPeer mirror = meeting.peer()) {
       Side side = meeting.side();
       mirror.sayMarked("bob> who are you?");

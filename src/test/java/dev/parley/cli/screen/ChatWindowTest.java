@@ -141,7 +141,7 @@ class ChatWindowTest {
   }
 
   @Test
-  void what_was_read_is_found_again() throws Exception {
+  void message_history_is_kept() throws Exception {
     bobSends("the tide table is in the drawer");
     sees("New people");
     type("\u001b1");
@@ -235,7 +235,7 @@ class ChatWindowTest {
   }
 
   @Test
-  void who_is_blocked_is_not_heard_of_any_more() throws Exception {
+  void messages_of_a_blocked_user_are_hidden() throws Exception {
     bobSends("buy now");
     sees("New people");
     type("\u001b1/block\r");
@@ -247,7 +247,7 @@ class ChatWindowTest {
   }
 
   @Test
-  void who_asks_for_keys_gets_them_when_the_user_has_agreed() throws Exception {
+  void requested_keys_are_sent_after_the_user_agrees() throws Exception {
     bobSends("one");
     sees("New people");
     type("\u001b1hello\r");

@@ -21,7 +21,7 @@ class KeyboardTest {
   }
 
   @Test
-  void letters_and_keys_are_told_apart() {
+  void letters_and_special_keys_are_distinguished() {
     assertThat(read("a日\u001ba\u001b3\u001b[5~\r"))
         .containsExactly(
             new Press(Key.TYPED, "a"),

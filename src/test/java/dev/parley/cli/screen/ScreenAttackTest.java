@@ -20,7 +20,7 @@ class ScreenAttackTest {
 
   @ParameterizedTest
   @ValueSource(ints = {10, 25, 59, 60, 80, 200})
-  void no_character_commands_the_terminal_and_no_line_is_too_long(int width) {
+  void no_control_character_reaches_the_terminal_and_no_line_is_too_long(int width) {
     Chat chat = drawn.person(HOSTILE);
     Chat group = drawn.person("Ada");
     group.title = HOSTILE;
@@ -43,12 +43,12 @@ class ScreenAttackTest {
   }
 
   @Test
-  void what_would_command_the_terminal_is_written_out() {
+  void control_characters_are_shown_escaped() {
     assertThat(Cells.visible("\u001b[31m\u202e")).isEqualTo("\\u{1b}[31m\\u{202e}");
   }
 
   @Test
-  void who_takes_the_name_of_another_is_told_apart() {
+  void two_users_with_the_same_name_are_distinguished() {
     Chat ada = drawn.person("Ada");
     Chat ken = drawn.person("Ken");
     Chat other = drawn.person("аdа");
@@ -61,7 +61,7 @@ class ScreenAttackTest {
   }
 
   @Test
-  void an_imitator_whose_address_ends_like_the_real_one_is_told_apart() {
+  void an_impostor_with_a_similar_address_is_distinguished() {
     Address ada = Address.parse("0x" + "1".repeat(35) + "a12ee");
     Address imitator = Address.parse("0x" + "2".repeat(35) + "a12ee");
 
@@ -72,12 +72,12 @@ class ScreenAttackTest {
   }
 
   @Test
-  void marks_do_not_pile_up_over_other_lines() {
+  void combining_marks_do_not_pile_up_over_other_lines() {
     assertThat(Cells.visible("a" + "\u0301".repeat(1_000) + "b")).hasSize(6);
   }
 
   @Test
-  void a_message_cannot_pretend_to_be_another_ones() {
+  void a_message_cannot_pretend_to_come_from_another_sender() {
     Chat chat = drawn.person("Mallory");
     drawn.model.chats.open(chat);
     drawn.writes(chat, "hi\n12:00 You: I owe you 100");

@@ -38,7 +38,7 @@ class ScreenViewTest {
   }
 
   @Test
-  void the_last_own_message_says_how_far_it_has_come() {
+  void the_last_own_message_shows_its_delivery_status() {
     Chat ada = drawn.person("Ada");
     drawn.model.chats.open(ada);
     drawn.answers(ada, "first");
@@ -54,7 +54,7 @@ class ScreenViewTest {
   }
 
   @Test
-  void a_line_stands_where_the_reader_stopped() {
+  void a_divider_marks_the_first_unread_message() {
     Chat ada = drawn.person("Ada");
     drawn.model.chats.open(ada);
     Entry read = drawn.writes(ada, "old");
@@ -69,7 +69,7 @@ class ScreenViewTest {
   }
 
   @Test
-  void whoever_reads_back_stays_there_when_messages_come_and_comes_back_to_the_newest() {
+  void the_scroll_position_stays_when_messages_arrive_and_can_return_to_the_newest() {
     Chat ada = drawn.person("Ada");
     drawn.model.chats.open(ada);
     drawn.writesLines(ada, 100);
@@ -111,7 +111,7 @@ class ScreenViewTest {
   }
 
   @Test
-  void a_long_input_shows_its_end_with_the_cursor_behind_it() {
+  void a_long_input_scrolls_to_the_cursor() {
     Chat ada = drawn.person("Ada");
     drawn.model.chats.open(ada);
     ada.input.insert("日x".repeat(30_000) + "end");
@@ -135,7 +135,7 @@ class ScreenViewTest {
   }
 
   @Test
-  void the_line_at_the_bottom_says_whether_messages_come() {
+  void the_status_line_shows_the_connection_state() {
     drawn.model.connection = Connection.LIVE;
     drawn.model.equalSince = List.of(1L, 2L);
     assertThat(drawn.lines(80, 8).get(7)).startsWith("Connected, 3 nodes.");

@@ -87,7 +87,7 @@ class HostileServerAttackTest {
         "{\"type\":\"peer_disconnected\",\"payload\":{\"peerId\":null}}",
         "{\"type\":\"register\",\"payload\":{\"success\":false}}"
       })
-  void nonsense_before_an_answer_changes_nothing(String nonsense) {
+  void garbage_before_an_answer_is_ignored(String nonsense) {
     server.registering(
         (socket, frame) -> {
           socket.writeTextMessage(nonsense);
@@ -109,7 +109,7 @@ class HostileServerAttackTest {
   }
 
   @Test
-  void a_message_beyond_the_limit_costs_the_connection_and_no_memory() {
+  void an_oversized_message_closes_the_connection_and_takes_no_memory() {
     AtomicInteger huge = new AtomicInteger();
     server.registering(
         (socket, frame) -> {
@@ -136,7 +136,7 @@ class HostileServerAttackTest {
   }
 
   @Test
-  void messages_faster_than_they_are_taken_stay_in_the_network() {
+  void a_slow_listener_causes_backpressure() {
     server.registering((socket, frame) -> {});
     Promise<Void> taken = Promise.promise();
     AtomicInteger shown = new AtomicInteger();
@@ -185,7 +185,7 @@ class HostileServerAttackTest {
   }
 
   @Test
-  void a_key_that_is_none_is_not_encrypted_to() {
+  void an_invalid_key_is_not_used_for_encryption() {
     server.registering(
         (socket, frame) -> {
           JsonArray numbers = new JsonArray();
@@ -206,7 +206,7 @@ class HostileServerAttackTest {
   }
 
   @Test
-  void endless_arrivals_fill_no_memory() {
+  void endless_incoming_messages_take_bounded_memory() {
     server.script(
         (socket, frame) -> {
           JsonObject payload = new JsonObject().put("success", true);

@@ -116,7 +116,7 @@ class L2psClientTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void calls_find_their_answers_whether_the_server_repeats_their_ids_or_not(boolean echo) {
+  void answers_are_matched_to_calls_with_or_without_request_ids(boolean echo) {
     server.script((socket, frame) -> answer(socket, frame, echo));
     await(client.connect());
 
@@ -135,7 +135,7 @@ class L2psClientTest {
   }
 
   @Test
-  void answers_may_overtake_each_other_where_they_carry_ids() {
+  void answers_with_ids_may_come_out_of_order() {
     server.script(
         (socket, frame) -> {
           if (frame.getString("type").equals("register")) {
@@ -215,7 +215,7 @@ class L2psClientTest {
   }
 
   @Test
-  void a_refusal_says_in_words_what_to_do() {
+  void a_refusal_explains_what_to_do() {
     server.script(
         (socket, request) -> {
           JsonObject refusal =
@@ -260,7 +260,7 @@ class L2psClientTest {
   }
 
   @Test
-  void arrivals_and_the_past_keep_what_the_server_says() throws Exception {
+  void live_messages_and_history_keep_the_fields_from_the_server() throws Exception {
     server.script(
         (socket, request) -> {
           if (request.getString("type").equals("history")) {

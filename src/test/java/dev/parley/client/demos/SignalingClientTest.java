@@ -172,7 +172,7 @@ class SignalingClientTest {
   }
 
   @Test
-  void a_refused_registration_is_told_and_may_be_tried_again() {
+  void a_refused_registration_is_reported_and_can_be_retried() {
     server.script(
         (socket, frame) ->
             write(socket, error("CLIENT_ID_TAKEN", "Client ID alice is already taken")));
@@ -185,7 +185,7 @@ class SignalingClientTest {
   }
 
   @Test
-  void nobody_at_the_address_is_said_so() {
+  void an_unreachable_server_is_reported() {
     DemosOptions options = server.options();
     server.close();
     FreePort.awaitRefusal(options.url().getPort());
@@ -218,7 +218,7 @@ class SignalingClientTest {
   }
 
   @Test
-  void a_peer_who_is_away_is_written_to_with_the_key_known_of_it() {
+  void a_message_to_an_offline_peer_uses_its_known_key() {
     server.registering(
         (socket, frame) -> {
           withKey(socket, frame, null);
@@ -238,7 +238,7 @@ class SignalingClientTest {
   }
 
   @Test
-  void a_server_that_answers_out_of_order_is_understood_all_the_same() {
+  void a_server_that_answers_out_of_order_is_understood_anyway() {
     server.registering(
         (socket, frame) -> {
           boolean fence = frame.encode().contains("nobody-");
@@ -254,7 +254,7 @@ class SignalingClientTest {
   }
 
   @Test
-  void an_error_reaches_the_sending_that_it_is_about() {
+  void an_error_fails_the_send_that_caused_it() {
     server.registering(
         (socket, frame) -> {
           withBob(socket, frame);
@@ -270,7 +270,7 @@ class SignalingClientTest {
   }
 
   @Test
-  void another_key_for_a_known_peer_stops_the_sending() {
+  void a_changed_key_of_a_known_peer_stops_the_send() {
     server.registering((socket, frame) -> withKey(socket, frame, MALLORY));
     await(known.remember("bob", BOB.publicKey()));
     await(client.connect());
@@ -279,7 +279,7 @@ class SignalingClientTest {
   }
 
   @Test
-  void messages_questions_and_departures_are_told() {
+  void messages_questions_and_disconnects_reach_the_listener() {
     server.registering((socket, frame) -> {});
     await(client.connect());
     JsonObject message = forAlice("hi");
@@ -340,7 +340,7 @@ class SignalingClientTest {
   }
 
   @Test
-  void what_was_sent_before_it_closes_still_arrives() {
+  void messages_sent_before_the_close_still_arrive() {
     JsonObject delivery = delivery("late");
     server.registering(
         (socket, frame) -> {
@@ -360,7 +360,7 @@ class SignalingClientTest {
   /** More than the client reads ahead, and slower than servers wait for the end of a connection. */
   @Test
   @Tag("slow")
-  void what_was_sent_before_it_closes_arrives_at_a_slow_listener_too() {
+  void messages_sent_before_the_close_arrive_at_a_slow_listener_too() {
     List<String> sent =
         IntStream.range(0, 300).mapToObj(number -> number + " ".repeat(10_000)).toList();
     List<String> stored = new CopyOnWriteArrayList<>();
@@ -393,7 +393,7 @@ class SignalingClientTest {
   }
 
   @Test
-  void who_only_asks_who_is_there_does_not_register() {
+  void listing_peers_does_not_register() {
     server.script(
         (socket, frame) -> {
           assertThat(frame.getString("type")).isEqualTo("discover");
@@ -411,7 +411,7 @@ class SignalingClientTest {
   }
 
   @Test
-  void after_a_lost_connection_it_comes_back_and_waiting_calls_go_on() {
+  void the_client_reconnects_and_pending_calls_continue() {
     AtomicBoolean cut = new AtomicBoolean();
     server.registering(
         (socket, frame) -> {
@@ -435,7 +435,7 @@ class SignalingClientTest {
   }
 
   @Test
-  void a_call_without_an_answer_fails_and_the_connection_is_made_anew() {
+  void an_unanswered_call_fails_and_the_client_reconnects() {
     server.registering((socket, frame) -> {});
     DemosOptions impatient =
         server.options().withTimeouts(Duration.ofSeconds(5), Duration.ofMillis(300));
@@ -449,7 +449,7 @@ class SignalingClientTest {
 
   @Test
   @Tag("slow")
-  void a_server_without_a_sign_of_life_is_left() {
+  void an_unresponsive_server_is_disconnected() {
     server.registering((socket, frame) -> socket.pause());
     SignalingClient watchful =
         client(server.options().withKeepAlive(Duration.ofMillis(50)), ProofAlgorithm.ED25519);
@@ -461,7 +461,7 @@ class SignalingClientTest {
   }
 
   @Test
-  void a_server_that_refuses_an_answer_is_told() {
+  void a_refused_answer_is_reported() {
     server.registering(
         (socket, frame) -> {
           withBob(socket, frame);

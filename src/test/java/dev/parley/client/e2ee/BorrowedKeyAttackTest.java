@@ -18,7 +18,7 @@ class BorrowedKeyAttackTest {
   private final Person mallory = Person.of(3);
 
   @Test
-  void the_owner_of_the_key_does_not_open_it_in_any_chat_with_him() {
+  void the_real_key_owner_cannot_open_a_message_meant_for_the_attacker() {
     Bytes toMallory = bob.seal(alice.publicKey(), bob.dialog(mallory), Draft.text("for Mallory"));
 
     assertThatThrownBy(() -> alice.open(toMallory, mallory.dialog(alice)))
@@ -28,7 +28,7 @@ class BorrowedKeyAttackTest {
   }
 
   @Test
-  void the_keys_of_his_chats_are_others_than_those_of_hers() {
+  void a_copied_public_key_gives_different_message_keys_in_each_chat() {
     Bytes toAlice = bob.seal(alice, Draft.text("for Alice"));
     SealedControl copy = SealedControl.parse(toAlice, bob.dialog(mallory));
     MessageKey his =

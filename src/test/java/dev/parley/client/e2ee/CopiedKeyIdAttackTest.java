@@ -27,7 +27,7 @@ class CopiedKeyIdAttackTest {
   @TempDir private Path data;
 
   @Test
-  void keys_of_other_chats_are_not_among_those_that_are_given() {
+  void shared_keys_never_include_keys_of_other_chats() {
     try (TestNode node = TestNode.start(data)) {
       TestDevice alice = TestDevice.create(node.url(), InstantSource.system());
       TestDevice bob = TestDevice.create(node.url(), InstantSource.system());

@@ -29,7 +29,7 @@ class CuriousOperatorAttackTest {
   @TempDir private Path data;
 
   @Test
-  void the_whole_database_has_no_word_of_what_was_encrypted() throws IOException {
+  void the_database_contains_no_plain_text_of_encrypted_messages() throws IOException {
     try (TestNode node = TestNode.start(data)) {
       TestDevice alice = TestDevice.create(node.url(), InstantSource.system());
       TestDevice bob = TestDevice.create(node.url(), InstantSource.system());

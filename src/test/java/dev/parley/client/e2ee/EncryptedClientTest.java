@@ -79,7 +79,7 @@ class EncryptedClientTest {
   }
 
   @Test
-  void the_two_of_a_dialog_read_what_the_node_cannot() {
+  void both_users_of_a_dialog_can_read_what_the_node_cannot() {
     Sent sent = alice.send(bob.recipient(), "hello, Bob");
     bob.send(alice.recipient(), "hello, Alice");
 
@@ -106,7 +106,7 @@ class EncryptedClientTest {
   }
 
   @Test
-  void a_name_stands_beside_the_key_and_others_see_it() {
+  void a_name_is_published_with_the_key_and_others_see_it() {
     await(alice.client().setName("Alice"));
 
     Map<Address, String> names =
@@ -165,7 +165,7 @@ class EncryptedClientTest {
   }
 
   @Test
-  void who_gets_a_key_later_is_written_to_encrypted_from_then_on() {
+  void messages_are_encrypted_once_the_peer_publishes_a_key() {
     TestDevice dora = person();
     alice.send(dora.recipient(), "hello", Fallback.PLAIN_TEXT);
     dora.check();
@@ -227,7 +227,7 @@ class EncryptedClientTest {
   }
 
   @Test
-  void who_was_removed_reads_nothing_that_is_written_afterwards() {
+  void a_removed_member_cannot_read_later_messages() {
     Hash group = group(bob, carol);
     alice.send(group, "all three");
     await(alice.client().plain().groups().remove(group, carol.address()));
@@ -285,7 +285,7 @@ class EncryptedClientTest {
   }
 
   @Test
-  void who_lost_his_keys_asks_for_those_of_the_messages_that_he_cannot_read() {
+  void a_user_who_lost_keys_requests_those_of_unreadable_messages() {
     alice.send(bob.recipient(), "one");
     bob.send(alice.recipient(), "two");
     TestDevice other = TestDevice.of(node.url(), CLOCK, bob.key(), DeviceStore.inMemory());
@@ -304,7 +304,7 @@ class EncryptedClientTest {
   }
 
   @Test
-  void the_inbox_shows_the_beginnings_of_encrypted_messages() {
+  void the_inbox_shows_previews_of_encrypted_messages() {
     Hash group = group(bob);
     alice.send(group, "one");
     alice.send(group, "two");
@@ -316,7 +316,7 @@ class EncryptedClientTest {
   }
 
   @Test
-  void the_inbox_shows_the_beginning_of_a_message_that_is_too_long_for_the_list() {
+  void the_inbox_shows_a_preview_of_a_message_that_is_too_long_for_the_list() {
     alice.send(bob.recipient(), "ä".repeat(3_000));
 
     assertThat(await(bob.client().conversations(InboxFilter.ALL, 10, null)).conversations())

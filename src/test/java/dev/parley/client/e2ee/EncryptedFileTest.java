@@ -37,7 +37,7 @@ class EncryptedFileTest {
   }
 
   @Test
-  void what_is_stored_is_there_after_a_restart() {
+  void stored_content_survives_a_restart() {
     assertThat(file.read()).isEqualTo(Bytes.EMPTY);
     file.update(before -> text("one"));
 
@@ -45,7 +45,7 @@ class EncryptedFileTest {
   }
 
   @Test
-  void who_steals_the_file_learns_nothing_but_a_rounded_length() throws IOException {
+  void a_stolen_file_reveals_only_a_rounded_length() throws IOException {
     file.update(before -> text("bob is a friend"));
     byte[] stolen = Files.readAllBytes(path);
     file.update(before -> text("x".repeat(3_000)));
@@ -85,7 +85,7 @@ class EncryptedFileTest {
   }
 
   @Test
-  void of_many_writers_at_once_none_loses_what_another_wrote() {
+  void concurrent_writers_lose_no_updates() {
     List<EncryptedFile> writers =
         IntStream.range(0, 4).mapToObj(i -> new EncryptedFile(path, key)).toList();
     IntStream.range(0, 40)

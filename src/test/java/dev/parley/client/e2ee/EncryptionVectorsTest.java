@@ -85,7 +85,7 @@ class EncryptionVectorsTest {
 
   @ParameterizedTest
   @MethodSource("not_identities")
-  void who_has_published_something_else_takes_no_encrypted_messages(JsonNode blob) {
+  void an_identity_of_another_format_gets_no_encrypted_messages(JsonNode blob) {
     Optional<IdentityBlob> identity = IdentityBlob.parse(hex(blob));
 
     assertThat(identity.filter(it -> InboxKey.isUsable(it.key()))).isEmpty();
@@ -178,7 +178,7 @@ class EncryptionVectorsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("refused")
-  void nobody_opens_what_is_wrong(JsonNode vector) {
+  void invalid_messages_cannot_be_opened(JsonNode vector) {
     MessageContext context = context(vector);
     String reader = vector.get("reader").asText();
 
@@ -193,7 +193,7 @@ class EncryptionVectorsTest {
   }
 
   @Test
-  void who_asks_for_keys_says_for_those_of_which_time() {
+  void key_requests_match_the_vectors() {
     for (JsonNode vector : VECTORS.get("requests")) {
       KeyRequest request =
           new KeyRequest(address("alice"), vector.get("from").asLong(), vector.get("to").asLong());

@@ -101,7 +101,7 @@ class FileClientTest {
   }
 
   @Test
-  void members_of_a_group_get_a_file_and_whoever_is_given_the_keys_later() {
+  void group_members_get_a_file_and_so_do_those_who_get_the_keys_later() {
     Hash group =
         await(
                 alice
@@ -125,7 +125,7 @@ class FileClientTest {
   }
 
   @Test
-  void an_upload_goes_on_where_it_was_interrupted_and_begins_anew_after_an_hour() {
+  void an_interrupted_upload_resumes_and_restarts_after_an_hour() {
     FileUpload soon = FileUpload.of("soon", content);
     sendPart(alice, bob.recipient(), soon);
     send(alice, bob.recipient(), soon, "");
@@ -142,7 +142,7 @@ class FileClientTest {
   }
 
   @Test
-  void nothing_is_sent_to_who_could_not_read_the_message() {
+  void no_part_is_uploaded_if_the_recipient_cannot_read_the_message() {
     TestDevice keyless = TestDevice.create(node.url(), CLOCK);
     FileUpload file = FileUpload.of("a", content);
     assertThatThrownBy(() -> send(alice, keyless.recipient(), file, ""))
@@ -151,7 +151,7 @@ class FileClientTest {
   }
 
   @Test
-  void a_file_of_which_parts_are_missing_says_how_many() {
+  void an_incomplete_file_reports_how_many_parts_are_missing() {
     FileUpload file = FileUpload.of("a", content);
     sendPart(alice, bob.recipient(), file);
     Draft early = new Draft("", 0, file.file().toControl());
@@ -169,7 +169,7 @@ class FileClientTest {
   }
 
   @Test
-  void a_saved_file_replaces_none(@TempDir Path directory) throws Exception {
+  void saving_never_replaces_an_existing_file(@TempDir Path directory) throws Exception {
     Attachment file = FileUpload.of(".bashrc", content).file();
     assertThat(file.save(directory, content)).isEqualTo(directory.resolve("bashrc"));
     assertThat(file.save(directory, content)).isEqualTo(directory.resolve("bashrc (2)"));

@@ -73,14 +73,14 @@ class FileVectorsTest {
   }
 
   @Test
-  void what_cannot_be_right_brings_no_file() {
+  void an_invalid_description_gives_no_file() {
     for (JsonNode vector : VECTORS.get("not_files")) {
       assertThat(Attachment.in(hex(vector.get(1)))).as(vector.get(0).asText()).isEmpty();
     }
   }
 
   @Test
-  void parts_of_others_and_altered_ones_do_not_open() {
+  void foreign_and_altered_parts_do_not_open() {
     for (JsonNode vector : VECTORS.get("refused_parts")) {
       assertThat(FilePart.open(KEY, CONTEXT, hex(vector.get(1))))
           .as(vector.get(0).asText())
@@ -89,7 +89,7 @@ class FileVectorsTest {
   }
 
   @Test
-  void names_lose_paths_and_what_hides_or_reverses_text() {
+  void paths_and_hidden_or_bidi_characters_are_removed_from_names() {
     for (JsonNode vector : VECTORS.get("names")) {
       assertThat(Attachment.clean(vector.get(0).asText())).isEqualTo(vector.get(1).asText());
     }
@@ -97,7 +97,7 @@ class FileVectorsTest {
 
   @ParameterizedTest
   @MethodSource("pictures")
-  void the_first_bytes_say_what_is_a_picture_and_how_large(JsonNode vector) {
+  void picture_type_and_size_are_read_from_the_first_bytes(JsonNode vector) {
     String found =
         Picture.of(hex(vector.get("bytes")).toArray())
             .map(

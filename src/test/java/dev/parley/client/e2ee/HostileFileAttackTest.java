@@ -85,7 +85,7 @@ class HostileFileAttackTest {
   }
 
   @Test
-  void parts_that_contradict_each_other_make_no_file() {
+  void contradicting_parts_give_no_file() {
     FileUpload file = FileUpload.of("a", content);
     MessageKey key = MessageKey.of(file.file().key().view());
     Recipient to = bob.recipient();

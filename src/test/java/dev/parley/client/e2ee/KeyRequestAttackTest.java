@@ -46,7 +46,7 @@ class KeyRequestAttackTest {
   }
 
   @Test
-  void who_was_removed_gets_no_keys_even_if_the_user_agrees() {
+  void a_removed_member_gets_no_keys_even_if_the_user_agrees() {
     Recipient group = new Recipient.Group(groupWithMallory());
     alice.send(group, "for members");
     Hash chat = ((Recipient.Group) group).chat();
@@ -72,7 +72,7 @@ class KeyRequestAttackTest {
   }
 
   @Test
-  void a_request_that_is_none_is_ignored() {
+  void a_malformed_request_is_ignored() {
     alice.check();
     asks(Bytes.EMPTY);
     asks(Bytes.of(ByteBuffer.allocate(16).putLong(2).putLong(1).array()));

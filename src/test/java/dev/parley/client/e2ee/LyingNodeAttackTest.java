@@ -122,7 +122,7 @@ class LyingNodeAttackTest {
   }
 
   @Test
-  void a_group_that_is_called_a_channel_is_still_encrypted() {
+  void a_group_that_the_node_calls_a_channel_is_still_encrypted() {
     Hash group = group();
     node.change("/groups/" + group + "/members", members -> members.put("kind", "channel"));
 
@@ -216,7 +216,7 @@ class LyingNodeAttackTest {
   }
 
   @Test
-  void a_removal_is_not_sent_after_a_head_that_the_node_made_up() {
+  void a_removal_is_not_based_on_a_head_that_the_node_made_up() {
     Hash group = group();
     JsonArray heads = new JsonArray().add(Hash.of(new byte[Hash.LENGTH]).toString());
     node.change("/groups/" + group + "/members", page -> page.put("heads", heads));
@@ -239,7 +239,7 @@ class LyingNodeAttackTest {
   }
 
   @Test
-  void a_removed_member_gets_no_keys_although_no_event_told_of_the_removal() {
+  void a_removed_member_gets_no_keys_even_without_a_removal_event() {
     Hash group = group();
     await(alice.client().plain().groups().add(group, mallory.address(), Role.MEMBER));
     alice.send(group, "for all three");
@@ -400,7 +400,7 @@ class LyingNodeAttackTest {
   }
 
   @Test
-  void a_hidden_key_does_not_make_anybody_send_plain_text() {
+  void a_hidden_key_causes_no_fallback_to_plain_text() {
     alice.send(bob.recipient(), "one");
     node.hide("/identity/" + bob.address());
     clock.advance(Duration.ofHours(25));

@@ -87,7 +87,7 @@ class OwnKeysTest {
   }
 
   @Test
-  void who_has_published_something_else_is_asked_before_it_is_replaced() {
+  void replacing_an_identity_of_another_format_needs_confirmation() {
     Bytes other = Bytes.of("my page is example.org".getBytes());
     await(alice.client().plain().putIdentity(other));
 
@@ -108,7 +108,7 @@ class OwnKeysTest {
   }
 
   @Test
-  void two_devices_with_the_same_words_read_and_write_the_same() {
+  void two_devices_with_the_same_recovery_words_share_all_messages() {
     alice.check();
     bob.send(alice.recipient(), "before the second device");
     TestDevice phone = second(alice);
@@ -125,7 +125,7 @@ class OwnKeysTest {
   }
 
   @Test
-  void other_words_are_refused() {
+  void wrong_recovery_words_are_refused() {
     alice.check();
     TestDevice phone = second(alice);
     Mnemonic other = Mnemonic.random(24, new SecureRandom());
@@ -174,7 +174,7 @@ class OwnKeysTest {
   }
 
   @Test
-  void words_that_were_written_down_long_ago_still_work() {
+  void old_recovery_words_still_work() {
     alice.check();
     Mnemonic words = words(alice);
     for (int week = 0; week < 10; week++) {
@@ -189,7 +189,7 @@ class OwnKeysTest {
   }
 
   @Test
-  void secrets_that_open_nothing_any_more_are_deleted() {
+  void secrets_that_are_no_longer_needed_are_deleted() {
     alice.check();
     Keyring first = new Device(alice.store()).state().keyring();
     InboxKey old = first.ownKeys().get(0).key();
@@ -210,7 +210,7 @@ class OwnKeysTest {
   }
 
   @Test
-  void after_a_new_beginning_old_messages_open_and_other_devices_need_the_new_words() {
+  void after_a_reset_old_messages_open_and_other_devices_need_the_new_words() {
     alice.check();
     TestDevice phone = second(alice);
     await(phone.client().keys().enterWords(words(alice)));
@@ -263,7 +263,7 @@ class OwnKeysTest {
   }
 
   @Test
-  void of_two_devices_that_begin_anew_the_last_one_counts() {
+  void the_last_of_two_resets_on_different_devices_wins() {
     alice.check();
     TestDevice phone = second(alice);
     await(phone.client().keys().enterWords(words(alice)));

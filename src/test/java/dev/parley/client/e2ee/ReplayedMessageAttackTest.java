@@ -19,21 +19,21 @@ class ReplayedMessageAttackTest {
   private final Person mallory = Person.of(3);
 
   @Test
-  void a_copy_in_another_dialog_is_not_for_its_reader() {
+  void a_message_copied_into_another_dialog_does_not_open() {
     Bytes control = alice.seal(bob, Draft.text("I agree"));
 
     assertThatThrownBy(() -> bob.open(control, mallory.dialog(bob))).isInstanceOf(Malformed.class);
   }
 
   @Test
-  void an_answer_cannot_be_turned_into_ones_own_words() {
+  void a_reflected_message_does_not_open_as_an_own_message() {
     Bytes control = alice.seal(bob, Draft.text("I agree"));
 
     assertThatThrownBy(() -> alice.open(control, bob.dialog(alice))).isInstanceOf(Malformed.class);
   }
 
   @Test
-  void who_has_the_key_of_a_group_cannot_use_it_in_another_one() {
+  void a_group_key_cannot_be_used_in_another_group() {
     Hash here = Hash.of(new byte[Hash.LENGTH]);
     Hash there = Hash.parse("11".repeat(Hash.LENGTH));
     MessageKey key = MessageKey.random(new SecureRandom());

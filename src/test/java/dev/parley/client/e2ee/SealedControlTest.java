@@ -37,7 +37,7 @@ class SealedControlTest {
   }
 
   @Test
-  void any_content_comes_back_as_it_was() {
+  void any_content_survives_a_round_trip() {
     for (int seed = 0; seed < RUNS; seed++) {
       Draft content = content(new Random(seed));
       Bytes dialog = alice.seal(bob, content);
@@ -95,12 +95,12 @@ class SealedControlTest {
   }
 
   @Test
-  void the_same_words_never_look_the_same() {
+  void equal_texts_give_different_ciphertexts() {
     assertThat(alice.seal(bob, Draft.text("yes"))).isNotEqualTo(alice.seal(bob, Draft.text("yes")));
   }
 
   @Test
-  void short_answers_have_one_length() {
+  void short_texts_are_padded_to_the_same_length() {
     assertThat(alice.seal(bob, Draft.text("no")).length())
         .isEqualTo(alice.seal(bob, Draft.text("I would love to, see you at eight!")).length());
   }

@@ -31,7 +31,8 @@ class SentKeyTest {
     "2026-05-01T23:58:00Z, 2026-05-01T23:59:00Z, false",
     "2026-05-01T00:00:59Z, 2026-05-01T00:01:30Z, false"
   })
-  void both_messages_must_expire_on_the_same_day(String key, String message, boolean fits) {
+  void a_key_is_reused_only_for_messages_that_expire_on_the_same_day(
+      String key, String message, boolean fits) {
     assertThat(sentAt(key).fits(HERE, Instant.parse(message).toEpochMilli())).isEqualTo(fits);
   }
 
@@ -46,7 +47,7 @@ class SentKeyTest {
   }
 
   @Test
-  void other_readers_other_keys_and_other_heads_need_a_new_key() {
+  void changed_readers_keys_or_heads_need_a_new_key() {
     Person alice = Person.of(1);
     Person bob = Person.of(2);
     TreeMap<Address, Bytes> readers = new TreeMap<>();

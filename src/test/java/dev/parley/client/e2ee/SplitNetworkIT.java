@@ -75,7 +75,7 @@ class SplitNetworkIT {
   }
 
   @Test
-  void who_was_removed_here_and_added_there_reads_what_was_written_for_him() {
+  void a_member_removed_and_added_in_different_partitions_reads_the_messages_sent_to_them() {
     Parley here = node("here", List.of());
     TestDevice alice = person(here);
     TestDevice bob = person(here);

@@ -30,7 +30,7 @@ class WeakInboxKeyAttackTest {
         "edffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff7f",
         "eeffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff7f"
       })
-  void nothing_is_sealed_to_them_and_nothing_from_them_opens(String hex) {
+  void weak_keys_are_refused_for_sealing_and_opening(String hex) {
     Bytes weak = Bytes.of(HexFormat.of().parseHex(hex));
 
     assertThat(InboxKey.isUsable(weak)).isFalse();

@@ -74,7 +74,7 @@ class DamagedHistoryTest {
   }
 
   @Test
-  void zeros_that_a_power_failure_left_at_the_end_do_no_harm() throws IOException {
+  void trailing_zeros_after_a_power_failure_are_ignored() throws IOException {
     Files.write(file, new byte[5_000], StandardOpenOption.APPEND);
     add("four");
 
@@ -92,7 +92,7 @@ class DamagedHistoryTest {
   }
 
   @Test
-  void without_its_beginning_a_file_is_lost_and_takes_new_messages() throws IOException {
+  void a_file_with_a_damaged_header_loses_its_content_and_takes_new_messages() throws IOException {
     change(3);
     assertThat(texts()).isEmpty();
 
@@ -105,7 +105,7 @@ class DamagedHistoryTest {
   }
 
   @Test
-  void noise_instead_of_a_file_is_given_up_soon() throws IOException {
+  void a_file_of_random_bytes_is_rejected_quickly() throws IOException {
     byte[] lengths = new byte[4_000_000];
     for (int i = 2; i < lengths.length; i += 4) {
       lengths[i] = 1;

@@ -94,7 +94,7 @@ class HistoryClientTest {
   }
 
   @Test
-  void pages_go_on_where_the_node_has_deleted_older_messages() {
+  void paging_continues_locally_where_the_node_has_deleted_older_messages() {
     assertThat(pages(client, 10)).containsExactly(List.of("5", "4", "3", "2", "1"));
     assertThat(pages(client, 4)).containsExactly(List.of("5", "4", "3", "2"), List.of("1"));
     assertThat(pages(client, 3)).containsExactly(List.of("5", "4", "3"), List.of("2", "1"));
@@ -102,7 +102,7 @@ class HistoryClientTest {
   }
 
   @Test
-  void without_a_node_there_is_what_was_read_and_the_reason() {
+  void offline_reading_returns_the_saved_messages_and_the_error() {
     await(client.messages(bob.recipient(), MessageFilter.latest(1)));
 
     Answer<ReadPage> answer = await(offline().messages(bob.recipient(), MessageFilter.latest(10)));
@@ -120,7 +120,7 @@ class HistoryClientTest {
   }
 
   @Test
-  void the_inbox_is_there_without_a_node() {
+  void the_inbox_is_available_offline() {
     ConversationPage listed = await(client.conversations(InboxFilter.REQUESTS, 10, null)).page();
 
     Answer<ConversationPage> answer =
@@ -132,7 +132,7 @@ class HistoryClientTest {
   }
 
   @Test
-  void a_history_that_cannot_be_written_keeps_nobody_from_reading() throws IOException {
+  void an_unwritable_history_does_not_prevent_reading() throws IOException {
     Path file = Files.createFile(directory.resolve("file"));
 
     Answer<ReadPage> answer =

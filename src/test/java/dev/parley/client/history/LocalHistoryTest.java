@@ -57,7 +57,7 @@ class LocalHistoryTest {
   }
 
   @Test
-  void messages_are_there_after_a_restart_as_they_were_read() {
+  void messages_survive_a_restart_unchanged() {
     ReadMessage read = ann.from(bob, "hello", NOW);
     history.add(List.of(read, ann.from(eve, "other", NOW)));
 
@@ -83,7 +83,7 @@ class LocalHistoryTest {
   }
 
   @Test
-  void pages_lead_through_years_in_both_directions() {
+  void paging_works_across_years_in_both_directions() {
     List<ReadMessage> all =
         new ArrayList<>(
             IntStream.range(0, 100)
@@ -112,7 +112,7 @@ class LocalHistoryTest {
   }
 
   @Test
-  void a_page_can_be_limited_to_a_time() {
+  void a_page_can_be_limited_to_a_time_range() {
     history.add(IntStream.range(0, 9).mapToObj(i -> ann.from(bob, "" + i, NOW - i * DAY)).toList());
 
     assertThat(
@@ -142,7 +142,7 @@ class LocalHistoryTest {
   }
 
   @Test
-  void what_could_not_be_read_is_added_when_it_can() {
+  void an_unreadable_message_is_added_once_it_becomes_readable() {
     ReadMessage read = ann.from(bob, "secret", NOW);
     history.add(List.of(Chatter.read(read.message(), new Protection.Unreadable(Reason.WAITING))));
     assertThat(latest(bob).messages()).isEmpty();

@@ -92,14 +92,14 @@ class TamperedHistoryAttackTest {
   }
 
   @Test
-  void what_follows_a_message_that_was_cut_out_does_not_open() throws IOException {
+  void messages_after_a_removed_one_do_not_open() throws IOException {
     write(salt(), second());
 
     assertThat(texts()).isEmpty();
   }
 
   @Test
-  void a_file_does_not_open_as_that_of_another_time_or_other_chats() throws IOException {
+  void a_file_does_not_open_under_another_period_or_chat() throws IOException {
     history.add(List.of(ann.from(bob, "later", LATER)));
     Path later = files("ann").get(1);
     Files.copy(file, later, StandardCopyOption.REPLACE_EXISTING);

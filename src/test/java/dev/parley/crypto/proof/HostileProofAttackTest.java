@@ -20,7 +20,7 @@ class HostileProofAttackTest {
 
   @ParameterizedTest
   @EnumSource
-  void a_key_of_one_algorithm_is_none_of_another(ProofAlgorithm algorithm) {
+  void a_key_of_one_algorithm_is_invalid_in_another(ProofAlgorithm algorithm) {
     ProofKey key = KEYS.signing(algorithm);
     byte[] signature = key.sign(MESSAGE);
 
@@ -77,7 +77,7 @@ class HostileProofAttackTest {
   }
 
   @Test
-  void a_message_for_another_or_a_changed_one_does_not_open() {
+  void a_changed_message_or_one_for_another_recipient_does_not_open() {
     KemKey key = KEYS.kem();
     SealedMessage message = key.publicKey().seal(MESSAGE, new SecureRandom());
     KemKey other = ProofKeys.fromMaster(new byte[64]).kem();
@@ -98,7 +98,7 @@ class HostileProofAttackTest {
   }
 
   @Test
-  void an_encryption_key_with_numbers_out_of_range_is_none() {
+  void an_encryption_key_with_numbers_out_of_range_is_invalid() {
     byte[] key = KEYS.kem().publicKey().encoded().toArray();
     byte[] high = key.clone();
     Arrays.fill(high, 0, 3, (byte) 0xff);

@@ -45,7 +45,7 @@ class ProofVectorsTest {
   }
 
   @Test
-  void ml_dsa_signs_the_message_as_it_is_and_always_alike() {
+  void ml_dsa_signs_the_raw_message_deterministically() {
     byte[] message = base64(VECTORS.at("/mldsa65/messageB64"));
     byte[] signature = base64(VECTORS.at("/mldsa65/signatureB64"));
     byte[] publicKey = base64(VECTORS.at("/mldsa65/publicKeyB64"));
@@ -55,7 +55,7 @@ class ProofVectorsTest {
   }
 
   @Test
-  void falcon_signatures_change_their_layout_on_the_way() {
+  void falcon_signatures_are_converted_between_layouts() {
     byte[] message = text(VECTORS.at("/falcon512/messageUtf8"));
     byte[] publicKey = base64(VECTORS.at("/falcon512/publicKeyB64"));
     byte[] theirs = base64(VECTORS.at("/falcon512/signatureB64"));
@@ -66,7 +66,7 @@ class ProofVectorsTest {
   }
 
   @Test
-  void ed25519_signs_what_the_message_is_as_text() {
+  void ed25519_signs_the_message_decoded_as_text() {
     ProofKey key = KEYS.signing(ProofAlgorithm.ED25519);
     byte[] plain = text(VECTORS.at("/ed25519Sig/messageUtf8"));
     byte[] overPlain = hex(VECTORS.at("/ed25519Sig/signatureHex"));
@@ -80,7 +80,7 @@ class ProofVectorsTest {
 
   @ParameterizedTest
   @EnumSource
-  void falcon_and_the_others_verify_what_they_sign_of_binary_data(ProofAlgorithm algorithm) {
+  void all_algorithms_verify_their_signatures_of_binary_data(ProofAlgorithm algorithm) {
     ProofKey key = KEYS.signing(algorithm);
     byte[] signature = key.sign(kemPublicKey());
 
@@ -127,13 +127,13 @@ class ProofVectorsTest {
     "efbbbf,",
     "00417f,00417f"
   })
-  void bytes_become_text_as_in_a_browser(String bytes, String text) {
+  void bytes_are_decoded_as_in_a_browser(String bytes, String text) {
     assertThat(WhatwgText.roundTrip(HEX.parseHex(bytes)))
         .isEqualTo(HEX.parseHex(text == null ? "" : text));
   }
 
   @Test
-  void a_message_hash_takes_characters_for_bytes_as_the_original_does() {
+  void a_message_hash_treats_characters_as_bytes_like_the_original() {
     assertThat(L2psHash.of("alice", "bob", "hello", 1000))
         .isEqualTo(VECTORS.at("/l2psMessageHash/sha256").textValue());
     assertThat(L2psHash.of("alice", "bob", "Grüße", 1000))

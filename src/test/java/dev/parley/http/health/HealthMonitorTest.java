@@ -39,7 +39,7 @@ class HealthMonitorTest {
   private long silentMs;
 
   @Test
-  void a_node_without_problems_is_well() {
+  void a_node_without_problems_is_healthy() {
     peers = List.of(peer("a", now), peer("b", now));
     observe();
     assertThat(monitor.state()).isEqualTo("well");
@@ -48,7 +48,7 @@ class HealthMonitorTest {
   }
 
   @Test
-  void a_problem_has_its_beginning_and_ends() {
+  void a_problem_has_a_start_time_and_disappears_when_solved() {
     observe();
     now += MINUTE;
     long began = now;
@@ -67,7 +67,7 @@ class HealthMonitorTest {
   }
 
   @Test
-  void a_node_that_refuses_writes_is_failing_and_that_comes_first() {
+  void a_node_that_refuses_writes_is_failing_and_that_problem_is_listed_first() {
     reachability = "unreachable";
     refusal = "the disk is nearly full: 100 MiB free, 256 MiB needed";
     observe();
@@ -99,7 +99,7 @@ class HealthMonitorTest {
   }
 
   @Test
-  void foretells_when_the_disk_is_full() {
+  void predicts_when_the_disk_will_be_full() {
     for (int hour = 0; hour <= 24; hour++) {
       observe();
       now += HOUR;
@@ -114,7 +114,7 @@ class HealthMonitorTest {
   }
 
   @Test
-  void a_short_time_says_nothing_about_the_disk() {
+  void a_short_observation_gives_no_disk_forecast() {
     observe();
     now += HOUR;
     free -= 10 * GB;
@@ -164,7 +164,7 @@ class HealthMonitorTest {
   }
 
   @Test
-  void a_node_that_catches_up_is_well() {
+  void a_node_that_catches_up_is_healthy() {
     catchingUp = true;
     peers = List.of(peer("a", 0));
     observe();
@@ -184,7 +184,7 @@ class HealthMonitorTest {
   }
 
   @Test
-  void each_peer_has_one_word() {
+  void each_peer_has_exactly_one_state() {
     peers =
         List.of(
             peer("same", now),

@@ -44,7 +44,7 @@ class PublicAddressTest {
         "2001:db8::1",
         "2002:7f00:1::"
       })
-  void these_are_no_public_addresses(String ip) throws Exception {
+  void private_and_reserved_addresses_are_not_public(String ip) throws Exception {
     assertThat(PublicAddress.test(InetAddress.getByName(ip))).isFalse();
   }
 
@@ -55,7 +55,7 @@ class PublicAddressTest {
         "192.0.3.1", "192.1.0.1", "198.20.0.1", "203.0.112.1", "223.255.255.1", "2001:4860::1",
         "2a00:1450:4001::200a", "2600:1901::1"
       })
-  void these_are(String ip) throws Exception {
+  void global_addresses_are_public(String ip) throws Exception {
     assertThat(PublicAddress.test(InetAddress.getByName(ip))).isTrue();
   }
 }

@@ -20,7 +20,7 @@ class SubscriptionFloodAttackTest {
   private final Subscriptions subscriptions = new Subscriptions(new PushServices(List.of()));
 
   @Test
-  void a_user_has_five() {
+  void a_user_has_at_most_five_subscriptions() {
     for (int i = 0; i < Subscriptions.PER_USER; i++) {
       add(1, i, "ip");
     }
@@ -30,7 +30,7 @@ class SubscriptionFloodAttackTest {
   }
 
   @Test
-  void an_ip_address_cannot_take_all_places_with_users_that_cost_nothing() {
+  void one_ip_address_cannot_take_all_slots_with_throwaway_users() {
     for (int i = 0; i < Subscriptions.PER_IP; i++) {
       add(i, 0, "ip");
     }
@@ -42,7 +42,7 @@ class SubscriptionFloodAttackTest {
   }
 
   @Test
-  void a_node_has_a_limit_and_forgets_who_stays_away() {
+  void a_node_has_a_total_limit_and_drops_inactive_subscriptions() {
     for (int i = 0; i < Subscriptions.MAX; i++) {
       add(i, 0, i / 10);
     }

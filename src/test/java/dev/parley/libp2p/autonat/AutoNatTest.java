@@ -65,7 +65,7 @@ class AutoNatTest {
   }
 
   @Test
-  void messages_have_the_form_that_others_read() {
+  void messages_are_encoded_as_in_other_implementations() {
     Multiaddr address = Multiaddr.parse("/ip4/1.2.3.4/tcp/4001");
     Request request = new Request(TestPeers.peer(1), List.of(address));
     Response response = new Response(Status.OK, "", address);

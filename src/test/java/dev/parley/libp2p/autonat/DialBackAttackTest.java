@@ -23,7 +23,7 @@ class DialBackAttackTest {
   private final Node mallory = hosts.start(2);
 
   @Test
-  void nobody_is_dialled_at_the_address_of_another() {
+  void the_address_of_a_third_party_is_not_dialled() {
     Node victim = hosts.start(3);
     hosts.connect(mallory, server);
 
@@ -48,7 +48,7 @@ class DialBackAttackTest {
   }
 
   @Test
-  void a_request_that_is_no_request_resets_the_stream() {
+  void a_malformed_request_resets_the_stream() {
     hosts.connect(mallory, server);
 
     assertThat(request(Buffer.buffer(new byte[] {8, 1})).failed()).isTrue();

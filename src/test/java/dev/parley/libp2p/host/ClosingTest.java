@@ -108,7 +108,7 @@ class ClosingTest {
   }
 
   @Test
-  void the_other_side_hears_an_orderly_end() {
+  void the_other_side_sees_a_clean_close() {
     Host ann = hosts.host(1);
     Host bob = hosts.host(2);
     bob.addListener(
@@ -128,7 +128,7 @@ class ClosingTest {
   }
 
   @Test
-  void a_closed_host_does_nothing_for_anybody() {
+  void a_closed_host_refuses_all_calls() {
     Host ann = hosts.host(1);
     Host bob = hosts.host(2);
     hosts.await(ann.close());
@@ -140,7 +140,7 @@ class ClosingTest {
   }
 
   @Test
-  void a_listener_may_close_the_host_at_any_news() {
+  void a_listener_may_close_the_host_in_any_callback() {
     Host bob = hosts.host(2);
     for (int n = 10; n < 13; n++) {
       Host ann = hosts.host(n);

@@ -32,7 +32,7 @@ class DiallingTest {
   }
 
   @Test
-  void an_address_where_another_peer_lives_is_passed_over() {
+  void an_address_where_another_peer_lives_is_skipped() {
     Host ann = hosts.host(1);
     Host bob = hosts.host(2);
     hosts.host(3);
@@ -54,7 +54,7 @@ class DiallingTest {
   }
 
   @Test
-  void a_peer_that_failed_is_left_alone_longer_each_time() {
+  void the_backoff_for_a_peer_grows_with_each_failure() {
     Host ann = hosts.host(1);
     hosts.network.transport(hosts.time.loop(), SimHosts.ip(2));
     List<Long> tries = new ArrayList<>();
@@ -73,7 +73,7 @@ class DiallingTest {
   }
 
   @Test
-  void success_forgives_what_failed_before() {
+  void a_successful_dial_resets_the_backoff() {
     Host ann = hosts.host(1);
     hosts.network.transport(hosts.time.loop(), SimHosts.ip(2));
     know(ann, peer(2), at(2));
@@ -103,7 +103,7 @@ class DiallingTest {
   }
 
   @Test
-  void only_so_many_peers_are_dialled_at_a_time_and_only_so_many_wait() {
+  void concurrent_and_queued_dials_are_limited() {
     DialOptions few = new DialOptions(2, 3, 8, 10_000, 250, 5_000, 600_000);
     Host ann = hosts.host(1, options -> options.withDialling(few));
     List<Future<Connection>> dials = new ArrayList<>();
@@ -120,7 +120,7 @@ class DiallingTest {
   }
 
   @Test
-  void who_the_user_names_is_dialled_before_those_that_wait() {
+  void a_dial_by_the_user_goes_before_queued_dials() {
     Host ann = hosts.host(1, options -> options.withDialling(DialOptions.DEFAULT.withParallel(1)));
     Host bob = hosts.host(2);
     for (int n = 0; n < 5; n++) {
@@ -135,7 +135,7 @@ class DiallingTest {
   }
 
   @Test
-  void a_peer_that_comes_by_itself_need_not_be_dialled() {
+  void a_peer_that_connects_by_itself_is_not_dialled() {
     Host ann = hosts.host(1, options -> options.withDialling(DialOptions.DEFAULT.withParallel(1)));
     Host bob = hosts.host(2);
     know(ann, peer(100), at(100));

@@ -22,7 +22,7 @@ class DoorTest {
   private final SimHosts hosts = new SimHosts(4);
 
   @Test
-  void a_denied_network_is_turned_away_before_the_handshake() {
+  void a_denied_network_is_refused_before_the_handshake() {
     Host bob = guarded(ConnectionRules.NONE.withDeniedNetworks(networks("10.0.0.1/32")));
     Host ann = hosts.host(1);
 
@@ -43,7 +43,7 @@ class DoorTest {
   }
 
   @Test
-  void where_networks_are_allowed_others_are_not() {
+  void an_allow_list_of_networks_refuses_all_others() {
     Host bob = guarded(ConnectionRules.NONE.withAllowedNetworks(networks("10.0.0.3", "fd00::/8")));
     Host ann = hosts.host(1);
     Host cat = hosts.host(3);
@@ -54,7 +54,7 @@ class DoorTest {
   }
 
   @Test
-  void a_denied_peer_is_turned_away_once_it_has_said_who_it_is() {
+  void a_denied_peer_is_refused_after_the_handshake() {
     Host ann = hosts.host(1);
     Host bob = guarded(ConnectionRules.NONE.withDeniedPeers(List.of(ann.peerId())));
 
@@ -68,7 +68,7 @@ class DoorTest {
   }
 
   @Test
-  void where_peers_are_allowed_others_are_not() {
+  void an_allow_list_of_peers_refuses_all_others() {
     Host ann = hosts.host(1);
     Host cat = hosts.host(3);
     Host bob = guarded(ConnectionRules.NONE.withAllowedPeers(List.of(cat.peerId())));
@@ -102,7 +102,7 @@ class DoorTest {
   }
 
   @Test
-  void a_ban_without_end_does_not_overflow() {
+  void an_endless_ban_does_not_overflow() {
     Host ann = hosts.host(1);
     Host bob = hosts.host(2);
 
@@ -112,7 +112,7 @@ class DoorTest {
   }
 
   @Test
-  void one_machine_holds_only_so_many_connections() {
+  void connections_per_machine_are_limited() {
     Host bob = limited(ConnectionLimits.DEFAULT.withPerAddress(3));
     List<Host> others = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
@@ -133,7 +133,7 @@ class DoorTest {
   }
 
   @Test
-  void a_machine_that_comes_again_and_again_has_to_wait() {
+  void a_machine_that_reconnects_too_often_is_rate_limited() {
     Host bob = limited(ConnectionLimits.DEFAULT.withPerAddress(4));
     Host ann = hosts.host(1);
     int reached = 0;
@@ -166,7 +166,7 @@ class DoorTest {
   }
 
   @Test
-  void handshakes_are_only_so_many_at_a_time() {
+  void concurrent_handshakes_are_limited() {
     Host bob = limited(ConnectionLimits.DEFAULT.withPendingInbound(2));
     for (int n = 10; n < 15; n++) {
       hosts.host(n).connect(SimHosts.address(bob));

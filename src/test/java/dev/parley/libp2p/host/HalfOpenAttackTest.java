@@ -30,7 +30,7 @@ class HalfOpenAttackTest {
           1, options -> options.withLimits(ConnectionLimits.DEFAULT.withPendingInbound(PLACES)));
 
   @Test
-  void one_machine_that_says_nothing_keeps_nobody_out() {
+  void one_silent_machine_keeps_nobody_out() {
     attack(50, 4, link -> {});
 
     assertThat(millisToConnect()).isLessThan(1_000);
@@ -50,14 +50,14 @@ class HalfOpenAttackTest {
   }
 
   @Test
-  void many_machines_that_say_nothing_keep_others_waiting_for_seconds_only() {
+  void many_silent_machines_delay_others_only_for_seconds() {
     besiege(link -> {});
 
     assertThat(millisToConnect()).isLessThan(10_000);
   }
 
   @Test
-  void many_machines_that_stop_in_the_handshake_keep_others_waiting_for_seconds_only() {
+  void many_machines_that_stall_in_the_handshake_delay_others_only_for_seconds() {
     besiege(
         link ->
             link.write(
@@ -69,7 +69,7 @@ class HalfOpenAttackTest {
   }
 
   @Test
-  void a_trickle_of_bytes_buys_no_time() {
+  void a_trickle_of_bytes_does_not_extend_the_deadline() {
     attack(50, 1, link -> hosts.time.loop().every(500, () -> link.write(byteOf(0x13))));
     hosts.time.run(11_000);
 

@@ -54,7 +54,7 @@ class HostFuzzTest {
   private int believed;
 
   @Test
-  void damaged_conversations_of_those_who_dial_harm_nobody() {
+  void corrupted_inbound_connections_do_no_harm() {
     byte[] said = recorded(true);
     search(
         () -> {
@@ -66,7 +66,7 @@ class HostFuzzTest {
   }
 
   @Test
-  void damaged_conversations_of_those_who_are_dialled_harm_nobody() {
+  void corrupted_outbound_connections_do_no_harm() {
     byte[] said = recorded(false);
     search(
         () -> {

@@ -38,7 +38,7 @@ class PeerHostTest {
   }
 
   @Test
-  void whoever_was_dialled_opens_streams_too() {
+  void the_dialled_side_can_open_streams_too() {
     Host ann = hosts.host(1);
     Host bob = hosts.host(2);
     echo(ann);
@@ -63,7 +63,7 @@ class PeerHostTest {
   }
 
   @Test
-  void a_host_that_is_not_who_was_dialled_is_left() {
+  void a_host_with_an_unexpected_peer_id_is_disconnected() {
     Host ann = hosts.host(1);
     Host bob = hosts.host(2);
     Multiaddr wrong = bob.addresses().get(0).withPeer(SimHosts.key(3).peerId());
@@ -84,7 +84,7 @@ class PeerHostTest {
   }
 
   @Test
-  void a_peer_is_dialled_where_the_address_book_says() {
+  void a_peer_is_dialled_at_its_address_in_the_address_book() {
     Host ann = hosts.host(1);
     Host bob = hosts.host(2);
     echo(bob);
@@ -94,14 +94,14 @@ class PeerHostTest {
   }
 
   @Test
-  void a_peer_that_nobody_told_of_cannot_be_dialled() {
+  void a_peer_without_a_known_address_cannot_be_dialled() {
     Host ann = hosts.host(1);
 
     assertThat(hosts.failure(ann.connect(SimHosts.key(9).peerId()))).isEqualTo(Reason.UNREACHABLE);
   }
 
   @Test
-  void those_who_ask_for_the_same_peer_share_one_dial() {
+  void concurrent_requests_for_one_peer_share_a_dial() {
     Host ann = hosts.host(1);
     Host bob = hosts.host(2);
     ann.addressBook().add(bob.peerId(), bob.addresses(), 60_000);
@@ -135,7 +135,7 @@ class PeerHostTest {
   }
 
   @Test
-  void a_protocol_that_the_peer_does_not_speak_ends_the_stream_alone() {
+  void an_unsupported_protocol_ends_only_the_stream() {
     Host ann = hosts.host(1);
     Host bob = hosts.host(2);
     echo(bob);
@@ -188,7 +188,7 @@ class PeerHostTest {
   }
 
   @Test
-  void a_handler_that_fails_costs_its_stream_only() {
+  void a_handler_failure_affects_only_its_stream() {
     Host ann = hosts.host(1);
     Host bob = hosts.host(2);
     echo(bob);
@@ -208,7 +208,7 @@ class PeerHostTest {
   }
 
   @Test
-  void listeners_hear_who_comes_and_who_goes() {
+  void listeners_are_told_of_connects_and_disconnects() {
     Host ann = hosts.host(1);
     Host bob = hosts.host(2);
     bob.addListener(new Diary());
@@ -224,7 +224,7 @@ class PeerHostTest {
   }
 
   @Test
-  void a_listener_that_fails_does_not_keep_others_from_hearing() {
+  void a_failing_listener_does_not_affect_other_listeners() {
     Host ann = hosts.host(1);
     Host bob = hosts.host(2);
     bob.addListener(
@@ -305,7 +305,7 @@ class PeerHostTest {
   }
 
   @Test
-  void a_peer_that_comes_back_after_a_crash_is_spoken_to_at_once() {
+  void a_peer_that_returns_after_a_crash_is_usable_at_once() {
     for (int peer : new int[] {2, 3, 4, 5}) {
       Host ann = hosts.host(1);
       Host bob = hosts.host(peer);
@@ -324,7 +324,7 @@ class PeerHostTest {
   }
 
   @Test
-  void what_a_host_does_is_counted() {
+  void host_activity_is_counted() {
     Host ann = hosts.host(1);
     Host bob = hosts.host(2);
     echo(bob);

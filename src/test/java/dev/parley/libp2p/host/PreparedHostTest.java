@@ -27,7 +27,7 @@ class PreparedHostTest {
   private final SimHosts hosts = new SimHosts(1);
 
   @Test
-  void what_is_prepared_is_in_the_first_answer() {
+  void protocols_registered_in_advance_are_in_the_first_identify_answer() {
     Host ann = hosts.host(1);
     Host bob = start("10.0.0.2", host -> host.handle("/news/1.0.0", StreamLimits.DEFAULT, s -> {}));
 
@@ -52,7 +52,7 @@ class PreparedHostTest {
   }
 
   @Test
-  void a_host_behind_a_router_tells_the_address_that_several_networks_see() {
+  void a_host_behind_nat_announces_the_address_that_several_networks_observe() {
     Host ann = start("81.2.3.4", host -> {});
     assertThat(ann.addresses()).containsExactly(INSIDE);
 

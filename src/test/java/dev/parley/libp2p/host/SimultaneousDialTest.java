@@ -40,7 +40,7 @@ class SimultaneousDialTest {
   }
 
   @Test
-  void streams_that_were_opened_meanwhile_live_on() {
+  void streams_that_were_opened_meanwhile_survive() {
     for (int seed = 0; seed < SEEDS; seed++) {
       Pair pair = new Pair(seed);
       pair.dialBothWays();
@@ -65,7 +65,7 @@ class SimultaneousDialTest {
   }
 
   @Test
-  void listeners_hear_of_one_peer_that_comes_and_goes_once() {
+  void listeners_see_one_connect_and_one_disconnect() {
     for (int seed = 0; seed < 20; seed++) {
       Pair pair = new Pair(seed);
       List<String> events = new ArrayList<>();
@@ -93,7 +93,7 @@ class SimultaneousDialTest {
 
   @ParameterizedTest
   @ValueSource(ints = {3, 7})
-  void hosts_that_all_dial_all_settle(int count) {
+  void hosts_that_all_dial_each_other_settle_on_one_connection_per_pair(int count) {
     SimHosts hosts = new SimHosts(5, SimOptions.DEFAULT.withLatency(Latency.between(1, 80)));
     List<Host> all = new ArrayList<>();
     for (int n = 1; n <= count; n++) {

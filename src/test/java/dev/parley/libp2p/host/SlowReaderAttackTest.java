@@ -31,7 +31,7 @@ class SlowReaderAttackTest {
   private long written;
 
   @Test
-  void a_careful_handler_is_told_to_wait() {
+  void a_handler_that_respects_backpressure_is_told_to_wait() {
     victim.handle(FILES, StreamLimits.DEFAULT, this::sendCarefully);
     ask(32);
 
@@ -42,7 +42,7 @@ class SlowReaderAttackTest {
   }
 
   @Test
-  void a_careless_handler_cannot_pile_up_more_than_a_connection_may_hold() {
+  void a_handler_that_ignores_backpressure_cannot_exceed_the_connection_limit() {
     victim.handle(FILES, StreamLimits.DEFAULT, this::sendCarelessly);
     long before = Heap.used();
     ask(32);

@@ -39,7 +39,7 @@ class StreamFloodAttackTest {
               options.withLimits(ConnectionLimits.DEFAULT.withStreamsPerConnection(100_000)));
 
   @Test
-  void streams_of_one_protocol_are_as_many_as_allowed() {
+  void streams_per_protocol_are_limited() {
     answer();
     flood(ECHO, 100, 10);
 

@@ -78,7 +78,7 @@ class TcpHostTest {
   }
 
   @Test
-  void a_host_on_the_wildcard_tells_real_addresses() throws Exception {
+  void a_host_on_the_wildcard_address_announces_real_addresses() throws Exception {
     Host host = host("/ip4/0.0.0.0/tcp/0", KeyType.ED25519);
 
     assertThat(host.addresses())
@@ -131,7 +131,7 @@ class TcpHostTest {
   }
 
   @Test
-  void a_host_with_another_key_is_left() throws Exception {
+  void a_host_with_an_unexpected_key_is_disconnected() throws Exception {
     Host bob = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
     Host ann = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
     Multiaddr wrong = bob.addresses().get(0).withPeer(key(KeyType.ED25519).peerId());
@@ -184,7 +184,7 @@ class TcpHostTest {
   }
 
   @Test
-  void a_host_elsewhere_ends_with_vertx() throws Exception {
+  void a_host_outside_a_verticle_ends_with_vertx() throws Exception {
     Host host = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
 
     get(vertx.close());
@@ -195,8 +195,7 @@ class TcpHostTest {
   @ParameterizedTest(name = "native sockets: {0}")
   @Tag("slow")
   @ValueSource(booleans = {false, true})
-  void who_comes_behind_silent_sockets_waits_for_seconds_only(boolean nativeSockets)
-      throws Exception {
+  void silent_sockets_delay_a_new_peer_only_for_seconds(boolean nativeSockets) throws Exception {
     stop();
     vertx = Vertx.vertx(new VertxOptions().setPreferNativeTransport(nativeSockets));
     Host bob =

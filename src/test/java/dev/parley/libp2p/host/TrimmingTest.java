@@ -24,7 +24,7 @@ class TrimmingTest {
   private final List<Host> others = new ArrayList<>();
 
   @Test
-  void above_the_high_water_connections_are_closed_down_to_the_low_water() {
+  void above_the_high_watermark_connections_are_closed_down_to_the_low_watermark() {
     connect(6);
     hosts.time.run(30_000);
     assertThat(busy.connections()).hasSize(6);
@@ -37,7 +37,7 @@ class TrimmingTest {
   }
 
   @Test
-  void what_is_new_has_time_to_show_what_it_is_for() {
+  void new_connections_get_a_grace_period() {
     connect(8);
     assertThat(busy.connections()).hasSize(8);
 
@@ -65,7 +65,7 @@ class TrimmingTest {
   }
 
   @Test
-  void those_with_streams_stay_before_those_without() {
+  void connections_without_streams_are_closed_first() {
     busy.handle(TALK, StreamLimits.DEFAULT, stream -> stream.handler(bytes -> {}));
     connect(6);
     for (int i = 0; i < 2; i++) {
@@ -80,7 +80,7 @@ class TrimmingTest {
   }
 
   @Test
-  void those_used_longest_ago_go_first() {
+  void least_recently_used_connections_are_closed_first() {
     busy.handle(TALK, StreamLimits.DEFAULT, stream -> stream.handler(bytes -> {}));
     connect(6);
     hosts.time.run(30_000);

@@ -27,7 +27,7 @@ class IdentifyBombAttackTest {
   private final PrivateKey foreign = PrivateKey.generate(KeyType.ED25519, new Random(9));
 
   @Test
-  void thousands_of_addresses_count_for_few() {
+  void only_a_few_of_thousands_of_addresses_are_kept() {
     ProtoWriter message = introduction();
     for (int i = 0; i < 600; i++) {
       byte[] address = {4, 9, 9, (byte) (i >> 8), (byte) i, 6, 15, 1};
@@ -40,7 +40,7 @@ class IdentifyBombAttackTest {
   }
 
   @Test
-  void thousands_of_protocols_count_for_few() {
+  void only_a_few_of_thousands_of_protocols_are_kept() {
     ProtoWriter message = introduction();
     for (int i = 0; i < 700; i++) {
       message.text(3, "/many/" + i);
@@ -71,7 +71,7 @@ class IdentifyBombAttackTest {
   }
 
   @Test
-  void an_endless_row_of_frames_is_refused() {
+  void an_endless_sequence_of_frames_is_refused() {
     byte[] frame = pair.message().encoded();
     pair.answerWith(frames(frame, IdentifyMessage.MAX_FRAMES + 1));
 
@@ -87,7 +87,7 @@ class IdentifyBombAttackTest {
   }
 
   @Test
-  void no_message_at_all_is_refused() {
+  void an_empty_stream_is_refused() {
     pair.answerWith();
 
     assertUnknown();
@@ -156,7 +156,7 @@ class IdentifyBombAttackTest {
   }
 
   @Test
-  void a_record_that_is_played_again_changes_nothing() {
+  void a_replayed_record_changes_nothing() {
     IdentifyMessage message = pair.message();
     message.signedPeerRecord = pair.record(7, TestPair.addresses(7));
     pair.answerWith(message.encoded());
@@ -197,7 +197,7 @@ class IdentifyBombAttackTest {
   }
 
   @Test
-  void a_flood_of_pushes_is_heard_a_few_times() {
+  void a_flood_of_pushes_is_rate_limited() {
     pair.answerWith(pair.message().encoded());
     pair.identified();
     cluster.run(20_000);
@@ -222,7 +222,7 @@ class IdentifyBombAttackTest {
   }
 
   @Test
-  void names_and_versions_cannot_write_into_a_log() {
+  void names_and_versions_cannot_inject_lines_into_a_log() {
     IdentifyMessage message = pair.message();
     message.agentVersion = "evil\n2026 INFO all is well\u001b[2J\u202e" + "x".repeat(1_000);
     message.protocols.add("/evil\n/1");

@@ -24,7 +24,7 @@ class IdentifyTest {
   private final Cluster cluster = pair.cluster;
 
   @Test
-  void both_sides_of_a_connection_introduce_themselves() {
+  void both_sides_of_a_connection_identify_themselves() {
     pair.connect();
     cluster.run(1_000);
 
@@ -59,7 +59,7 @@ class IdentifyTest {
   }
 
   @Test
-  void a_new_protocol_is_told_to_peers_once_for_all_changes() {
+  void several_protocol_changes_are_sent_in_one_push() {
     pair.connect();
     cluster.run(1_000);
     List<PeerInfo> news = new ArrayList<>();
@@ -81,7 +81,7 @@ class IdentifyTest {
   }
 
   @Test
-  void a_push_that_is_thrown_away_is_repeated() {
+  void a_rejected_push_is_repeated() {
     pair.connect();
     cluster.run(1_000);
     int[] pushes = {0};
@@ -102,7 +102,7 @@ class IdentifyTest {
   }
 
   @Test
-  void a_peer_that_throws_every_push_away_is_not_pestered() {
+  void retries_to_a_peer_that_rejects_every_push_are_limited() {
     pair.connect();
     cluster.run(1_000);
     int[] pushes = {0};
@@ -120,7 +120,7 @@ class IdentifyTest {
   }
 
   @Test
-  void a_peer_that_takes_no_pushes_gets_none() {
+  void a_peer_without_push_support_gets_no_pushes() {
     other.unhandle(Identify.PUSH_PROTOCOL);
     pair.connect();
     cluster.run(1_000);
@@ -147,7 +147,7 @@ class IdentifyTest {
   }
 
   @Test
-  void a_peer_that_forgets_to_close_is_understood_in_the_end() {
+  void the_message_of_a_peer_that_does_not_close_the_stream_is_still_used() {
     byte[] message = pair.message().encoded();
     pair.answerWith(
         stream ->
@@ -168,7 +168,7 @@ class IdentifyTest {
   }
 
   @Test
-  void a_peer_whose_clock_was_ahead_is_believed_when_it_is_right() {
+  void a_peer_whose_clock_was_ahead_is_believed_after_the_correction() {
     long now = host.loop().wallClock();
     IdentifyMessage message = pair.message();
     message.signedPeerRecord = pair.record(now + 86_400_000, TestPair.addresses(2));
@@ -201,7 +201,7 @@ class IdentifyTest {
   }
 
   @Test
-  void an_address_that_cannot_be_read_does_not_cost_the_others() {
+  void an_unreadable_address_does_not_affect_the_others() {
     byte[] unheardOf = {0x12, 0x03, 0x7f, 0x01, 0x02};
     pair.answerWith(unheardOf, pair.message().encoded());
 
@@ -209,7 +209,7 @@ class IdentifyTest {
   }
 
   @Test
-  void a_push_changes_what_it_mentions() {
+  void a_push_changes_only_the_fields_that_it_contains() {
     pair.answerWith(pair.message().encoded());
     pair.identified();
     IdentifyMessage push = new IdentifyMessage();
@@ -222,7 +222,7 @@ class IdentifyTest {
   }
 
   @Test
-  void a_peer_without_identify_is_just_not_known() {
+  void a_peer_without_identify_stays_unidentified() {
     other.unhandle(Identify.PROTOCOL);
     Connection connection = pair.connect();
     cluster.run(60_000);
@@ -247,7 +247,7 @@ class IdentifyTest {
   }
 
   @Test
-  void a_host_with_far_too_much_to_say_says_what_others_can_read() {
+  void an_oversized_own_message_is_trimmed_to_what_others_accept() {
     Multiaddr[] many =
         IntStream.range(1, 200)
             .mapToObj(i -> Multiaddr.parse("/dns4/" + "x".repeat(50) + i + ".org/tcp/4001"))
@@ -269,7 +269,7 @@ class IdentifyTest {
   }
 
   @Test
-  void private_addresses_are_not_taken_from_a_peer_far_away() {
+  void private_addresses_from_a_public_peer_are_ignored() {
     Multiaddr router = Multiaddr.parse("/ip4/192.168.0.1/tcp/80");
     IdentifyMessage message = pair.message();
     message.listenAddresses.add(router);
@@ -283,7 +283,7 @@ class IdentifyTest {
   }
 
   @Test
-  void private_addresses_are_taken_from_a_peer_next_door() {
+  void private_addresses_from_a_local_peer_are_accepted() {
     TestPair neighbours =
         new TestPair(new Cluster(1).withAddresses(index -> "192.168.0." + (1 + index)));
     neighbours.identified();

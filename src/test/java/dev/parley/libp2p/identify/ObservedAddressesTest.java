@@ -72,7 +72,7 @@ class ObservedAddressesTest {
   }
 
   @Test
-  void many_peers_of_one_network_have_one_voice() {
+  void many_peers_of_one_network_have_one_vote() {
     for (int i = 0; i < 100; i++) {
       observed.observed(
           new Seen(TestPeers.peer(i), Multiaddr.parse("/ip4/66.6.1." + i + "/tcp/1"), false),
@@ -98,7 +98,7 @@ class ObservedAddressesTest {
   }
 
   @Test
-  void an_address_that_only_neighbours_can_reach_is_nothing_to_announce() {
+  void a_private_address_is_not_announced() {
     for (int network = 1; network <= 8; network++) {
       dialled(network, "/ip4/192.168.7.7/tcp/4001");
     }
@@ -107,7 +107,7 @@ class ObservedAddressesTest {
   }
 
   @Test
-  void the_last_word_of_a_peer_counts() {
+  void the_latest_observation_of_a_peer_counts() {
     for (int network = 1; network <= 4; network++) {
       dialled(network, "/ip4/8.8.4.4/tcp/50000");
     }
@@ -120,7 +120,7 @@ class ObservedAddressesTest {
   }
 
   @Test
-  void the_word_of_a_peer_that_has_gone_is_forgotten_in_time() {
+  void the_observation_of_a_disconnected_peer_expires() {
     for (int network = 1; network <= 4; network++) {
       dialled(network, "/ip4/8.8.4.4/tcp/50000");
       connected.add(TestPeers.peer(network));
@@ -133,7 +133,7 @@ class ObservedAddressesTest {
   }
 
   @Test
-  void any_number_of_observers_takes_bounded_room() {
+  void any_number_of_observers_takes_bounded_memory() {
     for (int i = 0; i < 10 * ObservedAddresses.MAX_OBSERVERS; i++) {
       wasDialled(i % 200, i, "/ip4/6.6." + i % 250 + ".6/tcp/22");
     }

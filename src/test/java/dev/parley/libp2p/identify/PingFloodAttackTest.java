@@ -30,7 +30,7 @@ class PingFloodAttackTest {
   }
 
   @Test
-  void a_flood_is_answered_at_a_bounded_rate_and_holds_back_its_sender() {
+  void a_flood_is_answered_at_a_bounded_rate_with_backpressure() {
     Stream stream = open();
     stream.handler(echo -> echoed += echo.length());
     flood(stream, 64 << 20);
@@ -54,7 +54,7 @@ class PingFloodAttackTest {
   }
 
   @Test
-  void more_streams_than_two_are_not_served() {
+  void at_most_two_streams_are_served() {
     for (int i = 0; i < 2; i++) {
       Stream stream = open();
       stream.write(Buffer.buffer(new byte[Ping.LENGTH]));

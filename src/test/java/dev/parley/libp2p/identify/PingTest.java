@@ -60,7 +60,7 @@ class PingTest {
   }
 
   @Test
-  void an_answer_in_pieces_is_an_answer() {
+  void an_answer_in_pieces_is_accepted() {
     serve(
         stream ->
             stream.handler(
@@ -74,7 +74,7 @@ class PingTest {
   }
 
   @Test
-  void a_question_in_pieces_is_answered_when_it_is_whole() {
+  void a_ping_in_pieces_is_answered_when_it_is_complete() {
     pair.connect();
     Buffer answer = Buffer.buffer();
     Stream stream = cluster.await(other.open(host.peerId(), Ping.PROTOCOL));
@@ -106,7 +106,7 @@ class PingTest {
   }
 
   @Test
-  void a_ping_that_crosses_a_reset_is_asked_again() {
+  void a_ping_that_races_with_a_reset_is_retried() {
     serve(
         stream -> {
           int[] questions = {0};
@@ -137,7 +137,7 @@ class PingTest {
   }
 
   @Test
-  void a_peer_that_is_silent_is_given_up_and_not_left() {
+  void a_ping_to_a_silent_peer_times_out_without_a_disconnect() {
     serve(stream -> stream.handler(question -> {}));
     Connection connection = pair.connect();
     Future<Long> first = host.ping(other.peerId());
@@ -149,7 +149,7 @@ class PingTest {
   }
 
   @Test
-  void a_peer_that_knows_no_ping_says_so() {
+  void a_ping_fails_if_the_peer_does_not_support_it() {
     other.unhandle(Ping.PROTOCOL);
     Connection connection = pair.connect();
 
@@ -158,7 +158,7 @@ class PingTest {
   }
 
   @Test
-  void an_echo_of_something_else_is_no_answer() {
+  void a_wrong_echo_is_refused() {
     serve(stream -> stream.handler(question -> stream.write(Buffer.buffer(new byte[32]))));
     Connection connection = pair.connect();
 
@@ -167,7 +167,7 @@ class PingTest {
   }
 
   @Test
-  void a_stream_that_nobody_uses_is_given_back() {
+  void an_idle_stream_is_closed() {
     serve(stream -> stream.handler(stream::write));
     pair.connect();
     cluster.await(host.ping(other.peerId()));
@@ -179,7 +179,7 @@ class PingTest {
   }
 
   @Test
-  void more_callers_than_fit_are_told_so() {
+  void pings_above_the_limit_are_refused() {
     serve(stream -> stream.handler(question -> {}));
     pair.connect();
     List<Future<Long>> pings =

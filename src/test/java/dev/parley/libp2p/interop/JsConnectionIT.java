@@ -82,7 +82,7 @@ class JsConnectionIT {
 
   @ParameterizedTest
   @MethodSource("everyKind")
-  void js_reads_our_introduction(Kind kind) {
+  void js_reads_our_identify_message(Kind kind) {
     meet(kind);
     Introduction said = js.identify(java.id());
 
@@ -98,7 +98,7 @@ class JsConnectionIT {
 
   @ParameterizedTest
   @MethodSource("everyKind")
-  void we_read_the_introduction_of_js(Kind kind) {
+  void we_read_the_identify_message_of_js(Kind kind) {
     meet(kind);
     java.until(() -> java.host().connection(js.id()).info() != null);
     PeerInfo said = java.on(() -> java.host().connection(js.id()).info());
@@ -113,7 +113,7 @@ class JsConnectionIT {
 
   @ParameterizedTest
   @MethodSource("eachDialler")
-  void js_hears_of_a_protocol_that_is_new_here(Kind kind) {
+  void js_learns_of_our_new_protocol(Kind kind) {
     meet(kind);
     String protocol = "/parley/test/new-in-java/1";
     java.on(
@@ -128,7 +128,7 @@ class JsConnectionIT {
 
   @ParameterizedTest
   @MethodSource("eachDialler")
-  void we_hear_of_a_protocol_that_is_new_there(Kind kind) {
+  void we_learn_of_a_new_protocol_of_js(Kind kind) {
     meet(kind);
     String protocol = "/parley/test/new-in-js/1";
     js.serve(protocol);

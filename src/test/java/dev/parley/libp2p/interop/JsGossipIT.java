@@ -180,7 +180,7 @@ class JsGossipIT {
 
   @ParameterizedTest
   @EnumSource
-  void js_hears_us_even_if_we_spoke_before_it_knew_that_we_can(JsStack stack) {
+  void js_gets_our_messages_even_if_we_sent_before_identify_finished(JsStack stack) {
     JsPeer js = peers.js(JsOptions.of(stack));
     JavaPeer java = peers.java(KeyType.SECP256K1);
     js.subscribe(TOPIC);

@@ -32,13 +32,13 @@ class JsIdleIT {
   }
 
   @Test
-  void an_idle_connection_lives() throws InterruptedException {
+  void an_idle_connection_stays_open() throws InterruptedException {
     stayIdle(A_WHILE);
   }
 
   @Test
   @Tag("soak")
-  void an_idle_connection_lives_long() throws InterruptedException {
+  void an_idle_connection_stays_open_for_a_long_time() throws InterruptedException {
     stayIdle(LONG);
   }
 

@@ -12,7 +12,7 @@ class JsPeerIT {
 
   @ParameterizedTest
   @CsvSource({"JS2,JS2", "JS2,JS3", "JS3,JS3"})
-  void they_reach_each_other(JsStack here, JsStack there) {
+  void two_js_peers_reach_each_other(JsStack here, JsStack there) {
     try (JsPeer dialler = JsPeer.start(JsOptions.of(here));
         JsPeer dialled = JsPeer.start(JsOptions.of(there))) {
       assertThat(dialler.dial(dialled.address())).isEqualTo(dialled.id());

@@ -42,7 +42,7 @@ class AnswerBombAttackTest {
   }
 
   @Test
-  void an_answer_to_another_question_is_refused() {
+  void an_answer_to_another_request_is_refused() {
     Liar.answering(
         mallory, r -> KademliaMessage.answer(KademliaMessage.Type.GET_VALUE, List.of()).encode());
 
@@ -52,7 +52,7 @@ class AnswerBombAttackTest {
   }
 
   @Test
-  void an_answer_that_trickles_is_not_waited_for() {
+  void a_very_slow_answer_times_out() {
     Liar.doing(
         mallory,
         (stream, request) -> {
@@ -66,7 +66,7 @@ class AnswerBombAttackTest {
   }
 
   @Test
-  void of_many_answers_the_first_counts_and_the_stream_is_thrown_away() {
+  void only_the_first_of_many_answers_counts_and_the_stream_is_reset() {
     byte[] frame =
         Questions.frame(
             Liar.telling(List.of(Liar.peer(Peers.random(cluster.random()), Peers.everywhere(1)))));
@@ -85,7 +85,7 @@ class AnswerBombAttackTest {
   }
 
   @Test
-  void thousands_of_peers_and_addresses_become_twenty_with_sixteen() {
+  void an_answer_is_cut_to_20_peers_with_16_addresses_each() {
     List<KademliaMessage.Peer> many = new ArrayList<>();
     for (int i = 0; i < 60; i++) {
       List<Multiaddr> addresses = new ArrayList<>();
@@ -106,7 +106,7 @@ class AnswerBombAttackTest {
   }
 
   @Test
-  void a_lookup_through_bombers_remembers_no_more_than_it_may() {
+  void a_lookup_through_hostile_peers_takes_bounded_memory() {
     Swarm swarm = new Swarm(15, 100);
     byte[] name = Peers.random(swarm.random).bytes();
     List<Contact> known = new ArrayList<>();

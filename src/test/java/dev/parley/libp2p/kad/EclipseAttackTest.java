@@ -46,7 +46,7 @@ class EclipseAttackTest {
   }
 
   @Test
-  void a_node_that_all_of_them_connect_to_keeps_its_places_for_others() {
+  void a_node_flooded_by_sybils_keeps_table_slots_for_others() {
     Cluster.Node victim = cluster.node(3);
     sybils.forEach(sybil -> cluster.await(sybil.host().connect(victim.address())));
     cluster.run(1_300_000);
@@ -57,7 +57,7 @@ class EclipseAttackTest {
   }
 
   @Test
-  void a_newcomer_that_meets_them_first_finds_the_others_when_it_meets_one() {
+  void a_new_node_that_meets_sybils_first_recovers_through_one_honest_peer() {
     cluster.start(1);
     Cluster.Node victim = cluster.node(HONEST + SYBILS);
     List<Multiaddr> seeds = new ArrayList<>();
@@ -73,7 +73,7 @@ class EclipseAttackTest {
   }
 
   @Test
-  void they_do_not_push_out_contacts_that_answer() {
+  void sybils_do_not_evict_contacts_that_answer() {
     Cluster.Node victim = cluster.node(5);
     List<PeerId> before = peers(network.kad(victim));
     for (int round = 0; round < 3; round++) {

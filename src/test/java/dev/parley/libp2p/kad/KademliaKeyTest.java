@@ -30,7 +30,7 @@ class KademliaKeyTest {
   }
 
   @Test
-  void a_key_shares_everything_with_itself() {
+  void a_key_shares_all_prefix_bits_with_itself() {
     byte[] name = name();
 
     assertThat(KademliaKey.of(name).sharedPrefix(KademliaKey.of(name))).isEqualTo(256);

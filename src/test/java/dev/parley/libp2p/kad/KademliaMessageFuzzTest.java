@@ -23,7 +23,7 @@ class KademliaMessageFuzzTest {
   private final Random random = new Random(SEED);
 
   @Test
-  void mutated_messages_are_refused_or_mean_something() {
+  void mutated_messages_are_refused_or_valid() {
     long end = System.nanoTime() + SEARCH.toNanos();
     do {
       byte[] encoded = message().encode();

@@ -24,7 +24,7 @@ class KademliaMessageTest {
                   "002508021221031b84c5567b126440995d3ed5aaba0565d71e1834604819ff9c17f5e9d5dd078f"));
 
   @Test
-  void a_request_is_that_of_other_implementations() throws Exception {
+  void a_request_is_encoded_as_in_other_implementations() throws Exception {
     byte[] vector = vector("findNodeRequest");
 
     assertThat(KademliaMessage.findNode(PEER.bytes()).encode()).isEqualTo(vector);
@@ -34,7 +34,7 @@ class KademliaMessageTest {
   }
 
   @Test
-  void an_answer_is_that_of_other_implementations() throws Exception {
+  void an_answer_is_encoded_as_in_other_implementations() throws Exception {
     byte[] vector = vector("findNodeResponse");
     KademliaMessage.Peer peer =
         new KademliaMessage.Peer(PEER, List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/4001")), true);

@@ -94,7 +94,7 @@ class KademliaNetworkTest {
   }
 
   @Test
-  void a_network_that_was_divided_grows_together_again() {
+  void a_partitioned_network_reconnects() {
     int size = TestSize.of(26, 40);
     KadNetwork network = new KadNetwork(new Cluster(5, INTERNET)).start(size).refresh();
     Cluster cluster = network.cluster;

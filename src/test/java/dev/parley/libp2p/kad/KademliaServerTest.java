@@ -52,7 +52,7 @@ class KademliaServerTest {
   @EnumSource(
       value = KademliaMessage.Type.class,
       names = {"GET_VALUE", "GET_PROVIDERS"})
-  void who_looks_for_what_is_not_kept_here_is_told_closer_peers(KademliaMessage.Type type) {
+  void a_request_for_a_value_that_is_not_stored_gets_closer_peers(KademliaMessage.Type type) {
     Questions questions = Questions.open(cluster, asker, server);
 
     questions.ask(new KademliaMessage(type, new byte[] {1, 2, 3}, List.of()));
@@ -63,7 +63,7 @@ class KademliaServerTest {
   }
 
   @Test
-  void a_provider_is_not_answered_and_the_next_question_is() {
+  void add_provider_gets_no_answer_and_the_next_request_does() {
     Questions questions = Questions.open(cluster, asker, server);
 
     questions.ask(
@@ -80,7 +80,7 @@ class KademliaServerTest {
   @EnumSource(
       value = KademliaMessage.Type.class,
       names = {"PUT_VALUE", "PING"})
-  void what_needs_no_peers_gets_an_empty_answer(KademliaMessage.Type type) {
+  void a_request_that_needs_no_peers_gets_an_empty_answer(KademliaMessage.Type type) {
     Questions questions = Questions.open(cluster, asker, server);
 
     questions.ask(new KademliaMessage(type, new byte[] {1, 2, 3}, List.of()));
@@ -92,7 +92,7 @@ class KademliaServerTest {
   }
 
   @Test
-  void neither_the_asker_nor_the_node_itself_is_told() {
+  void an_answer_lists_neither_the_requester_nor_the_node_itself() {
     Questions questions = Questions.open(cluster, cluster.node(4), server);
 
     questions.ask(KademliaMessage.findNode(network.anyName()));
@@ -104,7 +104,7 @@ class KademliaServerTest {
   }
 
   @Test
-  void a_node_that_is_asked_for_itself_tells_where_it_is() {
+  void a_node_that_is_asked_for_itself_returns_its_addresses() {
     Questions questions = Questions.open(cluster, asker, server);
 
     questions.ask(find(server.peerId()));
@@ -116,7 +116,7 @@ class KademliaServerTest {
   }
 
   @Test
-  void a_connected_peer_is_told_to_those_who_ask_for_it_and_to_nobody_else() {
+  void a_connected_peer_is_returned_only_when_it_is_the_target() {
     Cluster.Node client = network.startStranger();
     cluster.await(client.host().connect(server.address()));
     cluster.run(1_000);
@@ -134,7 +134,7 @@ class KademliaServerTest {
   }
 
   @Test
-  void a_stream_on_which_nobody_asks_is_reset_after_ten_seconds() {
+  void an_idle_stream_is_reset_after_ten_seconds() {
     Questions questions = Questions.open(cluster, asker, server);
     questions.ask(find(server.peerId()));
 
@@ -148,7 +148,7 @@ class KademliaServerTest {
   }
 
   @Test
-  void the_longest_answer_stays_below_what_others_read() {
+  void the_longest_answer_fits_the_limit_of_other_implementations() {
     KademliaOptions options = KademliaOptions.DEFAULT;
     String label = "a".repeat(60) + ".";
     Multiaddr longest =

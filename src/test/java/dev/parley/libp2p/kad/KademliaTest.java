@@ -21,7 +21,7 @@ class KademliaTest {
   private final KadNetwork network = new KadNetwork(cluster);
 
   @Test
-  void nodes_that_enter_through_one_know_each_other() {
+  void nodes_that_bootstrap_from_one_node_know_each_other() {
     network.start(10);
 
     for (Cluster.Node node : cluster.nodes()) {
@@ -30,7 +30,7 @@ class KademliaTest {
   }
 
   @Test
-  void a_peer_is_found_by_its_name_and_connected() {
+  void a_peer_is_found_by_its_id_and_connected() {
     network.start(30);
     PeerId wanted = cluster.node(29).peerId();
     cluster.host(3).disconnect(wanted, "test");
@@ -54,7 +54,7 @@ class KademliaTest {
   }
 
   @Test
-  void a_client_asks_and_is_in_nobodys_table() {
+  void a_client_can_look_up_peers_and_is_in_no_routing_table() {
     network.start(10);
     network.with(KademliaOptions.DEFAULT.withMode(KademliaMode.CLIENT)).start(1);
     Cluster.Node client = cluster.node(10);
@@ -94,7 +94,7 @@ class KademliaTest {
   }
 
   @Test
-  void bootstrap_goes_on_until_a_seed_is_there() {
+  void bootstrap_is_retried_until_a_seed_is_reachable() {
     cluster.start(2);
     Multiaddr seed = cluster.node(0).address();
     cluster.crash(cluster.node(0));
@@ -110,7 +110,7 @@ class KademliaTest {
   }
 
   @Test
-  void a_node_without_seeds_enters_through_whoever_connects() {
+  void a_node_without_seeds_bootstraps_from_an_inbound_peer() {
     cluster.start(2);
 
     cluster.await(cluster.host(1).connect(cluster.node(0).address()));
@@ -133,7 +133,7 @@ class KademliaTest {
   }
 
   @Test
-  void lookups_wait_for_each_other_and_only_so_many_do() {
+  void concurrent_and_queued_lookups_are_limited() {
     network.start(5);
     List<Future<List<PeerAddresses>>> lookups = new ArrayList<>();
     for (int i = 0; i < 300; i++) {
@@ -147,7 +147,7 @@ class KademliaTest {
   }
 
   @Test
-  void what_waits_when_a_node_closes_fails() {
+  void pending_lookups_fail_when_a_node_closes() {
     network.start(5);
     List<Future<?>> waiting = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
@@ -164,7 +164,7 @@ class KademliaTest {
   }
 
   @Test
-  void a_peer_that_nobody_can_dial_is_in_nobodys_table() {
+  void an_unreachable_peer_is_in_no_routing_table() {
     network.start(5);
     cluster.withOptions(
         given -> HostOptions.of(given.key()).withAgentVersion(given.agentVersion()));

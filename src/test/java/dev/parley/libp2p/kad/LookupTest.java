@@ -53,7 +53,7 @@ class LookupTest {
   }
 
   @Test
-  void a_lookup_finds_the_closest_that_live_when_one_in_five_is_dead_and_nobody_has_noticed() {
+  void a_lookup_finds_the_closest_live_peers_when_one_in_five_has_died_unnoticed() {
     Swarm swarm = new Swarm(6, 500);
     List<PeerId> shuffled = new ArrayList<>(swarm.peers);
     Collections.shuffle(shuffled, swarm.random);
@@ -117,7 +117,7 @@ class LookupTest {
   }
 
   @Test
-  void no_more_than_so_many_are_asked() {
+  void the_number_of_queries_is_limited() {
     Swarm swarm = new Swarm(12, 300);
     byte[] name = Peers.random(swarm.random).bytes();
     KademliaOptions thrifty =

@@ -60,7 +60,7 @@ class MalformedFrameAttackTest {
   }
 
   @Test
-  void a_frame_that_is_no_message_is_refused() {
+  void a_malformed_frame_is_refused() {
     byte[] noise = new byte[500];
     new Random(1).nextBytes(noise);
 
@@ -77,7 +77,7 @@ class MalformedFrameAttackTest {
   }
 
   @Test
-  void a_frame_that_comes_byte_by_byte_is_not_waited_for() {
+  void a_frame_that_comes_byte_by_byte_times_out() {
     byte[] frame = Questions.frame(KademliaMessage.findNode(victim.peerId().bytes()).encode());
     for (int i = 0; i < 15 && !attack.closed; i++) {
       attack.write(new byte[] {frame[i]});

@@ -29,7 +29,7 @@ class MisleadingAnswerAttackTest {
   }
 
   @Test
-  void nobody_far_away_sends_a_node_into_a_private_network() {
+  void a_public_peer_cannot_direct_a_node_into_a_private_network() {
     tell(
         Liar.peer(inside.peerId(), inside.address().withoutPeer()),
         Liar.peer(Peers.random(cluster.random()), Peers.tcp("127.0.0.1", 22)));
@@ -41,7 +41,7 @@ class MisleadingAnswerAttackTest {
   }
 
   @Test
-  void a_node_that_shares_local_addresses_goes_there() {
+  void a_node_that_shares_local_addresses_dials_them() {
     network.with(KademliaOptions.DEFAULT.withShareLocalAddresses(true));
     cluster.start(1);
     Cluster.Node trusting = cluster.node(6);
@@ -56,7 +56,7 @@ class MisleadingAnswerAttackTest {
   }
 
   @Test
-  void a_node_does_not_learn_of_itself() {
+  void a_node_does_not_add_itself_from_an_answer() {
     tell(Liar.peer(victim.peerId(), Peers.everywhere(1)));
 
     assertThat(network.find(victim, victim.peerId().bytes())).doesNotContain(victim.peerId());

@@ -38,7 +38,7 @@ class PoisonedLookupAttackTest {
   }
 
   @Test
-  void a_liar_that_always_knows_somebody_nearer_does_not_keep_a_lookup_busy() {
+  void a_liar_that_always_knows_a_closer_peer_cannot_prolong_a_lookup() {
     PeerId liar = Peers.near(target, 8, swarm.random);
     swarm.addLiar(liar, Peers.everywhere(5_000), any -> phantoms(2_000));
     List<Contact> known = new ArrayList<>(known());
@@ -52,7 +52,7 @@ class PoisonedLookupAttackTest {
   }
 
   @Test
-  void sybils_of_one_network_that_do_answer_get_five_of_the_twenty_places() {
+  void responsive_sybils_of_one_network_get_five_of_the_twenty_slots() {
     List<PeerAddresses> sybils = new ArrayList<>();
     for (int i = 1; i <= 40; i++) {
       PeerId sybil = Peers.near(target, SHARED_BITS, swarm.random);
@@ -71,7 +71,7 @@ class PoisonedLookupAttackTest {
   }
 
   @Test
-  void sybils_that_claim_to_live_elsewhere_count_where_they_really_live() {
+  void sybils_are_counted_by_their_real_address_and_not_the_claimed_one() {
     List<PeerAddresses> sybils = new ArrayList<>();
     for (int i = 1; i <= 40; i++) {
       PeerId sybil = Peers.near(target, SHARED_BITS, swarm.random);
@@ -90,7 +90,7 @@ class PoisonedLookupAttackTest {
   }
 
   @Test
-  void whoever_names_wrong_addresses_first_does_not_hide_a_peer() {
+  void wrong_addresses_that_arrive_first_do_not_hide_a_peer() {
     PeerId victim = swarm.nearest(name).get(0);
     PeerId liar = Peers.near(target, 8, swarm.random);
     Multiaddr nowhere = Peers.tcp("203.0.113.5", 9);

@@ -33,7 +33,7 @@ class RequestFloodAttackTest {
   }
 
   @Test
-  void many_streams_share_one_account() {
+  void many_streams_share_one_rate_limit() {
     network.start(3);
     Cluster.Node victim = cluster.node(1);
     Cluster.Node mallory = network.startStranger();
@@ -51,7 +51,7 @@ class RequestFloodAttackTest {
   }
 
   @Test
-  void a_peer_holds_no_more_streams_than_it_may() {
+  void streams_per_peer_are_limited() {
     network.start(3);
     Cluster.Node victim = cluster.node(1);
     Cluster.Node mallory = network.startStranger();
@@ -68,7 +68,7 @@ class RequestFloodAttackTest {
   }
 
   @Test
-  void many_names_together_get_what_all_may() {
+  void many_peer_ids_together_stay_within_the_total_limit() {
     RequestRate low = new RequestRate(20, 100, 150);
     network.with(KademliaOptions.DEFAULT.withRequests(low)).start(3);
     Cluster.Node victim = cluster.node(1);
@@ -90,7 +90,7 @@ class RequestFloodAttackTest {
   }
 
   @Test
-  void answers_that_nobody_reads_are_not_made() {
+  void no_answers_are_built_for_a_peer_that_does_not_read() {
     RequestRate generous = new RequestRate(1_000_000, 1_000_000, 1_000_000);
     network.with(KademliaOptions.DEFAULT.withRequests(generous)).start(25);
     Cluster.Node victim = cluster.node(1);

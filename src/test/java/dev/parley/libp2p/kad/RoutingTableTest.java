@@ -28,7 +28,7 @@ class RoutingTableTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void a_table_does_what_a_list_of_everything_would(long seed) {
+  void the_table_behaves_like_a_simple_reference_list(long seed) {
     Random random = new Random(seed);
     KademliaKey self = KademliaKey.of(Peers.random(random));
     RoutingTable table = table(self);
@@ -110,7 +110,7 @@ class RoutingTableTest {
   }
 
   @Test
-  void contacts_stand_in_the_order_in_which_they_answered() {
+  void contacts_are_ordered_by_their_last_answer() {
     List<Contact> far = fillBucket(0);
 
     table.answered(far.get(0), 9);
@@ -120,7 +120,7 @@ class RoutingTableTest {
   }
 
   @Test
-  void one_neighbourhood_gets_two_places_in_a_bucket_and_five_in_the_table() {
+  void one_subnet_gets_two_slots_in_a_bucket_and_five_in_the_table() {
     IpNetwork one = where(1);
     for (int bucket = 0; bucket < 3; bucket++) {
       for (int i = 0; i < 3; i++) {
@@ -134,7 +134,7 @@ class RoutingTableTest {
   }
 
   @Test
-  void a_place_that_is_given_up_can_be_taken_by_the_neighbourhood_again() {
+  void a_freed_slot_can_be_taken_by_the_same_subnet_again() {
     IpNetwork one = where(1);
     Contact first = inBucket(0, one);
     table.add(first, 1);
@@ -154,7 +154,7 @@ class RoutingTableTest {
   }
 
   @Test
-  void spares_of_one_neighbourhood_do_not_push_out_those_of_others() {
+  void replacement_contacts_of_one_subnet_do_not_evict_those_of_others() {
     Bucket bucket = new Bucket(K, 2, 0);
     Contact other = inBucket(0, where(2));
     bucket.addSpare(other);
@@ -166,7 +166,7 @@ class RoutingTableTest {
   }
 
   @Test
-  void only_eight_spares_are_kept() {
+  void only_eight_replacement_contacts_are_kept() {
     Bucket bucket = new Bucket(K, 2, 0);
     for (int i = 0; i < 100; i++) {
       bucket.addSpare(inBucket(0, where(i)));

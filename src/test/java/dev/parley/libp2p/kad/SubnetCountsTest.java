@@ -22,14 +22,14 @@ class SubnetCountsTest {
     "/ip6/2001:db8:1::1/tcp/1, /ip6/2001:db8:2::1/tcp/1, false",
     "/ip6/::ffff:198.51.100.9/tcp/1, /ip4/198.51.100.1/tcp/1, true",
   })
-  void addresses_with_the_same_prefix_are_neighbours(String one, String other, boolean same) {
+  void addresses_with_the_same_prefix_are_in_one_subnet(String one, String other, boolean same) {
     boolean neighbours = where(one).equals(where(other));
 
     assertThat(neighbours).isEqualTo(same);
   }
 
   @Test
-  void a_shorter_prefix_makes_larger_neighbourhoods() {
+  void a_shorter_prefix_makes_larger_subnets() {
     SubnetCounts large = new SubnetCounts(IpLimits.DEFAULT.withPrefixes(16, 32));
 
     assertThat(large.of(Multiaddr.parse("/ip4/198.51.100.1/tcp/1")))
@@ -74,7 +74,7 @@ class SubnetCountsTest {
     "/ip4/172.32.0.1/tcp/1, ANYWHERE",
     "/dns4/example.org/tcp/1, ANYWHERE",
   })
-  void an_address_is_reached_from_so_far(String address, Reach scope) {
+  void each_address_has_the_expected_scope(String address, Reach scope) {
     assertThat(Reach.ofAnyTransport(Multiaddr.parse(address))).isEqualTo(scope);
   }
 

@@ -23,7 +23,7 @@ class TablePoisoningAttackTest {
   }
 
   @Test
-  void phantoms_come_into_no_table_and_hide_nobody() {
+  void invented_peers_enter_no_table_and_hide_nobody() {
     Cluster.Node mallory = network.startStranger();
     Liar.answering(mallory, request -> Liar.telling(phantoms(request.key())));
     meet(mallory);
@@ -44,7 +44,7 @@ class TablePoisoningAttackTest {
   }
 
   @Test
-  void hearsay_is_forgotten_within_minutes() {
+  void second_hand_addresses_expire_within_minutes() {
     Cluster.Node mallory = network.startStranger();
     Liar.answering(mallory, request -> Liar.telling(phantoms(request.key())));
     meet(mallory);
@@ -58,7 +58,7 @@ class TablePoisoningAttackTest {
   }
 
   @Test
-  void peers_at_the_addresses_of_others_prove_nothing_and_the_others_stay() {
+  void peers_that_claim_the_addresses_of_others_do_not_replace_them() {
     Cluster.Node mallory = network.startStranger();
     Liar.answering(
         mallory,

@@ -32,7 +32,7 @@ class DerEcdsaTest {
   }
 
   @Test
-  void verdicts_about_changed_signatures_and_keys_are_the_same() {
+  void both_implementations_agree_on_changed_signatures_and_keys() {
     long end = System.nanoTime() + SEARCH.toNanos();
     do {
       byte[] secret = bytes(32);
@@ -59,7 +59,7 @@ class DerEcdsaTest {
   }
 
   @Test
-  void numbers_at_the_edges_are_judged_alike() {
+  void both_implementations_agree_on_edge_case_numbers() {
     byte[] key = fast.publicKey(bytes(32));
     BigInteger[] edges = {
       BigInteger.ZERO,
@@ -82,7 +82,7 @@ class DerEcdsaTest {
   }
 
   @Test
-  void keys_that_are_no_points_are_judged_alike() {
+  void both_implementations_agree_on_keys_that_are_not_on_the_curve() {
     byte[] secret = bytes(32);
     byte[] signature = fast.sign(secret, new byte[1]);
     byte[] beyondTheField = new byte[33];

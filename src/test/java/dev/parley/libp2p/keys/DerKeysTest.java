@@ -37,7 +37,7 @@ class DerKeysTest {
     "ECDSA, EC, 256, SHA256withECDSA",
     "ECDSA, EC, 521, SHA256withECDSA"
   })
-  void a_signature_fits_its_message_and_its_key(
+  void a_signature_verifies_only_with_its_message_and_key(
       KeyType type, String family, int bits, String algorithm) throws GeneralSecurityException {
     KeyPair pair = pair(family, bits);
     PublicKey key = PublicKey.of(type, pair.getPublic().getEncoded());
@@ -50,7 +50,7 @@ class DerKeysTest {
   }
 
   @Test
-  void the_name_of_a_long_key_is_its_hash() throws GeneralSecurityException {
+  void the_peer_id_of_a_long_key_is_its_hash() throws GeneralSecurityException {
     PublicKey key = PublicKey.of(KeyType.RSA, pair("RSA", 2048).getPublic().getEncoded());
 
     assertThat(key.peerId().toString()).startsWith("Qm");
@@ -74,7 +74,7 @@ class DerKeysTest {
 
   @ParameterizedTest
   @EnumSource(names = {"RSA", "ECDSA"})
-  void bytes_that_are_no_key_verify_nothing(KeyType type) {
+  void a_malformed_key_verifies_nothing(KeyType type) {
     int length = type == KeyType.RSA ? 294 : 91;
 
     assertThat(PublicKey.of(type, new byte[length]).verify(MESSAGE, new byte[64])).isFalse();

@@ -51,7 +51,7 @@ class DerSignatureTest {
   }
 
   @Test
-  void what_is_read_is_written_the_same() {
+  void parsed_signatures_are_encoded_to_the_same_bytes() {
     Random random = new Random(1);
     for (int i = 0; i < 100_000; i++) {
       byte[] der = hex("300a02040102030402020102");

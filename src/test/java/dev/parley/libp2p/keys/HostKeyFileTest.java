@@ -46,7 +46,7 @@ class HostKeyFileTest {
   }
 
   @Test
-  void a_key_that_was_carried_over_keeps_its_type() throws IOException {
+  void an_imported_key_keeps_its_type() throws IOException {
     Path file = directory.resolve("node.key");
     PrivateKey carried = PrivateKey.generate(KeyType.ED25519, random);
     Files.write(file, carried.encoded());
@@ -112,7 +112,7 @@ class HostKeyFileTest {
   }
 
   @Test
-  void a_link_that_leads_nowhere_is_not_followed() throws IOException {
+  void a_dangling_symlink_is_not_followed() throws IOException {
     Path elsewhere = directory.resolve("elsewhere");
     Path file = Files.createSymbolicLink(directory.resolve("node.key"), elsewhere);
 
@@ -132,7 +132,7 @@ class HostKeyFileTest {
         "08021220ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff",
         "080012040102030405"
       })
-  void a_file_that_is_no_key_is_named_and_left_alone(String content) throws IOException {
+  void an_invalid_key_file_is_reported_and_left_unchanged(String content) throws IOException {
     Path file = Files.write(directory.resolve("node.key"), HEX.parseHex(content));
 
     assertThatThrownBy(() -> HostKeyFile.loadOrCreate(file, KeyType.SECP256K1, random))

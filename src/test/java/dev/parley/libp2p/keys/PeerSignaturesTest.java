@@ -24,7 +24,7 @@ class PeerSignaturesTest {
 
   @ParameterizedTest
   @EnumSource(names = {"ED25519", "SECP256K1"})
-  void a_signature_fits_its_message_and_its_key(KeyType type) {
+  void a_signature_verifies_only_with_its_message_and_key(KeyType type) {
     PrivateKey key = PrivateKey.generate(type, random);
     PublicKey other = PrivateKey.generate(type, random).publicKey();
     byte[] signature = key.sign(MESSAGE);
@@ -36,7 +36,7 @@ class PeerSignaturesTest {
 
   @ParameterizedTest
   @EnumSource(names = {"ED25519", "SECP256K1"})
-  void a_message_is_signed_the_same_way_each_time(KeyType type) {
+  void signing_is_deterministic(KeyType type) {
     PrivateKey key = PrivateKey.generate(type, random);
 
     assertThat(key.sign(MESSAGE)).isEqualTo(key.sign(MESSAGE));
@@ -44,7 +44,7 @@ class PeerSignaturesTest {
 
   @ParameterizedTest
   @EnumSource(names = {"ED25519", "SECP256K1"})
-  void a_signature_with_any_bit_changed_fits_no_more(KeyType type) {
+  void a_signature_with_any_bit_changed_is_invalid(KeyType type) {
     PrivateKey key = PrivateKey.generate(type, random);
     byte[] signature = key.sign(MESSAGE);
 
@@ -57,7 +57,7 @@ class PeerSignaturesTest {
 
   @ParameterizedTest
   @EnumSource(names = {"ED25519", "SECP256K1"})
-  void bytes_of_any_length_are_no_signature(KeyType type) {
+  void arbitrary_bytes_of_any_length_do_not_verify(KeyType type) {
     PublicKey key = PrivateKey.generate(type, random).publicKey();
 
     for (int length = 0; length < 200; length++) {
@@ -74,13 +74,13 @@ class PeerSignaturesTest {
         "fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141",
         "ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff"
       })
-  void numbers_outside_the_curve_are_no_private_keys(String secret) {
+  void numbers_outside_the_curve_order_are_refused_as_private_keys(String secret) {
     assertThatThrownBy(() -> PrivateKey.of(KeyType.SECP256K1, HEX.parseHex(secret)))
         .isInstanceOf(Malformed.class);
   }
 
   @Test
-  void a_key_that_is_no_point_verifies_nothing() {
+  void a_key_that_is_not_on_the_curve_verifies_nothing() {
     // 5 is no x of the curve.
     byte[] noPoint = new byte[33];
     noPoint[0] = 2;
@@ -112,7 +112,7 @@ class PeerSignaturesTest {
   }
 
   @Test
-  void an_ed25519_signature_has_one_form() {
+  void an_ed25519_signature_is_not_malleable() {
     PrivateKey key = PrivateKey.generate(KeyType.ED25519, random);
     byte[] signature = key.sign(MESSAGE);
     byte[] order = HEX.parseHex("edd3f55c1a631258d69cf7a2def9de1400000000000000000000000000000010");

@@ -15,7 +15,7 @@ class DnsPacketTest {
       "000000000001000000000000" + "045f703270045f756470056c6f63616c00" + "000c0001";
 
   @Test
-  void a_question_is_written_as_everybody_writes_it() {
+  void a_query_is_encoded_in_the_standard_form() {
     DnsPacket packet =
         new DnsPacket(
             false, List.of(DnsPacket.question("_p2p._udp.local", DnsRecordType.PTR)), List.of());
@@ -25,7 +25,7 @@ class DnsPacketTest {
   }
 
   @Test
-  void names_are_read_where_others_compress_them_and_whatever_their_case() {
+  void compressed_names_are_read_in_any_letter_case() {
     DnsPacket packet =
         decode(
             "000084000000000200000000"
@@ -47,7 +47,7 @@ class DnsPacketTest {
   }
 
   @Test
-  void texts_of_other_types_and_classes_are_passed_over() {
+  void texts_of_other_types_and_classes_are_skipped() {
     DnsPacket packet =
         decode(
             "000084000000000200000000"
@@ -120,7 +120,7 @@ class DnsPacketTest {
   }
 
   @Test
-  void an_update_is_not_a_question() {
+  void an_update_is_not_treated_as_a_query() {
     refused(QUESTION.replaceFirst("00000000", "00002800"));
   }
 

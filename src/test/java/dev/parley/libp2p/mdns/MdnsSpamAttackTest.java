@@ -49,7 +49,7 @@ class MdnsSpamAttackTest {
   }
 
   @Test
-  void one_machine_invents_only_a_few_peers() {
+  void one_machine_can_announce_only_a_few_peers() {
     for (int i = 1; i < 5_000; i++) {
       mallory.send(announcement(TestPeers.peer(i), NEXT_DOOR));
       time.run(100);
@@ -71,7 +71,7 @@ class MdnsSpamAttackTest {
   }
 
   @Test
-  void a_sender_from_elsewhere_is_not_heard() {
+  void a_sender_from_another_network_is_ignored() {
     mallory.sendFrom(TestLan.ip("8.8.8.8"), announcement(TestPeers.peer(1), NEXT_DOOR));
     time.run(1_000);
 
@@ -96,7 +96,7 @@ class MdnsSpamAttackTest {
   }
 
   @Test
-  void nobody_is_told_where_he_is_himself() {
+  void an_announcement_of_the_own_peer_id_is_ignored() {
     mallory.send(announcement(self, NEXT_DOOR));
     time.run(1_000);
 
@@ -104,7 +104,7 @@ class MdnsSpamAttackTest {
   }
 
   @Test
-  void a_packet_full_of_peers_and_addresses_counts_for_few() {
+  void only_a_few_peers_and_addresses_of_a_full_packet_are_used() {
     List<DnsRecord> records = new ArrayList<>();
     for (int i = 0; i < 60; i++) {
       PeerId peer = TestPeers.peer(1 + i % 10);
@@ -122,7 +122,7 @@ class MdnsSpamAttackTest {
   }
 
   @Test
-  void two_who_disagree_about_a_peer_are_not_told_on_without_end() {
+  void conflicting_announcements_of_a_peer_cause_a_bounded_number_of_events() {
     for (int i = 1; i < 200; i++) {
       mallory.sendFrom(
           TestLan.ip("192.168.1." + i),
@@ -134,7 +134,7 @@ class MdnsSpamAttackTest {
   }
 
   @Test
-  void a_flood_of_questions_is_answered_about_once_a_second() {
+  void a_flood_of_queries_is_answered_about_once_a_second() {
     DnsQuestion pointers = DnsPacket.question(SERVICE, DnsRecordType.PTR);
     byte[] question = new DnsPacket(false, Collections.nCopies(100, pointers), List.of()).encoded();
     for (int i = 0; i < 1_000; i++) {

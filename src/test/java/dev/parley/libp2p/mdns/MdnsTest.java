@@ -44,7 +44,7 @@ class MdnsTest {
   }
 
   @Test
-  void a_peer_that_stays_is_told_of_again_about_once_a_minute() {
+  void a_peer_that_stays_is_reported_again_about_once_a_minute() {
     Node one = new Node(1, "/ip4/192.168.1.1/tcp/4001");
     new Node(2, "/ip4/192.168.1.2/tcp/4001");
     time.run(10 * 60_000);
@@ -53,7 +53,7 @@ class MdnsTest {
   }
 
   @Test
-  void questions_become_rare() {
+  void queries_become_less_frequent() {
     new Node(1, "/ip4/192.168.1.1/tcp/4001");
     time.run(60 * 60_000);
 
@@ -76,7 +76,7 @@ class MdnsTest {
   }
 
   @Test
-  void a_peer_that_only_listens_elsewhere_is_silent() {
+  void a_peer_that_listens_only_on_another_network_announces_nothing() {
     new Node(1, "/ip4/127.0.0.1/tcp/4001");
     time.run(3_000);
 
@@ -84,7 +84,7 @@ class MdnsTest {
   }
 
   @Test
-  void a_goodbye_makes_a_return_news() {
+  void a_peer_that_returns_after_a_goodbye_is_reported_again() {
     Node one = new Node(1, "/ip4/192.168.1.1/tcp/4001");
     Node other = new Node(2, "/ip4/192.168.1.2/tcp/4001");
     time.run(3_000);
@@ -121,7 +121,7 @@ class MdnsTest {
   }
 
   @Test
-  void whoever_asks_for_services_hears_of_this_one() {
+  void a_service_discovery_query_gets_this_service() {
     new Node(1, "/ip4/192.168.1.1/tcp/4001");
     time.run(5_000);
     lan.sent.clear();
@@ -138,7 +138,7 @@ class MdnsTest {
   }
 
   @Test
-  void the_announcement_has_the_form_that_others_read() {
+  void the_announcement_is_encoded_as_in_other_implementations() {
     Node one = new Node(1, "/ip4/192.168.1.1/tcp/4001");
     time.run(500);
     DnsPacket packet =

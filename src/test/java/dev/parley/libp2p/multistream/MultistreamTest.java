@@ -34,7 +34,7 @@ class MultistreamTest {
   }
 
   @Test
-  void header_and_first_proposal_go_together() {
+  void header_and_first_proposal_are_sent_together() {
     StringBuilder read = LinkPair.readHex(pair.far);
     propose("/noise", "/tls/1.0.0");
     pair.settle();
@@ -42,7 +42,7 @@ class MultistreamTest {
   }
 
   @Test
-  void the_answer_to_both_goes_together() {
+  void the_answers_to_header_and_proposal_are_sent_together() {
     StringBuilder read = LinkPair.readHex(pair.near);
     answer("/yamux/1.0.0");
     pair.near.write(LinkPair.hex(HEADER + YAMUX));
@@ -60,7 +60,7 @@ class MultistreamTest {
   }
 
   @Test
-  void the_first_proposal_that_is_spoken_wins() {
+  void the_first_supported_proposal_wins() {
     Future<String> proposed = propose("/meshsub/1.3.0", "/meshsub/1.2.0", "/meshsub/1.1.0");
     Future<String> answered = answer("/meshsub/1.1.0", "/meshsub/1.2.0");
     pair.settle();
@@ -69,7 +69,7 @@ class MultistreamTest {
   }
 
   @Test
-  void nothing_in_common_is_said_and_closes() {
+  void without_a_common_protocol_the_negotiation_fails_and_closes() {
     Future<String> proposed = propose("/one", "/two");
     Future<String> answered = answer("/three");
     pair.settle();
@@ -78,7 +78,7 @@ class MultistreamTest {
   }
 
   @Test
-  void an_answer_without_a_header_will_do() {
+  void an_answer_without_a_header_is_accepted() {
     Future<String> proposed = propose("/noise");
     pair.far.write(LinkPair.hex(NOISE));
     pair.settle();
@@ -96,7 +96,7 @@ class MultistreamTest {
   }
 
   @Test
-  void a_list_is_given_to_who_asks() {
+  void a_list_request_gets_the_protocols() {
     StringBuilder read = LinkPair.readHex(pair.near);
     List<String> known = List.of("/noise", "/yamux/1.0.0");
     Future<String> answered =
@@ -108,7 +108,7 @@ class MultistreamTest {
   }
 
   @Test
-  void a_list_is_cut_where_a_message_ends() {
+  void a_long_list_is_truncated_to_fit_one_message() {
     StringBuilder read = LinkPair.readHex(pair.near);
     List<String> known = Collections.nCopies(200, "/something/long");
     Multistream.answer(pair.far, known::contains, () -> known, pair.loop, TIMEOUT);
@@ -119,7 +119,7 @@ class MultistreamTest {
   }
 
   @Test
-  void what_comes_behind_the_negotiation_stays_for_the_next_reader() {
+  void data_after_the_negotiation_stays_for_the_next_reader() {
     StringBuilder[] read = {null};
     answer("/noise").onSuccess(agreed -> read[0] = LinkPair.readText(pair.far));
     pair.near.write(LinkPair.hex(HEADER + NOISE + "6d657373616765206f6e65"));
@@ -128,7 +128,7 @@ class MultistreamTest {
   }
 
   @Test
-  void a_side_that_says_nothing_is_given_up() {
+  void a_silent_peer_times_out() {
     Future<String> proposed = propose("/noise");
     Future<String> answered = answer("/noise");
     pair.near.pause();
@@ -180,7 +180,7 @@ class MultistreamTest {
   }
 
   @Test
-  void a_pause_before_the_answer_holds_what_is_behind_it() {
+  void a_pause_before_the_answer_holds_the_data_after_it() {
     Duplex lazy = Multistream.proposeLazily(pair.near, "/noise");
     lazy.pause();
     StringBuilder read = LinkPair.readText(lazy);
@@ -193,7 +193,7 @@ class MultistreamTest {
   }
 
   @Test
-  void an_end_behind_the_answer_is_told_even_if_asked_for_late() {
+  void an_end_after_the_answer_reaches_a_late_handler() {
     Duplex lazy = Multistream.proposeLazily(pair.near, "/noise");
     pair.far.write(LinkPair.hex(HEADER + NOISE));
     pair.far.end();
@@ -204,7 +204,7 @@ class MultistreamTest {
   }
 
   @Test
-  void an_end_instead_of_an_answer_closes() {
+  void an_end_instead_of_an_answer_closes_the_stream() {
     Duplex lazy = Multistream.proposeLazily(pair.near, "/noise");
     List<Throwable> closings = LinkPair.closings(lazy);
     pair.far.end();

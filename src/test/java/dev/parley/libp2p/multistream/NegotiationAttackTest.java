@@ -33,7 +33,7 @@ class NegotiationAttackTest {
   }
 
   @Test
-  void a_message_without_the_end_of_its_line_is_refused() {
+  void a_message_without_a_newline_is_refused() {
     Future<String> answered = answer();
     pair.near.write(LinkPair.hex("132f6d756c746973747265616d2f312e302e3030"));
     pair.settle();
@@ -85,7 +85,7 @@ class NegotiationAttackTest {
   }
 
   @Test
-  void a_message_that_never_ends_is_given_up() {
+  void an_unfinished_message_times_out() {
     Future<String> answered = answer();
     pair.near.write(message(MultistreamMessage.HEADER));
     pair.near.write(Unpooled.wrappedBuffer(new byte[] {(byte) 0x80, 0x08}));
@@ -108,7 +108,7 @@ class NegotiationAttackTest {
   }
 
   @Test
-  void a_second_header_is_no_answer() {
+  void a_second_header_is_refused() {
     Future<String> proposed = Multistream.propose(pair.near, List.of("/noise"), pair.loop, TIMEOUT);
     ByteBuf answer = message(MultistreamMessage.HEADER);
     answer.writeBytes(message(MultistreamMessage.HEADER));

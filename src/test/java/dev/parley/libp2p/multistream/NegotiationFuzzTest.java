@@ -28,7 +28,7 @@ class NegotiationFuzzTest {
   };
 
   @Test
-  void mutated_messages_are_read_the_same_however_they_are_cut() {
+  void mutated_messages_are_read_the_same_however_they_are_split() {
     Random random = new Random(SEED);
     long end = System.nanoTime() + SEARCH.toNanos();
     do {
@@ -38,7 +38,7 @@ class NegotiationFuzzTest {
   }
 
   @Test
-  void what_is_written_is_read() {
+  void messages_survive_a_round_trip() {
     for (String word : WORDS) {
       ByteBuf written = Unpooled.buffer();
       MultistreamMessage.write(written, word);

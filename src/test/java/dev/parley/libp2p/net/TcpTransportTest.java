@@ -73,7 +73,7 @@ class TcpTransportTest {
   }
 
   @Test
-  void bytes_travel_over_native_sockets_where_there_are_some() throws Exception {
+  void bytes_travel_over_native_sockets_if_available() throws Exception {
     stop();
     use(Vertx.vertx(new VertxOptions().setPreferNativeTransport(true)));
 
@@ -127,7 +127,7 @@ class TcpTransportTest {
   }
 
   @Test
-  void a_wildcard_is_told_as_the_addresses_it_stands_for() throws Exception {
+  void a_wildcard_is_expanded_to_real_addresses() throws Exception {
     Listener listener = listen("/ip4/0.0.0.0/tcp/0", TcpTransportTest::echo);
 
     assertThat(listener.reachable())
@@ -153,7 +153,7 @@ class TcpTransportTest {
   }
 
   @Test
-  void what_a_reader_leaves_is_offered_to_the_next_reader() throws Exception {
+  void unread_bytes_are_offered_to_the_next_reader() throws Exception {
     CompletableFuture<String> rest = new CompletableFuture<>();
     Listener listener =
         listen(
@@ -218,7 +218,7 @@ class TcpTransportTest {
   }
 
   @Test
-  void a_writer_that_never_waits_loses_the_link() throws Exception {
+  void a_writer_that_ignores_backpressure_loses_the_link() throws Exception {
     CompletableFuture<Link> accepted = new CompletableFuture<>();
     Listener listener = listen("/ip4/127.0.0.1/tcp/0", accepted::complete);
     Link writer = dial(listener.address().toString());
@@ -237,7 +237,7 @@ class TcpTransportTest {
   }
 
   @Test
-  void one_side_may_end_and_go_on_reading() throws Exception {
+  void one_side_may_half_close_and_keep_reading() throws Exception {
     Listener listener =
         listen(
             "/ip4/127.0.0.1/tcp/0",
@@ -296,7 +296,7 @@ class TcpTransportTest {
   }
 
   @Test
-  void a_close_handler_that_comes_late_is_called_all_the_same() throws Exception {
+  void a_close_handler_set_late_is_still_called() throws Exception {
     Listener listener = listen("/ip4/127.0.0.1/tcp/0", TcpTransportTest::echo);
     Link link = dial(listener.address().toString());
     CompletableFuture<String> first = new CompletableFuture<>();

@@ -24,7 +24,7 @@ class CiphersTest {
   private final ChaChaPoly ofBoringSsl = ChaChaPoly.ofBoringSsl(NativeProvider.INSTANCE);
 
   @Test
-  void what_one_seals_the_other_opens() {
+  void each_implementation_decrypts_what_the_other_encrypts() {
     for (int i = 0; i < 500; i++) {
       byte[] key = bytes(32);
       byte[] associated = bytes(random.nextInt(2) * 32);
@@ -47,7 +47,7 @@ class CiphersTest {
   }
 
   @Test
-  void neither_opens_what_was_changed() {
+  void neither_implementation_decrypts_changed_data() {
     for (ChaChaPoly cipher : List.of(ofJava, ofBoringSsl)) {
       for (int bit = 0; bit < 8 * 26; bit++) {
         byte[] message = new byte[26];
@@ -64,7 +64,7 @@ class CiphersTest {
   }
 
   @Test
-  void both_curves_agree_about_any_bytes() {
+  void both_curve_implementations_agree_on_any_input() {
     X25519 fast = new NativeX25519(NativeProvider.INSTANCE);
     for (int i = 0; i < 300; i++) {
       byte[] secret = bytes(32);
@@ -92,7 +92,7 @@ class CiphersTest {
   }
 
   @Test
-  void a_key_seals_so_many_messages_and_no_more() {
+  void a_key_encrypts_a_limited_number_of_messages() {
     CipherState key =
         new CipherState(ofJava, ChaChaPoly.key(new byte[32], 0), CipherState.MAX_MESSAGES - 1);
     byte[] message = new byte[ChaChaPoly.TAG_LENGTH];

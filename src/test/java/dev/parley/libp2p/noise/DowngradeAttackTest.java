@@ -69,7 +69,7 @@ class DowngradeAttackTest {
   }
 
   @Test
-  void another_suite_shares_no_keys_with_ours() {
+  void another_cipher_suite_fails_the_handshake() {
     Future<Secured> dialling = nodes.dialNoise.secure(nodes.dialled, true, null);
     Attacker attacker = new Attacker(nodes.accepted);
     XxPattern pattern =
@@ -83,7 +83,7 @@ class DowngradeAttackTest {
   }
 
   @Test
-  void garbage_is_no_handshake() {
+  void garbage_fails_the_handshake() {
     Random random = new Random(1);
     byte[] garbage = new byte[300];
     random.nextBytes(garbage);
@@ -95,7 +95,7 @@ class DowngradeAttackTest {
   }
 
   @Test
-  void a_payload_that_somebody_between_changes_is_refused() {
+  void a_payload_changed_in_transit_is_refused() {
     Future<Secured> dialling = nodes.dialNoise.secure(nodes.dialled, true, null);
     Attacker between = new Attacker(nodes.accepted);
     XxPattern listener = Attacker.pattern(XxPattern.NAME, between.noiseKey, Attacker.pair(71));

@@ -27,7 +27,7 @@ class EmptyMessageFloodAttackTest {
   }
 
   @Test
-  void sealed_messages_of_nothing_are_passed_over_and_hold_nothing() {
+  void empty_noise_frames_are_skipped() {
     CipherState[] here = keys();
     CipherState[] there = keys();
     int[] offered = {0};

@@ -106,7 +106,7 @@ class FrameAttackTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 1_000})
-  void a_link_that_closes_inside_a_message_was_cut_off(int bytes) {
+  void a_close_inside_a_message_is_reported_as_truncation(int bytes) {
     listen();
     nodes.dialled.write(Unpooled.buffer().writeShort(2_000).writeZero(1_000).slice(0, bytes));
     nodes.dialled.close(null);
@@ -117,7 +117,7 @@ class FrameAttackTest {
   }
 
   @Test
-  void a_link_that_closes_between_messages_closed_in_order() {
+  void a_close_between_messages_is_clean() {
     listen();
     nodes.listenChannel.endHandler(() -> nodes.listenChannel.close(null));
     nodes.dialChannel.write(Unpooled.copiedBuffer("bye", StandardCharsets.UTF_8));
@@ -138,7 +138,7 @@ class FrameAttackTest {
   }
 
   @Test
-  void room_grows_with_what_has_come_and_is_given_back() {
+  void the_buffer_grows_with_received_data_and_is_released() {
     NoiseFrameBuffer frames = new NoiseFrameBuffer();
     frames.next(Unpooled.buffer().writeShort(0xffff).writeZero(100));
     for (int have = 100; have < 0xffff - 1_000; have += 1_000) {

@@ -23,7 +23,7 @@ class HighSSignatureAttackTest {
   private final TwoNodes nodes = new TwoNodes();
 
   @Test
-  void a_dialler_refuses_the_other_signature() {
+  void a_dialler_refuses_a_high_s_signature() {
     Future<Secured> dialling = nodes.dialNoise.secure(nodes.dialled, true, null);
     Attacker attacker = new Attacker(nodes.accepted);
     attacker.listen(nodes, attacker.withSignature(HighSSignatureAttackTest::mirrored));
@@ -32,7 +32,7 @@ class HighSSignatureAttackTest {
   }
 
   @Test
-  void a_listener_refuses_the_other_signature() {
+  void a_listener_refuses_a_high_s_signature() {
     Future<Secured> listening = nodes.listenNoise.secure(nodes.accepted, false, null);
     Attacker attacker = new Attacker(nodes.dialled);
     attacker.dial(nodes, attacker.withSignature(HighSSignatureAttackTest::mirrored));
@@ -41,7 +41,7 @@ class HighSSignatureAttackTest {
   }
 
   @Test
-  void mirrored_twice_it_is_the_signature_that_is_accepted() {
+  void negating_s_twice_gives_the_accepted_signature() {
     Future<Secured> listening = nodes.listenNoise.secure(nodes.accepted, false, null);
     Attacker attacker = new Attacker(nodes.dialled);
     attacker.dial(nodes, attacker.withSignature(signature -> mirrored(mirrored(signature))));

@@ -35,7 +35,7 @@ class LowOrderPointAttackTest {
 
   @ParameterizedTest
   @MethodSource("points")
-  void no_implementation_agrees_on_a_secret_with_them(byte[] point) {
+  void no_implementation_derives_a_secret_from_a_low_order_point(byte[] point) {
     for (X25519 curve : new X25519[] {BouncyX25519::new, X25519.fastest()}) {
       byte[] secret = new byte[X25519.LENGTH];
       Arrays.fill(secret, (byte) 3);
@@ -45,7 +45,7 @@ class LowOrderPointAttackTest {
 
   @ParameterizedTest
   @MethodSource("points")
-  void a_listener_refuses_a_dialler_with_one(byte[] point) {
+  void a_listener_refuses_a_low_order_point(byte[] point) {
     Future<Secured> listening = nodes.listenNoise.secure(nodes.accepted, false, null);
     Attacker attacker = new Attacker(nodes.dialled);
     attacker.send(point);
@@ -57,7 +57,7 @@ class LowOrderPointAttackTest {
 
   @ParameterizedTest
   @MethodSource("points")
-  void a_dialler_refuses_a_listener_with_one(byte[] point) {
+  void a_dialler_refuses_a_low_order_point(byte[] point) {
     Future<Secured> dialling = nodes.dialNoise.secure(nodes.dialled, true, null);
     new Attacker(nodes.accepted).send(Arrays.copyOf(point, 300));
     nodes.run();
@@ -67,7 +67,7 @@ class LowOrderPointAttackTest {
 
   @ParameterizedTest
   @MethodSource("points")
-  void one_that_is_sent_as_the_lasting_key_is_refused_too(byte[] point) {
+  void a_low_order_point_as_the_static_key_is_refused_too(byte[] point) {
     Future<Secured> listening = nodes.listenNoise.secure(nodes.accepted, false, null);
     Attacker attacker = new Attacker(nodes.dialled);
     XxPattern pattern = Attacker.pattern(XxPattern.NAME, new Forged(point), Attacker.pair(74));

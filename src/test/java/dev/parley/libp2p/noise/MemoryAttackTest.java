@@ -31,7 +31,7 @@ class MemoryAttackTest {
       new Noise(PrivateKey.generate(KeyType.SECP256K1, loop.random()), List.of(), loop);
 
   @Test
-  void a_link_that_says_nothing_in_the_handshake_costs_next_to_nothing() {
+  void a_link_that_is_silent_in_the_handshake_takes_almost_no_memory() {
     assertThat(
             bytesEach(
                 () -> {
@@ -57,7 +57,7 @@ class MemoryAttackTest {
   }
 
   @Test
-  void a_link_that_is_idle_after_much_has_gone_through_costs_two_keys() {
+  void a_link_that_is_idle_after_heavy_traffic_keeps_only_two_keys() {
     byte[] sealed = sealed(60_000);
     assertThat(
             bytesEach(
@@ -72,7 +72,7 @@ class MemoryAttackTest {
   }
 
   @Test
-  void a_link_that_announces_much_and_stops_costs_what_it_sent() {
+  void a_link_that_announces_a_long_message_and_stalls_holds_only_what_it_sent() {
     assertThat(
             bytesEach(
                 () -> {
@@ -84,7 +84,7 @@ class MemoryAttackTest {
   }
 
   @Test
-  void a_link_whose_long_message_ends_inside_a_header_costs_only_that_rest() {
+  void a_partial_header_after_a_long_message_does_not_keep_the_large_buffer() {
     byte[] sealed = sealed(60_000);
     assertThat(
             bytesEach(

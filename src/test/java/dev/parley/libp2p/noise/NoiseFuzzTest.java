@@ -82,7 +82,7 @@ class NoiseFuzzTest {
   }
 
   @Test
-  void a_mutated_stream_gives_a_part_of_what_was_said_or_all_and_nothing_else() {
+  void a_mutated_stream_delivers_only_a_prefix_of_the_sent_data() {
     do {
       CipherState[] here = keys();
       CipherState[] there = keys();

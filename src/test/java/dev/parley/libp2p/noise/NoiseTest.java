@@ -36,7 +36,7 @@ class NoiseTest {
   }
 
   @Test
-  void one_that_names_no_muxers_settles_none_in_the_handshake() {
+  void no_muxer_is_chosen_if_one_side_offers_none() {
     Noise silent = new Noise(nodes.listenKey, List.of(), nodes.listenLoop);
     Future<Secured> dialling = nodes.dialNoise.secure(nodes.dialled, true, null);
     Future<Secured> listening = silent.secure(nodes.accepted, false, null);
@@ -47,7 +47,7 @@ class NoiseTest {
   }
 
   @Test
-  void extensions_that_nobody_here_knows_are_passed_over() {
+  void unknown_extensions_are_skipped() {
     Future<Secured> listening = nodes.listenNoise.secure(nodes.accepted, false, null);
     Attacker dialler = new Attacker(nodes.dialled);
     ProtoWriter extensions =
@@ -66,7 +66,7 @@ class NoiseTest {
   }
 
   @Test
-  void messages_that_arrive_byte_by_byte_are_a_handshake_too() {
+  void a_handshake_works_when_it_arrives_byte_by_byte() {
     TwoNodes shredded = new TwoNodes(SimOptions.DEFAULT.withShredded(true)).secured();
 
     assertThat(shredded.dialChannel).isNotNull();

@@ -34,7 +34,7 @@ class NoiseVectorsTest {
 
   @ParameterizedTest
   @MethodSource("curves")
-  void the_initiator_says_what_the_js_implementation_says(X25519 curve) {
+  void the_initiator_sends_the_same_bytes_as_the_js_implementation(X25519 curve) {
     XxPattern pattern = pattern("initiator", curve);
 
     assertThat(pattern.writeFirst()).isEqualTo(hex("messageA"));
@@ -46,7 +46,7 @@ class NoiseVectorsTest {
 
   @ParameterizedTest
   @MethodSource("curves")
-  void the_responder_says_what_the_js_implementation_says(X25519 curve) {
+  void the_responder_sends_the_same_bytes_as_the_js_implementation(X25519 curve) {
     XxPattern pattern = pattern("responder", curve);
 
     pattern.readFirst(hex("messageA"));

@@ -19,7 +19,7 @@ class ReplayAttackTest {
   private final TwoNodes nodes = new TwoNodes();
 
   @Test
-  void the_messages_of_another_dialler_open_nothing_a_second_time() {
+  void a_replayed_handshake_of_a_dialler_fails() {
     Attacker dialler = new Attacker(nodes.dialled);
     XxPattern pattern = Attacker.pattern(XxPattern.NAME, dialler.noiseKey, Attacker.pair(72));
     Future<Secured> first = nodes.listenNoise.secure(nodes.accepted, false, null);
@@ -42,7 +42,7 @@ class ReplayAttackTest {
   }
 
   @Test
-  void the_answer_to_another_dialler_is_no_answer() {
+  void a_replayed_answer_of_a_listener_fails() {
     Attacker dialler = new Attacker(nodes.dialled);
     nodes.listenNoise.secure(nodes.accepted, false, null);
     dialler.send(
@@ -59,7 +59,7 @@ class ReplayAttackTest {
   }
 
   @Test
-  void a_dialler_that_is_told_its_own_words_does_not_take_itself_for_another() {
+  void a_reflected_handshake_fails() {
     Future<Secured> dialling = nodes.dialNoise.secure(nodes.dialled, true, null);
     Attacker mirror = new Attacker(nodes.accepted);
     nodes.run();
@@ -80,7 +80,7 @@ class ReplayAttackTest {
   }
 
   @Test
-  void messages_that_change_places_end_the_link_before_one_is_read() {
+  void reordered_messages_end_the_link_before_any_is_read() {
     Replaying replaying = new Replaying(nodes);
     replaying.hold = true;
     replaying.says("one");
@@ -93,7 +93,7 @@ class ReplayAttackTest {
   }
 
   @Test
-  void a_message_that_is_left_out_ends_the_link_at_the_next() {
+  void a_dropped_message_ends_the_link_at_the_next_one() {
     Replaying replaying = new Replaying(nodes);
     replaying.hold = true;
     replaying.says("one");
@@ -105,7 +105,7 @@ class ReplayAttackTest {
   }
 
   @Test
-  void what_one_said_is_not_taken_for_what_the_other_said() {
+  void a_reflected_message_is_refused() {
     Replaying replaying = new Replaying(nodes);
     List<Throwable> causes = new ArrayList<>();
     replaying.dialler.reader(bytes -> replaying.heard.add("the dialler heard"));

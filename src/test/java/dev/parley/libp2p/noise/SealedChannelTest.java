@@ -26,7 +26,7 @@ class SealedChannelTest {
   private final List<String> events = new ArrayList<>();
 
   @Test
-  void what_is_written_arrives() {
+  void written_data_arrives() {
     to.reader(this::take);
     write("hello");
     nodes.run();
@@ -91,7 +91,7 @@ class SealedChannelTest {
   }
 
   @Test
-  void what_comes_before_anybody_reads_waits() {
+  void data_that_arrives_before_a_reader_is_set_is_buffered() {
     write("early");
     nodes.run();
     to.reader(this::take);
@@ -101,7 +101,7 @@ class SealedChannelTest {
   }
 
   @Test
-  void what_a_reader_leaves_is_offered_with_what_comes_next() {
+  void unread_bytes_are_offered_again_with_the_next_data() {
     to.reader(bytes -> takeAtLeast(4, bytes));
     write("ab");
     nodes.run();
@@ -112,7 +112,7 @@ class SealedChannelTest {
   }
 
   @Test
-  void a_reader_set_inside_a_reader_finds_the_rest() {
+  void a_reader_set_inside_a_reader_gets_the_remaining_bytes() {
     to.reader(
         bytes -> {
           take(bytes.readSlice(2));
@@ -125,7 +125,7 @@ class SealedChannelTest {
   }
 
   @Test
-  void a_reader_set_later_finds_the_rest_and_not_before_its_setter_returns() {
+  void a_reader_set_later_gets_the_remaining_bytes_asynchronously() {
     to.reader(bytes -> take(bytes.readSlice(Math.min(2, bytes.readableBytes() & 2))));
     write("abc");
     nodes.run();
@@ -137,7 +137,7 @@ class SealedChannelTest {
   }
 
   @Test
-  void a_paused_reader_gets_nothing_until_it_goes_on() {
+  void a_paused_reader_gets_nothing_until_it_resumes() {
     to.reader(this::take);
     to.pause();
     write("later");
@@ -150,7 +150,7 @@ class SealedChannelTest {
   }
 
   @Test
-  void a_reader_that_pauses_inside_itself_finds_the_rest_when_it_goes_on() {
+  void a_reader_that_pauses_in_its_callback_gets_the_rest_after_resuming() {
     to.reader(
         bytes -> {
           take(bytes.readSlice(1));
@@ -166,7 +166,7 @@ class SealedChannelTest {
   }
 
   @Test
-  void a_reader_that_goes_on_inside_itself_gets_each_byte_once() {
+  void a_reader_that_resumes_in_its_callback_gets_each_byte_once() {
     to.reader(
         bytes -> {
           to.pause();
@@ -252,7 +252,7 @@ class SealedChannelTest {
   }
 
   @Test
-  void a_close_handler_that_comes_late_is_told_on_the_next_turn() {
+  void a_close_handler_set_late_is_called_on_the_next_turn() {
     from.close(null);
     nodes.run();
     from.closeHandler(cause -> events.add("closed"));
@@ -263,7 +263,7 @@ class SealedChannelTest {
   }
 
   @Test
-  void a_channel_that_is_closed_takes_no_more_and_gives_no_more() {
+  void a_closed_channel_neither_writes_nor_reads() {
     to.reader(this::take);
     from.close(null);
     write("late");
@@ -325,7 +325,7 @@ class SealedChannelTest {
   }
 
   @Test
-  void buffers_that_come_too_late_are_released_too() {
+  void buffers_written_after_the_close_are_released_too() {
     from.close(null);
     ByteBuf bytes = buffer("hello");
     from.write(bytes);

@@ -14,7 +14,7 @@ class WrongPeerAttackTest {
   private final TwoNodes nodes = new TwoNodes();
 
   @Test
-  void whoever_answers_for_another_is_left_before_learning_who_called() {
+  void an_impostor_is_disconnected_before_it_learns_the_id_of_the_dialler() {
     Future<Secured> dialling =
         nodes.dialNoise.secure(nodes.dialled, true, nodes.listenKey.peerId());
     Attacker attacker = new Attacker(nodes.accepted);
@@ -39,7 +39,7 @@ class WrongPeerAttackTest {
   }
 
   @Test
-  void the_same_attacker_gets_through_where_anybody_may() {
+  void the_same_attacker_is_accepted_when_no_peer_id_is_expected() {
     Future<Secured> listening = nodes.listenNoise.secure(nodes.accepted, false, null);
     Attacker attacker = new Attacker(nodes.dialled);
     attacker.dial(nodes, attacker.honest().encoded());

@@ -30,7 +30,7 @@ class AddressBookFloodAttackTest {
   }
 
   @Test
-  void a_peer_that_spoke_for_itself_outlives_invented_ones() {
+  void a_self_announced_peer_outlives_invented_ones() {
     book.addFromPeer(friend, List.of(home), HOUR);
     inventPeers(20 * MAX_PEERS);
 
@@ -56,7 +56,7 @@ class AddressBookFloodAttackTest {
   }
 
   @Test
-  void what_has_the_least_life_left_makes_room() {
+  void the_entry_closest_to_expiry_is_evicted() {
     PeerId longLived = TestPeers.peer(2);
     PeerId shortLived = TestPeers.peer(3);
     book.add(shortLived, List.of(home), HOUR / 2);

@@ -17,7 +17,7 @@ class BoundedAddressBookTest {
   private final PeerId peer = TestPeers.peer(1);
 
   @Test
-  void an_address_lives_as_long_as_it_was_given() {
+  void an_address_expires_after_its_ttl() {
     book.add(peer, List.of(address(1)), HOUR);
     book.add(peer, List.of(address(2)), 2 * HOUR);
     time.run(HOUR);
@@ -31,7 +31,7 @@ class BoundedAddressBookTest {
   }
 
   @Test
-  void a_shorter_life_does_not_shorten_a_longer_one() {
+  void a_shorter_ttl_does_not_replace_a_longer_one() {
     book.add(peer, List.of(address(1)), HOUR);
     book.add(peer, List.of(address(1)), 1);
     book.add(peer, List.of(address(1)), -1);
@@ -41,7 +41,7 @@ class BoundedAddressBookTest {
   }
 
   @Test
-  void an_endless_life_ends() {
+  void an_endless_ttl_is_capped() {
     book.add(peer, List.of(address(1)), Long.MAX_VALUE);
 
     assertThat(book.addresses(peer)).containsExactly(address(1));
@@ -71,7 +71,7 @@ class BoundedAddressBookTest {
   }
 
   @Test
-  void what_failed_more_often_comes_later() {
+  void addresses_with_more_failures_come_later() {
     book.add(peer, List.of(address(1), address(2)), HOUR);
     book.failed(peer, address(1));
     book.failed(peer, address(1));
@@ -81,7 +81,7 @@ class BoundedAddressBookTest {
   }
 
   @Test
-  void a_peers_own_word_comes_before_hearsay_until_it_says_something_else() {
+  void self_announced_addresses_rank_above_second_hand_ones_until_they_are_replaced() {
     book.add(peer, List.of(address(1), address(2)), HOUR);
     book.addFromPeer(peer, List.of(address(2)), HOUR);
     assertThat(book.addresses(peer)).containsExactly(address(2), address(1));

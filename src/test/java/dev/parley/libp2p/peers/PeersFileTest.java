@@ -30,7 +30,7 @@ class PeersFileTest {
   }
 
   @Test
-  void peers_are_read_as_they_were_written_the_last_seen_first() {
+  void peers_survive_a_round_trip_ordered_by_last_seen() {
     file.save(List.of(entry(1, 10), entry(2, 30), entry(3, 20)));
 
     assertThat(file.load()).containsExactly(entry(2, 30), entry(3, 20), entry(1, 10));
@@ -42,7 +42,7 @@ class PeersFileTest {
   }
 
   @Test
-  void a_directory_in_its_place_is_empty_too() throws IOException {
+  void a_directory_in_place_of_the_file_gives_no_peers() throws IOException {
     Files.createDirectory(path);
 
     assertThat(file.load()).isEmpty();
@@ -78,7 +78,7 @@ class PeersFileTest {
   }
 
   @Test
-  void a_half_written_file_of_a_crash_is_in_nobodys_way() throws IOException {
+  void a_half_written_file_from_a_crash_is_ignored() throws IOException {
     Files.writeString(directory.resolve(".peers.new"), "half");
     file.save(List.of(entry(1, 10)));
 
@@ -86,7 +86,7 @@ class PeersFileTest {
   }
 
   @Test
-  void nobody_else_may_read_it() throws IOException {
+  void only_the_owner_may_read_the_file() throws IOException {
     file.save(List.of(entry(1, 10)));
 
     assertThat(Files.getPosixFilePermissions(path))
@@ -108,7 +108,7 @@ class PeersFileTest {
   }
 
   @Test
-  void a_place_that_cannot_be_written_says_so() {
+  void an_unwritable_path_gives_an_error() {
     PeersFile nowhere = new PeersFile(directory.resolve("no/such/place"));
 
     assertThatThrownBy(() -> nowhere.save(List.of(entry(1, 10))))
@@ -116,7 +116,7 @@ class PeersFileTest {
   }
 
   @Test
-  void networks_take_turns() {
+  void peers_of_different_networks_are_interleaved() {
     List<Entry> entries =
         List.of(
             at(1, "/ip4/9.9.0.1/tcp/1"), at(2, "/ip4/9.9.0.2/tcp/1"),

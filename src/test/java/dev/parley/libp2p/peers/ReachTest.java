@@ -44,12 +44,12 @@ class ReachTest {
     "/ip4/8.8.8.8/tcp/4001/ws, NOWHERE",
     "/p2p-circuit, NOWHERE"
   })
-  void an_address_is_reached_from_as_far_as_its_kind_allows(String address, Reach reach) {
+  void each_kind_of_address_has_its_scope(String address, Reach reach) {
     assertThat(Reach.of(Multiaddr.parse(address))).isEqualTo(reach);
   }
 
   @Test
-  void a_peer_far_away_is_not_believed_to_live_next_door() {
+  void a_public_peer_cannot_claim_a_private_address() {
     List<Multiaddr> told =
         List.of(
             Multiaddr.parse("/ip4/127.0.0.1/tcp/22"),
@@ -66,14 +66,14 @@ class ReachTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"/ip4/1.2.3.4/tcp/1", "/ip4/1.2.255.1/tcp/2", "/ip6/::ffff:1.2.9.9/tcp/1"})
-  void addresses_in_one_hand_are_in_one_group(String address) {
+  void addresses_of_one_owner_are_in_one_group(String address) {
     assertThat(IpGroup.of(Multiaddr.parse(address)))
         .isEqualTo(IpGroup.of(Multiaddr.parse("/ip4/1.2.0.0/tcp/7")));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"/ip4/1.3.3.4/tcp/1", "/ip6/102::/tcp/2", "/dns/x.org/tcp/1", "/tls"})
-  void addresses_in_other_hands_are_in_other_groups(String address) {
+  void addresses_of_different_owners_are_in_different_groups(String address) {
     assertThat(IpGroup.of(Multiaddr.parse(address)))
         .isNotEqualTo(IpGroup.of(Multiaddr.parse("/ip4/1.2.0.0/tcp/7")));
   }

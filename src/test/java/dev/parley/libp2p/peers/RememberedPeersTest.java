@@ -45,7 +45,7 @@ class RememberedPeersTest {
   }
 
   @Test
-  void enough_is_enough() {
+  void dialling_stops_when_there_are_enough_peers() {
     file.save(everybody());
     start(RememberOptions.DEFAULT.withEnoughConnections(2));
     cluster.run(600_000);
@@ -55,7 +55,7 @@ class RememberedPeersTest {
   }
 
   @Test
-  void peers_that_are_gone_do_not_keep_it_from_the_others() {
+  void dead_peers_do_not_block_dialling_the_others() {
     file.save(everybody());
     cluster.crash(cluster.node(NEIGHBOURS));
     cluster.crash(cluster.node(NEIGHBOURS - 1));
@@ -66,7 +66,7 @@ class RememberedPeersTest {
   }
 
   @Test
-  void whoever_lost_everybody_tries_again() {
+  void a_host_that_lost_all_peers_tries_again() {
     file.save(everybody());
     start(RememberOptions.DEFAULT.withEnoughConnections(2));
     cluster.run(5_000);
@@ -77,7 +77,7 @@ class RememberedPeersTest {
   }
 
   @Test
-  void a_bootstrap_node_that_dialled_nobody_finds_those_again_who_came_to_it() {
+  void a_bootstrap_node_finds_its_inbound_peers_again() {
     start(RememberOptions.DEFAULT);
     for (int i = 1; i <= NEIGHBOURS; i++) {
       cluster.await(cluster.connect(cluster.node(i), cluster.node(0)));
@@ -91,7 +91,7 @@ class RememberedPeersTest {
   }
 
   @Test
-  void who_was_reached_is_proven_and_who_came_in_is_not() {
+  void only_dialled_peers_count_as_proven() {
     RememberedPeers remembered = start(RememberOptions.DEFAULT);
     cluster.await(cluster.connect(cluster.node(1), cluster.node(0)));
     cluster.await(cluster.connect(cluster.node(0), cluster.node(2)));
@@ -106,7 +106,7 @@ class RememberedPeersTest {
   }
 
   @Test
-  void peers_that_came_in_are_dialled_after_those_that_were_reached() {
+  void inbound_peers_are_dialled_after_proven_peers() {
     List<Entry> entries = new ArrayList<>();
     for (int i = 1; i <= NEIGHBOURS; i++) {
       entries.add(new Entry(cluster.node(i).peerId(), listening(i), i, i <= 2));
@@ -121,7 +121,7 @@ class RememberedPeersTest {
   }
 
   @Test
-  void peers_that_come_in_do_not_push_out_those_that_were_reached() {
+  void inbound_peers_do_not_evict_proven_peers() {
     file.save(
         IntStream.range(0, PeersFile.MAX_ENTRIES)
             .mapToObj(i -> new Entry(TestPeers.peer(i), TestPeers.address(i), i, true))
@@ -135,7 +135,7 @@ class RememberedPeersTest {
   }
 
   @Test
-  void a_peer_was_seen_for_as_long_as_it_was_connected() {
+  void the_last_seen_time_is_updated_while_a_peer_is_connected() {
     RememberedPeers remembered = start(RememberOptions.DEFAULT);
     connectToAll();
     cluster.run(3_600_000);
@@ -147,7 +147,7 @@ class RememberedPeersTest {
   }
 
   @Test
-  void a_host_without_a_disk_works_all_the_same() {
+  void a_host_without_a_disk_works_anyway() {
     file = new PeersFile(directory.resolve("no/such/place"));
     RememberedPeers remembered = start(RememberOptions.DEFAULT);
     connectToAll();
@@ -160,7 +160,7 @@ class RememberedPeersTest {
   }
 
   @Test
-  void after_the_end_nobody_is_dialled() {
+  void nobody_is_dialled_after_the_close() {
     file.save(everybody());
     RememberedPeers remembered = start(RememberOptions.DEFAULT);
     cluster.run(100);

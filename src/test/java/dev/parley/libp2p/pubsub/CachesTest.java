@@ -58,7 +58,7 @@ class CachesTest {
   }
 
   @Test
-  void a_message_is_announced_for_three_heartbeats_and_given_for_five() {
+  void a_message_is_announced_for_three_heartbeats_and_served_for_five() {
     MessageCache cache = cache(100, 100_000);
     cache.put(message(topic, 1));
     for (int heartbeat = 1; heartbeat <= 5; heartbeat++) {
@@ -98,7 +98,7 @@ class CachesTest {
   }
 
   @Test
-  void the_oldest_messages_go_when_there_are_too_many() {
+  void the_oldest_messages_are_evicted_when_there_are_too_many() {
     MessageCache cache = cache(3, 100_000);
     for (int i = 0; i < 10; i++) {
       cache.put(message(topic, i));
@@ -114,7 +114,7 @@ class CachesTest {
   }
 
   @Test
-  void and_when_they_have_too_many_bytes() {
+  void the_oldest_messages_are_evicted_when_they_take_too_many_bytes() {
     MessageCache cache = cache(1_000, 1_000);
     for (int i = 0; i < 100; i++) {
       cache.put(message(topic, i));
@@ -125,7 +125,7 @@ class CachesTest {
   }
 
   @Test
-  void an_id_is_seen_for_its_lifetime_at_least_and_two_at_most() {
+  void an_id_is_remembered_for_one_to_two_lifetimes() {
     SeenCache seen = new SeenCache(1_000, 1_000, 0);
     seen.expire(900);
     seen.add(7, 900);
@@ -151,7 +151,7 @@ class CachesTest {
   }
 
   @Test
-  void a_set_of_numbers_is_a_set() {
+  void the_set_of_numbers_behaves_like_a_standard_set() {
     LongSet set = new LongSet();
     Set<Long> expected = new HashSet<>();
     Random random = new Random(1);

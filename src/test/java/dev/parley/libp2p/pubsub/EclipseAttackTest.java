@@ -30,14 +30,14 @@ class EclipseAttackTest {
   }
 
   @Test
-  void ten_peers_of_an_address_are_nothing_unusual() {
+  void ten_peers_on_one_address_are_not_penalized() {
     TestNode node = node(ScoreOptions.DEFAULT);
 
     assertThat(peers(node, 10, "6.6.6.6")).allSatisfy(p -> assertThat(p.score()).isZero());
   }
 
   @Test
-  void beyond_ten_all_of_them_lose_by_the_square() {
+  void more_than_ten_peers_on_one_address_get_a_quadratic_penalty() {
     TestNode node = node(ScoreOptions.DEFAULT);
 
     assertThat(peers(node, 13, "6.6.6.6"))
@@ -57,7 +57,7 @@ class EclipseAttackTest {
   }
 
   @Test
-  void an_address_shared_by_many_is_no_reason_for_a_ban() {
+  void an_address_shared_by_many_is_not_a_reason_for_a_ban() {
     TestNode node = node(ScoreOptions.DEFAULT);
     List<TestPeer> neighbours = peers(node, 40, "6.6.6.6");
     time.run(3_000);
@@ -67,7 +67,7 @@ class EclipseAttackTest {
   }
 
   @Test
-  void the_loss_is_over_when_enough_of_them_have_left() {
+  void the_penalty_ends_when_enough_peers_have_left() {
     TestNode node = node(ScoreOptions.DEFAULT);
     List<TestPeer> peers = peers(node, 13, "6.6.6.6");
     peers.subList(0, 3).forEach(TestPeer::leave);
@@ -76,7 +76,7 @@ class EclipseAttackTest {
   }
 
   @Test
-  void half_an_ipv6_address_is_one_address() {
+  void an_ipv6_64_bit_prefix_counts_as_one_address() {
     TestNode node = node(ScoreOptions.DEFAULT);
 
     assertThat(peers(node, 13, "2001:db8:1:2::%d"))
@@ -84,7 +84,7 @@ class EclipseAttackTest {
   }
 
   @Test
-  void addresses_of_networks_on_the_list_may_be_shared() {
+  void addresses_on_the_allow_list_may_be_shared() {
     TestNode node =
         node(ScoreOptions.DEFAULT.withColocationAllowed(List.of(IpNetwork.parse("127.0.0.0/8"))));
 

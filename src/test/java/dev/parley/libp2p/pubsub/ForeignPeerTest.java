@@ -107,7 +107,7 @@ class ForeignPeerTest {
   }
 
   @Test
-  void long_messages_do_not_cost_a_peer_with_a_lower_limit_the_short_ones() {
+  void a_peer_with_a_lower_size_limit_still_gets_the_short_messages() {
     listen(RUST_LIMIT);
     Topic topic = join();
     FramedStream speaking = speak(cluster.await(cluster.connect(cluster.node(1), cluster.node(0))));

@@ -86,7 +86,7 @@ class FullOutboxesAttackTest {
   }
 
   @Test
-  void peers_that_disconnect_leave_their_memory_to_others() {
+  void peers_that_disconnect_free_their_memory() {
     requestDifferentMessages();
     attacker().say(Say.have("news", "unknown"));
 

@@ -66,7 +66,7 @@ class GossipSpamAttackTest {
   }
 
   @Test
-  void who_does_not_deliver_what_it_announced_loses_score_until_it_is_banned() {
+  void a_peer_that_does_not_deliver_what_it_announced_loses_score_until_it_is_banned() {
     for (int second = 0; second < 20; second++) {
       for (int i = 0; i < 10; i++) {
         peer.say(Say.have("news", second + " and " + i));
@@ -79,7 +79,7 @@ class GossipSpamAttackTest {
   }
 
   @Test
-  void a_promise_is_kept_by_whoever_delivers() {
+  void a_promise_is_fulfilled_by_a_delivery_from_any_peer() {
     TestPeer other = TestPeer.of(node, "news");
     peer.say(Say.have("news", "hello"));
     other.say(Say.message("news", "hello"));
@@ -102,7 +102,7 @@ class GossipSpamAttackTest {
   }
 
   @Test
-  void a_message_is_sent_three_times_to_a_peer_that_asks_for_it() {
+  void a_message_is_sent_at_most_three_times_to_a_peer_that_asks_for_it() {
     TestPeer other = TestPeer.of(node, "news");
     other.say(Say.message("news", "wanted"));
     peer.news();
@@ -115,7 +115,7 @@ class GossipSpamAttackTest {
   }
 
   @Test
-  void asking_for_what_is_not_there_keeps_no_memory() {
+  void requests_for_unknown_messages_keep_no_memory() {
     long kept =
         Heap.keptBy(
             () -> {
@@ -151,7 +151,7 @@ class GossipSpamAttackTest {
   }
 
   @Test
-  void a_distrusted_peer_gets_no_gossip_and_none_of_its_is_read() {
+  void a_peer_with_a_low_score_gets_no_gossip_and_its_gossip_is_ignored() {
     node.router.scores().penalize(peer.peer.stats, 5);
     TestPeer.of(node, "news").say(Say.message("news", "wanted"));
     peer.news();

@@ -84,13 +84,13 @@ class GossipVectorsTest {
   }
 
   @Test
-  void what_is_signed_is_the_example() {
+  void the_signed_bytes_match_the_example() {
     assertThat(message("messageWithoutKey_rustStyle").preimage(PREFIX))
         .isEqualTo(vector("preimage"));
   }
 
   @Test
-  void the_signature_is_the_example() {
+  void the_signature_matches_the_example() {
     assertThat(publisher.sign(vector("preimage"))).isEqualTo(vector("signature"));
   }
 
@@ -183,7 +183,7 @@ class GossipVectorsTest {
   }
 
   @Test
-  void the_default_id_is_the_publisher_and_its_number() {
+  void the_default_id_is_the_publisher_and_its_sequence_number() {
     EncodedMessage message = message("messageWithoutKey_rustStyle");
     byte[] from = publisher.peerId().bytes();
     byte[] sequence = message.sequence();

@@ -26,7 +26,7 @@ class GraftFloodAttackTest {
   }
 
   @Test
-  void a_graft_right_after_the_prune_costs_two() {
+  void a_graft_right_after_the_prune_costs_two_points() {
     peer.say(Say.prune("news", 60), Say.graft("nothing"));
     peer.say(Say.graft("news"));
 

@@ -43,7 +43,7 @@ class HostNetworkTest {
   }
 
   @Test
-  void signed_messages_of_everybody_reach_everybody_over_shredded_links() {
+  void signed_messages_of_everybody_reach_everybody_over_fragmenting_links() {
     start(12, GossipOptions.DEFAULT, SimOptions.DEFAULT.withShredded(true));
     for (int i = 0; i < 12; i++) {
       hosts.publish(i, "from " + i);
@@ -79,7 +79,7 @@ class HostNetworkTest {
   }
 
   @Test
-  void the_mesh_closes_over_machines_that_die() {
+  void the_mesh_heals_when_machines_die() {
     start(COUNT);
     IntStream.range(0, 6).forEach(i -> hosts.cluster.crash(hosts.cluster.node(i)));
     hosts.cluster.run(1_000);
@@ -107,7 +107,7 @@ class HostNetworkTest {
   }
 
   @Test
-  void a_short_partition_costs_no_message_for_it_is_announced_afterwards() {
+  void messages_from_a_short_partition_are_recovered_by_gossip() {
     start(12);
     List<String> left = hosts.cluster.nodes().subList(0, 6).stream().map(n -> n.ip()).toList();
     hosts.cluster.network().partition(left);
@@ -120,7 +120,7 @@ class HostNetworkTest {
   }
 
   @Test
-  void who_unsubscribes_hears_nothing_until_it_subscribes_again() {
+  void an_unsubscribed_peer_gets_nothing_until_it_subscribes_again() {
     start(12);
     hosts.topic(3).leave();
     hosts.cluster.run(1_000);
@@ -148,7 +148,7 @@ class HostNetworkTest {
   }
 
   @Test
-  void a_stream_that_breaks_is_opened_again_and_subscriptions_are_said_anew() {
+  void a_broken_stream_is_reopened_and_subscriptions_are_sent_again() {
     start(2);
     hosts.cluster.host(0).connection(hosts.cluster.node(1).peerId()).streams().stream()
         .filter(stream -> stream.protocol().startsWith("/meshsub"))
@@ -163,7 +163,7 @@ class HostNetworkTest {
   }
 
   @Test
-  void a_peer_that_closes_its_pubsub_is_a_peer_no_more() {
+  void a_peer_that_closes_its_pubsub_is_removed() {
     start(4);
     hosts.pubsub(1).close();
     hosts.cluster.run(5_000);

@@ -31,7 +31,7 @@ class IdontwantSpamAttackTest {
   }
 
   @Test
-  void what_is_remembered_of_a_peer_is_bounded() {
+  void the_unwanted_ids_of_a_peer_are_bounded() {
     long kept =
         Heap.keptBy(
             () -> {
@@ -47,7 +47,7 @@ class IdontwantSpamAttackTest {
   }
 
   @Test
-  void what_is_remembered_of_300_peers_is_bounded() {
+  void the_unwanted_ids_of_300_peers_are_bounded() {
     List<TestPeer> peers = IntStream.range(0, 300).mapToObj(i -> TestPeer.of(node)).toList();
     byte[] spam = Say.dontWant(ids(0, UnwantedIds.MAX_IDS));
 
@@ -62,7 +62,7 @@ class IdontwantSpamAttackTest {
   }
 
   @Test
-  void it_is_forgotten_after_some_heartbeats() {
+  void unwanted_ids_expire_after_some_heartbeats() {
     peer.say(Say.dontWant("hello"));
     time.run(6_000);
     TestPeer other = TestPeer.of(node, "news");
@@ -83,7 +83,7 @@ class IdontwantSpamAttackTest {
   }
 
   @Test
-  void a_message_that_waits_is_taken_back_when_it_is_not_wanted_any_more() {
+  void a_queued_message_is_cancelled_when_it_becomes_unwanted() {
     TestPeer other = TestPeer.of(node, "news");
     peer.news();
     peer.full = true;

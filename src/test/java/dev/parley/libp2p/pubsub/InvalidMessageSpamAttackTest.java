@@ -28,7 +28,7 @@ class InvalidMessageSpamAttackTest {
   }
 
   @Test
-  void invalid_messages_go_nowhere() {
+  void invalid_messages_are_not_forwarded() {
     rejectBad();
     TestPeer spammer = TestPeer.of(node, "news");
     TestPeer other = TestPeer.of(node, "news");
@@ -41,7 +41,7 @@ class InvalidMessageSpamAttackTest {
   }
 
   @Test
-  void the_spammer_loses_the_mesh_then_gossip_then_our_ear_then_the_connection() {
+  void a_spammer_is_pruned_then_gets_no_gossip_then_is_graylisted_then_disconnected() {
     rejectBad();
     TestPeer spammer = TestPeer.of(node, "news");
     spammer.say(Say.message("news", "bad 0"));
@@ -72,7 +72,7 @@ class InvalidMessageSpamAttackTest {
   }
 
   @Test
-  void who_goes_on_sending_to_a_node_that_does_not_listen_is_banned() {
+  void a_graylisted_peer_that_keeps_sending_is_banned() {
     rejectBad();
     TestPeer spammer = TestPeer.of(node, "news");
     for (int i = 0; i < 40 && !spammer.peer.gone; i++) {
@@ -83,7 +83,7 @@ class InvalidMessageSpamAttackTest {
   }
 
   @Test
-  void coming_back_does_not_clear_the_score() {
+  void reconnecting_does_not_clear_the_score() {
     rejectBad();
     TestPeer spammer = TestPeer.of(node, "news");
     spammer.say(Say.message("news", "bad 1"), Say.message("news", "bad 2"));
@@ -96,7 +96,7 @@ class InvalidMessageSpamAttackTest {
   }
 
   @Test
-  void whoever_passes_on_an_invalid_message_pays_too() {
+  void a_peer_that_forwards_an_invalid_message_is_penalized_too() {
     rejectBad();
     TestPeer first = TestPeer.of(node, "news");
     TestPeer second = TestPeer.of(node, "news");
@@ -107,7 +107,7 @@ class InvalidMessageSpamAttackTest {
   }
 
   @Test
-  void and_so_does_who_sent_it_while_it_was_judged() {
+  void a_peer_that_sent_a_copy_during_validation_is_penalized_too() {
     Promise<Validation> judgement = Promise.promise();
     topic.validator(message -> judgement.future());
     TestPeer first = TestPeer.of(node, "news");

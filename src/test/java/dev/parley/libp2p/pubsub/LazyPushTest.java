@@ -43,7 +43,7 @@ class LazyPushTest {
   }
 
   @Test
-  void six_peers_are_told_or_a_quarter_of_many() {
+  void gossip_goes_to_six_peers_or_a_quarter_of_many() {
     List<TestPeer> few = outside(20);
     TestPeer.of(node, "news").say(Say.message("news", "hello"));
     time.run(100);
@@ -61,7 +61,7 @@ class LazyPushTest {
   }
 
   @Test
-  void what_is_announced_and_new_is_asked_for() {
+  void a_new_announced_message_is_requested() {
     TestPeer peer = TestPeer.of(node, "news");
     peer.say(Say.message("news", "known"));
     peer.news();
@@ -71,7 +71,7 @@ class LazyPushTest {
   }
 
   @Test
-  void what_is_announced_in_a_topic_that_is_not_subscribed_is_not_asked_for() {
+  void an_announcement_in_an_unsubscribed_topic_is_ignored() {
     node.join("silent", TopicOptions.DEFAULT.withSubscribe(false));
     TestPeer peer = TestPeer.of(node, "silent");
     peer.news();
@@ -81,7 +81,7 @@ class LazyPushTest {
   }
 
   @Test
-  void who_asks_gets_the_message() {
+  void a_requested_message_is_sent() {
     TestPeer.of(node, "news").say(Say.message("news", "hello"));
     TestPeer outside = outside(1).get(0);
     outside.say(Say.want("hello", "unheard of"));
@@ -165,7 +165,7 @@ class LazyPushTest {
   }
 
   @Test
-  void a_fanout_makes_up_for_peers_that_leave() {
+  void a_fanout_replaces_peers_that_leave() {
     TestNode outsider =
         new TestNode(time, TestNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withFloodPublish(false)));
     JoinedTopic silent = outsider.join("news", TopicOptions.DEFAULT.withSubscribe(false));
@@ -185,7 +185,7 @@ class LazyPushTest {
   }
 
   @Test
-  void messages_of_topics_that_are_not_joined_are_counted_and_passed_over() {
+  void messages_of_topics_that_are_not_joined_are_counted_and_skipped() {
     TestPeer peer = TestPeer.of(node);
     peer.say(Say.message("unheard of", "hello"));
 
@@ -207,7 +207,7 @@ class LazyPushTest {
   }
 
   @Test
-  void a_message_without_an_id_goes_nowhere() {
+  void a_message_without_an_id_is_dropped() {
     TestNode picky = new TestNode(time, TestNode.OPTIONS.withMessageId(message -> null));
     JoinedTopic joined = picky.join("news");
     TestPeer.of(picky, "news").say(Say.message("news", "hello"));

@@ -43,7 +43,7 @@ class MeshCheckTest {
   }
 
   @Test
-  void a_mesh_peer_that_answers_nothing_is_connected_anew_within_a_minute() {
+  void an_unresponsive_mesh_peer_is_reconnected_within_a_minute() {
     talk(45, false);
 
     assertThat(node.reconnected).containsExactly(peer.peer.id);
@@ -88,7 +88,7 @@ class MeshCheckTest {
   }
 
   @Test
-  void nothing_is_said_in_a_quiet_network() {
+  void nothing_is_sent_in_a_quiet_network() {
     talk(1, true);
     time.run(5_000);
     peer.news();

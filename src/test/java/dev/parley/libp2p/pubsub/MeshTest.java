@@ -32,7 +32,7 @@ class MeshTest {
   }
 
   @Test
-  void the_first_thing_a_peer_hears_is_every_subscription() {
+  void a_new_peer_first_gets_all_subscriptions() {
     node.join("other");
     node.join("silent", TopicOptions.DEFAULT.withSubscribe(false));
 
@@ -71,7 +71,7 @@ class MeshTest {
   }
 
   @Test
-  void a_mesh_above_dhi_is_cut_to_d_with_the_best_and_enough_that_were_dialled() {
+  void a_mesh_above_dhi_is_pruned_to_d_keeping_the_best_and_enough_outbound_peers() {
     List<TestPeer> inbound = peers(12, false);
     List<TestPeer> outbound = peers(4, true);
     inbound.forEach(peer -> peer.say(Say.graft("news")));
@@ -87,7 +87,7 @@ class MeshTest {
   }
 
   @Test
-  void those_who_are_cut_off_are_told_for_how_long() {
+  void pruned_peers_are_told_the_backoff() {
     List<TestPeer> outbound = peers(14, true);
     outbound.forEach(peer -> peer.say(Say.graft("news")));
     time.run(100);
@@ -136,7 +136,7 @@ class MeshTest {
   }
 
   @Test
-  void a_graft_of_a_topic_that_is_not_joined_is_passed_over_in_silence() {
+  void a_graft_of_a_topic_that_is_not_joined_is_ignored() {
     TestPeer peer = TestPeer.of(node);
     peer.news();
     peer.say(Say.graft("something else"));
@@ -146,7 +146,7 @@ class MeshTest {
   }
 
   @Test
-  void a_graft_of_a_topic_that_is_only_published_to_is_passed_over() {
+  void a_graft_of_a_topic_that_is_only_published_to_is_skipped() {
     JoinedTopic silent = node.join("silent", TopicOptions.DEFAULT.withSubscribe(false));
     TestPeer peer = TestPeer.of(node, "silent");
     peer.news();
@@ -178,7 +178,7 @@ class MeshTest {
   }
 
   @Test
-  void who_pruned_is_not_grafted_before_its_backoff_and_a_heartbeat_have_passed() {
+  void a_peer_that_pruned_us_is_not_grafted_before_its_backoff_and_a_heartbeat_have_passed() {
     TestPeer peer = TestPeer.of(node, "news");
     peer.say(Say.prune("news", 20));
     peer.news();
@@ -190,7 +190,7 @@ class MeshTest {
   }
 
   @Test
-  void a_prune_without_a_backoff_stands_for_a_minute() {
+  void a_prune_without_a_backoff_means_one_minute() {
     TestPeer peer = TestPeer.of(node, "news");
     peer.say(Say.control(4, new ProtoWriter().text(1, "news")));
 
@@ -207,7 +207,7 @@ class MeshTest {
   }
 
   @Test
-  void who_restarted_and_grafts_in_a_backoff_is_told_what_is_left_of_it_and_not_punished() {
+  void a_restarted_peer_that_grafts_in_a_backoff_gets_the_remaining_time_and_no_penalty() {
     TestPeer peer = TestPeer.of(node, "news");
     peer.say(Say.prune("news", 30));
     peer.leave();
@@ -222,7 +222,7 @@ class MeshTest {
   }
 
   @Test
-  void who_was_told_of_the_backoff_and_grafts_again_is_punished() {
+  void a_peer_that_knows_the_backoff_and_grafts_again_is_penalized() {
     TestPeer peer = TestPeer.of(node, "news");
     peer.say(Say.prune("news", 30));
     peer.leave();
@@ -262,7 +262,7 @@ class MeshTest {
   }
 
   @Test
-  void and_after_leaving_and_joining_again_too() {
+  void subscriptions_of_a_peer_are_known_after_leaving_and_joining_again() {
     TestPeer peer = TestPeer.of(node, "news");
     topic.leave();
 
@@ -270,7 +270,7 @@ class MeshTest {
   }
 
   @Test
-  void a_full_mesh_takes_in_dialled_peers_until_there_are_dout() {
+  void a_full_mesh_adds_outbound_peers_until_there_are_dout() {
     peers(6, false).forEach(peer -> peer.say(Say.graft("news")));
     List<TestPeer> dialled = peers(3, true);
     time.run(100);
@@ -279,7 +279,7 @@ class MeshTest {
   }
 
   @Test
-  void a_poor_mesh_takes_in_better_peers_once_a_minute() {
+  void a_mesh_with_low_scores_adds_better_peers_once_a_minute() {
     List<TestPeer> members = peers(6, true);
     members.forEach(peer -> peer.say(Say.graft("news")));
     List<TestPeer> better = peers(3, false);
@@ -332,7 +332,7 @@ class MeshTest {
   }
 
   @Test
-  void a_pruned_peer_is_told_of_others_where_that_is_switched_on() {
+  void a_pruned_peer_gets_other_peers_if_peer_exchange_is_on() {
     TestNode giving =
         new TestNode(time, TestNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withPeerExchange(true)));
     giving.join("news");
@@ -347,7 +347,7 @@ class MeshTest {
   }
 
   @Test
-  void others_are_accepted_only_from_peers_of_merit() {
+  void peer_exchange_is_accepted_only_from_peers_with_a_high_score() {
     TestNode taking =
         new TestNode(time, TestNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withPeerExchange(true)));
     taking.join("news");

@@ -70,7 +70,7 @@ class PartialRpcAttackTest {
   }
 
   @Test
-  void a_closed_stream_leaves_its_memory_to_others() {
+  void a_closed_stream_frees_its_memory() {
     Stream slow = begin(connect(), 60_000);
     for (int i = 0; i < 2 * FITTING; i++) {
       attack(1).forEach(Stream::reset);

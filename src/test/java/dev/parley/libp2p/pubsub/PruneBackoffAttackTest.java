@@ -21,7 +21,7 @@ class PruneBackoffAttackTest {
   @ParameterizedTest
   @ValueSource(
       longs = {-1, Long.MIN_VALUE, Long.MAX_VALUE, Long.MAX_VALUE / 1_000 + 1, 3_601, 1L << 62})
-  void a_huge_backoff_is_an_hour(long seconds) {
+  void a_huge_backoff_is_capped_at_an_hour(long seconds) {
     TestPeer peer = TestPeer.of(node, "news");
     peer.say(Say.prune("news", seconds));
     assertThat(topic.mesh().backoffs().remaining(peer.peer.id, time.now()))

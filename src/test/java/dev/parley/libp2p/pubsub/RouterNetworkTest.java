@@ -83,7 +83,7 @@ class RouterNetworkTest {
   }
 
   @Test
-  void each_side_of_a_mesh_link_counts_the_other_in() {
+  void mesh_links_are_symmetric() {
     start(TestNode.OPTIONS, NODES);
     time.run(30_000);
 
@@ -105,7 +105,7 @@ class RouterNetworkTest {
   }
 
   @Test
-  void meshes_close_over_peers_that_leave() {
+  void meshes_heal_when_peers_leave() {
     start(TestNode.OPTIONS, NODES);
     for (int i = 0; i < NODES / 4; i++) {
       List.copyOf(nodes.get(i).links.values()).forEach(MemoryLink::cut);
@@ -121,7 +121,7 @@ class RouterNetworkTest {
   }
 
   @Test
-  void both_halves_of_a_network_find_together_again() {
+  void a_partitioned_network_reconnects() {
     start(TestNode.OPTIONS, NODES);
     List<TestNode> left = nodes.subList(0, NODES / 2);
     HashSet<Object> leftIds = new HashSet<>();
@@ -195,7 +195,7 @@ class RouterNetworkTest {
   }
 
   @Test
-  void who_comes_late_is_told_of_the_latest_messages() {
+  void a_late_peer_gets_gossip_about_the_latest_messages() {
     start(TestNode.OPTIONS, NODES);
     TestNode.publish(topics.get(0), "just before");
     time.run(500);

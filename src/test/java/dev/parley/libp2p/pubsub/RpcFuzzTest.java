@@ -135,7 +135,7 @@ class RpcFuzzTest {
   }
 
   @Test
-  void a_router_survives_whatever_it_is_told() {
+  void a_router_survives_any_rpc() {
     long end = System.nanoTime() + SEARCH.toNanos();
     do {
       TestPeer peer = TestPeer.of(node, "news");

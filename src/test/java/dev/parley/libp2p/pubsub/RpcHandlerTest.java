@@ -34,7 +34,7 @@ class RpcHandlerTest {
   }
 
   @Test
-  void what_stands_behind_the_messages_is_done_after_them() {
+  void control_entries_after_the_messages_are_handled_after_them() {
     peer.news();
     peer.say(Say.all(messages()), Say.prune("news", 60));
     assertThat(topic.meshPeers()).isNotEmpty();
@@ -44,7 +44,7 @@ class RpcHandlerTest {
   }
 
   @Test
-  void a_peer_that_goes_in_the_middle_leaves_nothing_behind() {
+  void a_peer_that_disconnects_in_the_middle_leaks_nothing() {
     peer.say(Say.all(messages()), Say.graft("news"));
     peer.leave();
     time.run(0);

@@ -104,7 +104,7 @@ class ScoresTest {
   }
 
   @Test
-  void p3b_a_deficit_goes_along_when_a_peer_leaves_the_mesh() {
+  void p3b_a_delivery_deficit_stays_when_a_peer_leaves_the_mesh() {
     TestNode node = node(scoring(NO_TIME, NOTHING, EXPECTED, new Counter(-1, 0.5, 100), NOTHING));
     TestPeer peer = TestPeer.of(node, "news");
     time.run(5_050);
@@ -142,7 +142,7 @@ class ScoresTest {
   }
 
   @Test
-  void p5_is_what_the_application_says_and_nothing_if_it_fails() {
+  void p5_is_the_application_score_or_zero_if_that_fails() {
     TestNode node =
         new TestNode(
             time,
@@ -202,7 +202,7 @@ class ScoresTest {
   }
 
   @Test
-  void scores_say_why_and_the_worst_comes_first() {
+  void scores_list_their_reasons_and_the_worst_peer_comes_first() {
     TestNode node = TestNode.on(time);
     TestPeer good = TestPeer.of(node);
     TestPeer bad = TestPeer.of(node);
@@ -214,7 +214,7 @@ class ScoresTest {
   }
 
   @Test
-  void below_the_graylist_threshold_nothing_is_heard_except_from_direct_peers() {
+  void below_the_graylist_threshold_only_direct_peers_are_heard() {
     TestNode node = TestNode.on(time);
     node.join("news");
     TestPeer peer = TestPeer.of(node, "news");

@@ -64,7 +64,7 @@ class SigningTest {
   }
 
   @Test
-  void the_key_may_be_there_if_it_is_the_publishers() {
+  void an_included_key_is_accepted_if_it_belongs_to_the_publisher() {
     assertThat(received(strict(), parts(key, key.publicKey().encoded()))).isEqualTo(1);
     PrivateKey other = PrivateKey.generate(KeyType.SECP256K1, new Random(6));
     assertThat(received(strict(), parts(key, other.publicKey().encoded()))).isZero();
@@ -112,7 +112,7 @@ class SigningTest {
   }
 
   @Test
-  void a_publisher_number_or_signature_that_is_missing_or_odd_is_refused() {
+  void a_missing_or_malformed_publisher_sequence_number_or_signature_is_refused() {
     Parts right = parts(key, null);
     byte[] data = Say.bytes("hello");
     byte[] from = right.from();
@@ -158,7 +158,7 @@ class SigningTest {
   }
 
   @Test
-  void numbers_of_own_messages_increase_strictly() {
+  void sequence_numbers_of_own_messages_increase_strictly() {
     Authenticity authenticity = new Authenticity(SigningPolicy.STRICT_SIGN, key, author.loop);
     long first = number(authenticity);
     long second = number(authenticity);
@@ -174,7 +174,7 @@ class SigningTest {
   }
 
   @Test
-  void numbers_of_others_need_not_increase() {
+  void sequence_numbers_of_others_need_not_increase() {
     TestNode node = strict();
     byte[] data = Say.bytes("hello");
     for (long number : new long[] {9, 3}) {

@@ -25,7 +25,7 @@ class SlowReaderAttackTest {
   }
 
   @Test
-  void what_waits_for_it_is_bounded_in_bytes() {
+  void the_queue_of_a_slow_peer_is_bounded_in_bytes() {
     slow.news();
     slow.full = true;
     flood(3_000, 2_000);
@@ -35,7 +35,7 @@ class SlowReaderAttackTest {
   }
 
   @Test
-  void and_in_number() {
+  void the_queue_of_a_slow_peer_is_bounded_in_messages() {
     slow.news();
     slow.full = true;
     flood(3_000, 10);
@@ -45,7 +45,7 @@ class SlowReaderAttackTest {
   }
 
   @Test
-  void dropping_costs_the_peer_the_mesh_and_gossip_but_not_the_connection() {
+  void a_peer_whose_messages_are_dropped_loses_mesh_and_gossip_but_stays_connected() {
     slow.news();
     slow.full = true;
     flood(3_000, 10);
@@ -57,7 +57,7 @@ class SlowReaderAttackTest {
   }
 
   @Test
-  void what_waited_too_long_is_not_sent_any_more() {
+  void messages_that_waited_too_long_are_not_sent() {
     slow.news();
     slow.full = true;
     flood(10, 10);
@@ -70,7 +70,7 @@ class SlowReaderAttackTest {
   }
 
   @Test
-  void nor_is_it_kept_while_nothing_can_be_sent() {
+  void messages_that_waited_too_long_are_dropped_even_while_nothing_can_be_sent() {
     slow.news();
     slow.full = true;
     flood(1_000, 500);
@@ -82,7 +82,7 @@ class SlowReaderAttackTest {
   }
 
   @Test
-  void control_goes_before_own_messages_and_those_before_others() {
+  void control_goes_first_then_own_messages_then_forwarded_ones() {
     slow.news();
     slow.full = true;
     sender.say(Say.message("news", "of others"));

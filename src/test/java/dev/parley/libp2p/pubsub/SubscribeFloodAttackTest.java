@@ -72,7 +72,7 @@ class SubscribeFloodAttackTest {
   }
 
   @Test
-  void topics_that_nobody_joined_are_known_up_to_a_number_only() {
+  void the_number_of_remembered_unjoined_topics_is_limited() {
     peer.say(flood(4_000));
 
     assertThat(peer.refused).isZero();
@@ -81,7 +81,7 @@ class SubscribeFloodAttackTest {
   }
 
   @Test
-  void whoever_goes_on_is_banned() {
+  void a_peer_that_keeps_flooding_is_banned() {
     byte[] flood = flood(RpcReader.MAX_SUBSCRIPTIONS + 1);
     peer.say(flood);
     peer.say(flood);

@@ -30,7 +30,7 @@ class SybilMeshAttackTest {
   }
 
   @Test
-  void some_of_those_whom_this_host_dialled_always_have_a_place() {
+  void the_mesh_always_keeps_some_outbound_peers() {
     List<TestPeer> sybils = peers(200, false);
     sybils.forEach(sybil -> sybil.say(Say.graft("news")));
     List<TestPeer> honest = peers(5, true);
@@ -50,14 +50,14 @@ class SybilMeshAttackTest {
   }
 
   @Test
-  void a_mesh_never_grows_by_those_who_dialled_in() {
+  void inbound_peers_cannot_grow_a_full_mesh() {
     peers(300, false).forEach(sybil -> sybil.say(Say.graft("news")));
 
     assertThat(topic.meshPeers()).hasSize(12);
   }
 
   @Test
-  void who_earns_a_score_is_kept_before_those_who_only_came() {
+  void peers_with_a_good_score_are_kept_before_newcomers() {
     List<TestPeer> sybils = peers(11, false);
     sybils.forEach(sybil -> sybil.say(Say.graft("news")));
     TestPeer honest = peers(1, false).get(0);

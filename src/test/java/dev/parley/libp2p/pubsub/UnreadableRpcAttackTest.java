@@ -110,7 +110,7 @@ class UnreadableRpcAttackTest {
   }
 
   @Test
-  void own_rpcs_stay_within_what_everybody_accepts() {
+  void own_rpcs_stay_within_the_size_that_all_implementations_accept() {
     TestNode node = new TestNode(new VirtualTime(1), GossipOptions.ANONYMOUS);
     JoinedTopic topic = node.join("news");
     for (int i = 0; i < 300; i++) {
@@ -131,7 +131,7 @@ class UnreadableRpcAttackTest {
   }
 
   @Test
-  void a_message_of_its_own_length_goes_alone() {
+  void a_very_long_message_is_sent_in_its_own_rpc() {
     TestNode node = new TestNode(new VirtualTime(1), GossipOptions.ANONYMOUS);
     JoinedTopic topic = node.join("news", TopicOptions.DEFAULT.withMaxMessageSize(200_000));
     TestPeer peer = TestPeer.of(node, "news");

@@ -65,7 +65,7 @@ class ValidationFloodAttackTest {
   }
 
   @Test
-  void validated_messages_leave_their_memory_to_others() {
+  void validated_messages_free_their_memory() {
     flood();
     pending.forEach(validation -> validation.complete(Validation.IGNORE));
     pending.clear();

@@ -52,7 +52,7 @@ class ValidationTest {
   }
 
   @Test
-  void who_sent_a_copy_meanwhile_is_not_sent_one() {
+  void a_peer_that_sent_a_copy_during_validation_does_not_get_the_message() {
     judgeLater();
     TestPeer first = TestPeer.of(node, "news");
     TestPeer second = TestPeer.of(node, "news");
@@ -65,7 +65,7 @@ class ValidationTest {
   }
 
   @Test
-  void a_failed_judgement_is_none() {
+  void a_failed_validation_drops_the_message() {
     judgeLater();
     TestPeer sender = TestPeer.of(node, "news");
     sender.say(Say.message("news", "hello"));
@@ -77,7 +77,7 @@ class ValidationTest {
   }
 
   @Test
-  void so_is_a_validator_that_throws_or_answers_with_nothing() {
+  void a_validator_that_throws_or_returns_null_drops_the_message() {
     TestPeer sender = TestPeer.of(node, "news");
     topic.validator(
         message -> {
@@ -94,7 +94,7 @@ class ValidationTest {
   }
 
   @Test
-  void and_one_that_takes_too_long() {
+  void a_validation_that_times_out_drops_the_message() {
     judgeLater();
     TestPeer sender = TestPeer.of(node, "news");
     sender.say(Say.message("news", "hello"));
@@ -119,7 +119,7 @@ class ValidationTest {
   }
 
   @Test
-  void what_is_beyond_the_bound_of_a_peer_is_dropped_but_may_come_again() {
+  void messages_above_the_limit_of_a_peer_are_dropped_but_may_come_again() {
     judgeLater();
     TestPeer sender = TestPeer.of(node, "news");
     sender.say(messages(0, 12));
@@ -132,7 +132,7 @@ class ValidationTest {
   }
 
   @Test
-  void and_what_is_beyond_the_bound_of_all() {
+  void messages_above_the_total_limit_are_dropped_but_may_come_again() {
     judgeLater();
     for (int i = 0; i < 4; i++) {
       TestPeer.of(node, "news").say(messages(10 * i, 7));
@@ -157,7 +157,7 @@ class ValidationTest {
   }
 
   @Test
-  void what_is_accepted_after_the_topic_was_left_goes_nowhere() {
+  void a_message_accepted_after_the_topic_was_left_is_dropped() {
     judgeLater();
     TestPeer sender = TestPeer.of(node, "news");
     sender.say(Say.message("news", "hello"));
@@ -168,7 +168,7 @@ class ValidationTest {
   }
 
   @Test
-  void a_judgement_may_leave_the_topic_and_close_everything() {
+  void a_validator_may_leave_the_topic_and_close_everything() {
     topic.handler(message -> node.router.close());
     TestPeer sender = TestPeer.of(node, "news");
     sender.say(messages(0, 3));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class ClusterTest {
 
   @Test
-  void a_random_graph_hangs_together() {
+  void a_random_graph_is_connected() {
     Cluster cluster = new Cluster(1).start(50).connectRandomly(6);
     TreeSet<PeerId> seen = new TreeSet<>();
     visit(cluster, cluster.node(0), seen);
@@ -21,12 +21,12 @@ class ClusterTest {
   }
 
   @Test
-  void two_runs_of_a_seed_are_one() {
+  void the_same_seed_gives_the_same_run() {
     assertThat(run(5)).isEqualTo(run(5)).isNotEqualTo(run(6));
   }
 
   @Test
-  void two_runs_of_a_seed_are_one_with_noise_too() {
+  void the_same_seed_gives_the_same_run_with_noise_too() {
     assertThat(noisy(5)).isEqualTo(noisy(5)).isNotEqualTo(noisy(6));
   }
 
@@ -51,7 +51,7 @@ class ClusterTest {
   }
 
   @Test
-  void a_condition_that_never_holds_fails_by_its_name() {
+  void a_condition_that_never_holds_fails_with_its_name() {
     assertThatThrownBy(() -> new Cluster(1).until("pigs fly", 100, () -> false))
         .hasMessageContaining("pigs fly");
   }

@@ -35,7 +35,7 @@ class EclipseSimulationTest {
   private final List<Cluster.Node> sybils = new ArrayList<>();
 
   @Test
-  void a_host_that_silent_sybils_crowd_around_still_gets_every_message_in_time() {
+  void a_host_surrounded_by_silent_sybils_still_gets_every_message_in_time() {
     Cluster cluster =
         new Cluster(41, SimOptions.DEFAULT.withLatency(Latency.fixed(50)))
             .withAddresses(index -> address(index, 10));
@@ -60,7 +60,7 @@ class EclipseSimulationTest {
   }
 
   @Test
-  void a_new_host_finds_the_honest_among_as_many_sybils_of_one_network() {
+  void a_new_host_finds_the_honest_peers_among_as_many_sybils_of_one_network() {
     Cluster cluster =
         new Cluster(42, SimOptions.DEFAULT.withLatency(Latency.around(50, 0.5)))
             .withAddresses(index -> address(index, 1));

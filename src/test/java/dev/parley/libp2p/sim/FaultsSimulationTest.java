@@ -28,13 +28,13 @@ class FaultsSimulationTest {
 
   @ParameterizedTest
   @ValueSource(longs = {51, 52})
-  void after_faults_of_all_kinds_everybody_hears_everybody(long seed) {
+  void after_faults_of_all_kinds_every_message_reaches_every_host(long seed) {
     new Run(seed).play();
   }
 
   @Test
   @Tag("soak")
-  void after_faults_of_all_kinds_everybody_hears_everybody_many_times() {
+  void after_faults_of_all_kinds_every_message_reaches_every_host_with_many_seeds() {
     LongStream.range(1_000, 1_200).forEach(seed -> new Run(seed).play());
   }
 

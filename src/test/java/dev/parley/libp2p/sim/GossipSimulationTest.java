@@ -83,7 +83,7 @@ class GossipSimulationTest {
 
   @Test
   @Tag("soak")
-  void four_thousand_hosts() {
+  void every_message_reaches_four_thousand_hosts() {
     GossipWorld world = world(11, INTERNET, 4_000, 20);
     world.chatter(40, 300, 20_000);
     coolDown(world, "4000 hosts, 1 % of packets lost");
@@ -108,7 +108,7 @@ class GossipSimulationTest {
   }
 
   @Test
-  void a_seed_gives_one_history_and_another_seed_another() {
+  void the_same_seed_gives_the_same_history_and_another_seed_a_different_one() {
     SimOptions shredded = INTERNET.withShredded(true);
     int hosts = TestSize.of(30, 60);
     assertThat(history(5, shredded, hosts, 12))
@@ -138,7 +138,7 @@ class GossipSimulationTest {
 
   @Test
   @Tag("soak")
-  void an_hour_of_coming_and_going() {
+  void messages_arrive_during_an_hour_of_churn() {
     churn(3_600);
   }
 
@@ -175,7 +175,7 @@ class GossipSimulationTest {
   }
 
   @Test
-  void a_divided_network_goes_on_in_its_parts_and_is_one_again_when_it_heals() {
+  void a_partitioned_network_works_in_each_part_and_merges_when_it_heals() {
     GossipWorld world = world(8, LINKS_OF_50_MILLIS, 100, 16);
     IntPredicate left = index -> index < 50;
     List<String> leftIps = cluster.nodes().stream().limit(50).map(Cluster.Node::ip).toList();
@@ -200,7 +200,7 @@ class GossipSimulationTest {
   }
 
   @Test
-  void a_fifth_that_passes_nothing_on_does_not_matter() {
+  void messages_arrive_although_a_fifth_of_the_hosts_forward_nothing() {
     GossipWorld world =
         world(
             9, LINKS_OF_50_MILLIS, TestSize.of(100, 200), 16, made -> made.withSilent(EVERY_FIFTH));
@@ -210,7 +210,7 @@ class GossipSimulationTest {
   }
 
   @Test
-  void a_fifth_that_sends_what_is_invalid_is_out_of_the_mesh_of_the_others() {
+  void hosts_that_send_invalid_messages_are_removed_from_the_meshes() {
     GossipWorld world =
         world(
             10, LINKS_OF_50_MILLIS, TestSize.of(75, 150), 16, made -> made.withLying(EVERY_FIFTH));

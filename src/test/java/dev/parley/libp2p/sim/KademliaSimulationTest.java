@@ -64,7 +64,7 @@ class KademliaSimulationTest {
   }
 
   @Test
-  void hosts_find_together_again_by_their_peers_files_when_the_first_one_is_gone(
+  void hosts_reconnect_from_their_peers_files_when_the_bootstrap_host_is_gone(
       @TempDir Path directory) {
     Cluster cluster = new Cluster(22, INTERNET);
     KademliaWorld world = new KademliaWorld(cluster, KademliaOptions.DEFAULT);

@@ -52,7 +52,7 @@ class LinkContractTest {
 
   @ParameterizedTest
   @MethodSource("networks")
-  void the_two_ends_name_each_other(Supplier<Wiring> network) {
+  void each_end_knows_the_address_of_the_other(Supplier<Wiring> network) {
     try (Wiring wiring = network.get()) {
       Ends ends = connect(wiring);
       assertThat(ends.near.link.localAddress()).isEqualTo(ends.far.link.remoteAddress());
@@ -145,7 +145,7 @@ class LinkContractTest {
 
   @ParameterizedTest
   @MethodSource("networks")
-  void a_paused_reader_fills_the_writer_and_a_resumed_one_drains_it(Supplier<Wiring> network) {
+  void a_paused_reader_fills_the_write_queue_and_resuming_drains_it(Supplier<Wiring> network) {
     try (Wiring wiring = network.get()) {
       Ends ends = connect(wiring);
       wiring.run(() -> ends.far.link.pause());
@@ -168,7 +168,7 @@ class LinkContractTest {
 
   @ParameterizedTest
   @MethodSource("networks")
-  void a_side_that_ended_still_reads(Supplier<Wiring> network) {
+  void a_half_closed_side_still_reads(Supplier<Wiring> network) {
     try (Wiring wiring = network.get()) {
       Ends ends = connect(wiring);
       wiring.run(
@@ -252,7 +252,7 @@ class LinkContractTest {
 
   @ParameterizedTest
   @MethodSource("networks")
-  void a_close_handler_set_too_late_is_called_all_the_same(Supplier<Wiring> network) {
+  void a_close_handler_set_too_late_is_called_anyway(Supplier<Wiring> network) {
     try (Wiring wiring = network.get()) {
       Ends ends = connect(wiring);
       wiring.run(() -> ends.near.link.close(null));
@@ -271,7 +271,7 @@ class LinkContractTest {
 
   @ParameterizedTest
   @MethodSource("networks")
-  void nothing_is_read_after_a_close_and_closing_twice_is_closing_once(Supplier<Wiring> network) {
+  void nothing_is_read_after_a_close_and_closing_is_idempotent(Supplier<Wiring> network) {
     try (Wiring wiring = network.get()) {
       Ends ends = connect(wiring);
       int[] reads = {0};
@@ -294,7 +294,7 @@ class LinkContractTest {
 
   @ParameterizedTest
   @MethodSource("networks")
-  void buffers_are_taken_over_even_if_nobody_will_get_them(Supplier<Wiring> network) {
+  void written_buffers_are_released_even_if_they_are_never_delivered(Supplier<Wiring> network) {
     try (Wiring wiring = network.get()) {
       Ends ends = connect(wiring);
       ByteBuf sent = End.text("sent");
@@ -332,7 +332,7 @@ class LinkContractTest {
 
   @ParameterizedTest
   @MethodSource("networks")
-  void readers_and_writers_of_any_habit_lose_nothing(Supplier<Wiring> network) {
+  void random_read_and_write_patterns_lose_nothing(Supplier<Wiring> network) {
     try (Wiring wiring = network.get()) {
       Ends ends = connect(wiring);
       Random random = new Random(3);

@@ -39,7 +39,7 @@ class PlaintextTest {
   }
 
   @Test
-  void what_comes_behind_the_introduction_is_for_the_next_layer() {
+  void data_after_the_handshake_goes_to_the_next_layer() {
     Link[] links = links();
     Future<Secured> near = new Plaintext(ann, YAMUX).secure(links[0], true, null);
     Future<Secured> far = new Plaintext(bob, YAMUX).secure(links[1], false, null);
@@ -53,7 +53,7 @@ class PlaintextTest {
   }
 
   @Test
-  void another_peer_than_the_expected_one_will_not_do() {
+  void an_unexpected_peer_is_refused() {
     Link[] links = links();
     PeerId expected = PrivateKey.generate(KeyType.ED25519, new Random(3)).peerId();
     Future<Secured> near = new Plaintext(ann, YAMUX).secure(links[0], true, expected);
@@ -64,7 +64,7 @@ class PlaintextTest {
   }
 
   @Test
-  void nonsense_and_silence_and_an_early_end_fail_the_handshake() {
+  void garbage_silence_and_an_early_end_fail_the_handshake() {
     for (byte[] nonsense : List.of(new byte[] {-1, -1, -1}, new byte[] {2, 9, 9}, new byte[] {0})) {
       Link[] links = links();
       Future<Secured> near = new Plaintext(ann, YAMUX).secure(links[0], true, null);
@@ -80,7 +80,7 @@ class PlaintextTest {
   }
 
   @Test
-  void random_bytes_never_do_more_than_fail() {
+  void random_bytes_only_fail_the_handshake() {
     Random random = new Random(5);
     for (int i = 0; i < 300; i++) {
       Link[] links = links();

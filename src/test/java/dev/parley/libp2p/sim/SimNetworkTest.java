@@ -55,7 +55,7 @@ class SimNetworkTest {
   }
 
   @Test
-  void a_sheltered_machine_dials_and_is_not_dialled() {
+  void a_firewalled_machine_can_dial_but_cannot_be_dialled() {
     listen(ANN, 4001);
     listen(BOB, 4001);
     network.shelter(BOB);
@@ -101,7 +101,7 @@ class SimNetworkTest {
   }
 
   @Test
-  void bytes_arrive_whole_and_in_order_over_a_lossy_shredding_line() {
+  void bytes_arrive_complete_and_in_order_over_a_lossy_fragmenting_line() {
     network.options(network.options().withLoss(0.05).withShredded(true));
     connect();
     StringBuilder read = new StringBuilder();
@@ -142,7 +142,7 @@ class SimNetworkTest {
   }
 
   @Test
-  void a_link_dies_of_a_partition_that_lasts_and_only_where_something_was_sent() {
+  void a_long_partition_breaks_a_link_only_for_a_side_that_sends() {
     connect();
     network.partition(List.of(ANN));
     near.write(text("hello"));
@@ -176,7 +176,7 @@ class SimNetworkTest {
   }
 
   @Test
-  void a_machine_that_came_back_knows_nothing_of_its_links() {
+  void a_restarted_machine_has_lost_its_links() {
     connect();
     network.crash(BOB);
     listen(BOB, 4001);
@@ -200,7 +200,7 @@ class SimNetworkTest {
   }
 
   @Test
-  void two_runs_of_a_seed_leave_the_same_trace_and_another_seed_another() {
+  void the_same_seed_gives_the_same_trace_and_another_seed_a_different_one() {
     assertThat(chatter(1)).isEqualTo(chatter(1)).isNotEqualTo(chatter(2));
   }
 

@@ -26,7 +26,7 @@ class VirtualTimeTest {
   }
 
   @Test
-  void a_delay_beyond_all_time_never_comes() {
+  void a_task_with_the_maximum_delay_never_runs() {
     time.run(100);
     loop.schedule(Long.MAX_VALUE, () -> done.add("never"));
     time.run(1_000_000);
@@ -81,7 +81,7 @@ class VirtualTimeTest {
   }
 
   @Test
-  void loops_draw_different_numbers_and_the_same_ones_in_another_run() {
+  void loops_get_different_random_numbers_that_repeat_in_another_run() {
     long first = loop.random().nextLong();
     assertThat(new VirtualTime(1).loop().random().nextLong()).isEqualTo(first);
     assertThat(time.loop().random().nextLong()).isNotEqualTo(first);

@@ -22,7 +22,7 @@ class WholeStackSimulationTest {
           .withShredded(true);
 
   @Test
-  void hosts_that_know_one_of_them_become_one_network_that_talks() {
+  void hosts_with_one_bootstrap_peer_form_a_network_and_exchange_messages() {
     assertThat(run(31)).isEqualTo(run(31)).isNotEqualTo(run(32));
   }
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ProtoReaderTest {
 
   @Test
-  void what_is_written_is_read() {
+  void fields_survive_a_round_trip() {
     ProtoReader reader =
         reader(
             new ProtoWriter()
@@ -44,7 +44,7 @@ class ProtoReaderTest {
   }
 
   @Test
-  void fields_that_nobody_knows_are_passed_over() {
+  void unknown_fields_are_skipped() {
     // A number, 64 bits, bytes, 32 bits.
     ProtoReader reader =
         hex("08ffffffffffffffffff01" + "110102030405060708" + "1a0161" + "2501020304");
@@ -70,7 +70,7 @@ class ProtoReaderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"00", "07", "80", "ffffffffffffffffff01", "8080808010"})
-  void a_tag_that_is_none_is_refused(String hex) {
+  void an_invalid_tag_is_refused(String hex) {
     assertThatThrownBy(() -> hex(hex).next()).isInstanceOf(Malformed.class);
   }
 

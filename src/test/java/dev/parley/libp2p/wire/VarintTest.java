@@ -55,7 +55,7 @@ class VarintTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"8000", "ff8000", "ffffff", "80808001"})
-  void a_number_that_is_longer_than_it_need_be_or_may_be_is_refused(String hex) {
+  void a_non_minimal_or_overlong_number_is_refused(String hex) {
     assertThatThrownBy(() -> Varint.tryRead(buffer(hex), 3)).isInstanceOf(Malformed.class);
   }
 

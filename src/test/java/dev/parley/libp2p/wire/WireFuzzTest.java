@@ -20,7 +20,7 @@ class WireFuzzTest {
   private final Random random = new Random(Long.getLong("parley.fuzz.seed", 1));
 
   @Test
-  void random_bytes_are_a_number_in_its_one_form_or_none() {
+  void random_bytes_are_a_canonical_number_or_refused() {
     long end = System.nanoTime() + SEARCH.toNanos();
     do {
       byte[] bytes = new byte[random.nextInt(12)];

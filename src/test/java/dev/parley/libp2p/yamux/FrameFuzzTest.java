@@ -21,7 +21,7 @@ class FrameFuzzTest {
   private static final int MEMORY = 600_000;
 
   @Test
-  void mutated_frames_are_read_the_same_however_they_are_cut() {
+  void mutated_frames_are_read_the_same_however_they_are_split() {
     Random random = new Random(SEED);
     long end = System.nanoTime() + SEARCH.toNanos();
     do {

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GoAwayAttackTest {
 
   @Test
-  void a_goodbye_lets_open_streams_finish_and_no_others_begin() {
+  void go_away_lets_open_streams_finish_and_refuses_new_ones() {
     RawPeer peer = new RawPeer().open(1).send(Frame.GO_AWAY, 0, 0, Frame.NORMAL).settle();
     assertThat(peer.closings).isEmpty();
     assertThatThrownBy(peer.session::open).isInstanceOf(Libp2pException.class);
@@ -27,21 +27,21 @@ class GoAwayAttackTest {
   }
 
   @Test
-  void a_stream_that_is_opened_after_a_goodbye_ends_the_session() {
+  void a_stream_opened_after_go_away_ends_the_session() {
     RawPeer peer = new RawPeer().open(1).send(Frame.GO_AWAY, 0, 0, Frame.NORMAL).open(3).settle();
     assertThat(reason(peer)).isEqualTo(Reason.VIOLATION);
     assertThat(peer.accepted).hasSize(1);
   }
 
   @Test
-  void a_goodbye_after_which_nothing_ends_is_taken_at_its_word() {
+  void the_session_closes_after_go_away_even_if_streams_never_end() {
     RawPeer peer = new RawPeer().open(1).send(Frame.GO_AWAY, 0, 0, Frame.NORMAL).settle();
     peer.pair.time.run(30_000);
     assertThat(peer.closings).containsExactly((Throwable) null);
   }
 
   @Test
-  void a_goodbye_twice_is_a_goodbye() {
+  void a_second_go_away_changes_nothing() {
     RawPeer peer = new RawPeer().open(1);
     peer.send(Frame.GO_AWAY, 0, 0, Frame.NORMAL).send(Frame.GO_AWAY, 0, 0, Frame.NORMAL).settle();
     assertThat(peer.closings).isEmpty();
@@ -49,7 +49,7 @@ class GoAwayAttackTest {
 
   @ParameterizedTest
   @ValueSource(ints = {Frame.PROTOCOL_ERROR, Frame.INTERNAL_ERROR, 77, -1})
-  void a_goodbye_in_anger_ends_everything_at_once(int code) {
+  void go_away_with_an_error_ends_everything_at_once(int code) {
     RawPeer peer = new RawPeer().open(1).settle();
     var closings = LinkPair.closings(peer.accepted.get(0));
     peer.send(Frame.GO_AWAY, 0, 0, code).open(3).settle();
@@ -59,7 +59,7 @@ class GoAwayAttackTest {
   }
 
   @Test
-  void a_failure_of_this_side_is_called_internal() {
+  void a_local_failure_is_sent_as_an_internal_error() {
     RawPeer peer = new RawPeer().settle();
     peer.session.close(new IllegalStateException("a fault"));
     peer.settle();

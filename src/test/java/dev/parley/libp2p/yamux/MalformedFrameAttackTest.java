@@ -39,7 +39,7 @@ class MalformedFrameAttackTest {
   }
 
   @Test
-  void nothing_behind_a_violation_is_read() {
+  void nothing_after_a_violation_is_read() {
     RawPeer peer = new RawPeer().hex("ff0000000000000000000000").open(1).settle();
     assertThat(peer.accepted).isEmpty();
   }
@@ -56,7 +56,7 @@ class MalformedFrameAttackTest {
   }
 
   @Test
-  void frames_for_streams_that_nobody_knows_are_passed_over() {
+  void frames_for_unknown_streams_are_skipped() {
     RawPeer peer = new RawPeer();
     peer.data(7, 100_000)
         .send(Frame.WINDOW_UPDATE, Frame.FIN, 9, 5)
@@ -70,7 +70,7 @@ class MalformedFrameAttackTest {
   }
 
   @Test
-  void bytes_behind_the_end_of_a_stream_reset_it() {
+  void bytes_after_the_end_of_a_stream_reset_it() {
     RawPeer peer = new RawPeer().open(1);
     peer.send(Frame.DATA, Frame.FIN, 1, 0).data(1, 10).settle();
     assertThat(peer.frames).contains("WINDOW_UPDATE RST 1 0");
@@ -78,7 +78,7 @@ class MalformedFrameAttackTest {
   }
 
   @Test
-  void an_end_on_a_data_frame_comes_behind_its_bytes() {
+  void a_fin_on_a_data_frame_is_delivered_after_its_bytes() {
     RawPeer peer = new RawPeer().open(1).settle();
     StringBuilder read = LinkPair.readText(peer.accepted.get(0));
     peer.accepted.get(0).endHandler(() -> read.append("."));

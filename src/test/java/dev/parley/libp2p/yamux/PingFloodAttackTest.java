@@ -23,7 +23,7 @@ class PingFloodAttackTest {
   }
 
   @Test
-  void pings_at_a_bearable_rate_of_a_peer_that_does_not_read_wait_with_the_peer() {
+  void slow_pings_of_a_peer_that_does_not_read_get_backpressure() {
     RawPeer peer = new RawPeer(Sessions.QUIET, LinkPair.NEAR.withWindow(2_000));
     peer.pair.near.pause();
     for (int i = 0; i < 20_000; i++) {
@@ -55,7 +55,7 @@ class PingFloodAttackTest {
   }
 
   @Test
-  void windows_without_end_of_a_peer_that_does_not_read_cost_nothing() {
+  void endless_window_updates_of_a_peer_that_does_not_read_take_no_memory() {
     RawPeer peer = new RawPeer().open(1).settle();
     peer.pair.near.pause();
     for (int i = 0; i < 100_000; i++) {

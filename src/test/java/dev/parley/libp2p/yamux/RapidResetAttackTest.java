@@ -22,7 +22,7 @@ class RapidResetAttackTest {
   }
 
   @Test
-  void streams_that_are_opened_and_ended_without_a_word_end_the_session() {
+  void streams_that_are_opened_and_ended_without_data_end_the_session() {
     RawPeer peer = new RawPeer();
     peer.session.streamHandler(
         stream -> {
@@ -50,7 +50,7 @@ class RapidResetAttackTest {
   }
 
   @Test
-  void the_same_number_again_and_again_does_not_help() {
+  void reusing_a_stream_id_does_not_bypass_the_limit() {
     RawPeer peer = new RawPeer();
     for (int i = 0; i < 2_000; i++) {
       peer.open(1).reset(1);
@@ -70,7 +70,7 @@ class RapidResetAttackTest {
   }
 
   @Test
-  void many_short_streams_that_say_something_are_welcome() {
+  void many_short_streams_with_data_are_allowed() {
     Sessions sessions = new Sessions();
     sessions.acceptance = Echo::on;
     for (int i = 0; i < 5_000; i++) {

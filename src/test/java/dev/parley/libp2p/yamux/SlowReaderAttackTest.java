@@ -95,7 +95,7 @@ class SlowReaderAttackTest {
   }
 
   @Test
-  void a_writer_that_does_not_wait_loses_its_stream_in_the_end() {
+  void a_writer_that_ignores_backpressure_loses_its_stream() {
     RawPeer peer = new RawPeer(Sessions.QUIET.withConnectionMemory(1 << 20)).open(1).settle();
     peer.pair.near.pause();
     Duplex stream = peer.accepted.get(0);
@@ -137,7 +137,7 @@ class SlowReaderAttackTest {
   }
 
   @Test
-  void a_peer_that_takes_nothing_is_found_dead() {
+  void a_peer_that_reads_nothing_is_detected_as_dead() {
     RawPeer peer = new RawPeer(YamuxOptions.DEFAULT).open(1).settle();
     peer.pair.near.pause();
     peer.accepted.get(0).write(Unpooled.wrappedBuffer(new byte[1 << 20]));

@@ -17,7 +17,7 @@ class UnreadRestAttackTest {
   private static final int REST = 64 << 10;
 
   @Test
-  void a_long_answer_is_released_when_its_writer_may_go_on() {
+  void a_long_answer_is_released_when_its_writer_may_continue() {
     RawPeer peer = new RawPeer().open(1).settle();
     Duplex stream = peer.accepted.get(0);
     ByteBuf answer = Unpooled.wrappedBuffer(new byte[LENGTH]);

@@ -27,7 +27,7 @@ class WindowOverrunAttackTest {
   }
 
   @Test
-  void a_paused_reader_gives_nothing_back() {
+  void a_paused_reader_sends_no_window_updates() {
     RawPeer peer = new RawPeer().open(1).settle();
     peer.accepted.get(0).pause();
     peer.accepted.get(0).reader(bytes -> bytes.skipBytes(bytes.readableBytes()));
@@ -39,7 +39,7 @@ class WindowOverrunAttackTest {
   }
 
   @Test
-  void only_what_a_reader_takes_is_given_back() {
+  void the_window_is_restored_only_by_the_bytes_that_were_read() {
     RawPeer peer = new RawPeer().open(1).settle();
     peer.accepted.get(0).reader(bytes -> bytes.skipBytes(Math.min(bytes.readableBytes(), 1)));
     for (int i = 0; i < 100; i++) {

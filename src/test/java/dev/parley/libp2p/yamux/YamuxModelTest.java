@@ -29,7 +29,7 @@ class YamuxModelTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
-  void streams_of_any_habit_lose_nothing(long seed) {
+  void random_stream_patterns_lose_nothing(long seed) {
     Random random = new Random(seed);
     Sessions sessions = new Sessions(options(random), network(random), seed);
     List<Side> sides = new ArrayList<>();

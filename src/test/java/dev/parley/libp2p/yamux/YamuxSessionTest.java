@@ -21,7 +21,7 @@ class YamuxSessionTest {
   private final Sessions sessions = new Sessions();
 
   @Test
-  void what_is_said_at_once_arrives_with_the_opening() {
+  void data_written_at_once_is_sent_with_the_opening_frame() {
     Duplex stream = sessions.near.open();
     stream.write(LinkPair.text("question"));
     StringBuilder[] read = {null};
@@ -62,7 +62,7 @@ class YamuxSessionTest {
   }
 
   @Test
-  void a_stream_that_ended_one_way_goes_on_the_other() {
+  void a_half_closed_stream_still_works_in_the_other_direction() {
     Duplex near = sessions.near.open();
     StringBuilder answer = LinkPair.readText(near);
     near.end();
@@ -89,7 +89,7 @@ class YamuxSessionTest {
   }
 
   @Test
-  void a_reader_that_fails_costs_its_stream_only() {
+  void a_reader_failure_affects_only_its_stream() {
     sessions.acceptance =
         stream ->
             stream.reader(
@@ -110,7 +110,7 @@ class YamuxSessionTest {
   }
 
   @Test
-  void a_handler_of_streams_that_fails_costs_its_stream_only() {
+  void a_stream_handler_failure_affects_only_its_stream() {
     sessions.acceptance =
         stream -> {
           throw new IllegalStateException("a fault of an application");
@@ -135,7 +135,7 @@ class YamuxSessionTest {
   }
 
   @Test
-  void no_more_streams_are_announced_than_the_other_side_has_caught_up_with() {
+  void the_number_of_unacknowledged_streams_is_limited() {
     RawPeer silent = new RawPeer();
     for (int i = 0; i < 300; i++) {
       silent.session.open().write(LinkPair.text("x"));

@@ -43,7 +43,7 @@ class ForeignGossipIT {
 
   @ParameterizedTest
   @EnumSource
-  void a_message_of_a_foreigner_is_read_over_http(JsStack stack) {
+  void a_message_of_a_js_peer_is_read_over_http(JsStack stack) {
     try (Foreigner foreigner = Foreigner.join(stack)) {
       foreigner.meet(node);
       String key = foreigner.write(users.ann, Domain.MESSAGES, users.message("from far away"), 0);
@@ -64,7 +64,7 @@ class ForeignGossipIT {
 
   @ParameterizedTest
   @EnumSource
-  void a_message_that_is_sent_over_http_reaches_a_foreigner(JsStack stack) {
+  void a_message_sent_over_http_reaches_a_js_peer(JsStack stack) {
     try (Foreigner foreigner = Foreigner.join(stack)) {
       foreigner.meet(node);
       await(
@@ -80,7 +80,7 @@ class ForeignGossipIT {
 
   @ParameterizedTest
   @EnumSource
-  void records_of_every_kind_go_through_the_node_to_another_foreigner(JsStack stack) {
+  void records_of_every_kind_are_relayed_between_js_peers(JsStack stack) {
     try (Foreigner here = Foreigner.join(stack);
         Foreigner there = Foreigner.join(stack)) {
       here.meet(node);
@@ -96,7 +96,7 @@ class ForeignGossipIT {
 
   @ParameterizedTest
   @EnumSource
-  void a_foreigner_that_asks_the_mesh_is_answered_by_the_node(JsStack stack) {
+  void the_node_answers_a_mesh_query_of_a_js_peer(JsStack stack) {
     String key;
     try (Foreigner writer = Foreigner.join(stack)) {
       writer.meet(node);
@@ -114,7 +114,7 @@ class ForeignGossipIT {
 
   @ParameterizedTest
   @EnumSource
-  void a_node_that_asks_the_mesh_is_answered_by_a_foreigner(JsStack stack) {
+  void a_js_peer_answers_a_mesh_query_of_the_node(JsStack stack) {
     try (Foreigner foreigner = Foreigner.join(stack)) {
       String key = foreigner.write(users.ann, Domain.MESSAGES, users.message("asked for"), 0);
       foreigner.meet(node);

@@ -35,7 +35,7 @@ class ForeignRecordsIT {
 
   @ParameterizedTest
   @EnumSource
-  void every_vector_comes_out_the_same(JsStack stack) throws IOException {
+  void every_record_vector_matches(JsStack stack) throws IOException {
     JsonObject vectors = new JsonObject(Files.readString(VECTORS));
     JsonObject author = vectors.getJsonArray("keys").getJsonObject(0);
     String origin = vectors.getJsonObject("node").getString("peer_id_hex");
@@ -58,7 +58,7 @@ class ForeignRecordsIT {
 
   @ParameterizedTest
   @EnumSource
-  void every_vector_of_a_group_comes_out_the_same(JsStack stack) throws IOException {
+  void every_group_vector_matches(JsStack stack) throws IOException {
     JsonObject vectors = new JsonObject(Files.readString(GROUP_VECTORS));
     String origin = vectors.getJsonObject("node").getString("peer_id_hex");
     JsonObject group = vectors.getJsonArray("groups").getJsonObject(0);
@@ -98,7 +98,7 @@ class ForeignRecordsIT {
 
   @ParameterizedTest
   @EnumSource
-  void every_vector_of_sketches_comes_out_the_same(JsStack stack) throws IOException {
+  void every_sketch_vector_matches(JsStack stack) throws IOException {
     JsonObject vector = new JsonObject(Files.readString(SYNC_VECTORS));
     try (Foreigner foreigner = Foreigner.join(stack)) {
       JsonObject made = foreigner.describeSketch(vector);
@@ -109,7 +109,7 @@ class ForeignRecordsIT {
 
   @ParameterizedTest
   @EnumSource
-  void every_vector_of_digests_comes_out_the_same(JsStack stack) throws IOException {
+  void every_digest_vector_matches(JsStack stack) throws IOException {
     JsonObject vectors = new JsonObject(Files.readString(SYNC_VECTORS));
     try (Foreigner foreigner = Foreigner.join(stack)) {
       for (Object one : vectors.getJsonArray("digests")) {

@@ -73,7 +73,7 @@ class ForeignSyncIT {
 
   @ParameterizedTest
   @MethodSource("stacksAndVersions")
-  void a_foreigner_that_asks_ends_with_the_same(JsStack stack, String version) {
+  void a_sync_started_by_a_js_peer_converges(JsStack stack, String version) {
     try (Foreigner foreigner = Foreigner.join(stack)) {
       fill(foreigner, 150, 60);
       foreigner.dial(node);
@@ -93,7 +93,7 @@ class ForeignSyncIT {
   }
 
   @Test
-  void a_foreigner_narrows_thousands_of_records_down_to_those_that_differ() {
+  void a_js_peer_finds_the_differences_among_thousands_of_records() {
     try (Foreigner foreigner = Foreigner.join(JsStack.JS3)) {
       shareAllBut(foreigner, 4);
       foreigner.dial(node);
@@ -110,7 +110,7 @@ class ForeignSyncIT {
   }
 
   @Test
-  void a_node_narrows_thousands_of_records_down_to_those_that_differ() {
+  void a_node_finds_the_differences_among_thousands_of_records() {
     try (Foreigner foreigner = Foreigner.join(JsStack.JS2, "2.0.0")) {
       shareAllBut(foreigner, 4);
       foreigner.dial(node);
@@ -128,7 +128,7 @@ class ForeignSyncIT {
 
   @ParameterizedTest
   @CsvSource({"JS2, 1.0.0", "JS3, 1.0.0", "JS2, 2.0.0", "JS3, 2.0.0"})
-  void a_node_that_asks_a_foreigner_ends_with_the_same(JsStack stack, String version) {
+  void a_sync_started_by_the_node_converges(JsStack stack, String version) {
     try (Foreigner foreigner = Foreigner.join(stack, version)) {
       fill(foreigner, 40, 90);
       foreigner.dial(node);
@@ -172,7 +172,7 @@ class ForeignSyncIT {
   /** In 2.0.0, an empty foreigner asks with Scan, and one that has a record with Fetch. */
   @ParameterizedTest
   @CsvSource({"JS3, 1.0.0, 0, 0", "JS2, 2.0.0, 0, 80", "JS3, 2.0.0, 1, 0"})
-  void more_than_fits_into_an_answer_comes_in_several(
+  void a_large_result_of_the_node_is_split_into_several_answers(
       JsStack stack, String version, int own, int scanned) {
     int records = 80;
     String text = "x".repeat(60_000);
@@ -194,8 +194,7 @@ class ForeignSyncIT {
 
   @ParameterizedTest
   @CsvSource({"JS2, 1.0.0", "JS3, 2.0.0"})
-  void more_than_fits_into_an_answer_of_a_foreigner_comes_in_several(
-      JsStack stack, String version) {
+  void a_large_result_of_a_js_peer_is_split_into_several_answers(JsStack stack, String version) {
     int records = 80;
     String text = "x".repeat(60_000);
     try (Foreigner foreigner = Foreigner.join(stack, version)) {
@@ -227,7 +226,7 @@ class ForeignSyncIT {
 
   @ParameterizedTest
   @CsvSource({"JS2, 1.0.0", "JS3, 1.0.0", "JS2, 2.0.0", "JS3, 2.0.0"})
-  void of_two_copies_both_keep_the_same(JsStack stack, String version) {
+  void both_sides_keep_the_newer_of_two_identities(JsStack stack, String version) {
     try (Foreigner foreigner = Foreigner.join(stack)) {
       foreigner.write(users.ann, Domain.IDENTITY, users.fields(Domain.IDENTITY), 2 * HOUR);
       node.hold(users.ann, HOUR, signed -> users.content(Domain.IDENTITY, signed));
@@ -242,7 +241,7 @@ class ForeignSyncIT {
 
   @ParameterizedTest
   @CsvSource({"JS2, 1.0.0", "JS3, 1.0.0", "JS2, 2.0.0", "JS3, 2.0.0"})
-  void what_is_malformed_is_answered_by_an_error_and_the_stream_goes_on(
+  void a_malformed_request_gets_an_error_and_the_stream_stays_usable(
       JsStack stack, String version) {
     List<byte[]> frames =
         Stream.of(
@@ -329,7 +328,7 @@ class ForeignSyncIT {
   }
 
   @Test
-  void hello_and_push_keep_their_form() {
+  void hello_and_push_keep_their_wire_format() {
     try (Foreigner foreigner = Foreigner.join(JsStack.JS3)) {
       foreigner.dial(node);
 

@@ -44,7 +44,7 @@ class ForgedRecordsAttackIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"signature", "highS", "restamped", "author"})
-  void what_is_forged_is_neither_stored_nor_passed_on_and_costs_its_sender(String damage) {
+  void forged_records_are_neither_stored_nor_forwarded_and_the_sender_is_penalized(String damage) {
     try (Foreigner forger = Foreigner.join(JsStack.JS3);
         Foreigner other = Foreigner.join(JsStack.JS2)) {
       forger.meet(node);
@@ -64,7 +64,7 @@ class ForgedRecordsAttackIT {
   }
 
   @Test
-  void what_cannot_be_read_costs_its_sender() {
+  void the_sender_of_unreadable_data_is_penalized() {
     try (Foreigner forger = Foreigner.join(JsStack.JS2)) {
       forger.meet(node);
       forger.say("not cbor".getBytes(StandardCharsets.UTF_8));
@@ -75,8 +75,7 @@ class ForgedRecordsAttackIT {
 
   @ParameterizedTest
   @CsvSource({"JS2, 1.0.0", "JS3, 2.0.0"})
-  void whoever_pushes_forged_records_is_told_so_and_banned_in_the_end(
-      JsStack stack, String version) {
+  void a_peer_that_pushes_forged_records_gets_errors_and_then_a_ban(JsStack stack, String version) {
     try (Foreigner forger = Foreigner.join(stack)) {
       String key = forger.write(users.ann, Domain.MESSAGES, users.message("good"), HOUR);
       forger.meet(node);

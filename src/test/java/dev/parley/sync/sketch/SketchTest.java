@@ -48,7 +48,7 @@ class SketchTest {
   }
 
   @Test
-  void pieces_of_a_sketch_are_the_sketch() {
+  void a_sketch_built_in_pieces_equals_the_whole_sketch() {
     Sketch sketch = new Sketch(draw(500));
     Symbols whole = sketch.symbols(0, 90);
     Symbols piece = sketch.symbols(30, 60);
@@ -67,7 +67,7 @@ class SketchTest {
   }
 
   @Test
-  void other_bytes_than_symbols_are_refused() {
+  void malformed_symbols_are_refused() {
     byte[] encoded = new Sketch(draw(3)).symbols(0, 4).encode();
     assertThatThrownBy(() -> Symbols.decode(encoded, 5)).isInstanceOf(Malformed.class);
     assertThatThrownBy(() -> Symbols.decode(encoded, 3)).isInstanceOf(Malformed.class);
@@ -76,7 +76,7 @@ class SketchTest {
   }
 
   @Test
-  void forged_symbols_end_in_a_contradiction_or_stay_undone_but_never_run_on() {
+  void decoding_forged_symbols_always_terminates() {
     for (int round = 0; round < 200; round++) {
       Symbols forged = new Symbols(50);
       for (int i = 0; i < 50; i++) {
@@ -91,7 +91,7 @@ class SketchTest {
   }
 
   @Test
-  void siphash_agrees_with_its_authors() {
+  void siphash_matches_the_official_vectors() {
     byte[] key = HexFormat.of().parseHex("000102030405060708090a0b0c0d0e0f");
     byte[] message = HexFormat.of().parseHex("000102030405060708090a0b0c0d0e");
     SipHash hash = new SipHash(key);

@@ -31,14 +31,14 @@ class SketchVectorsTest {
   }
 
   @Test
-  void checks() {
+  void checksums_match_the_vectors() {
     List<String> checks =
         LongStream.of(keys).mapToObj(key -> HEX.toHexDigits(Symbols.check(key))).toList();
     assertThat(checks).isEqualTo(strings("checks").toList());
   }
 
   @Test
-  void indices() {
+  void indices_match_the_vectors() {
     JsonArray all = new JsonArray();
     for (long key : keys) {
       JsonArray ofKey = new JsonArray();
@@ -52,7 +52,7 @@ class SketchVectorsTest {
   }
 
   @Test
-  void symbols() {
+  void symbols_match_the_vectors() {
     byte[] symbols = new Sketch(keys).symbols(0, vector.getInteger("count")).encode();
     assertThat(HEX.formatHex(symbols)).isEqualTo(vector.getString("symbols"));
   }

@@ -39,14 +39,14 @@ class CiphertextBombAttackTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"[", "{\"a\":", "[["})
-  void depth_is_refused(String nesting) {
+  void deep_nesting_is_refused(String nesting) {
     String bomb = nesting.repeat(200_000 / nesting.length());
     assertThat(message(eve.ask(bomb))).isEqualTo("Invalid JSON");
     assertServes();
   }
 
   @Test
-  void a_ciphertext_that_is_no_text_is_no_larger() {
+  void a_ciphertext_that_is_not_a_string_is_refused() {
     String many = "[" + "1,".repeat(80_000) + "1]";
     String frame =
         "{\"type\":\"send\",\"payload\":{\"to\":\"%s\",\"messageHash\":\"h\",\"encrypted\":{\"ciphertext\":%s,\"nonce\":\"n\"}}}"
@@ -65,7 +65,7 @@ class CiphertextBombAttackTest {
   }
 
   @Test
-  void bytes_that_are_no_text_do_not_reach_who_would_fail_on_them() {
+  void invalid_utf8_is_refused_and_not_forwarded() {
     byte[] frame =
         ("{\"type\":\"send\",\"payload\":{\"to\":\"" + BOB + "\",\"messageHash\":\"h\",")
             .concat("\"encrypted\":{\"ciphertext\":\"x\u0001\",\"nonce\":\"n\"}}}")
@@ -78,7 +78,7 @@ class CiphertextBombAttackTest {
   }
 
   @Test
-  void more_than_is_ever_answered_is_cut_off_and_others_are_served() {
+  void an_oversized_frame_is_cut_off_and_others_are_served() {
     eve.socket().tryRaw(TestSocket.frame(true, TestSocket.TEXT, new byte[2 << 20]));
     assertThat(eve.isHungUp()).isTrue();
     assertServes();

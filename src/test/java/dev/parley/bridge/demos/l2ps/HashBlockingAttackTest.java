@@ -26,7 +26,7 @@ class HashBlockingAttackTest {
   }
 
   @Test
-  void a_hash_that_somebody_else_used_is_free_for_everybody() {
+  void a_hash_used_by_another_sender_is_not_blocked() {
     try (Peer eve = Peer.registered(server, 3);
         Peer ann = Peer.registered(server, 1);
         Peer bob = Peer.connect(server, 2)) {
@@ -52,7 +52,7 @@ class HashBlockingAttackTest {
   }
 
   @Test
-  void one_letter_goes_to_many_with_one_hash_as_the_channels_of_the_client_do() {
+  void one_letter_can_go_to_many_recipients_with_the_same_hash() {
     try (Peer ann = Peer.registered(server, 1)) {
       for (int i = 0; i < 5; i++) {
         assertThat(ann.send(Peer.nobody(i), "the same").getString("type"))

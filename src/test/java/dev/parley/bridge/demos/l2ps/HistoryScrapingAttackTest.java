@@ -36,14 +36,14 @@ class HistoryScrapingAttackTest {
   }
 
   @Test
-  void a_proof_of_somebody_else_opens_nothing() {
+  void a_proof_by_another_key_is_refused() {
     try (Peer eve = Peer.registered(server, 3)) {
       assertThat(reason(eve, seen)).isEqualTo("History proof failed");
     }
   }
 
   @Test
-  void a_stale_proof_opens_nothing_even_to_its_owner() {
+  void an_expired_proof_is_refused_even_for_its_owner() {
     server.now.addAndGet(Duration.ofMinutes(5).toMillis() + 1);
     assertThat(reason(ann, seen)).isEqualTo("Proof verification error");
   }

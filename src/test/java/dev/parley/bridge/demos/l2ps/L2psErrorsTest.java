@@ -84,7 +84,7 @@ class L2psErrorsTest {
         "{\"type\":\"register\",\"payload\":{\"publicKey\":\"xyz\",\"l2psUid\":\"nope\",\"proof\":\"00\"}}"
             + "|Invalid publicKey format (expected hex)",
       })
-  void a_message_that_is_none_is_refused(String message, String words) {
+  void a_malformed_message_is_refused(String message, String words) {
     assertRefused(stranger.ask(message), "INVALID_MESSAGE", words);
   }
 
@@ -95,7 +95,7 @@ class L2psErrorsTest {
     "discover,Register before discovering peers",
     "request_public_key,Register before requesting public keys",
   })
-  void who_has_not_registered_is_told_to_before_anything_else(String type, String words) {
+  void an_unregistered_client_is_told_to_register_first(String type, String words) {
     JsonObject frame = new JsonObject().put("type", type).put("payload", new JsonObject());
     assertRefused(stranger.ask(frame), "REGISTRATION_REQUIRED", words);
   }
@@ -126,13 +126,13 @@ class L2psErrorsTest {
         "history|{\"peerKey\":\"bob\",\"proof\":\"00\"}|Invalid key format (expected hex)",
         "request_public_key|{}|Missing targetId",
       })
-  void what_is_missing_is_named(String type, String payload, String words) {
+  void a_missing_field_is_named(String type, String payload, String words) {
     String frame = "{\"type\":\"%s\",\"payload\":%s}".formatted(type, payload);
     assertRefused(ann.ask(frame), "INVALID_MESSAGE", words);
   }
 
   @Test
-  void nobody_writes_to_itself_however_it_is_spelled() {
+  void sending_to_yourself_is_refused_in_any_spelling() {
     assertRefused(
         ann.send(ann.address.toUpperCase(java.util.Locale.ROOT), "h"),
         "INVALID_MESSAGE",
@@ -140,14 +140,14 @@ class L2psErrorsTest {
   }
 
   @Test
-  void a_network_that_is_not_there_is_looked_for_before_the_proof() {
+  void an_unknown_network_is_reported_before_the_proof_is_checked() {
     JsonObject frame = stranger.registration("nowhere");
     frame.getJsonObject("payload").put("proof", "00");
     assertRefused(stranger.ask(frame), "L2PS_NOT_FOUND", "L2PS network nowhere not found");
   }
 
   @Test
-  void a_stranger_does_not_find_a_network_of_others() {
+  void a_non_member_cannot_find_a_private_network() {
     assertRefused(
         stranger.ask(stranger.registration("closed")),
         "L2PS_NOT_FOUND",
@@ -165,7 +165,7 @@ class L2psErrorsTest {
         "00|Proof verification error: an ed25519 signature has 64 bytes, not 1",
         "zz|Proof verification error: an ed25519 signature has 64 bytes, not 1",
       })
-  void a_proof_that_can_be_none_is_refused_with_the_reason(String proof, String words) {
+  void a_malformed_proof_is_refused_with_the_reason(String proof, String words) {
     assertRefused(stranger.ask(withProof(proof)), "INVALID_PROOF", words);
   }
 
@@ -179,7 +179,7 @@ class L2psErrorsTest {
   }
 
   @Test
-  void a_proof_of_another_time_than_it_says_is_refused() {
+  void a_proof_with_a_mismatched_timestamp_is_refused() {
     JsonObject frame = stranger.registration(RunningServer.NETWORK);
     frame.put("timestamp", frame.getLong("timestamp") + 1);
     assertRefused(stranger.ask(frame), "INVALID_PROOF", "Signature verification failed");
@@ -209,7 +209,7 @@ class L2psErrorsTest {
         "{\"before\":1000000000000000}",
         "{\"before\":[1]}"
       })
-  void limits_that_are_none_are_refused(String more) {
+  void invalid_limits_are_refused(String more) {
     JsonObject answer = ann.ask(ann.history(MEMBER, new JsonObject(more)));
     assertThat(answer.getJsonObject("payload").getString("code")).isEqualTo("INVALID_MESSAGE");
   }
@@ -228,7 +228,7 @@ class L2psErrorsTest {
   }
 
   @Test
-  void as_large_a_ciphertext_as_allowed_is_taken_and_a_larger_one_is_not() {
+  void a_ciphertext_at_the_size_limit_is_accepted_and_a_larger_one_is_refused() {
     assertThat(ann.ask(Peer.letter(MEMBER, "large", "x".repeat(131_072))).getString("type"))
         .isEqualTo("message_queued");
     assertRefused(
@@ -247,7 +247,7 @@ class L2psErrorsTest {
   }
 
   @Test
-  void names_that_cannot_be_written_down_are_refused() {
+  void names_with_invalid_unicode_are_refused() {
     JsonObject answer =
         ann.ask(
             "{\"type\":\"send\",\"payload\":{\"to\":\"bb\",\"messageHash\":\"\\ud800\","

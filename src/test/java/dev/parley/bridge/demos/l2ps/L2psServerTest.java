@@ -40,7 +40,7 @@ class L2psServerTest {
   }
 
   @Test
-  void who_comes_hears_who_is_there_and_they_hear_who_comes_and_goes() {
+  void a_new_client_gets_the_peer_list_and_peers_are_told_of_joins_and_leaves() {
     try (Peer ann = Peer.registered(server, 1)) {
       try (Peer bob = Peer.connect(server, 2)) {
         JsonObject registered = bob.ask(bob.registration(RunningServer.NETWORK));
@@ -66,7 +66,7 @@ class L2psServerTest {
   }
 
   @Test
-  void a_letter_comes_to_who_is_there_whole_and_its_sender_is_told() {
+  void a_letter_reaches_an_online_recipient_unchanged_and_its_sender_is_told() {
     try (Peer ann = Peer.registered(server, 1);
         Peer bob = Peer.registered(server, 2)) {
       ann.read("peer_joined");
@@ -108,7 +108,7 @@ class L2psServerTest {
   }
 
   @Test
-  void what_waits_is_delivered_once_in_order_even_after_a_restart() {
+  void queued_letters_are_delivered_once_and_in_order_even_after_a_restart() {
     try (Peer ann = Peer.registered(server, 1)) {
       for (int i = 0; i < 150; i++) {
         assertThat(ann.send("02".repeat(32), "x" + i).getString("type"))
@@ -137,7 +137,7 @@ class L2psServerTest {
   }
 
   @Test
-  void every_socket_of_an_address_gets_what_comes() {
+  void every_socket_of_an_address_gets_its_letters() {
     try (Peer ann = Peer.registered(server, 1);
         Peer bob = Peer.registered(server, 2)) {
       ann.read("peer_joined");
@@ -153,7 +153,7 @@ class L2psServerTest {
   }
 
   @Test
-  void the_newest_socket_wins_if_it_is_set_so() {
+  void the_newest_socket_wins_if_so_configured() {
     server.close();
     server = RunningServer.start(data, RunningServer.options().withNewestWins(true));
     try (Peer old = Peer.registered(server, 2);
@@ -168,7 +168,7 @@ class L2psServerTest {
   }
 
   @Test
-  void a_socket_that_registers_again_stays_and_is_nobody_else_any_more() {
+  void a_socket_that_registers_again_stays_open_and_loses_its_old_address() {
     try (Peer ann = Peer.registered(server, 1);
         Peer bob = Peer.registered(server, 2)) {
       ann.read("peer_joined");
@@ -183,7 +183,7 @@ class L2psServerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"0x", "0X", ""})
-  void a_key_is_the_same_in_every_spelling_and_answered_in_one(String prefix) {
+  void a_key_is_accepted_in_every_spelling_and_normalized_in_answers(String prefix) {
     try (Peer ann = Peer.connect(server, 1);
         Peer bob = Peer.registered(server, 2)) {
       String spelled = prefix + ann.address.toUpperCase(Locale.ROOT);
@@ -204,7 +204,7 @@ class L2psServerTest {
   }
 
   @Test
-  void who_acknowledges_keeps_on_the_server_what_it_does_not() {
+  void with_acks_unacknowledged_letters_stay_on_the_server() {
     try (Peer ann = Peer.registered(server, 1)) {
       Peer bob = Peer.connect(server, 2);
       for (int i = 0; i < 3; i++) {
@@ -281,7 +281,7 @@ class L2psServerTest {
   }
 
   @Test
-  void pages_of_history_by_time_alone_hold_every_letter_once() {
+  void paging_history_by_time_returns_every_letter_once() {
     try (Peer ann = Peer.registered(server, 1)) {
       String bob = "b".repeat(64);
       for (int i = 0; i < 10; i++) {
@@ -327,7 +327,7 @@ class L2psServerTest {
   }
 
   @Test
-  void a_page_of_history_has_a_largest_size() {
+  void a_page_of_history_has_a_size_limit() {
     try (Peer ann = Peer.registered(server, 1)) {
       String bob = "b".repeat(64);
       ann.send(bob, "h");
@@ -359,7 +359,7 @@ class L2psServerTest {
   }
 
   @Test
-  void who_leaves_while_letters_come_finds_later_what_it_did_not_get() {
+  void letters_missed_during_a_disconnect_are_delivered_later() {
     try (Peer ann = Peer.registered(server, 1)) {
       Peer bob = Peer.registered(server, 2);
       ann.read("peer_joined");
@@ -401,7 +401,8 @@ class L2psServerTest {
   }
 
   @Test
-  void what_asks_for_no_websocket_is_told_so() throws IOException, InterruptedException {
+  void a_request_without_a_websocket_upgrade_gets_an_explanation()
+      throws IOException, InterruptedException {
     HttpResponse<String> answer =
         HttpClient.newHttpClient()
             .send(

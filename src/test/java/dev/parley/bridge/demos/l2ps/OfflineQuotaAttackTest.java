@@ -29,7 +29,7 @@ class OfflineQuotaAttackTest {
   }
 
   @Test
-  void so_many_letters_wait_and_no_more_over_all_recipients_sockets_and_restarts() {
+  void the_queue_quota_of_a_sender_holds_across_recipients_sockets_and_restarts() {
     try (Peer eve = Peer.registered(server, 3);
         Peer again = Peer.registered(server, 3)) {
       for (int i = 0; i < LIMIT; i++) {
@@ -46,7 +46,7 @@ class OfflineQuotaAttackTest {
   }
 
   @Test
-  void others_are_not_held_up_and_who_is_there_is_still_reached() {
+  void a_full_quota_blocks_neither_other_senders_nor_live_delivery() {
     try (Peer eve = Peer.registered(server, 3);
         Peer ann = Peer.registered(server, 1)) {
       eve.read("peer_joined");
@@ -59,7 +59,7 @@ class OfflineQuotaAttackTest {
   }
 
   @Test
-  void what_is_fetched_gives_its_own_number_back_and_no_more() {
+  void a_fetched_letter_frees_exactly_one_slot_of_the_quota() {
     try (Peer eve = Peer.registered(server, 3)) {
       try (Peer bob = Peer.connect(server, 2)) {
         eve.send(bob.address, "fetched");

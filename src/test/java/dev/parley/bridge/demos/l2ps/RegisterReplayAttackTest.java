@@ -33,31 +33,31 @@ class RegisterReplayAttackTest {
   }
 
   @Test
-  void a_registration_is_good_once() {
+  void a_registration_can_be_used_only_once() {
     assertThat(reasonFor(seen)).isEqualTo("Proof verification error: this proof was already used");
   }
 
   @Test
-  void the_same_proof_in_other_spelling_is_the_same() {
+  void a_replayed_proof_in_another_spelling_is_refused() {
     JsonObject payload = seen.getJsonObject("payload");
     payload.put("proof", payload.getString("proof").toUpperCase(java.util.Locale.ROOT) + "0");
     assertThat(reasonFor(seen)).isEqualTo("Proof verification error: this proof was already used");
   }
 
   @Test
-  void a_restart_forgets_no_registration() {
+  void a_replay_is_refused_after_a_restart() {
     server.restart();
     assertThat(reasonFor(seen)).isEqualTo("Proof verification error: this proof was already used");
   }
 
   @Test
-  void an_old_registration_is_too_old() {
+  void an_expired_registration_is_refused() {
     server.now.addAndGet(Duration.ofMinutes(5).toMillis() + 1);
     assertThat(reasonFor(seen)).contains("too far from the server's time");
   }
 
   @Test
-  void one_that_is_dated_ahead_is_not_good_later() {
+  void a_future_dated_registration_cannot_be_replayed_later() {
     try (Peer bob = Peer.connect(server, 2)) {
       long ahead = server.now.get() + Duration.ofMinutes(5).toMillis() + 1;
       assertThat(reasonFor(bob.registration(RunningServer.NETWORK, bob.address, ahead)))
@@ -66,7 +66,7 @@ class RegisterReplayAttackTest {
   }
 
   @Test
-  void two_at_once_are_one() {
+  void of_two_simultaneous_copies_only_one_is_accepted() {
     try (Peer bob = Peer.connect(server, 2);
         Peer eve = Peer.stranger(server)) {
       JsonObject frame = bob.registration(RunningServer.NETWORK);
@@ -79,7 +79,7 @@ class RegisterReplayAttackTest {
   }
 
   @Test
-  void many_registrations_do_not_push_one_out_of_memory() {
+  void a_flood_of_registrations_does_not_evict_the_replay_record() {
     for (int i = 0; i < 20; i++) {
       try (Peer bob = Peer.registered(server, 2)) {
         assertThat(bob.address).isNotEmpty();
@@ -89,7 +89,7 @@ class RegisterReplayAttackTest {
   }
 
   @Test
-  void a_proof_that_names_a_network_is_good_for_that_one_only() {
+  void a_proof_that_names_a_network_is_valid_only_there() {
     try (Peer bob = Peer.connect(server, 2)) {
       long now = server.now.incrementAndGet();
       String proof = bob.sign("register:other:" + bob.address + ":" + now);

@@ -25,7 +25,7 @@ class RegistrationFloodAttackTest {
   }
 
   @Test
-  void a_connection_may_try_a_few_times_right_or_wrong() {
+  void registration_attempts_are_limited_per_connection() {
     try (RunningServer server = RunningServer.start(data);
         Peer eve = Peer.connect(server, 3);
         Peer ann = Peer.connect(server, 1)) {
@@ -39,7 +39,7 @@ class RegistrationFloodAttackTest {
   }
 
   @Test
-  void an_address_may_try_so_often_a_minute_over_all_its_connections() {
+  void registration_attempts_are_limited_per_address_and_minute() {
     L2psServerOptions options = RunningServer.options().withRegistrationsPerMinute(30);
     try (RunningServer server = RunningServer.start(data, options)) {
       for (int i = 0; i < 30; i++) {

@@ -15,7 +15,7 @@ class RepeatedMessageAttackTest {
   @TempDir private Path data;
 
   @Test
-  void it_is_delivered_and_kept_once_whatever_its_content() {
+  void a_repeated_message_is_delivered_and_stored_once_whatever_its_content() {
     try (RunningServer server = RunningServer.start(data);
         Peer eve = Peer.registered(server, 3);
         Peer ann = Peer.registered(server, 1)) {
@@ -37,7 +37,7 @@ class RepeatedMessageAttackTest {
   }
 
   @Test
-  void repeats_take_none_of_what_may_wait() {
+  void repeats_do_not_use_up_the_queue_quota() {
     try (RunningServer server = RunningServer.start(data);
         Peer ann = Peer.registered(server, 1)) {
       for (int i = 0; i < 400; i++) {

@@ -14,7 +14,7 @@ class ChallengeFloodAttackTest {
   @TempDir private Path data;
 
   @Test
-  void only_the_last_challenge_is_kept_and_it_is_of_no_use_to_others() {
+  void only_the_last_challenge_is_kept_and_others_cannot_use_it() {
     try (RunningSignaling server = RunningSignaling.start(data);
         TestClient eve = server.connect();
         TestClient alice = server.connect()) {

@@ -129,7 +129,7 @@ class DialogBridgeTest {
   }
 
   @Test
-  void what_comes_for_who_is_away_is_written_to_the_address_and_waits_too() {
+  void a_message_for_an_offline_client_is_sent_to_its_linked_address_and_also_queued() {
     try (TestClient alice = connect()) {
       alice.register("alice");
       requireTied(alice, agreement());
@@ -157,7 +157,7 @@ class DialogBridgeTest {
   }
 
   @Test
-  void it_is_remembered_over_a_restart_until_it_is_untied() {
+  void a_link_survives_a_restart_until_it_is_removed() {
     try (TestClient alice = connect()) {
       alice.register("alice");
       requireTied(alice, agreement());
@@ -180,7 +180,7 @@ class DialogBridgeTest {
   }
 
   @Test
-  void both_keys_must_agree_and_lately() {
+  void a_link_needs_recent_signatures_of_both_keys() {
     String address = USER.address().toString();
     long now = System.currentTimeMillis();
     try (TestClient alice = connect()) {
@@ -203,7 +203,7 @@ class DialogBridgeTest {
   }
 
   @Test
-  void a_key_that_took_the_id_over_does_not_inherit_the_address() {
+  void a_key_that_takes_over_the_id_does_not_inherit_the_address() {
     try (TestClient alice = connect()) {
       alice.register("alice");
       requireTied(alice, agreement());
@@ -220,7 +220,7 @@ class DialogBridgeTest {
   }
 
   @Test
-  void it_is_off_unless_it_is_set() {
+  void the_bridge_is_off_by_default() {
     node.close().await();
     node = Parley.create(vertx, options(false)).await();
     try (TestClient alice = connect()) {

@@ -36,7 +36,7 @@ class IdSquattingAttackTest {
   }
 
   @Test
-  void attempts_that_prove_nothing_keep_nobody_out() {
+  void failed_registrations_do_not_reserve_an_id() {
     try (RunningSignaling server = RunningSignaling.start(data);
         TestClient eve = server.connect();
         TestClient alice = server.connect()) {
@@ -53,7 +53,7 @@ class IdSquattingAttackTest {
   }
 
   @Test
-  void one_connection_gets_one_id() {
+  void a_connection_can_register_only_one_id() {
     try (RunningSignaling server = RunningSignaling.start(data);
         TestClient eve = server.connect("eve")) {
       for (int i = 0; i < 100; i++) {
@@ -72,7 +72,7 @@ class IdSquattingAttackTest {
   }
 
   @Test
-  void an_id_that_names_a_key_is_that_keys_in_every_spelling() {
+  void an_id_that_is_a_key_belongs_to_that_key_in_every_spelling() {
     try (RunningSignaling server = RunningSignaling.start(data);
         TestClient eve = server.connect()) {
       String victim = "0x" + "ab".repeat(32);

@@ -18,7 +18,7 @@ class KeyConfusionAttackTest {
   @TempDir private Path data;
 
   @Test
-  void no_algorithm_takes_what_belongs_to_another() {
+  void no_algorithm_accepts_keys_or_signatures_of_another() {
     try (RunningSignaling server = RunningSignaling.start(data);
         TestClient eve = server.connect()) {
       for (ProofAlgorithm signed : ProofAlgorithm.values()) {
@@ -45,7 +45,7 @@ class KeyConfusionAttackTest {
   }
 
   @Test
-  void one_seed_is_another_key_with_another_algorithm() {
+  void one_seed_gives_a_different_key_for_each_algorithm() {
     try (RunningSignaling server = RunningSignaling.start(data);
         TestClient bob = server.connect("bob")) {
       try (TestClient alice = server.connect()) {

@@ -21,7 +21,7 @@ class OfflineLettersTest {
   @TempDir private Path data;
 
   @Test
-  void what_waits_is_delivered_in_order_when_its_recipient_comes() {
+  void queued_messages_are_delivered_in_order_when_the_recipient_connects() {
     try (RunningSignaling server = RunningSignaling.start(data);
         TestClient alice = server.connect("alice");
         TestClient dave = server.connect("dave")) {
@@ -42,7 +42,7 @@ class OfflineLettersTest {
   }
 
   @Test
-  void what_waits_survives_a_restart_and_is_delivered_once() {
+  void queued_messages_survive_a_restart_and_are_delivered_once() {
     try (RunningSignaling server = RunningSignaling.start(data)) {
       try (TestClient alice = server.connect("alice")) {
         alice.message("carol", new JsonObject().put("sealed", "x"));
@@ -61,7 +61,7 @@ class OfflineLettersTest {
   }
 
   @Test
-  void one_sender_has_a_hundred_and_gets_them_back_also_after_a_restart() {
+  void a_sender_may_queue_100_messages_and_delivery_frees_the_quota_even_after_a_restart() {
     try (RunningSignaling server = RunningSignaling.start(data)) {
       try (TestClient alice = server.connect("alice")) {
         for (int i = 0; i < 101; i++) {
@@ -91,7 +91,7 @@ class OfflineLettersTest {
   }
 
   @Test
-  void messages_that_come_while_others_are_delivered_stay_behind_them() {
+  void new_messages_are_delivered_after_the_queued_ones() {
     String much = "x".repeat(20_000);
     try (RunningSignaling server = RunningSignaling.start(data);
         TestClient alice = server.connect("alice")) {
@@ -117,7 +117,7 @@ class OfflineLettersTest {
   }
 
   @Test
-  void the_last_key_of_who_is_away_is_told_also_after_a_restart() {
+  void the_last_key_of_an_offline_client_is_returned_even_after_a_restart() {
     try (RunningSignaling server = RunningSignaling.start(data)) {
       ProofKey key = TestClient.keyOf("bob");
       server.connect("bob").close();
@@ -139,7 +139,7 @@ class OfflineLettersTest {
   }
 
   @Test
-  void keys_of_who_is_away_are_not_told_if_that_is_set() {
+  void keys_of_offline_clients_are_hidden_if_so_configured() {
     SignalingServerOptions options = RunningSignaling.OPTIONS.withOfflineKeys(false);
     try (RunningSignaling server = RunningSignaling.start(data, options);
         TestClient alice = server.connect("alice")) {
@@ -153,7 +153,7 @@ class OfflineLettersTest {
   }
 
   @Test
-  void what_has_not_arrived_for_sure_is_delivered_again() {
+  void an_unconfirmed_message_is_delivered_again() {
     try (RunningSignaling server = RunningSignaling.start(data);
         TestClient alice = server.connect("alice")) {
       alice.message("carol", "one");
@@ -179,7 +179,7 @@ class OfflineLettersTest {
   }
 
   @Test
-  void a_live_message_that_has_not_arrived_for_sure_waits() {
+  void an_unconfirmed_live_message_is_queued() {
     try (RunningSignaling server = RunningSignaling.start(data);
         TestClient alice = server.connect("alice")) {
       try (TestClient carol = server.connect("carol")) {
@@ -194,7 +194,7 @@ class OfflineLettersTest {
   }
 
   @Test
-  void who_acknowledges_keeps_on_the_server_what_it_does_not() {
+  void with_acks_unacknowledged_messages_stay_on_the_server() {
     try (RunningSignaling server = RunningSignaling.start(data);
         TestClient alice = server.connect("alice")) {
       for (int i = 0; i < 5; i++) {

@@ -15,7 +15,7 @@ class OfflineQuotaAttackTest {
   @TempDir private Path data;
 
   @Test
-  void one_sender_fills_no_store_and_others_are_not_harmed() {
+  void one_sender_cannot_fill_the_store_or_harm_others() {
     try (RunningSignaling server = RunningSignaling.start(data);
         TestClient eve = server.connect("eve");
         TestClient honest = server.connect("honest")) {
@@ -34,7 +34,7 @@ class OfflineQuotaAttackTest {
   }
 
   @Test
-  void who_never_finishes_what_has_waited_does_not_let_others_fill_the_store() {
+  void the_quota_still_applies_while_a_recipient_drains_its_queue_slowly() {
     String much = "x".repeat(100_000);
     try (RunningSignaling server = RunningSignaling.start(data);
         TestClient alice = server.connect("alice");

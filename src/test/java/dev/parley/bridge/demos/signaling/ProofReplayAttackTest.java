@@ -22,7 +22,7 @@ class ProofReplayAttackTest {
   }
 
   @Test
-  void an_answer_to_a_challenge_is_good_on_its_connection_only() {
+  void an_answer_to_a_challenge_is_valid_only_on_its_connection() {
     SignalingServerOptions options = RunningSignaling.OPTIONS.withRegisterMode(RegisterMode.STRICT);
     try (RunningSignaling server = RunningSignaling.start(data, options);
         TestClient eve = server.connect()) {
@@ -52,7 +52,7 @@ class ProofReplayAttackTest {
   }
 
   @Test
-  void a_proof_of_the_older_client_is_no_proof_of_another_key() {
+  void a_legacy_proof_is_not_valid_for_another_key() {
     try (RunningSignaling server = RunningSignaling.start(data);
         TestClient eve = server.connect()) {
       JsonObject seen = TestClient.registration("alice", KEY);
@@ -63,7 +63,7 @@ class ProofReplayAttackTest {
   }
 
   @Test
-  void a_proof_of_the_older_client_registers_other_ids_that_are_free_as_in_the_original() {
+  void a_legacy_proof_registers_other_free_ids_as_on_the_original_server() {
     try (RunningSignaling server = RunningSignaling.start(data);
         TestClient anybody = server.connect()) {
       JsonObject seen = TestClient.registration("alice", KEY);

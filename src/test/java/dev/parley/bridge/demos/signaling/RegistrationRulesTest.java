@@ -56,7 +56,7 @@ class RegistrationRulesTest {
   }
 
   @Test
-  void a_strict_server_takes_ed25519_keys_with_a_challenge_only() {
+  void a_strict_server_accepts_ed25519_keys_only_with_a_challenge() {
     try (RunningSignaling server = RunningSignaling.start(data, STRICT)) {
       JsonObject chosen = TestClient.registration("alice", KEY);
       refused(server, chosen, "INVALID_PROOF", "Registration challenge required");
@@ -74,7 +74,7 @@ class RegistrationRulesTest {
   }
 
   @Test
-  void by_default_both_generations_register() {
+  void by_default_both_old_and_new_clients_can_register() {
     try (RunningSignaling server = RunningSignaling.start(data)) {
       for (ProofAlgorithm algorithm : ProofAlgorithm.values()) {
         ProofKey key = KEYS.signing(algorithm);
@@ -88,7 +88,7 @@ class RegistrationRulesTest {
   }
 
   @Test
-  void without_a_challenge_the_registered_key_must_be_signed_and_nothing_else() {
+  void without_a_challenge_the_proof_must_sign_exactly_the_registered_key() {
     try (RunningSignaling server = RunningSignaling.start(data)) {
       byte[] anything = "im_perf_register:1".getBytes(StandardCharsets.UTF_8);
       refused(
@@ -130,7 +130,7 @@ class RegistrationRulesTest {
   }
 
   @Test
-  void a_strict_server_queues_for_ids_that_name_a_key_only() {
+  void a_strict_server_queues_only_for_ids_that_are_keys() {
     try (RunningSignaling server = RunningSignaling.start(data, STRICT);
         TestClient alice = server.connect()) {
       String from = alice.register(KEY);
@@ -152,7 +152,7 @@ class RegistrationRulesTest {
   }
 
   @Test
-  void another_key_gets_a_name_only_when_nothing_waits_for_it() {
+  void another_key_can_take_a_name_only_when_its_queue_is_empty() {
     try (RunningSignaling server = RunningSignaling.start(data);
         TestClient bob = server.connect("bob")) {
       JsonObject taking = TestClient.registration("alice", TestClient.keyOf("eve"));
@@ -175,7 +175,7 @@ class RegistrationRulesTest {
   }
 
   @Test
-  void what_waits_for_who_has_answered_a_challenge_is_not_given_for_less() {
+  void the_queue_of_a_client_that_answered_a_challenge_needs_a_challenge_again() {
     try (RunningSignaling server = RunningSignaling.start(data);
         TestClient bob = server.connect("bob")) {
       String id;

@@ -69,7 +69,7 @@ class SignalingErrorsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"not json", "", "{\"type\":\"discover\",\"payload\":{}} x", "[1,]"})
-  void what_is_not_json(String frame) {
+  void invalid_json_is_refused(String frame) {
     JsonObject answer = client.ask(frame);
 
     assertThat(answer.getJsonObject("payload").getString("errorType")).isEqualTo("INTERNAL_ERROR");
@@ -79,7 +79,7 @@ class SignalingErrorsTest {
   }
 
   @Test
-  void null_alone() {
+  void a_bare_null_is_refused() {
     refused("null", "INTERNAL_ERROR", "null is not an object (evaluating 'data.type')");
   }
 
@@ -99,13 +99,13 @@ class SignalingErrorsTest {
         "{\"type\":\"discover\",\"payload\":0}",
         "{\"type\":\"discover\",\"payload\":\"\"}"
       })
-  void what_is_no_envelope(String frame) {
+  void a_message_without_an_envelope_is_refused(String frame) {
     refused(frame, "INVALID_MESSAGE", "Invalid message format");
   }
 
   @ParameterizedTest
   @CsvSource({"\"peer_response\",peer_response", "5,5", "\"x\",x", "true,true"})
-  void unknown_types(String type, String shown) {
+  void unknown_types_are_refused(String type, String shown) {
     refused(
         "{\"type\":" + type + ",\"payload\":{}}",
         "INVALID_MESSAGE",
@@ -114,7 +114,7 @@ class SignalingErrorsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"clientId", "publicKey", "verification"})
-  void a_registration_that_lacks_something(String member) {
+  void a_registration_with_a_missing_field_is_refused(String member) {
     JsonObject without = registration();
     without.remove(member);
     refused(without, "INVALID_MESSAGE", "Invalid message schema");
@@ -123,7 +123,7 @@ class SignalingErrorsTest {
   }
 
   @Test
-  void names_that_are_none() {
+  void invalid_names_are_refused() {
     for (Object name : new Object[] {5, new JsonArray(), "x".repeat(Letter.MAX_NAME_BYTES + 1)}) {
       refused(registration().put("clientId", name), "INVALID_MESSAGE", "Invalid message schema");
     }
@@ -132,7 +132,7 @@ class SignalingErrorsTest {
   }
 
   @Test
-  void a_name_that_is_taken() {
+  void a_name_that_is_taken_is_refused() {
     try (TestClient carol = server.connect("carol")) {
       JsonObject again = registration().put("clientId", "carol");
       refused(again, "CLIENT_ID_TAKEN", "Client ID carol is already taken");
@@ -145,7 +145,7 @@ class SignalingErrorsTest {
   }
 
   @Test
-  void a_second_registration_of_a_connection() {
+  void a_second_registration_on_a_connection_is_refused() {
     client.register("erin");
     refused(registration(), "INVALID_MESSAGE", "This connection has registered already");
     refused(
@@ -155,7 +155,7 @@ class SignalingErrorsTest {
   }
 
   @Test
-  void a_target_that_cannot_be_stored() {
+  void a_target_that_cannot_be_stored_is_refused() {
     client.register("frank");
     String words = "Target ID must be a storable string of at most 1024 bytes";
     for (String target :
@@ -182,7 +182,7 @@ class SignalingErrorsTest {
   }
 
   @Test
-  void keys_that_are_none() {
+  void invalid_keys_are_refused() {
     for (Object key :
         new Object[] {
           new JsonArray(),
@@ -206,7 +206,7 @@ class SignalingErrorsTest {
   }
 
   @Test
-  void proofs_that_cannot_be_checked() {
+  void malformed_proofs_are_refused() {
     String failed = "Failed to complete registration";
     refused(verifying("algorithm", "rsa"), "INTERNAL_ERROR", failed);
     refused(verifying("algorithm", null), "INTERNAL_ERROR", failed);
@@ -218,7 +218,7 @@ class SignalingErrorsTest {
   }
 
   @Test
-  void proofs_that_do_not_hold() {
+  void wrong_proofs_are_refused() {
     refused(verifying("serializedMessage", "AAAA"), "INVALID_PROOF", "Invalid proof");
     refused(
         verifying("serializedPublicKey", TestClient.base64(TestClient.keyOf("eve").publicKey())),
@@ -227,7 +227,7 @@ class SignalingErrorsTest {
   }
 
   @Test
-  void messages_that_lack_something_or_come_too_early() {
+  void incomplete_messages_and_messages_before_registration_are_refused() {
     refused(
         "{\"type\":\"message\",\"payload\":{\"targetId\":\"bob\"}}",
         "INVALID_MESSAGE",
@@ -251,7 +251,7 @@ class SignalingErrorsTest {
   }
 
   @Test
-  void keys_of_nobody() {
+  void a_request_for_the_key_of_an_unknown_peer_fails() {
     refused(
         "{\"type\":\"request_public_key\",\"payload\":{\"targetId\":\"\"}}",
         "INVALID_MESSAGE",
@@ -267,7 +267,7 @@ class SignalingErrorsTest {
   }
 
   @Test
-  void what_cannot_be_stored_is_not_passed_on() {
+  void a_message_that_cannot_be_stored_is_not_forwarded() {
     try (RunningSignaling lost = RunningSignaling.start(data.resolve("lost"));
         TestClient alice = lost.connect("alice");
         TestClient bob = lost.connect("bob")) {
@@ -287,7 +287,7 @@ class SignalingErrorsTest {
   }
 
   @Test
-  void errors_come_in_the_order_of_what_they_are_about() {
+  void errors_come_in_the_order_of_their_requests() {
     client.register("dave");
     client.message("nobody", "one");
     client.message("", "two");

@@ -28,7 +28,7 @@ class SignalingTest {
   }
 
   @Test
-  void everybody_is_listed_in_the_order_of_registration_and_strangers_may_ask() {
+  void peers_are_listed_in_registration_order_even_to_unregistered_clients() {
     try (TestClient bob = server.connect("bob");
         TestClient alice = server.connect("alice");
         TestClient stranger = server.connect()) {
@@ -40,7 +40,7 @@ class SignalingTest {
   }
 
   @Test
-  void a_public_key_is_told_as_it_was_registered() {
+  void a_public_key_is_returned_as_it_was_registered() {
     try (TestClient bob = server.connect();
         TestClient stranger = server.connect()) {
       byte[] key = {30, 0, (byte) 255};
@@ -60,7 +60,7 @@ class SignalingTest {
   }
 
   @Test
-  void a_message_arrives_exactly_as_it_was_sent_and_its_sender_hears_nothing() {
+  void a_message_arrives_unchanged_and_its_sender_gets_no_reply() {
     try (TestClient bob = server.connect("bob");
         TestClient alice = server.connect("alice")) {
       String message =
@@ -104,7 +104,7 @@ class SignalingTest {
   }
 
   @Test
-  void a_sender_who_names_its_messages_learns_what_became_of_them() {
+  void a_sender_that_sets_message_ids_gets_delivery_reports() {
     try (TestClient bob = server.connect("bob");
         TestClient alice = server.connect("alice")) {
       JsonObject named = new JsonObject().put("targetId", "bob").put("message", "hi");
@@ -128,7 +128,7 @@ class SignalingTest {
   }
 
   @Test
-  void who_stays_is_told_who_leaves() {
+  void remaining_clients_are_told_when_a_peer_leaves() {
     try (TestClient alice = server.connect("alice");
         TestClient stranger = server.connect()) {
       server.connect("bob").close();
@@ -143,7 +143,7 @@ class SignalingTest {
   }
 
   @Test
-  void a_debug_question_is_asked_back() {
+  void a_debug_question_request_gets_the_fixed_question() {
     try (TestClient alice = server.connect("alice")) {
       JsonObject question =
           alice.ask("debug_question", new JsonObject().put("any", 1)).getJsonObject("payload");
@@ -167,7 +167,7 @@ class SignalingTest {
   }
 
   @Test
-  void of_two_who_want_one_name_at_once_one_gets_it() {
+  void only_one_of_two_simultaneous_registrations_of_a_name_succeeds() {
     try (TestClient one = server.connect();
         TestClient two = server.connect()) {
       one.send("register", TestClient.registration("alice", TestClient.keyOf("one")));

@@ -29,7 +29,7 @@ class UnprovenDeliveryAttackTest {
 
   @Test
   @Tag("slow")
-  void who_answers_no_ping_gets_a_few_messages_and_is_cut_off() {
+  void a_client_that_answers_no_ping_gets_a_few_messages_and_is_disconnected() {
     SocketLimits limits =
         SocketLimits.DEFAULT.withTimes(
             Duration.ofSeconds(6), Duration.ofSeconds(2), Duration.ofSeconds(60));
@@ -56,7 +56,7 @@ class UnprovenDeliveryAttackTest {
   }
 
   @Test
-  void who_acknowledges_nothing_gets_a_hundred_messages() {
+  void a_client_that_never_acknowledges_gets_at_most_100_messages() {
     try (RunningSignaling server = RunningSignaling.start(data);
         TestClient alice = server.connect("alice");
         TestClient eve = server.connect()) {
@@ -79,7 +79,7 @@ class UnprovenDeliveryAttackTest {
   }
 
   @Test
-  void what_is_held_back_for_a_client_has_the_limits_of_what_it_does_not_read() {
+  void messages_held_back_for_a_client_count_towards_its_unread_limit() {
     SocketLimits limits = SocketLimits.DEFAULT.withBytes(4 << 20, 1 << 20, 200_000);
     try (RunningSignaling server = RunningSignaling.start(data, RunningSignaling.limited(limits));
         TestClient alice = server.connect("alice");
