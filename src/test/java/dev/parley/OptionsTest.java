@@ -2,10 +2,11 @@ package dev.parley;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bridge.direct.DirectOptions;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.demos.DemosOptions;
 import dev.parley.crypto.SigningKey;
+import dev.parley.demos.client.DemosOptions;
+import dev.parley.demos.mail.MailOptions;
+import dev.parley.direct.DirectOptions;
 import dev.parley.libp2p.HostOptions;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
@@ -17,9 +18,8 @@ import dev.parley.libp2p.mdns.MdnsOptions;
 import dev.parley.libp2p.peers.RememberOptions;
 import dev.parley.libp2p.pubsub.GossipOptions;
 import dev.parley.libp2p.yamux.YamuxOptions;
-import dev.parley.mail.MailOptions;
 import dev.parley.node.ParleyOptions;
-import dev.parley.store.StoreOptions;
+import dev.parley.store.db.StoreOptions;
 import dev.parley.sync.SyncOptions;
 import java.io.IOException;
 import java.lang.reflect.Method;

@@ -1,5 +1,6 @@
 package dev.parley.cli;
 
+import dev.parley.cli.shell.Terminal;
 import dev.parley.http.pages.GeneratedSection;
 import java.util.Arrays;
 import java.util.List;

@@ -1,5 +1,8 @@
 package dev.parley.cli;
 
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
 import dev.parley.http.pages.DocumentationFiles;
 import dev.parley.node.FailureText;
 import java.io.IOException;

@@ -1,5 +1,9 @@
 package dev.parley.cli;
 
+import dev.parley.cli.node.NodeCommand;
+import dev.parley.cli.shell.FailureHandler;
+import dev.parley.cli.shell.StandardOutput;
+import dev.parley.cli.shell.Terminal;
 import dev.parley.node.Parley;
 import java.util.List;
 import picocli.CommandLine;

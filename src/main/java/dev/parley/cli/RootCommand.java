@@ -1,6 +1,23 @@
 package dev.parley.cli;
 
+import dev.parley.cli.bench.BenchCommand;
+import dev.parley.cli.chat.ChatCommand;
+import dev.parley.cli.direct.ConnectCommand;
+import dev.parley.cli.direct.ListenCommand;
+import dev.parley.cli.key.KeyCommand;
+import dev.parley.cli.node.DoctorCommand;
+import dev.parley.cli.node.NodeCommand;
+import dev.parley.cli.node.RepairCommand;
+import dev.parley.cli.node.StatsCommand;
+import dev.parley.cli.node.VerifyCommand;
+import dev.parley.cli.node.WebCommand;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Converter;
+import dev.parley.cli.shell.FailureHandler;
+import dev.parley.cli.shell.Terminal;
 import dev.parley.client.Recipient;
+import dev.parley.demos.cli.DemosCommand;
 import dev.parley.node.Parley;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;

@@ -1,5 +1,6 @@
 package dev.parley.cli;
 
+import dev.parley.cli.shell.Command;
 import dev.parley.node.Parley;
 
 /** {@code parley version}: prints the version, as in p2p-chat. */

@@ -51,9 +51,9 @@ final class AnswerReader {
       }
     }
     return new NodeInfo(
-        NodeId.parse(RecordJsonReader.text(json, "peer_id")),
+        NodeId.parse(RecordJson.text(json, "peer_id")),
         json.getJsonArray("addresses", new JsonArray()).stream().map(String.class::cast).toList(),
-        RecordJsonReader.text(json, "protocol"),
+        RecordJson.text(json, "protocol"),
         json.getString("version", ""),
         limits);
   }
@@ -73,7 +73,7 @@ final class AnswerReader {
 
   /** Parses and verifies a message that must belong to a certain chat. */
   private static Message message(JsonObject json, Hash chat, boolean isDialog) {
-    Message message = RecordJsonReader.readMessage(json);
+    Message message = RecordJson.readMessage(json);
     // Anybody can sign a group message that names the id of a dialog.
     if (!message.chat().equals(chat) || (message.kind() == ChatKind.DM) != isDialog) {
       throw new Malformed("chat_id", "is another chat's");
@@ -88,9 +88,9 @@ final class AnswerReader {
   }
 
   private static Conversation conversation(JsonObject json, Address self) {
-    Hash chat = RecordJsonReader.hash(json, "chat_id");
-    ChatKind kind = RecordJsonReader.kind(json);
-    Address peer = kind == ChatKind.DM ? Address.parse(RecordJsonReader.text(json, "peer")) : null;
+    Hash chat = RecordJson.hash(json, "chat_id");
+    ChatKind kind = RecordJson.kind(json);
+    Address peer = kind == ChatKind.DM ? Address.parse(RecordJson.text(json, "peer")) : null;
     if (peer != null && !chat.equals(Ids.dmChat(self, peer))) {
       throw new Malformed("chat_id", "does not derive from the two users");
     }
@@ -107,7 +107,7 @@ final class AnswerReader {
         json.getBoolean("accepted", false),
         Hlc.parse(json.getString("last_hlc", "0"), "last_hlc"),
         last == null ? null : Preview.of(last),
-        RecordJsonReader.number(json, "unread").intValue(),
+        RecordJson.number(json, "unread").intValue(),
         json.getBoolean("unread_capped", false),
         Hlc.parse(json.getString("read_position", "0"), "read_position"),
         read(json, "peer_read"));
@@ -118,8 +118,8 @@ final class AnswerReader {
     return read == null
         ? null
         : new ReadPosition(
-            Hlc.parse(RecordJsonReader.text(read, "position"), "position"),
-            RecordJsonReader.number(read, "ts").longValue());
+            Hlc.parse(RecordJson.text(read, "position"), "position"),
+            RecordJson.number(read, "ts").longValue());
   }
 
   static MemberPage members(JsonObject json, Hash chat) {
@@ -128,25 +128,24 @@ final class AnswerReader {
             .map(
                 item ->
                     new Member(
-                        Address.parse(RecordJsonReader.text(item, "address")),
-                        RecordJsonReader.constant(
-                            Role.class, RecordJsonReader.text(item, "role"), "role"),
-                        Hlc.parse(RecordJsonReader.text(item, "since"), "since"),
-                        Address.parse(RecordJsonReader.text(item, "added_by")),
+                        Address.parse(RecordJson.text(item, "address")),
+                        RecordJson.constant(Role.class, RecordJson.text(item, "role"), "role"),
+                        Hlc.parse(RecordJson.text(item, "since"), "since"),
+                        Address.parse(RecordJson.text(item, "added_by")),
                         item.getInteger("rank", 0),
                         read(item, "read")))
             .toList();
     return new MemberPage(
         chat,
-        RecordJsonReader.kind(json),
+        RecordJson.kind(json),
         json.getString("title", ""),
-        RecordJsonReader.hashes(json, "heads"),
+        RecordJson.hashes(json, "heads"),
         members,
         json.getString("next"));
   }
 
   static Identity identity(JsonObject json, Address user) {
-    Identity identity = RecordJsonReader.readIdentity(json);
+    Identity identity = RecordJson.readIdentity(json);
     if (!identity.author().equals(user)) {
       throw new Malformed("address", "is another user's");
     }
@@ -158,7 +157,7 @@ final class AnswerReader {
     if (items.size() > users.size()) {
       throw new Malformed("identities", "are more than were asked for");
     }
-    List<Identity> identities = items.stream().map(RecordJsonReader::readIdentity).toList();
+    List<Identity> identities = items.stream().map(RecordJson::readIdentity).toList();
     if (!identities.stream().map(Identity::author).allMatch(users::contains)) {
       throw new Malformed("address", "is another user's");
     }
@@ -171,7 +170,7 @@ final class AnswerReader {
    * @param id the field with the record's id, null if there is none
    */
   static Receipt receipt(JsonObject json, String id, SignedRecord sent) {
-    if (id != null && !RecordJsonReader.hash(json, id).equals(sent.key())) {
+    if (id != null && !RecordJson.hash(json, id).equals(sent.key())) {
       throw new Malformed(id, "is not what was sent");
     }
     return new Receipt(
@@ -179,7 +178,7 @@ final class AnswerReader {
         chat(sent),
         sent.signed().originTs(),
         Hlc.parse(json.getString("hlc", "0"), "hlc"),
-        RecordJsonReader.text(json, "status"));
+        RecordJson.text(json, "status"));
   }
 
   /** Parses the response to a batch of ops; the receipt is that of the first. */
@@ -203,8 +202,8 @@ final class AnswerReader {
 
   static OpPage ops(JsonObject json, Hash chat) {
     return new OpPage(
-        objects(json, "ops").stream().map(op -> RecordJsonReader.readOp(op, chat)).toList(),
-        RecordJsonReader.hashes(json, "heads"),
+        objects(json, "ops").stream().map(op -> RecordJson.readOp(op, chat)).toList(),
+        RecordJson.hashes(json, "heads"),
         cursor(json),
         json.getString("next") != null);
   }

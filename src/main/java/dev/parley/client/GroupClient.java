@@ -245,7 +245,7 @@ public final class GroupClient {
             ops.get(0).key(),
             author -> {
               JsonArray signed = new JsonArray();
-              ops.forEach(op -> signed.add(RecordJsonReader.op(signedBy(author, op))));
+              ops.forEach(op -> signed.add(RecordJson.op(signedBy(author, op))));
               JsonObject body = new JsonObject().put("ops", signed);
               return undo ? body.put("undo", true) : body;
             },

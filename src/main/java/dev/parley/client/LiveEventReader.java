@@ -46,10 +46,10 @@ final class LiveEventReader {
     try {
       JsonObject data = (JsonObject) HttpTransport.JSON.fromString(event.data());
       return switch (event.type()) {
-        case "message" -> message(cursor(event), RecordJsonReader.readMessage(data));
+        case "message" -> message(cursor(event), RecordJson.readMessage(data));
         case "member" -> groupChange(cursor(event), data);
         case "read" -> readPosition(cursor(event), data);
-        case "identity" -> new NewIdentity(cursor(event), RecordJsonReader.readIdentity(data));
+        case "identity" -> new NewIdentity(cursor(event), RecordJson.readIdentity(data));
         case "ready" -> new Ready(cursor(event));
         case "resync" -> new Resync(cursor(event), data.getString("reason", ""));
         default -> null;
@@ -91,25 +91,24 @@ final class LiveEventReader {
   }
 
   private static GroupChange groupChange(String cursor, JsonObject data) {
-    MemberOp op = RecordJsonReader.readOp(data, RecordJsonReader.hash(data, "chat_id"));
+    MemberOp op = RecordJson.readOp(data, RecordJson.hash(data, "chat_id"));
     String standing = data.getString("standing");
-    Role role =
-        standing == null ? null : RecordJsonReader.constant(Role.class, standing, "standing");
+    Role role = standing == null ? null : RecordJson.constant(Role.class, standing, "standing");
     return new GroupChange(cursor, op, role);
   }
 
   private ReadPosition readPosition(String cursor, JsonObject data) {
-    Hash id = RecordJsonReader.hash(data, "chat_id");
-    Address reader = Address.parse(RecordJsonReader.text(data, "author"));
+    Hash id = RecordJson.hash(data, "chat_id");
+    Address reader = Address.parse(RecordJson.text(data, "author"));
     Recipient chat =
-        RecordJsonReader.kind(data) == ChatKind.DM
-            ? partner(reader, Address.parse(RecordJsonReader.text(data, "peer")))
+        RecordJson.kind(data) == ChatKind.DM
+            ? partner(reader, Address.parse(RecordJson.text(data, "peer")))
             : new Recipient.Group(id);
     if (!chat.chat(self).equals(id)) {
       throw new Malformed("chat_id", "does not derive from the two users");
     }
-    long position = Hlc.parse(RecordJsonReader.text(data, "position"), "position");
-    long hlc = Hlc.parse(RecordJsonReader.text(data, "hlc"), "hlc");
+    long position = Hlc.parse(RecordJson.text(data, "position"), "position");
+    long hlc = Hlc.parse(RecordJson.text(data, "hlc"), "hlc");
     return new ReadPosition(cursor, chat, reader, position, Hlc.physicalMs(hlc));
   }
 }

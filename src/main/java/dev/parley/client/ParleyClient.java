@@ -100,7 +100,7 @@ public final class ParleyClient {
       body.put("text", draft.text());
     }
     if (!draft.control().isEmpty()) {
-      body.put("control", RecordJsonReader.base64(draft.control()));
+      body.put("control", RecordJson.base64(draft.control()));
     }
     String path = to.path() + (controlOnly ? "/control" : "/messages");
     String wait = concern == WriteConcern.COMMITTED ? "?wait=committed" : "";
@@ -232,7 +232,7 @@ public final class ParleyClient {
    * @param replacedTs the signed time of the known identity
    */
   public Future<Receipt> putIdentity(Bytes blob, long replacedTs) {
-    JsonObject body = new JsonObject().put("blob", RecordJsonReader.base64(blob));
+    JsonObject body = new JsonObject().put("blob", RecordJson.base64(blob));
     return requests.write(
         "PUT",
         "/identity",

@@ -1,6 +1,6 @@
 package dev.parley.load;
 
-import dev.parley.crypto.proof.ProofKey;
+import dev.parley.demos.proof.ProofKey;
 import dev.parley.load.DemosPlan.Protocol;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package dev.parley.node;
 
-import dev.parley.bridge.demos.SocketLimits;
-import dev.parley.bridge.demos.SocketOptions;
+import dev.parley.demos.server.SocketLimits;
+import dev.parley.demos.server.SocketOptions;
 import dev.parley.http.HttpLimits;
-import dev.parley.store.OpenFiles;
+import dev.parley.store.db.OpenFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,8 +1,8 @@
 package dev.parley.node;
 
-import dev.parley.bridge.demos.l2ps.L2psServerOptions;
-import dev.parley.bridge.demos.signaling.SignalingServerOptions;
-import dev.parley.mail.MailOptions;
+import dev.parley.demos.mail.MailOptions;
+import dev.parley.demos.server.l2ps.L2psServerOptions;
+import dev.parley.demos.server.signaling.SignalingServerOptions;
 import java.time.Duration;
 
 /**

@@ -1,17 +1,17 @@
 package dev.parley.node;
 
-import dev.parley.bridge.demos.l2ps.L2psServices;
-import dev.parley.bridge.demos.l2ps.L2psVerticle;
-import dev.parley.bridge.demos.signaling.Dialogs;
-import dev.parley.bridge.demos.signaling.SignalingServices;
-import dev.parley.bridge.demos.signaling.SignalingVerticle;
 import dev.parley.bus.Addresses;
 import dev.parley.client.Author;
 import dev.parley.crypto.SigningKey;
+import dev.parley.demos.mail.Mail;
+import dev.parley.demos.mail.MailOptions;
+import dev.parley.demos.mail.SignedCheckpoint.Signer;
+import dev.parley.demos.server.l2ps.L2psServices;
+import dev.parley.demos.server.l2ps.L2psVerticle;
+import dev.parley.demos.server.signaling.Dialogs;
+import dev.parley.demos.server.signaling.SignalingServices;
+import dev.parley.demos.server.signaling.SignalingVerticle;
 import dev.parley.libp2p.PrivateKey;
-import dev.parley.mail.Mail;
-import dev.parley.mail.MailOptions;
-import dev.parley.mail.SignedCheckpoint.Signer;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.NodeId;

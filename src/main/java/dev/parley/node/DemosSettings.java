@@ -1,10 +1,10 @@
 package dev.parley.node;
 
-import dev.parley.bridge.demos.SocketLimits;
-import dev.parley.bridge.demos.SocketOptions;
-import dev.parley.bridge.demos.l2ps.L2psServerOptions;
-import dev.parley.bridge.demos.l2ps.L2psServerOptions.Network;
-import dev.parley.bridge.demos.signaling.SignalingServerOptions;
+import dev.parley.demos.server.SocketLimits;
+import dev.parley.demos.server.SocketOptions;
+import dev.parley.demos.server.l2ps.L2psServerOptions;
+import dev.parley.demos.server.l2ps.L2psServerOptions.Network;
+import dev.parley.demos.server.signaling.SignalingServerOptions;
 import dev.parley.node.DemosServerOptions.MailRetention;
 import java.time.Duration;
 import java.util.LinkedHashMap;

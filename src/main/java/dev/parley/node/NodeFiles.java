@@ -4,7 +4,7 @@ import dev.parley.base.Malformed;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.libp2p.keys.HostKeyFile;
-import dev.parley.store.Repair;
+import dev.parley.store.db.Repair;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.parley.node;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.LogControl;
 import dev.parley.protocol.Address;
-import dev.parley.store.StoreOptions;
+import dev.parley.store.db.StoreOptions;
 import io.vertx.ext.web.Router;
 import java.nio.file.Path;
 import java.time.InstantSource;

@@ -1,5 +1,6 @@
 package dev.parley.store;
 
+import dev.parley.store.db.Database;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;

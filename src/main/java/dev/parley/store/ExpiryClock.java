@@ -5,6 +5,8 @@ import dev.parley.bus.PeerClocks;
 import dev.parley.bus.Warning.Code;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;
+import dev.parley.store.db.Database;
+import dev.parley.store.db.Warnings;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.nio.ByteBuffer;

@@ -7,6 +7,12 @@ import dev.parley.protocol.Fingerprint;
 import dev.parley.protocol.HybridClock;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.RecordCodec;
+import dev.parley.store.db.Database;
+import dev.parley.store.rows.Batch;
+import dev.parley.store.rows.Column;
+import dev.parley.store.rows.ConflictOrder;
+import dev.parley.store.rows.IndexEntry;
+import dev.parley.store.rows.Tag;
 import org.rocksdb.RocksDBException;
 
 /**

@@ -5,6 +5,8 @@ import dev.parley.bus.CheckTables;
 import dev.parley.bus.NetworkClient;
 import dev.parley.bus.NetworkState;
 import dev.parley.protocol.Domain;
+import dev.parley.store.db.Database;
+import dev.parley.store.db.TableFile;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.Message;

@@ -9,6 +9,18 @@ import dev.parley.protocol.Fingerprint;
 import dev.parley.protocol.Group;
 import dev.parley.protocol.HybridClock;
 import dev.parley.protocol.Message;
+import dev.parley.store.db.Database;
+import dev.parley.store.inbox.InboxRows;
+import dev.parley.store.rows.Batch;
+import dev.parley.store.rows.Column;
+import dev.parley.store.rows.ConflictOrder;
+import dev.parley.store.rows.GroupRows;
+import dev.parley.store.rows.IndexEntry;
+import dev.parley.store.rows.MemberRow;
+import dev.parley.store.rows.MessageKeys;
+import dev.parley.store.rows.MessageValue;
+import dev.parley.store.rows.Tag;
+import dev.parley.store.rows.Visibility;
 import org.rocksdb.RocksDBException;
 
 /** Applies messages. Of two copies the one with the lowest (hlc, origin, sig) is kept. */

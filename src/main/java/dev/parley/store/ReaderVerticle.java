@@ -4,6 +4,8 @@ import dev.parley.bus.Addresses;
 import dev.parley.bus.Query;
 import dev.parley.bus.Refusal;
 import dev.parley.bus.SyncQuery;
+import dev.parley.store.db.RefusedQuery;
+import dev.parley.store.db.StoreException;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.Message;

@@ -3,6 +3,12 @@ package dev.parley.store;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
+import dev.parley.store.db.Database;
+import dev.parley.store.rows.Column;
+import dev.parley.store.rows.GroupKeys;
+import dev.parley.store.rows.IndexEntry;
+import dev.parley.store.rows.MessageKeys;
+import dev.parley.store.rows.MessageValue;
 import java.util.ArrayList;
 import java.util.List;
 

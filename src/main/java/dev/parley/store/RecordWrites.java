@@ -11,11 +11,17 @@ import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.SignedRecord;
+import dev.parley.store.db.Database;
+import dev.parley.store.group.MemberWrites;
+import dev.parley.store.inbox.InboxRows;
+import dev.parley.store.rows.Batch;
+import dev.parley.store.rows.RecentMessagesCache;
+import dev.parley.store.rows.SyncIndex;
 import java.util.List;
 import org.rocksdb.RocksDBException;
 
 /** Applies records of all kinds to the store: each is stored, already known, or refused. */
-final class RecordWrites implements AutoCloseable {
+public final class RecordWrites implements AutoCloseable {
 
   /** Longer than the time between checking a record and assigning its timestamp. */
   private static final long UNTIL_STAMPED_MS = 1_000;
@@ -28,7 +34,7 @@ final class RecordWrites implements AutoCloseable {
   private final MessageWrites messages;
   private final MemberWrites members;
   private final IdentityWrites identities;
-  private final ReadWrites reads;
+  private final ReadMarkWrites reads;
 
   RecordWrites(
       Database database,
@@ -44,7 +50,7 @@ final class RecordWrites implements AutoCloseable {
     messages = new MessageWrites(database, batch, clock, inbox);
     members = new MemberWrites(database, batch, clock, inbox);
     identities = new IdentityWrites(database, batch, clock);
-    reads = new ReadWrites(database, batch, clock, inbox);
+    reads = new ReadMarkWrites(database, batch, clock, inbox);
   }
 
   /** Applies a record, which becomes visible with {@link #write}. */
@@ -103,7 +109,7 @@ final class RecordWrites implements AutoCloseable {
   }
 
   /** Deletes at most {@code limit} expired messages; returns how many. */
-  int expire(int limit) throws RocksDBException {
+  public int expire(int limit) throws RocksDBException {
     Retention.Expired expired = retention.expire(batch, inbox, limit);
     batch.write();
     expired.chats().forEach(tails::forget);

@@ -4,6 +4,14 @@ import dev.parley.protocol.Admission;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
+import dev.parley.store.db.Database;
+import dev.parley.store.db.StoreException;
+import dev.parley.store.inbox.InboxRows;
+import dev.parley.store.rows.Batch;
+import dev.parley.store.rows.Column;
+import dev.parley.store.rows.IndexEntry;
+import dev.parley.store.rows.Keys;
+import dev.parley.store.rows.MessageKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,7 +26,7 @@ import org.rocksdb.RocksIterator;
  * Deletes messages that are older than the retention period, oldest first. Any thread may ask for
  * the cutoff; the rest is for the writer's thread.
  */
-final class Retention {
+public final class Retention {
 
   /**
    * One in this many deletions also writes range tombstones, so that reads jump over long runs of
@@ -57,7 +65,7 @@ final class Retention {
   }
 
   /** The time before which messages are deleted and not accepted any more. */
-  long cutoffMs() {
+  public long cutoffMs() {
     return time == null ? 0 : Admission.cutoffMs(time.nowMs(), window);
   }
 

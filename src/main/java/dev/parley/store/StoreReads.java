@@ -14,6 +14,19 @@ import dev.parley.protocol.Identity;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.RecordCodec;
+import dev.parley.store.db.Database;
+import dev.parley.store.db.StoreHealth;
+import dev.parley.store.inbox.InboxReads;
+import dev.parley.store.rows.Column;
+import dev.parley.store.rows.GroupKeys;
+import dev.parley.store.rows.GroupRow;
+import dev.parley.store.rows.GroupRows;
+import dev.parley.store.rows.Keys;
+import dev.parley.store.rows.MemberRow;
+import dev.parley.store.rows.MerkleTrees;
+import dev.parley.store.rows.NodeIdCache;
+import dev.parley.store.rows.ReadPositions;
+import dev.parley.store.rows.RecentMessagesCache;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -60,7 +73,7 @@ public final class StoreReads {
     inbox = new InboxReads(database, groups, origins, tails);
   }
 
-  Object answer(Query query) {
+  public Object answer(Query query) {
     if (query instanceof Query.Messages asked) {
       return messages.page(asked);
     } else if (query instanceof Query.Conversations asked) {

@@ -1,5 +1,9 @@
 package dev.parley.store;
 
+import dev.parley.store.db.Database;
+import dev.parley.store.db.TableFile;
+import dev.parley.store.rows.Column;
+import dev.parley.store.rows.Keys;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

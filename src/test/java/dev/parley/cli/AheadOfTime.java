@@ -1,5 +1,6 @@
 package dev.parley.cli;
 
+import dev.parley.cli.shell.Logging;
 import dev.parley.node.NodeConfig;
 import dev.parley.node.Parley;
 import io.vertx.core.Vertx;

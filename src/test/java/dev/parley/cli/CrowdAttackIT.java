@@ -9,7 +9,7 @@ import dev.parley.client.Author;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.SigningString;
-import dev.parley.store.OpenFiles;
+import dev.parley.store.db.OpenFiles;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -3,10 +3,10 @@ package dev.parley.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.TestSize;
-import dev.parley.bridge.demos.TestSocket;
 import dev.parley.cli.Shell.Result;
-import dev.parley.crypto.proof.ProofAlgorithm;
-import dev.parley.crypto.proof.ProofKeys;
+import dev.parley.demos.proof.ProofAlgorithm;
+import dev.parley.demos.proof.ProofKeys;
+import dev.parley.demos.server.TestSocket;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

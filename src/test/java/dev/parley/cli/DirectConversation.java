@@ -2,8 +2,8 @@ package dev.parley.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bridge.direct.RawPeer;
 import dev.parley.cli.Shell.Result;
+import dev.parley.direct.RawPeer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PipedReader;
@@ -19,13 +19,13 @@ import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 
 /** The commands for direct sessions, with somebody who types and a peer that is played. */
-final class DirectConversation {
+public final class DirectConversation {
 
   private static final Pattern LISTENING = Pattern.compile("-- Listening on .*:(\\d+)");
 
   private DirectConversation() {}
 
-  static Running listening(String... options) throws IOException {
+  public static Running listening(String... options) throws IOException {
     List<String> words = new ArrayList<>(List.of("listen", "127.0.0.1:0"));
     words.addAll(List.of(options));
     Running running = new Running(words);
@@ -33,14 +33,14 @@ final class DirectConversation {
     return running;
   }
 
-  static Running connecting(int port, String... options) throws IOException {
+  public static Running connecting(int port, String... options) throws IOException {
     List<String> words = new ArrayList<>(List.of("connect", "127.0.0.1:" + port));
     words.addAll(List.of(options));
     return new Running(words);
   }
 
   /** A command that runs. */
-  static final class Running implements AutoCloseable {
+  public static final class Running implements AutoCloseable {
 
     private final StringWriter screen = new StringWriter();
     private final PipedWriter typed = new PipedWriter();
@@ -55,40 +55,40 @@ final class DirectConversation {
               () -> new Shell().run(in, screen, words.toArray(String[]::new)));
     }
 
-    int port() {
+    public int port() {
       Matcher matcher = LISTENING.matcher(screen.toString());
       assertThat(matcher.find()).isTrue();
       return Integer.parseInt(matcher.group(1));
     }
 
     /** Somebody who connects. */
-    RawPeer peer() throws IOException {
+    public RawPeer peer() throws IOException {
       peer = RawPeer.meet(port());
       return peer;
     }
 
-    void type(String line) {
+    public void type(String line) {
       keyboard.println(line);
     }
 
-    void endInput() {
+    public void endInput() {
       keyboard.close();
     }
 
-    List<String> lines() {
+    public List<String> lines() {
       return screen.toString().lines().toList();
     }
 
-    void sees(String line) {
+    public void sees(String line) {
       Awaitility.await().untilAsserted(() -> assertThat(lines()).contains(line));
     }
 
-    void sees(Pattern line) {
+    public void sees(Pattern line) {
       Awaitility.await()
           .untilAsserted(() -> assertThat(lines()).anyMatch(one -> line.matcher(one).matches()));
     }
 
-    Result result() {
+    public Result result() {
       return ended.orTimeout(20, TimeUnit.SECONDS).join();
     }
 

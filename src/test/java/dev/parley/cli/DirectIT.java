@@ -3,7 +3,7 @@ package dev.parley.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.parley.bridge.direct.RawPeer;
+import dev.parley.direct.RawPeer;
 import dev.parley.npm.NodePrograms;
 import java.io.IOException;
 import java.net.InetAddress;

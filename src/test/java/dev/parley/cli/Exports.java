@@ -9,7 +9,7 @@ import dev.parley.protocol.Domain;
 import dev.parley.protocol.Range;
 import dev.parley.store.InlineStore;
 import dev.parley.store.Store;
-import dev.parley.store.StoreOptions;
+import dev.parley.store.db.StoreOptions;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;

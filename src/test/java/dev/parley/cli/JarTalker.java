@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 
 /** A process with somebody who types and reads. */
-final class JarTalker implements AutoCloseable {
+public final class JarTalker implements AutoCloseable {
 
   private static final Pattern LISTENING = Pattern.compile("-- Listening on .*:(\\d+)\\s*");
   private static final long PATIENCE_SECONDS = 40;
@@ -34,7 +34,7 @@ final class JarTalker implements AutoCloseable {
     keyboard = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
   }
 
-  static JarTalker start(Path directory, Map<String, String> environment, String... words)
+  public static JarTalker start(Path directory, Map<String, String> environment, String... words)
       throws IOException {
     return new JarTalker(Jar.process(directory, environment, words), directory);
   }
@@ -68,11 +68,11 @@ final class JarTalker implements AutoCloseable {
     }
   }
 
-  List<String> lines() {
+  public List<String> lines() {
     return output().lines().toList();
   }
 
-  void sees(String part) {
+  public void sees(String part) {
     Awaitility.await()
         .atMost(PATIENCE_SECONDS, TimeUnit.SECONDS)
         .untilAsserted(() -> assertThat(output()).as(errors()).contains(part));
@@ -85,11 +85,11 @@ final class JarTalker implements AutoCloseable {
     return Integer.parseInt(matcher.group(1));
   }
 
-  void signal(String name) throws IOException, InterruptedException {
+  public void signal(String name) throws IOException, InterruptedException {
     Programs.signal(process, name);
   }
 
-  int exitCode() throws InterruptedException {
+  public int exitCode() throws InterruptedException {
     assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).as(output()).isTrue();
     return process.exitValue();
   }

@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 
 /** Makes what {@code parley key new} makes, without its cost. */
-final class KeyFiles {
+public final class KeyFiles {
 
   private KeyFiles() {}
 
   /** Returns the address of the new user. */
-  static String create(String file, String passphrase) {
+  public static String create(String file, String passphrase) {
     SigningKey key = TestWallet.create(Path.of(file), passphrase);
     OwnKeys.create(new EncryptedFile(Path.of(file + ".e2ee"), key), new SecureRandom());
     return key.address().toString();

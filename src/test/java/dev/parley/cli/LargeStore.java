@@ -11,7 +11,7 @@ import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
 import dev.parley.store.InlineStore;
 import dev.parley.store.Store;
-import dev.parley.store.StoreOptions;
+import dev.parley.store.db.StoreOptions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

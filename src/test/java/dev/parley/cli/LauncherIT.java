@@ -121,7 +121,7 @@ class LauncherIT {
   @Test
   void the_help_does_not_start_the_logging_library() throws Exception {
     assertThat(run(Map.of("JAVA_OPTS", "-Xlog:class+load"), "--help"))
-        .contains("dev.parley.cli.NodeCommand", "Run a node.")
+        .contains("dev.parley.cli.node.NodeCommand", "Run a node.")
         .doesNotContain("ch.qos.logback.classic.LoggerContext");
   }
 

@@ -2,14 +2,15 @@ package dev.parley.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.demos.DemosOptions;
-import dev.parley.client.demos.KnownKeys;
-import dev.parley.client.demos.SendResult;
-import dev.parley.client.demos.SignalingClient;
-import dev.parley.client.demos.SignalingListener;
-import dev.parley.client.demos.SignalingOptions;
-import dev.parley.crypto.proof.ProofAlgorithm;
-import dev.parley.crypto.proof.ProofKeys;
+import dev.parley.cli.shell.Await;
+import dev.parley.demos.client.DemosOptions;
+import dev.parley.demos.client.KnownKeys;
+import dev.parley.demos.client.SendResult;
+import dev.parley.demos.client.SignalingClient;
+import dev.parley.demos.client.SignalingListener;
+import dev.parley.demos.client.SignalingOptions;
+import dev.parley.demos.proof.ProofAlgorithm;
+import dev.parley.demos.proof.ProofKeys;
 import dev.parley.npm.OriginalDemosClient;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

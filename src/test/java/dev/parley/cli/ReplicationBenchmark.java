@@ -21,7 +21,7 @@ import dev.parley.protocol.Message;
 import dev.parley.protocol.SigningString;
 import dev.parley.store.InlineStore;
 import dev.parley.store.Store;
-import dev.parley.store.StoreOptions;
+import dev.parley.store.db.StoreOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;

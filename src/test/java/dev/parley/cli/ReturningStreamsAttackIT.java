@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.TestSize;
 import dev.parley.client.WriteConcern;
-import dev.parley.store.OpenFiles;
+import dev.parley.store.db.OpenFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
 package dev.parley.cli;
 
+import dev.parley.cli.shell.StandardOutput;
+import dev.parley.cli.shell.Terminal;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.FileOutputStream;
@@ -18,11 +20,11 @@ import java.util.Map;
 import picocli.CommandLine;
 
 /** Runs commands as a user would, with what they read prepared and what they print kept. */
-final class Shell {
+public final class Shell {
 
   /** What one command left behind. */
-  record Result(int code, String out, String err) {
-    List<String> lines() {
+  public record Result(int code, String out, String err) {
+    public List<String> lines() {
       return out.lines().toList();
     }
   }
@@ -32,7 +34,7 @@ final class Shell {
   private String input = "";
   private boolean attended;
 
-  Shell environment(String name, String value) {
+  public Shell environment(String name, String value) {
     environment.put(name, value);
     return this;
   }
@@ -42,13 +44,13 @@ final class Shell {
     return this;
   }
 
-  Shell typing(String... answers) {
+  public Shell typing(String... answers) {
     attended = true;
     secrets.addAll(List.of(answers));
     return this;
   }
 
-  Shell input(String text) {
+  public Shell input(String text) {
     input = text;
     return this;
   }
@@ -59,18 +61,18 @@ final class Shell {
     return shell.run("key", "new", "--light", "--key", file.toString()).lines().get(0);
   }
 
-  Result run(String... words) {
+  public Result run(String... words) {
     return run(new BufferedReader(new StringReader(input)), new StringWriter(), words);
   }
 
-  Result run(BufferedReader in, StringWriter out, String... words) {
+  public Result run(BufferedReader in, StringWriter out, String... words) {
     StringWriter err = new StringWriter();
     int code = execute(in, new PrintWriter(out, true), err, words);
     return new Result(code, out.toString(), err.toString());
   }
 
   /** Runs a command that prints to a file. */
-  Result runInto(File file, String... words) throws IOException {
+  public Result runInto(File file, String... words) throws IOException {
     try (OutputStream out = new FileOutputStream(file)) {
       StringWriter err = new StringWriter();
       BufferedReader in = new BufferedReader(new StringReader(input));

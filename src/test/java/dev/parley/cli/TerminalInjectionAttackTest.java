@@ -2,8 +2,8 @@ package dev.parley.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bridge.direct.RawPeer;
 import dev.parley.cli.DirectConversation.Running;
+import dev.parley.direct.RawPeer;
 import org.junit.jupiter.api.Test;
 
 /** A side that talks to the terminal instead of the person in front of it. */

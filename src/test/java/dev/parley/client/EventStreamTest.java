@@ -274,7 +274,7 @@ class EventStreamTest {
     assertThat(events.next())
         .isEqualTo(new ReadPosition("3", new Recipient.Peer(bob.address()), bob.address(), 77, 5));
 
-    open.event("4", "identity", RecordJsonReader.identity(node.identity(bob, 1)));
+    open.event("4", "identity", RecordJson.identity(node.identity(bob, 1)));
     assertThat(events.next(NewIdentity.class).identity().author()).isEqualTo(bob.address());
   }
 

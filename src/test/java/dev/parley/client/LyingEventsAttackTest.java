@@ -60,7 +60,7 @@ class LyingEventsAttackTest {
 
   @Test
   void a_forged_message_is_reported_and_not_shown() throws Exception {
-    JsonObject forged = RecordJsonReader.message(fromBob("I owe you 5"));
+    JsonObject forged = RecordJson.message(fromBob("I owe you 5"));
     Message other = liar.message(mallory, alice.address(), "I owe you 5");
     forged.put("sig", other.signed().signature().toHex());
     assertRejected("message", forged, "sig is not its author's");
@@ -68,14 +68,14 @@ class LyingEventsAttackTest {
 
   @Test
   void a_message_of_other_people_is_reported() throws Exception {
-    JsonObject foreign = RecordJsonReader.message(liar.message(bob, mallory.address(), "hi"));
+    JsonObject foreign = RecordJson.message(liar.message(bob, mallory.address(), "hi"));
     assertRejected("message", foreign, "chat_id is that of others");
   }
 
   @Test
   void a_forged_op_and_a_forged_identity_are_reported() throws Exception {
     assertRejected("member", liar.founding(bob, "Tea").put("title", "Coffee"), "op_id");
-    JsonObject identity = RecordJsonReader.identity(liar.identity(bob, 1)).put("blob", "Ag==");
+    JsonObject identity = RecordJson.identity(liar.identity(bob, 1)).put("blob", "Ag==");
     assertRejected("identity", identity, "sig is not its author's");
   }
 

@@ -113,7 +113,7 @@ final class ScriptedNode {
   JsonObject founding(SigningKey creator, String title) {
     Bytes nonce = Bytes.of(new byte[Limits.NONCE_BYTES]);
     MemberOp op = record(creator, signed -> MemberOp.create(ChatKind.GROUP, nonce, title, signed));
-    return RecordJsonReader.op(op)
+    return RecordJson.op(op)
         .put("op_id", op.key().toHex())
         .put("chat_id", op.chat().toHex())
         .put("author", op.author().toString())
@@ -156,7 +156,7 @@ final class ScriptedNode {
     }
 
     Stream message(String cursor, Message message) {
-      return event(cursor, "message", RecordJsonReader.message(message));
+      return event(cursor, "message", RecordJson.message(message));
     }
 
     Stream event(String cursor, String type, JsonObject data) {

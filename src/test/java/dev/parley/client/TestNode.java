@@ -13,7 +13,7 @@ import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.protocol.NodeId;
 import dev.parley.store.Store;
-import dev.parley.store.StoreOptions;
+import dev.parley.store.db.StoreOptions;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;

@@ -101,7 +101,7 @@ class UntrustedNodeTest {
   }
 
   private void assertRejected(JsonObject tampered, String reason) {
-    MessagePage page = read(tampered, RecordJsonReader.message(message("true")));
+    MessagePage page = read(tampered, RecordJson.message(message("true")));
     assertThat(page.messages()).extracting(Message::text).containsExactly("true");
     assertThat(page.rejected()).hasSize(1);
     assertThat(page.rejected().get(0).reason()).contains(reason);
@@ -109,14 +109,14 @@ class UntrustedNodeTest {
 
   @Test
   void honest_messages_pass() {
-    MessagePage page = read(RecordJsonReader.message(message("true")));
+    MessagePage page = read(RecordJson.message(message("true")));
     assertThat(page.messages()).hasSize(1);
     assertThat(page.rejected()).isEmpty();
   }
 
   @Test
   void a_changed_text_is_rejected() {
-    assertRejected(RecordJsonReader.message(message("x")).put("text", "y"), "msg_id");
+    assertRejected(RecordJson.message(message("x")).put("text", "y"), "msg_id");
   }
 
   @Test
@@ -125,7 +125,7 @@ class UntrustedNodeTest {
         new Author(reader, SigningString.PLAIN, NODE)
             .record(TS, signed -> Message.dialog(author.address(), 0, "y", Bytes.EMPTY, signed))
             .stamped(Hlc.of(TS, 0));
-    JsonObject forged = RecordJsonReader.message(message("y"));
+    JsonObject forged = RecordJson.message(message("y"));
     forged.put("sig", other.signed().signature().toHex());
     assertRejected(forged, "sig is not its author's");
   }
@@ -134,7 +134,7 @@ class UntrustedNodeTest {
   void a_message_signed_for_another_node_is_rejected() {
     NodeId elsewhere =
         NodeId.of(PrivateKey.generate(KeyType.SECP256K1, new SecureRandom()).peerId().bytes());
-    JsonObject moved = RecordJsonReader.message(message("x")).put("origin", elsewhere.toString());
+    JsonObject moved = RecordJson.message(message("x")).put("origin", elsewhere.toString());
     assertRejected(moved, "sig is not its author's");
   }
 
@@ -145,13 +145,13 @@ class UntrustedNodeTest {
         new Author(author, SigningString.PLAIN, NODE)
             .record(TS, signed -> Message.dialog(third, 0, "x", Bytes.EMPTY, signed))
             .stamped(Hlc.of(TS, 0));
-    assertRejected(RecordJsonReader.message(elsewhere), "another chat's");
+    assertRejected(RecordJson.message(elsewhere), "another chat's");
   }
 
   @Test
   void a_stamp_far_from_the_signed_time_is_rejected() {
     Message old = message("x").stamped(Hlc.of(TS + 41_000, 0));
-    assertRejected(RecordJsonReader.message(old), "hlc");
+    assertRejected(RecordJson.message(old), "hlc");
   }
 
   @Test
@@ -172,7 +172,7 @@ class UntrustedNodeTest {
         new Author(reader, SigningString.PLAIN, NODE)
             .record(TS, signed -> Identity.of(Bytes.of(new byte[] {1}), signed))
             .stamped(Hlc.of(TS, 0));
-    answer = RecordJsonReader.identity(mine);
+    answer = RecordJson.identity(mine);
     assertThat(failure(client.identity(author.address())))
         .isInstanceOf(UntrustedAnswerException.class)
         .hasMessageContaining("another user's");

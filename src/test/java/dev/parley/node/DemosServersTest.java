@@ -3,11 +3,11 @@ package dev.parley.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.FreePort;
-import dev.parley.bridge.demos.SocketOptions;
-import dev.parley.bridge.demos.TestSocket;
-import dev.parley.bridge.demos.l2ps.L2psServerOptions;
-import dev.parley.bridge.demos.l2ps.L2psServerOptions.Network;
-import dev.parley.bridge.demos.signaling.SignalingServerOptions;
+import dev.parley.demos.server.SocketOptions;
+import dev.parley.demos.server.TestSocket;
+import dev.parley.demos.server.l2ps.L2psServerOptions;
+import dev.parley.demos.server.l2ps.L2psServerOptions.Network;
+import dev.parley.demos.server.signaling.SignalingServerOptions;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.HttpOptions.OperationsListener;
 import dev.parley.libp2p.Multiaddr;

@@ -30,7 +30,7 @@ import dev.parley.replica.WorkerPool;
 import dev.parley.store.Buckets;
 import dev.parley.store.InlineStore;
 import dev.parley.store.Store;
-import dev.parley.store.StoreOptions;
+import dev.parley.store.db.StoreOptions;
 import dev.parley.sync.SyncOptions;
 import io.vertx.core.Future;
 import java.nio.file.Path;

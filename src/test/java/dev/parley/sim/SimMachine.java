@@ -21,7 +21,7 @@ import dev.parley.replica.RecordVerifier;
 import dev.parley.sim.Plan.Trait;
 import dev.parley.store.InlineStore;
 import dev.parley.store.Store;
-import dev.parley.store.StoreOptions;
+import dev.parley.store.db.StoreOptions;
 import dev.parley.sync.SyncOptions;
 import io.vertx.core.Future;
 import java.time.Instant;

@@ -1,6 +1,7 @@
 package dev.parley.store;
 
 import dev.parley.protocol.Domain;
+import dev.parley.store.rows.Column;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.SortedSet;

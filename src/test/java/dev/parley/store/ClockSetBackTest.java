@@ -18,6 +18,7 @@ import dev.parley.protocol.Message;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.Role;
+import dev.parley.store.db.StoreOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -16,6 +16,7 @@ import dev.parley.protocol.OpType;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.SignedRecord;
+import dev.parley.store.rows.ConflictOrder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,18 +29,18 @@ import java.util.stream.Stream;
  * Some hours of random records, and what they mean by the plainest computation there is: over all
  * of them, in memory, for each question anew.
  */
-final class History {
+public final class History {
 
-  static final int USERS = 5;
-  static final int GROUPS = 4;
+  public static final int USERS = 5;
+  public static final int GROUPS = 4;
 
   private static final int HOURS = 5;
   private static final long HOUR_MS = 3_600_000;
 
-  final List<SignedRecord> records = new ArrayList<>();
+  public final List<SignedRecord> records = new ArrayList<>();
   private final Random random;
 
-  History(long seed, int count) {
+  public History(long seed, int count) {
     random = new Random(seed);
     for (int number = 0; number < GROUPS; number++) {
       long ts = time();
@@ -55,7 +56,7 @@ final class History {
     return group == 1 ? ChatKind.CHANNEL : ChatKind.GROUP;
   }
 
-  static Hash group(int number) {
+  public static Hash group(int number) {
     return Records.group(user(number), number, kind(number));
   }
 
@@ -104,7 +105,7 @@ final class History {
   }
 
   /** The messages that count, oldest first; of equal stamps the lower id first. */
-  List<Message> visible(Hash chat, ChatKind kind) {
+  public List<Message> visible(Hash chat, ChatKind kind) {
     Map<Hash, Message> kept = new HashMap<>();
     of(Message.class)
         .filter(message -> message.chat().equals(chat))
@@ -131,7 +132,7 @@ final class History {
         : author.isMember() || then != null;
   }
 
-  GroupState state(Hash chat) {
+  public GroupState state(Hash chat) {
     Map<Hash, MemberOp> kept = new HashMap<>();
     of(MemberOp.class)
         .filter(op -> op.chat().equals(chat))
@@ -144,7 +145,7 @@ final class History {
     return GroupState.of(kept.values());
   }
 
-  long position(Address user, Hash chat) {
+  public long position(Address user, Hash chat) {
     return of(ReadMark.class)
         .filter(mark -> mark.chat().equals(chat) && mark.author().equals(user))
         .mapToLong(ReadMark::position)
@@ -153,7 +154,7 @@ final class History {
   }
 
   /** Whether the user has done something in the chat. */
-  boolean accepted(Address user, Hash chat) {
+  public boolean accepted(Address user, Hash chat) {
     return records.stream()
         .filter(record -> record.author().equals(user))
         .anyMatch(

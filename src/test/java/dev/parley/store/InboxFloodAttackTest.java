@@ -21,6 +21,8 @@ import dev.parley.protocol.Message;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.SignedRecord;
+import dev.parley.store.inbox.InboxKeys;
+import dev.parley.store.rows.Column;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;

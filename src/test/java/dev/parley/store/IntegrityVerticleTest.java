@@ -12,6 +12,7 @@ import dev.parley.bus.NetworkState.Peer;
 import dev.parley.bus.Submission.Source;
 import dev.parley.bus.Warning;
 import dev.parley.protocol.Domain;
+import dev.parley.store.db.Database;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;

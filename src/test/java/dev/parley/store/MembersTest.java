@@ -17,6 +17,7 @@ import dev.parley.protocol.OpType;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.Role;
+import dev.parley.store.db.RefusedQuery;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -22,6 +22,8 @@ import dev.parley.protocol.OpType;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Signed;
+import dev.parley.store.rows.Column;
+import dev.parley.store.rows.ConflictOrder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

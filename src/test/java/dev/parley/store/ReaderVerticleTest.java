@@ -22,6 +22,8 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.InboxFilter;
+import dev.parley.store.db.StoreOptions;
+import dev.parley.store.rows.Column;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;

@@ -35,7 +35,7 @@ public final class Records {
 
   private Records() {}
 
-  static Address user(int number) {
+  public static Address user(int number) {
     byte[] bytes = new byte[Address.LENGTH];
     new Random(number).nextBytes(bytes);
     return Address.of(bytes);
@@ -56,7 +56,7 @@ public final class Records {
     return Signature.of(bytes);
   }
 
-  static Signed signed(Address author, long ts) {
+  public static Signed signed(Address author, long ts) {
     return signed(author, ts, 0);
   }
 
@@ -64,16 +64,16 @@ public final class Records {
     return new Signed(author, ts, node(0), 1, signature(ts ^ author.hashCode()), hlc);
   }
 
-  static Message dialog(Address from, Address to, String text, long ts) {
+  public static Message dialog(Address from, Address to, String text, long ts) {
     return Message.dialog(to, 0, text, Bytes.EMPTY, signed(from, ts));
   }
 
-  static Message toGroup(Address from, Hash chat, ChatKind kind, String text, long ts) {
+  public static Message toGroup(Address from, Hash chat, ChatKind kind, String text, long ts) {
     return Message.group(chat, kind, 0, text, Bytes.EMPTY, signed(from, ts));
   }
 
   /** Stands for the heads of the group: {@link TestStore} puts them in. */
-  static final Hash HEADS = Hash.of(new byte[Hash.LENGTH]);
+  public static final Hash HEADS = Hash.of(new byte[Hash.LENGTH]);
 
   static Bytes nonce(int number) {
     byte[] nonce = new byte[16];
@@ -81,25 +81,25 @@ public final class Records {
     return Bytes.of(nonce);
   }
 
-  static Hash group(Address creator, int number) {
+  public static Hash group(Address creator, int number) {
     return group(creator, number, ChatKind.GROUP);
   }
 
-  static Hash group(Address creator, int number, ChatKind kind) {
+  public static Hash group(Address creator, int number, ChatKind kind) {
     return Ids.groupChat(creator, kind, nonce(number));
   }
 
-  static MemberOp create(Address creator, int number, ChatKind kind, String title, long ts) {
+  public static MemberOp create(Address creator, int number, ChatKind kind, String title, long ts) {
     return MemberOp.create(kind, nonce(number), title, signed(creator, ts));
   }
 
   /** An op that names {@link #HEADS}. */
-  static MemberOp op(
+  public static MemberOp op(
       Address author, Hash chat, OpType type, Address target, Role role, ChatKind kind, long ts) {
     return op(author, chat, type, target, role, kind, ts, HEADS);
   }
 
-  static MemberOp op(
+  public static MemberOp op(
       Address author,
       Hash chat,
       OpType type,
@@ -117,7 +117,7 @@ public final class Records {
    * Stamped records of a few users, chats and groups, so that they meet: repeated ids with other
    * stamps, same stamps, removed authors, late ops.
    */
-  static List<SignedRecord> random(long seed, int count) {
+  public static List<SignedRecord> random(long seed, int count) {
     Random random = new Random(seed);
     List<SignedRecord> records = new ArrayList<>();
     for (int number = 0; number < 2; number++) {

@@ -8,6 +8,9 @@ import dev.parley.bus.Query;
 import dev.parley.bus.Submission;
 import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.SignedRecord;
+import dev.parley.store.db.StoreHealth;
+import dev.parley.store.db.StoreOptions;
+import dev.parley.store.events.EventVerticle;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.ThreadingModel;
@@ -24,13 +27,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class RunningStore {
 
   final Vertx vertx;
-  final Addresses addresses;
+  public final Addresses addresses;
   final Queue<SignedRecord> committed = new ConcurrentLinkedQueue<>();
   final AtomicInteger queued = new AtomicInteger();
   private final WriterVerticle verticle;
   private String writer;
 
-  RunningStore(Vertx vertx, TestStore store, StoreOptions options, int node) {
+  public RunningStore(Vertx vertx, TestStore store, StoreOptions options, int node) {
     this.vertx = vertx;
     addresses = Addresses.of(Records.node(node));
     BusCodec.registerAll(vertx.eventBus());
@@ -60,7 +63,7 @@ public final class RunningStore {
     return vertx.eventBus().<Outcomes>request(addresses.writer(), submission).map(Message::body);
   }
 
-  Future<Outcomes> local(SignedRecord... records) {
+  public Future<Outcomes> local(SignedRecord... records) {
     return submit(Source.LOCAL, false, records);
   }
 

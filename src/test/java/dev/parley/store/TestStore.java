@@ -21,6 +21,17 @@ import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.SignedRecord;
+import dev.parley.store.db.Database;
+import dev.parley.store.db.StoreHealth;
+import dev.parley.store.db.StoreOptions;
+import dev.parley.store.rows.ArrivalLog;
+import dev.parley.store.rows.Column;
+import dev.parley.store.rows.GroupRow;
+import dev.parley.store.rows.GroupRows;
+import dev.parley.store.rows.Keys;
+import dev.parley.store.rows.MerkleTrees;
+import dev.parley.store.rows.RecentMessagesCache;
+import dev.parley.store.rows.SyncIndex;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -34,38 +45,38 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /** A store without verticles: what is applied is written at once, unless a test says otherwise. */
-final class TestStore implements AutoCloseable {
+public final class TestStore implements AutoCloseable {
 
-  final StoreOptions options;
-  final Database database;
-  final MerkleTrees trees;
-  final SyncIndex index;
+  public final StoreOptions options;
+  public final Database database;
+  public final MerkleTrees trees;
+  public final SyncIndex index;
   final HybridClock clock;
   final RecentMessagesCache tails = new RecentMessagesCache();
-  final RecordWrites writes;
-  final StoreReads reads;
+  public final RecordWrites writes;
+  public final StoreReads reads;
   final SyncReads sync;
   final ExpiryClock expiryClock;
-  final Retention retention;
+  public final Retention retention;
   final StoreHealth health = new StoreHealth();
 
   /** How often a group had to be replayed. */
-  int replays;
+  public int replays;
 
   /** The newest op of each group in the batch. */
   private final Map<Hash, Hash> lastOps = new HashMap<>();
 
   /** What the wall clock says. */
-  long nowMs;
+  public long nowMs;
 
   /** By how much the wall clock was set: so much less time has passed. */
   long jumpedMs;
 
-  TestStore(Path directory) {
+  public TestStore(Path directory) {
     this(directory, Records.NOW);
   }
 
-  TestStore(Path directory, long startMs) {
+  public TestStore(Path directory, long startMs) {
     nowMs = startMs;
     options = StoreOptions.at(directory);
     InstantSource time = () -> Instant.ofEpochMilli(nowMs);
@@ -90,21 +101,21 @@ final class TestStore implements AutoCloseable {
   }
 
   /** Sets the wall clock ahead, or back if negative. */
-  void jump(long millis) {
+  public void jump(long millis) {
     nowMs += millis;
     jumpedMs += millis;
   }
 
-  Outcome local(SignedRecord record) {
+  public Outcome local(SignedRecord record) {
     return apply(List.of(record), Source.LOCAL).get(0);
   }
 
-  Outcome replica(SignedRecord record) {
+  public Outcome replica(SignedRecord record) {
     return apply(List.of(record), Source.REPLICA).get(0);
   }
 
   /** Applies all in one batch. */
-  List<Outcome> apply(List<? extends SignedRecord> records, Source source) {
+  public List<Outcome> apply(List<? extends SignedRecord> records, Source source) {
     try {
       List<Outcome> outcomes = new ArrayList<>();
       List<SignedRecord> applied = new ArrayList<>();
@@ -168,14 +179,14 @@ final class TestStore implements AutoCloseable {
   }
 
   /** The first page of an inbox. */
-  List<Conversation> inbox(Address user) {
+  public List<Conversation> inbox(Address user) {
     return ((ConversationsPage)
             reads.answer(new Query.Conversations(user, InboxFilter.ALL, 500, null)))
         .conversations();
   }
 
   /** Addresses and roles of a group, as a member sees them. */
-  Map<Address, Role> members(Address reader, Hash chat) {
+  public Map<Address, Role> members(Address reader, Hash chat) {
     MembersPage page = (MembersPage) reads.answer(new Query.Members(reader, chat, 500, null));
     Map<Address, Role> roles = new LinkedHashMap<>();
     page.members().forEach(member -> roles.put(member.address(), member.role()));
@@ -183,7 +194,7 @@ final class TestStore implements AutoCloseable {
   }
 
   /** Changes a row behind the store's back. */
-  void damage(Column column, byte[] key, byte[] value) {
+  public void damage(Column column, byte[] key, byte[] value) {
     try {
       if (value == null) {
         database.rocks().delete(database.handle(column), key);
@@ -196,7 +207,7 @@ final class TestStore implements AutoCloseable {
   }
 
   /** Every row that says something of the records, in order: not when they came. */
-  Map<String, String> dump() {
+  public Map<String, String> dump() {
     Map<String, String> rows = new LinkedHashMap<>();
     for (Column column : EnumSet.complementOf(EnumSet.of(Column.ARRIVALS, Column.DIGESTS))) {
       try (RocksIterator iterator = database.scan(column)) {
@@ -209,7 +220,7 @@ final class TestStore implements AutoCloseable {
   }
 
   /** The roots of the trees as they were kept, and as the rows say. */
-  List<Bytes> roots(MerkleTrees of) {
+  public List<Bytes> roots(MerkleTrees of) {
     List<Bytes> roots = new ArrayList<>();
     for (Domain domain : Domain.values()) {
       roots.add(Bytes.of(of.of(domain).root()));
@@ -217,7 +228,7 @@ final class TestStore implements AutoCloseable {
     return roots;
   }
 
-  List<String> verify() {
+  public List<String> verify() {
     List<String> problems = new ArrayList<>();
     Verifier.verify(
         database, record -> true, (place, problem) -> problems.add(place + " " + problem));

@@ -13,7 +13,7 @@ import dev.parley.protocol.Signed;
 import dev.parley.replica.Replica;
 import dev.parley.store.InlineStore;
 import dev.parley.store.Store;
-import dev.parley.store.StoreOptions;
+import dev.parley.store.db.StoreOptions;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -1,8 +1,8 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.base.Malformed;
-import dev.parley.client.Picture;
-import dev.parley.client.PictureMetadata;
+import dev.parley.client.media.Picture;
+import dev.parley.client.media.PictureMetadata;
 import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;

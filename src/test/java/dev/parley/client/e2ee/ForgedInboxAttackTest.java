@@ -9,7 +9,7 @@ import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage;
 import dev.parley.client.Recipient;
-import dev.parley.client.RecordJsonReader;
+import dev.parley.client.RecordJson;
 import dev.parley.client.TestNode;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.protocol.Bytes;
@@ -202,7 +202,7 @@ class ForgedInboxAttackTest {
   private JsonObject signed(TestDevice by, Function<Signed, Message> content) {
     long ts = clock.millis();
     Author author = new Author(by.key(), SigningString.PLAIN, honest.peerId());
-    return RecordJsonReader.message(author.record(ts, content).stamped(Hlc.of(ts, 0)));
+    return RecordJson.message(author.record(ts, content).stamped(Hlc.of(ts, 0)));
   }
 
   private void forge(Consumer<JsonObject> firstLine) {

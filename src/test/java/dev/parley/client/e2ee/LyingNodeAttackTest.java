@@ -10,7 +10,7 @@ import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
-import dev.parley.client.RecordJsonReader;
+import dev.parley.client.RecordJson;
 import dev.parley.client.TestNode;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.client.e2ee.KeyStatus.Ready;
@@ -321,7 +321,7 @@ class LyingNodeAttackTest {
     node.change(
         with.path() + "/messages",
         page -> {
-          page.getJsonArray("messages").add(RecordJsonReader.message(foreign));
+          page.getJsonArray("messages").add(RecordJson.message(foreign));
           return page;
         });
     return await(alice.client().messages(with, MessageFilter.latest(10)));
@@ -333,7 +333,7 @@ class LyingNodeAttackTest {
     Identity old = await(alice.client().plain().identity(bob.address())).orElseThrow();
     await(bob.client().keys().reset());
     alice.send(bob.recipient(), "one");
-    node.change(path, identity -> RecordJsonReader.identity(old));
+    node.change(path, identity -> RecordJson.identity(old));
     clock.advance(Duration.ofHours(25));
     alice.send(bob.recipient(), "two");
 
@@ -347,7 +347,7 @@ class LyingNodeAttackTest {
     Identity old = identityOf(alice);
     await(alice.client().keys().reset());
     Identity reset = identityOf(alice);
-    node.change("/identity/" + alice.address(), identity -> RecordJsonReader.identity(old));
+    node.change("/identity/" + alice.address(), identity -> RecordJson.identity(old));
 
     assertThat(alice.check()).isInstanceOf(Ready.class);
     Identity again = identityOf(alice);
@@ -360,7 +360,7 @@ class LyingNodeAttackTest {
     Identity old = identityOf(alice);
     await(alice.client().keys().reset());
     Identity reset = identityOf(alice);
-    node.change("/identity/" + alice.address(), identity -> RecordJsonReader.identity(old));
+    node.change("/identity/" + alice.address(), identity -> RecordJson.identity(old));
     node.change("/node", info -> info.put("network", new JsonObject().put("catching_up", true)));
 
     assertThat(alice.check()).isInstanceOf(Ready.class);
@@ -375,7 +375,7 @@ class LyingNodeAttackTest {
     JsonObject copy = SecretCopy.of(bob.store(), bob.key(), new SecureRandom()).orElseThrow();
     SecretCopy.restore(copy, bob.key(), store);
     TestDevice phone = TestDevice.of(node.url(), clock, bob.key(), store);
-    node.change("/identity/" + bob.address(), identity -> RecordJsonReader.identity(old));
+    node.change("/identity/" + bob.address(), identity -> RecordJson.identity(old));
     assertThat(phone.check()).isInstanceOf(KeyStatus.Elsewhere.class);
 
     node.tellTheTruth();
@@ -392,7 +392,7 @@ class LyingNodeAttackTest {
     Identity old = await(alice.client().plain().identity(bob.address())).orElseThrow();
     await(bob.client().keys().reset());
     clock.advance(Duration.ofHours(25));
-    node.change(path, identity -> RecordJsonReader.identity(old));
+    node.change(path, identity -> RecordJson.identity(old));
     alice.send(bob.recipient(), "hello");
 
     assertThat(bob.read(alice.recipient()).get(0).protection())
@@ -435,7 +435,7 @@ class LyingNodeAttackTest {
         new Author(bob.key(), SigningString.PLAIN, honest.peerId())
             .record(ts, it -> Identity.of(blob, it))
             .stamped(Hlc.of(ts, 0));
-    node.change("/identity/" + bob.address(), identity -> RecordJsonReader.identity(future));
+    node.change("/identity/" + bob.address(), identity -> RecordJson.identity(future));
 
     assertThatThrownBy(() -> alice.send(bob.recipient(), "secret"))
         .hasCauseInstanceOf(UntrustedAnswerException.class);

@@ -1,0 +1,90 @@
+package dev.parley.cli.bench;
+
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+
+/** The options that all benchmarks share: their duration, and the process that they measure. */
+final class BenchOptions {
+
+  private final Command command;
+  private final Argument<Integer> seconds;
+  private final Argument<Integer> warmup;
+  private final Argument<String> jvm;
+  private final Argument<List<String>> settings;
+  private final Argument<Long> pid;
+  private final Argument<Boolean> json;
+
+  BenchOptions(Command command) {
+    this.command = command;
+    command.spec().usageMessage().showDefaultValues(true).sortOptions(false);
+    seconds = command.option("--seconds", "N", int.class, "Seconds to measure.").byDefault("10");
+    warmup =
+        command
+            .option(
+                "--warmup",
+                "N",
+                int.class,
+                "Seconds to warm up. Until its JVM has compiled the hot code, a node costs up to twice as much.")
+            .byDefault("40");
+    jvm =
+        command.option(
+            "--jvm",
+            "FLAGS",
+            String.class,
+            "With --spawn: the node's JVM flags, separated by spaces.");
+    settings =
+        command.repeatableOption(
+            "--set",
+            "PARLEY_NAME=VALUE",
+            String.class,
+            "With --spawn: a setting of the node, as an environment variable.");
+    pid =
+        command.option(
+            "--pid",
+            "PID",
+            long.class,
+            "Without --spawn: the node's process id, to measure its CPU time and memory.");
+    json = command.flag("--json", "Print the result as one JSON object.");
+  }
+
+  int seconds() {
+    return seconds.get();
+  }
+
+  int warmup() {
+    return warmup.get();
+  }
+
+  boolean json() {
+    return json.get();
+  }
+
+  OptionalLong process() {
+    return pid.get() == null ? OptionalLong.empty() : OptionalLong.of(pid.get());
+  }
+
+  List<String> jvmFlags() {
+    return jvm.get() == null || jvm.get().isBlank()
+        ? List.of()
+        : List.of(jvm.get().strip().split("\\s+"));
+  }
+
+  /** Passes on each setting of the spawned node. */
+  void addSettings(Consumer<String> environment) {
+    for (String setting : settings.get()) {
+      if (!setting.startsWith("PARLEY_") || setting.indexOf('=') < 0) {
+        throw command.wrongUsage("--set takes PARLEY_NAME=VALUE, not " + setting);
+      }
+      environment.accept(setting);
+    }
+  }
+
+  /** The command line that started the benchmark. */
+  String ownCommand() {
+    return "parley "
+        + String.join(" ", command.spec().root().commandLine().getParseResult().originalArgs());
+  }
+}

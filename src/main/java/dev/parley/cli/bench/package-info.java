@@ -1,0 +1,2 @@
+/** The commands that measure a node. */
+package dev.parley.cli.bench;

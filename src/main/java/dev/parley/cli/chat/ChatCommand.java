@@ -1,0 +1,140 @@
+package dev.parley.cli.chat;
+
+import dev.parley.cli.key.UserKeyFile;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Printable;
+import dev.parley.client.ClientOptions;
+import dev.parley.client.Receipt;
+import dev.parley.client.Recipient;
+import dev.parley.client.history.Answer;
+import dev.parley.client.history.LocalHistory;
+import dev.parley.crypto.SigningKey;
+import dev.parley.node.FailureText;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/** {@code parley chat}: sends and reads messages through a node. */
+public final class ChatCommand extends Command implements Callable<Integer> {
+
+  static final String RECIPIENT = "PEER_OR_GROUP";
+
+  private final UserKeyFile keyFile = new UserKeyFile(this);
+  private final Argument<List<URI>> nodes =
+      repeatableOption(
+              "--node",
+              "URL",
+              URI.class,
+              "The node, by default ${DEFAULT-VALUE}.",
+              "Repeatable: if a node fails, the next one is used.")
+          .byDefault("http://127.0.0.1:3000")
+          .inherited();
+  private final Argument<Boolean> json = jsonLinesFlag().inherited();
+  private final InteractiveChat interactive = new InteractiveChat(this);
+
+  private SigningKey key;
+
+  public ChatCommand() {
+    super("Send and read messages, interactively or with the commands below.");
+    subcommand("send", () -> new SendCommand(this));
+    subcommand("read", () -> new ReadCommand(this));
+    subcommand("inbox", () -> new InboxCommand(this));
+    subcommand("mark", () -> new MarkCommand(this));
+    subcommand("events", () -> new EventsCommand(this));
+    subcommand("save", () -> new SaveCommand(this));
+    subcommand("search", () -> new SearchCommand(this));
+    subcommand("forget", () -> new ForgetCommand(this));
+    subcommand("group", () -> new GroupCommand(this));
+    subcommand("name", () -> new NameCommand(this));
+    subcommand("keys", () -> new ChatKeysCommand(this));
+    subcommand("safety", () -> new SafetyCommand(this));
+  }
+
+  @Override
+  public Integer call() throws InterruptedException, IOException {
+    return interactive.run(options(), keyFile);
+  }
+
+  /** Prints a warning if the answer comes from the local history only, or could not be saved. */
+  void explain(Answer<?> answer) {
+    if (answer.failure() != null) {
+      String reason = Printable.of(FailureText.of(answer.failure()));
+      err()
+          .println(
+              answer.isLocal()
+                  ? reason + " This is what you have read before."
+                  : "Not kept for later: " + reason);
+    }
+  }
+
+  /** Connects as the key file's user. */
+  BlockingClient open() {
+    ClientOptions options = options();
+    return BlockingClient.blocking(
+        options, keyFile.deviceStore(options.key()), keyFile.groups(options.key()));
+  }
+
+  BlockingClient openWithEvents() {
+    ClientOptions options = options();
+    return BlockingClient.open(
+        options, keyFile.deviceStore(options.key()), keyFile.groups(options.key()));
+  }
+
+  /** Deletes what this device has kept of a chat, or of all chats if {@code with} is null. */
+  void forget(Recipient with) throws IOException {
+    SigningKey key = key();
+    if (with == null) {
+      keyFile.history(key).forgetAll();
+      keyFile.groups(key).forgetAll();
+      return;
+    }
+    keyFile.history(key).forget(with);
+    if (with instanceof Recipient.Group group) {
+      keyFile.groups(key).forget(group.chat());
+    }
+  }
+
+  /** The local history of the messages that this user has read. It needs no node. */
+  LocalHistory history() {
+    return keyFile.history(key());
+  }
+
+  /** Asks the user to confirm; throws unless the answer is yes. */
+  void confirm(String question) {
+    err().print(question + " [y/N] ");
+    err().flush();
+    String answer = terminal().readLine();
+    if (answer == null || !answer.strip().equalsIgnoreCase("y")) {
+      throw new Failure("nothing was changed");
+    }
+  }
+
+  /** Asks for the passphrase once. */
+  private SigningKey key() {
+    if (key == null) {
+      key = keyFile.unlock();
+    }
+    return key;
+  }
+
+  private ClientOptions options() {
+    try {
+      return ClientOptions.of(nodes.get(), key());
+    } catch (IllegalArgumentException e) {
+      throw wrongUsage(e.getMessage(), e);
+    }
+  }
+
+  boolean json() {
+    return json.get();
+  }
+
+  void print(Receipt receipt) {
+    out().println(json.get() ? ChatJson.receipt(receipt).encode() : ChatFormat.receipt(receipt));
+    out().flush();
+  }
+}

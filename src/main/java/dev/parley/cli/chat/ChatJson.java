@@ -1,0 +1,111 @@
+package dev.parley.cli.chat;
+
+import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.ConversationPage.Preview;
+import dev.parley.client.MemberPage.Member;
+import dev.parley.client.MessagePage.Rejected;
+import dev.parley.client.Receipt;
+import dev.parley.client.RecordJson;
+import dev.parley.client.e2ee.Attachment;
+import dev.parley.client.e2ee.ReadMessage;
+import dev.parley.client.e2ee.ReadPage;
+import dev.parley.protocol.ReadPosition;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
+
+/** JSON output of the chat commands, with the same names and formats as the HTTP API. */
+final class ChatJson {
+
+  private ChatJson() {}
+
+  /** The rejected messages of a page, then the others, the oldest first. */
+  static List<JsonObject> page(ReadPage page) {
+    List<JsonObject> lines = new ArrayList<>();
+    page.messages().forEach(read -> lines.add(message(read)));
+    page.rejected().forEach(rejected -> lines.add(rejected(rejected)));
+    Collections.reverse(lines);
+    return lines;
+  }
+
+  /** A message with its decrypted content, and how it was encrypted. */
+  static JsonObject message(ReadMessage read) {
+    JsonObject json = RecordJson.message(read.message());
+    Attachment.of(read.message()).ifPresent(file -> json.put("file", file(file)));
+    return EncryptionFormat.put(json, read.protection());
+  }
+
+  private static JsonObject file(Attachment file) {
+    JsonObject json = new JsonObject().put("name", file.name()).put("size", file.size());
+    return file.width() == 0 ? json : json.put("width", file.width()).put("height", file.height());
+  }
+
+  private static JsonObject rejected(Rejected rejected) {
+    return new JsonObject().put("rejected", rejected.id()).put("reason", rejected.reason());
+  }
+
+  static JsonObject receipt(Receipt receipt) {
+    JsonObject json = new JsonObject().put("id", receipt.key().toHex());
+    if (receipt.chat() != null) {
+      json.put("chat_id", receipt.chat().toHex());
+    }
+    json.put("ts", receipt.ts());
+    if (receipt.hlc() != 0) {
+      json.put("hlc", Long.toString(receipt.hlc()));
+    }
+    return json.put("status", receipt.status());
+  }
+
+  static JsonObject conversation(Conversation conversation) {
+    JsonObject json = new JsonObject().put("chat_id", conversation.chat().toHex());
+    json.put("kind", conversation.kind().toString());
+    if (conversation.peer() == null) {
+      json.put("title", conversation.title());
+    } else {
+      json.put("peer", conversation.peer().toString());
+    }
+    json.put("accepted", conversation.accepted());
+    if (conversation.lastHlc() != 0) {
+      json.put("last_hlc", Long.toString(conversation.lastHlc()));
+    }
+    if (conversation.last() != null) {
+      json.put("last", preview(conversation.last()));
+    }
+    json.put("unread", conversation.unread());
+    json.put("unread_capped", conversation.unreadCapped());
+    json.put("read_position", Long.toString(conversation.readPosition()));
+    return putRead(json, "peer_read", conversation.peerRead());
+  }
+
+  private static JsonObject putRead(JsonObject json, String name, ReadPosition read) {
+    return read == null
+        ? json
+        : json.put(
+            name,
+            new JsonObject().put("position", Long.toString(read.position())).put("ts", read.ts()));
+  }
+
+  private static JsonObject preview(Preview last) {
+    JsonObject json = new JsonObject().put("msg_id", last.id().toHex());
+    json.put("author", last.author().toString()).put("ts", last.ts());
+    json.put("hlc", Long.toString(last.hlc())).put("msg_type", last.type());
+    json.put("text", last.text());
+    if (!last.control().isEmpty()) {
+      json.put("control", Base64.getEncoder().encodeToString(last.control().view()));
+    }
+    return json;
+  }
+
+  static JsonObject member(Member member) {
+    JsonObject json = new JsonObject().put("address", member.address().toString());
+    json.put("role", member.role().toString());
+    if (member.rank() > 0) {
+      json.put("rank", member.rank());
+    }
+    json.put("added_by", member.addedBy().toString());
+    json.put("since", Long.toString(member.since()));
+    return putRead(json, "read", member.read());
+  }
+}

@@ -1,0 +1,253 @@
+package dev.parley.cli.chat;
+
+import dev.parley.cli.chat.screen.LocalFile;
+import dev.parley.cli.chat.screen.MemberLimit;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.BlockingEvents;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.LineConsole;
+import dev.parley.cli.shell.Printable;
+import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.Draft;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
+import dev.parley.client.e2ee.EncryptedClient.Fallback;
+import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.client.e2ee.FileUpload;
+import dev.parley.client.e2ee.KeyStatus;
+import dev.parley.client.e2ee.MissingKeysException;
+import dev.parley.client.e2ee.NoEncryptionException;
+import dev.parley.client.e2ee.ReadMessage;
+import dev.parley.client.e2ee.ReadPage;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.Role;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/** The interactive chat: sends typed lines and shows new messages. */
+final class ChatSession implements Callable<Integer> {
+
+  static final List<String> NAMES =
+      List.of("/to", "/inbox", "/group", "/file", "/save", "/unencrypted", "/help", "/quit");
+
+  private static final int PAGE = 50;
+  private static final int REQUESTS = 10;
+  private static final int RECALLED = 10;
+  private static final long JOIN_TIMEOUT_MILLIS = 5_000;
+  private static final String HELP =
+      """
+      /to ADDRESS_OR_CHAT_ID   write to a user or a group
+      /inbox                   your conversations
+      /group create TITLE      create a group and write to it (/group channel TITLE: a channel)
+      /group add|admin|remove ADDRESS, /group title TITLE, /group members, /group leave
+      /file PATH [TEXT]        send a file; /save [ID] saves the latest one, or the one with this id
+      /unencrypted TEXT        write even if it can't be encrypted
+      /help                    show this help
+      /quit                    leave\
+      """;
+
+  private final BlockingClient link;
+  private final LineConsole screen;
+  private final boolean marksRead;
+  private final ChatFormat format;
+
+  private volatile Recipient current;
+
+  /** The last remarks that were shown about the encryption of the open chat. */
+  private List<String> remarks = List.of();
+
+  /**
+   * @param marksRead whether messages that are shown in the open chat count as read
+   */
+  ChatSession(BlockingClient link, LineConsole screen, boolean marksRead) {
+    this.link = link;
+    this.screen = screen;
+    this.marksRead = marksRead;
+    this.format = new ChatFormat(link);
+  }
+
+  /** Runs until the user quits; returns the exit code. */
+  @Override
+  public Integer call() throws InterruptedException {
+    try (BlockingEvents events = link.events(null)) {
+      // Wait until the stream is ready before reading the inbox, so that no message is missed.
+      events.next();
+      greet();
+      ChatArrivals arrivals =
+          new ChatArrivals(link, format, () -> marksRead ? current : null, this::say);
+      Thread listener = new Thread(() -> arrivals.show(events), "arrivals");
+      listener.setDaemon(true);
+      listener.start();
+      try {
+        return screen.processLines(this::tryToExecute);
+      } finally {
+        listener.interrupt();
+        listener.join(JOIN_TIMEOUT_MILLIS);
+      }
+    }
+  }
+
+  private void greet() {
+    long unread = inbox().stream().filter(line -> line.unread() > 0).count();
+    say("You are " + link.client().address() + ". /help shows what you can type.");
+    say(
+        unread == 0
+            ? "Nothing unread."
+            : "Unread messages in "
+                + unread
+                + (unread == 1 ? " conversation" : " conversations")
+                + ": /inbox");
+    KeyStatus status = link.await(link.encrypted().keys().check());
+    if (!(status instanceof KeyStatus.Ready)) {
+      say("-- " + EncryptionFormat.of(status));
+    }
+  }
+
+  /** The newest conversations, then requests. Two queries, so that requests can't hide the rest. */
+  private List<Conversation> inbox() {
+    List<Conversation> inbox = new ArrayList<>(newest(InboxFilter.ACCEPTED, PAGE));
+    inbox.addAll(newest(InboxFilter.REQUESTS, REQUESTS));
+    return inbox;
+  }
+
+  private List<Conversation> newest(InboxFilter only, int limit) {
+    return link.await(link.encrypted().conversations(only, limit, null)).conversations();
+  }
+
+  /** Runs a line. The chat continues after a failure. */
+  private void tryToExecute(String line) {
+    try {
+      execute(line);
+    } catch (RuntimeException e) {
+      showError(e);
+    }
+  }
+
+  private void execute(String line) {
+    String[] words = line.split("\\s+", 2);
+    String rest = words.length > 1 ? words[1] : "";
+    switch (words[0]) {
+      case "" -> {}
+      case "/to" -> switchTo(Recipient.parse(rest));
+      case "/inbox" -> format.inbox(inbox()).forEach(this::say);
+      case "/group" -> group(rest);
+      case "/unencrypted" -> send(rest, Fallback.PLAIN_TEXT);
+      case "/file" -> send(LocalFile.parse(rest));
+      case "/save" ->
+          say(
+              "Saved as "
+                  + MessageFile.find(link, partner(), rest).save(link, partner(), Path.of("")));
+      case "/help" -> say(HELP);
+      default -> {
+        if (line.startsWith("/")) {
+          throw new Failure("there is no " + words[0] + "; /help lists the commands");
+        }
+        send(line, Fallback.NONE);
+      }
+    }
+  }
+
+  private void send(LocalFile file) {
+    try {
+      FileUpload upload = file.read();
+      send(
+          link.encrypted()
+              .send(partner(), upload, file.text(), WriteConcern.ACCEPTED, Fallback.NONE));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void send(String text, Fallback fallback) {
+    send(link.encrypted().send(partner(), Draft.text(text), WriteConcern.ACCEPTED, fallback));
+  }
+
+  private void send(Future<Sent> sending) {
+    try {
+      Sent sent = link.await(sending);
+      List<String> now = EncryptionFormat.remarks(sent);
+      if (!now.equals(remarks)) {
+        now.forEach(remark -> say("-- " + remark));
+        remarks = now;
+      }
+    } catch (MissingKeysException | NoEncryptionException e) {
+      throw EncryptionFormat.advise(e, "/unencrypted TEXT");
+    }
+  }
+
+  private void switchTo(Recipient recipient) {
+    ReadPage page =
+        link.await(link.encrypted().messages(recipient, MessageFilter.latest(RECALLED)));
+    current = recipient;
+    remarks = List.of();
+    format.timed(page).forEach(this::say);
+    if (marksRead) {
+      // The user's own messages are nothing new to read.
+      page.messages().stream()
+          .map(ReadMessage::record)
+          .filter(message -> !message.author().equals(link.client().address()))
+          .findFirst()
+          .ifPresent(newest -> link.await(link.client().markRead(recipient, newest.hlc())));
+    }
+  }
+
+  private void group(String order) {
+    String[] words = order.split("\\s+", 2);
+    String rest = words.length > 1 ? words[1] : "";
+    switch (words[0]) {
+      case "create" -> create(ChatKind.GROUP, rest);
+      case "channel" -> create(ChatKind.CHANNEL, rest);
+      case "add" -> add(Address.parse(rest), Role.MEMBER);
+      case "admin" -> add(Address.parse(rest), Role.ADMIN);
+      case "remove" -> link.await(link.client().groups().remove(group(), Address.parse(rest)));
+      case "title" -> link.await(link.client().groups().setTitle(group(), rest));
+      case "leave" -> link.await(link.client().groups().leave(group()));
+      case "members" ->
+          format
+              .members(link.await(link.encrypted().members(group())).members())
+              .forEach(this::say);
+      default -> throw new Failure("unknown /group command; /help lists them");
+    }
+  }
+
+  private void add(Address member, Role role) {
+    link.await(MemberLimit.add(link.encrypted(), group(), member, role));
+  }
+
+  private void create(ChatKind kind, String title) {
+    Hash chat = link.await(link.client().groups().create(kind, title)).chat();
+    current = new Recipient.Group(chat);
+    say("This is " + kind + " " + chat);
+  }
+
+  private Recipient partner() {
+    if (current == null) {
+      throw new Failure("choose a recipient first: /to ADDRESS_OR_CHAT_ID");
+    }
+    return current;
+  }
+
+  private Hash group() {
+    if (partner() instanceof Recipient.Group group) {
+      return group.chat();
+    }
+    throw new Failure("this is not a group; choose one with /to CHAT_ID");
+  }
+
+  private void showError(RuntimeException failure) {
+    say("!! " + Printable.of(String.valueOf(failure.getMessage())));
+  }
+
+  private void say(String text) {
+    screen.show(text);
+  }
+}

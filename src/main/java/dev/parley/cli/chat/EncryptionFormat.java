@@ -1,0 +1,124 @@
+package dev.parley.cli.chat;
+
+import dev.parley.cli.shell.Failure;
+import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.client.e2ee.KeyStatus;
+import dev.parley.client.e2ee.MissingKeysException;
+import dev.parley.client.e2ee.NoEncryptionException;
+import dev.parley.client.e2ee.Protection;
+import dev.parley.client.e2ee.ReadMessage;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Formats the encryption state of messages, and advice for when encryption is not possible. */
+final class EncryptionFormat {
+
+  private EncryptionFormat() {}
+
+  static String of(KeyStatus status) {
+    if (status instanceof KeyStatus.Ready ready) {
+      return "Messages to you are encrypted. Your key is number "
+          + ready.epoch()
+          + ", published "
+          + ChatFormat.date(ready.since())
+          + '.';
+    } else if (status instanceof KeyStatus.Elsewhere elsewhere) {
+      return "Your keys for encrypted messages were made or replaced on another device, "
+          + ChatFormat.date(elsewhere.since())
+          + ". Type `parley chat keys words` there and `parley chat keys enter` here. If that device"
+          + " is lost: `parley chat keys reset`.";
+    } else if (status instanceof KeyStatus.Unpublished unpublished) {
+      return unpublished.seenBefore()
+          ? "The node shows no key of yours for encrypted messages, although you have published one."
+              + " It may be hiding it. `parley chat keys publish` publishes it again."
+          : "You have no keys for encrypted messages yet. If no other device of yours has any, make"
+              + " them with `parley chat keys publish`.";
+    }
+    return "The node is still fetching records, so it doesn't know your key. Ask again later.";
+  }
+
+  static JsonObject json(KeyStatus status) {
+    JsonObject json = new JsonObject();
+    if (status instanceof KeyStatus.Ready ready) {
+      return json.put("status", "ready")
+          .put("epoch", ready.epoch())
+          .put("since", ready.since().toEpochMilli());
+    } else if (status instanceof KeyStatus.Elsewhere elsewhere) {
+      return json.put("status", "elsewhere").put("since", elsewhere.since().toEpochMilli());
+    }
+    return json.put("status", status instanceof KeyStatus.Unknown ? "unknown" : "unpublished");
+  }
+
+  /**
+   * Adds advice for the user to a failure.
+   *
+   * @param plain the option or command that sends plain text
+   */
+  static RuntimeException advise(RuntimeException failure, String plain) {
+    if (failure instanceof MissingKeysException missing) {
+      return new Failure("not sent. " + of(missing.status()), missing);
+    } else if (failure instanceof NoEncryptionException refused) {
+      return new Failure(
+          "not sent: "
+              + refused.getMessage()
+              + ". With "
+              + plain
+              + " it is sent so that every node can read it.",
+          refused);
+    }
+    return failure;
+  }
+
+  /** Warnings about a sent message; empty if it was encrypted for exactly the right readers. */
+  static List<String> remarks(Sent sent) {
+    List<String> remarks = new ArrayList<>();
+    if (!sent.isEncrypted()) {
+      remarks.add("It is not encrypted: every node can read it.");
+    }
+    if (!sent.excluded().isEmpty()) {
+      remarks.add(list("Without a key, and so unable to read it: ", sent.excluded(), ""));
+    }
+    return remarks;
+  }
+
+  /** The warning to append to a message's line; empty if it is correctly encrypted. */
+  static String remark(ReadMessage read) {
+    Protection protection = read.protection();
+    if (protection instanceof Protection.Unreadable unreadable) {
+      return "[" + unreadable.reason() + "]";
+    } else if (protection instanceof Protection.Encrypted encrypted) {
+      return (encrypted.toReplacedKey() ? " (for a key that you have replaced)" : "")
+          + list(" (also readable for ", encrypted.outsiders(), ")")
+          + list(" (not readable for ", encrypted.excluded(), ")");
+    }
+    return read.message().kind() == ChatKind.CHANNEL ? "" : " (not encrypted)";
+  }
+
+  private static String list(String begin, Collection<Address> users, String end) {
+    return users.isEmpty()
+        ? ""
+        : users.stream().map(Address::toString).collect(Collectors.joining(", ", begin, end));
+  }
+
+  /** Adds the encryption state to a message's JSON. */
+  static JsonObject put(JsonObject json, Protection protection) {
+    if (protection instanceof Protection.Unreadable unreadable) {
+      return json.put("encryption", "unreadable").put("reason", unreadable.reason().toString());
+    } else if (protection instanceof Protection.Encrypted encrypted) {
+      json.put("encryption", "encrypted").put("to_replaced_key", encrypted.toReplacedKey());
+      return json.put("outsiders", list(encrypted.outsiders()))
+          .put("excluded", list(encrypted.excluded()));
+    }
+    return json.put("encryption", "none");
+  }
+
+  static JsonArray list(Collection<Address> users) {
+    return new JsonArray(users.stream().map(Address::toString).toList());
+  }
+}

@@ -1,0 +1,67 @@
+package dev.parley.cli.chat;
+
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.client.LiveEvent;
+import dev.parley.client.LiveEvent.Checkpoint;
+import dev.parley.client.LiveEvent.GroupChange;
+import dev.parley.client.LiveEvent.NewIdentity;
+import dev.parley.client.LiveEvent.NewMessage;
+import dev.parley.client.LiveEvent.ReadPosition;
+import dev.parley.client.LiveEvent.Rejected;
+import dev.parley.client.LiveEvent.Resync;
+import dev.parley.client.Recipient;
+import dev.parley.client.RecordJson;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.MemberOp;
+import io.vertx.core.json.JsonObject;
+
+/** Live events as JSON: the cursor, the type, and the fields that the HTTP API has for it. */
+final class EventJson {
+
+  private EventJson() {}
+
+  static JsonObject of(LiveEvent event, BlockingClient link) {
+    JsonObject json = new JsonObject().put("cursor", event.cursor());
+    if (event instanceof NewMessage it) {
+      return link.open(it)
+          .map(read -> json.put("event", "message").mergeIn(ChatJson.message(read)))
+          .orElseGet(() -> rejected(json, "message", "its author may not write here"));
+    } else if (event instanceof GroupChange it) {
+      return member(json.put("event", "member"), it);
+    } else if (event instanceof NewIdentity it) {
+      return json.put("event", "identity").mergeIn(RecordJson.identity(it.identity()));
+    } else if (event instanceof ReadPosition it) {
+      return read(json.put("event", "read"), it, link.client().address());
+    } else if (event instanceof Resync it) {
+      return json.put("event", "resync").put("reason", it.reason());
+    } else if (event instanceof Rejected it) {
+      return rejected(json, it.type(), it.reason());
+    }
+    return json.put("event", event instanceof Checkpoint ? "checkpoint" : "ready");
+  }
+
+  private static JsonObject rejected(JsonObject json, String type, String reason) {
+    return json.put("event", "rejected").put("type", type).put("reason", reason);
+  }
+
+  private static JsonObject member(JsonObject json, GroupChange change) {
+    MemberOp op = change.op();
+    return json.put("chat_id", op.chat().toHex())
+        .put("op_id", op.key().toHex())
+        .mergeIn(RecordJson.op(op))
+        .put("author", op.author().toString())
+        .put("hlc", Long.toString(op.hlc()))
+        .put("origin", op.signed().origin().toString())
+        .put("standing", change.standing() == null ? null : change.standing().toString());
+  }
+
+  private static JsonObject read(JsonObject json, ReadPosition read, Address self) {
+    json.put("chat_id", read.chat().chat(self).toHex());
+    if (read.chat() instanceof Recipient.Peer peer) {
+      Address other = read.reader().equals(self) ? peer.address() : self;
+      json.put("peer", other.toString());
+    }
+    return json.put("author", read.reader().toString())
+        .put("position", Long.toString(read.position()));
+  }
+}

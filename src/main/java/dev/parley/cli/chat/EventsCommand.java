@@ -1,0 +1,45 @@
+package dev.parley.cli.chat;
+
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.BlockingEvents;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Printable;
+import dev.parley.client.LiveEvent;
+import dev.parley.client.LiveEvent.Interrupted;
+import java.util.concurrent.Callable;
+
+/** {@code parley chat events}: prints live events for scripts. */
+final class EventsCommand extends Command implements Callable<Void> {
+
+  private final ChatCommand chat;
+  private final Argument<String> after =
+      option(
+          "--after",
+          "CURSOR",
+          String.class,
+          "Start after the event with this cursor, instead of now.");
+
+  EventsCommand(ChatCommand chat) {
+    super(
+        "Print what happens in your chats as it happens, one JSON object per line, until Ctrl-C.",
+        "Each line has a cursor; pass it to --after to resume from there.");
+    this.chat = chat;
+  }
+
+  @Override
+  public Void call() throws InterruptedException {
+    try (BlockingClient link = chat.openWithEvents();
+        BlockingEvents events = link.events(after.get())) {
+      while (true) {
+        LiveEvent event = events.next();
+        if (event instanceof Interrupted lost) {
+          err().println(Printable.of(lost.reason()) + "; trying again");
+        } else {
+          link.await(link.encrypted().note(event));
+          out().println(EventJson.of(event, link).encode());
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,246 @@
+package dev.parley.cli.chat;
+
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.client.GroupClient.Undo;
+import dev.parley.client.MemberPage.Member;
+import dev.parley.client.Receipt;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** {@code parley chat group}: groups and channels. */
+final class GroupCommand extends Command {
+
+  private static final String GROUP = "GROUP";
+  private static final String MEMBER = "MEMBER";
+  private static final String YES = "Don't ask.";
+  private static final String TOO_LARGE =
+      "Groups of more than "
+          + EncryptedClient.MAX_MEMBERS
+          + " members are not encrypted: every node could read what is written from then on."
+          + " Do that?";
+
+  private final ChatCommand chat;
+
+  GroupCommand(ChatCommand chat) {
+    super("Make and change groups and channels.");
+    this.chat = chat;
+    subcommand("add", Add::new);
+    subcommand("create", Create::new);
+    subcommand("leave", Leave::new);
+    subcommand("members", Members::new);
+    subcommand("remove", Remove::new);
+    subcommand("renew", Renew::new);
+    subcommand("title", Title::new);
+  }
+
+  private final class Create extends Command implements Runnable {
+
+    private final Argument<String> title = parameter("TITLE", String.class);
+    private final Argument<List<Address>> members =
+        parameters(MEMBER, Address.class, "The initial members.").optional();
+    private final Argument<Boolean> channel =
+        flag("--channel", "A channel, in which only admins write.");
+    private final Argument<Boolean> yes = flag("--yes", YES);
+
+    Create() {
+      super("Make a group; prints its chat id.");
+    }
+
+    @Override
+    public void run() {
+      try (BlockingClient link = chat.open()) {
+        if (!yes.get() && !channel.get() && members.get().size() >= EncryptedClient.MAX_MEMBERS) {
+          chat.confirm(TOO_LARGE);
+        }
+        ChatKind kind = channel.get() ? ChatKind.CHANNEL : ChatKind.GROUP;
+        Map<Address, Role> roles = new LinkedHashMap<>();
+        members.get().forEach(member -> roles.put(member, Role.MEMBER));
+        printChat(link.await(link.client().groups().create(kind, title.get(), roles)));
+      }
+    }
+  }
+
+  private final class Add extends Command implements Runnable {
+
+    private final Argument<Hash> group = parameter(GROUP, Hash.class);
+    private final Argument<Address> member = parameter(MEMBER, Address.class);
+    private final Argument<Boolean> admin = flag("--admin", "As an admin.");
+    private final Argument<Boolean> yes = flag("--yes", YES);
+
+    Add() {
+      super("Add a member, or change a member's role.");
+    }
+
+    @Override
+    public void run() {
+      try (BlockingClient link = chat.open()) {
+        if (!yes.get()
+            && link.await(link.encrypted().wouldEndEncryption(group.get(), member.get()))) {
+          chat.confirm(TOO_LARGE);
+        }
+        Role role = admin.get() ? Role.ADMIN : Role.MEMBER;
+        chat.print(link.await(link.client().groups().add(group.get(), member.get(), role)));
+      }
+    }
+  }
+
+  private final class Remove extends Command implements Runnable {
+
+    private final Argument<Hash> group = parameter(GROUP, Hash.class);
+    private final Argument<Address> member = parameter(MEMBER, Address.class);
+    private final Argument<Boolean> added =
+        flag("--added", "Also remove all users that the member added.");
+    private final Argument<Boolean> undo =
+        flag(
+            "--undo",
+            "Revert everything that the member did as an admin.",
+            "First shows whose role would change, and asks for confirmation.");
+    private final Argument<Boolean> yes = flag("--yes", YES);
+
+    Remove() {
+      super("Remove a member. Lists the users that this member added.");
+    }
+
+    @Override
+    public void run() {
+      try (BlockingClient link = chat.open()) {
+        if (undo.get()) {
+          undo(link, group.get(), member.get(), yes.get());
+        } else {
+          remove(link, group.get(), member.get(), added.get());
+        }
+      }
+    }
+  }
+
+  private final class Renew extends Command implements Runnable {
+
+    private final Argument<Hash> group = parameter(GROUP, Hash.class);
+    private final Argument<List<Address>> without =
+        repeatableOption("--without", MEMBER, Address.class, "A member to leave out; repeatable.");
+
+    Renew() {
+      super(
+          "Recreate a group with the same title, members and roles, and notify the old group.",
+          "Use this if the creator's key was stolen, since nobody can remove the creator.",
+          "Prints the new chat id.");
+    }
+
+    @Override
+    public void run() {
+      try (BlockingClient link = chat.open()) {
+        printChat(link.await(link.client().renewGroup(group.get(), Set.copyOf(without.get()))));
+      }
+    }
+  }
+
+  private final class Title extends Command implements Runnable {
+
+    private final Argument<Hash> group = parameter(GROUP, Hash.class);
+    private final Argument<String> title = parameter("TITLE", String.class);
+
+    Title() {
+      super("Give the group another title.");
+    }
+
+    @Override
+    public void run() {
+      try (BlockingClient link = chat.open()) {
+        chat.print(link.await(link.client().groups().setTitle(group.get(), title.get())));
+      }
+    }
+  }
+
+  private final class Leave extends Command implements Runnable {
+
+    private final Argument<Hash> group = parameter(GROUP, Hash.class);
+
+    Leave() {
+      super("Leave the group.");
+    }
+
+    @Override
+    public void run() {
+      try (BlockingClient link = chat.open()) {
+        chat.print(link.await(link.client().groups().leave(group.get())));
+      }
+    }
+  }
+
+  private final class Members extends Command implements Runnable {
+
+    private final Argument<Hash> group = parameter(GROUP, Hash.class);
+
+    Members() {
+      super("List the members: roles, since when, and who added them.");
+    }
+
+    @Override
+    public void run() {
+      try (BlockingClient link = chat.open()) {
+        List<Member> members = members(link, group.get());
+        if (chat.json()) {
+          members.forEach(member -> out().println(ChatJson.member(member).encode()));
+        } else {
+          new ChatFormat(link).members(members).forEach(out()::println);
+        }
+        out().flush();
+      }
+    }
+  }
+
+  private void remove(BlockingClient link, Hash group, Address member, boolean added) {
+    List<Member> members = members(link, group);
+    List<Address> others =
+        members.stream()
+            .filter(one -> one.addedBy().equals(member) && !one.address().equals(member))
+            .map(Member::address)
+            .toList();
+    if (!added || members.stream().anyMatch(one -> one.address().equals(member))) {
+      chat.print(link.await(link.client().groups().remove(group, member)));
+    }
+    if (added) {
+      others.forEach(other -> chat.print(link.await(link.client().groups().remove(group, other))));
+    } else if (!others.isEmpty()) {
+      err().println("Still in the group, added by " + member + ":");
+      others.forEach(err()::println);
+      err().println("To remove them too: group remove --added " + group + " " + member);
+    }
+  }
+
+  private void undo(BlockingClient link, Hash group, Address admin, boolean yes) {
+    Undo undo = link.await(link.client().groups().prepareUndo(group, admin));
+    Set<Address> users = new TreeSet<>(undo.before().users().keySet());
+    users.addAll(undo.after().users().keySet());
+    for (Address user : users) {
+      Role before = undo.before().membership(user).role();
+      Role after = undo.after().membership(user).role();
+      if (before != after) {
+        err().println((after == null ? "goes: " : "will be " + after + ": ") + user);
+      }
+    }
+    if (!yes) {
+      chat.confirm("Do that?");
+    }
+    chat.print(link.await(link.client().groups().send(undo)));
+  }
+
+  private void printChat(Receipt created) {
+    out().println(chat.json() ? ChatJson.receipt(created).encode() : created.chat());
+    out().flush();
+  }
+
+  private static List<Member> members(BlockingClient link, Hash group) {
+    return link.await(link.encrypted().members(group)).members();
+  }
+}

@@ -1,0 +1,63 @@
+package dev.parley.cli.chat;
+
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Printable;
+import dev.parley.client.ConversationPage;
+import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.history.Answer;
+import dev.parley.client.history.HistoryClient;
+import dev.parley.protocol.InboxFilter;
+import java.util.ArrayList;
+import java.util.List;
+
+/** {@code parley chat inbox}: lists conversations. */
+final class InboxCommand extends Command implements Runnable {
+
+  private static final int NEWEST_REQUESTS = 10;
+
+  private final ChatCommand chat;
+  private final PageOptions paging = new PageOptions(this, "conversations");
+  private final Argument<Boolean> requests =
+      flag("--requests", "Only requests: chats that you have not answered yet.");
+
+  InboxCommand(ChatCommand chat) {
+    super(
+        "List your conversations, latest activity first.",
+        "The newest ten requests come last: chats that you have not answered yet.");
+    this.chat = chat;
+  }
+
+  @Override
+  public void run() {
+    try (BlockingClient link = chat.open()) {
+      HistoryClient client = HistoryClient.of(link.encrypted(), chat.history());
+      InboxFilter first = requests.get() ? InboxFilter.REQUESTS : InboxFilter.ACCEPTED;
+      Answer<ConversationPage> answer =
+          link.await(client.conversations(first, paging.limit(), paging.after()));
+      chat.explain(answer);
+      List<Conversation> lines = new ArrayList<>(list(answer, first));
+      if (!requests.get() && paging.after() == null) {
+        int newest = Math.min(paging.limit(), NEWEST_REQUESTS);
+        InboxFilter others = InboxFilter.REQUESTS;
+        lines.addAll(list(link.await(client.conversations(others, newest, null)), others));
+      }
+      if (chat.json()) {
+        lines.forEach(line -> out().println(ChatJson.conversation(line).encode()));
+      } else {
+        new ChatFormat(link).inbox(lines).forEach(out()::println);
+      }
+      out().flush();
+    }
+  }
+
+  private List<Conversation> list(Answer<ConversationPage> answer, InboxFilter only) {
+    ConversationPage page = answer.page();
+    if (page.next() != null) {
+      String more = only == InboxFilter.REQUESTS ? "more requests: --requests" : "more:";
+      err().println("There are " + more + " --after " + Printable.of(page.next()));
+    }
+    return page.conversations();
+  }
+}

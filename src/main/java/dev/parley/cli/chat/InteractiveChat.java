@@ -1,0 +1,60 @@
+package dev.parley.cli.chat;
+
+import dev.parley.cli.chat.screen.ChatFiles;
+import dev.parley.cli.chat.screen.ChatWindow;
+import dev.parley.cli.key.UserKeyFile;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.LineConsole;
+import dev.parley.cli.shell.LineEditor;
+import dev.parley.client.ClientOptions;
+import dev.parley.client.e2ee.DeviceStore;
+import dev.parley.client.e2ee.GroupCache;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Starts the interactive chat, in full-screen mode or in line mode. */
+final class InteractiveChat {
+
+  private final Command command;
+  private final Argument<Boolean> keepUnread;
+  private final Argument<Boolean> plain;
+  private final Argument<Boolean> quiet;
+
+  InteractiveChat(Command command) {
+    this.command = command;
+    keepUnread =
+        command.flag(
+            "--keep-unread",
+            "Don't mark messages as read. Then others don't learn what you have read,",
+            "and your other devices don't either.");
+    plain =
+        command.flag(
+            "--plain", "Print line after line, for screen readers, instead of filling the screen.");
+    quiet = command.flag("--quiet", "Don't ring the bell for new messages.");
+  }
+
+  /** Runs until the user leaves; returns the exit code. */
+  int run(ClientOptions options, UserKeyFile keyFile) throws InterruptedException, IOException {
+    DeviceStore store = keyFile.deviceStore(options.key());
+    GroupCache groups = keyFile.groups(options.key());
+    Optional<org.jline.terminal.Terminal> terminal =
+        plain.get() ? Optional.empty() : LineEditor.terminal();
+    if (terminal.isPresent()) {
+      ChatFiles files =
+          new ChatFiles(
+              keyFile.history(options.key()), keyFile.blocked(options.key()), Path.of(""));
+      try (org.jline.terminal.Terminal screen = terminal.get();
+          BlockingClient link = BlockingClient.open(options, store, groups)) {
+        return new ChatWindow(screen, link.encrypted(), files, !keepUnread.get(), !quiet.get())
+            .run();
+      }
+    }
+    try (BlockingClient link = BlockingClient.open(options, store, groups);
+        LineConsole screen = LineConsole.of(command, ChatSession.NAMES)) {
+      return new ChatSession(link, screen, !keepUnread.get()).call();
+    }
+  }
+}

@@ -1,0 +1,44 @@
+package dev.parley.cli.chat;
+
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.MessagePage;
+import dev.parley.client.Recipient;
+import dev.parley.protocol.Hlc;
+
+/** {@code parley chat mark}: moves the user's read position. */
+final class MarkCommand extends Command implements Runnable {
+
+  private final ChatCommand chat;
+  private final Argument<Recipient> with = parameter(ChatCommand.RECIPIENT, Recipient.class);
+  private final Argument<String> position =
+      parameter(
+              "POSITION",
+              String.class,
+              "The hlc of the last message that you have read, by default the latest.")
+          .optional();
+
+  MarkCommand(ChatCommand chat) {
+    super("Mark a chat as read.");
+    this.chat = chat;
+  }
+
+  @Override
+  public void run() {
+    try (BlockingClient link = chat.open()) {
+      long read = position.get() == null ? latest(link) : Hlc.parse(position.get(), "POSITION");
+      chat.print(link.await(link.client().markRead(with.get(), read)));
+    }
+  }
+
+  private long latest(BlockingClient link) {
+    MessagePage page = link.await(link.client().messages(with.get(), MessageFilter.latest(1)));
+    if (page.messages().isEmpty()) {
+      throw new Failure("there is no message to mark as read");
+    }
+    return page.messages().get(0).hlc();
+  }
+}

@@ -1,0 +1,45 @@
+package dev.parley.cli.chat;
+
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Printable;
+import dev.parley.protocol.Address;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+
+/** {@code parley chat name}: shows and changes the names that users give themselves. */
+final class NameCommand extends Command implements Runnable {
+
+  private final ChatCommand chat;
+  private final Argument<String> name =
+      parameter("NAME", String.class, "At most 64 bytes; an empty one removes yours.").optional();
+  private final Argument<Address> other =
+      option("--of", "ADDRESS", Address.class, "Show somebody else's name.");
+
+  NameCommand(ChatCommand chat) {
+    super(
+        "Give yourself a name that everybody can see, or show the one you have.",
+        "A name proves nothing: anybody can take the same.");
+    this.chat = chat;
+  }
+
+  @Override
+  public void run() {
+    try (BlockingClient link = chat.open()) {
+      if (name.get() != null) {
+        link.await(link.encrypted().setName(name.get()));
+        return;
+      }
+      Address user = other.get() == null ? link.client().address() : other.get();
+      String found = link.names(List.of(user)).get(user);
+      if (found == null) {
+        throw new Failure(user + " has no name");
+      }
+      String printable = Printable.of(found);
+      out().println(chat.json() ? new JsonObject().put("name", found).encode() : printable);
+      out().flush();
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package dev.parley.cli.chat;
+
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Printable;
+import dev.parley.client.Recipient;
+import dev.parley.client.e2ee.ReadPage;
+import dev.parley.client.history.Answer;
+import dev.parley.client.history.HistoryClient;
+import dev.parley.protocol.ReadPosition;
+
+/** {@code parley chat read}: prints a page of messages. */
+final class ReadCommand extends Command implements Runnable {
+
+  private final ChatCommand chat;
+  private final Argument<Recipient> with = parameter(ChatCommand.RECIPIENT, Recipient.class);
+  private final PageOptions paging = new PageOptions(this, "messages");
+
+  ReadCommand(ChatCommand chat) {
+    super(
+        "Show the latest messages of a chat, oldest first.",
+        "Messages that you have read before are available offline, and for longer than nodes keep"
+            + " them.");
+    this.chat = chat;
+  }
+
+  @Override
+  public void run() {
+    try (BlockingClient link = chat.open()) {
+      HistoryClient client = HistoryClient.of(link.encrypted(), chat.history());
+      Answer<ReadPage> answer = link.await(client.messages(with.get(), paging.messages()));
+      chat.explain(answer);
+      ReadPage page = answer.page();
+      if (chat.json()) {
+        ChatJson.page(page).forEach(line -> out().println(line.encode()));
+      } else {
+        // Only the user's last message has a status, so earlier pages show none.
+        ReadPosition peerRead = paging.after() == null ? page.page().peerRead() : null;
+        new ChatFormat(link).dated(page, peerRead).forEach(out()::println);
+      }
+      if (page.next() != null) {
+        err().println("There are earlier ones: --after " + Printable.of(page.next()));
+      }
+      out().flush();
+    }
+  }
+}

@@ -1,0 +1,45 @@
+package dev.parley.cli.chat;
+
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.client.Recipient;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.util.Objects;
+
+/** {@code parley chat save}: saves the attachment of a message. */
+final class SaveCommand extends Command implements Runnable {
+
+  private final ChatCommand chat;
+  private final Argument<Recipient> with = parameter(ChatCommand.RECIPIENT, Recipient.class);
+  private final Argument<String> id =
+      parameter(
+              "ID",
+              String.class,
+              "The beginning of the message's id, which `read` shows; by default the latest.")
+          .optional();
+  private final Argument<Path> directory =
+      option("--to", "DIRECTORY", Path.class, "Where to save it, by default here.").byDefault(".");
+
+  SaveCommand(ChatCommand chat) {
+    super("Save the file of a message, and print where it is. It replaces no other file.");
+    this.chat = chat;
+  }
+
+  @Override
+  public void run() {
+    try (BlockingClient link = chat.open()) {
+      MessageFile found =
+          MessageFile.find(link, with.get(), Objects.requireNonNullElse(id.get(), ""));
+      Path saved = found.save(link, with.get(), directory.get());
+      JsonObject json =
+          new JsonObject()
+              .put("msg_id", found.message().key().toHex())
+              .put("saved", saved.toString())
+              .put("size", found.file().size());
+      out().println(chat.json() ? json.encode() : saved.toString());
+      out().flush();
+    }
+  }
+}

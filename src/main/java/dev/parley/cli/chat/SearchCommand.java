@@ -1,0 +1,56 @@
+package dev.parley.cli.chat;
+
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Printable;
+import dev.parley.client.history.LocalHistory;
+import dev.parley.client.history.SearchPage;
+import dev.parley.client.history.SearchPage.Found;
+import dev.parley.protocol.Message;
+import java.time.Instant;
+import java.util.List;
+
+/** {@code parley chat search}: searches what the user has read on this device. */
+final class SearchCommand extends Command implements Runnable {
+
+  private final ChatCommand chat;
+  private final Argument<List<String>> words = parameters("WORD", String.class);
+  private final PageOptions paging = new PageOptions(this, "messages");
+
+  SearchCommand(ChatCommand chat) {
+    super(
+        "Search what you have read on this device in all chats, newest first. It needs no node.",
+        "A message must contain all words; case and accents don't count.");
+    this.chat = chat;
+  }
+
+  @Override
+  public void run() {
+    if (paging.limit() < 1 || paging.limit() > 500) {
+      throw new Failure("--limit must be 1 to 500");
+    }
+    LocalHistory history = chat.history();
+    SearchPage page = history.search(String.join(" ", words.get()), paging.messages());
+    for (Found found : page.found()) {
+      boolean json = chat.json();
+      out().println(json ? ChatJson.message(found.read()).encode() : line(history, found));
+    }
+    if (page.next() != null) {
+      err().println("There are earlier ones: --after " + page.next());
+    }
+    out().flush();
+  }
+
+  /** Formats a result: first the chat, as the recipient for a reply, then the message. */
+  private static String line(LocalHistory history, Found found) {
+    Message message = found.read().message();
+    boolean isOwn = message.author().equals(history.user());
+    return String.format(
+        "%s %s %s> %s",
+        found.chat(),
+        ChatFormat.date(Instant.ofEpochMilli(message.signed().originTs())),
+        isOwn ? "you" : message.author(),
+        Printable.of(message.text()));
+  }
+}

@@ -1,0 +1,79 @@
+package dev.parley.cli.chat;
+
+import dev.parley.cli.chat.screen.LocalFile;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.client.Draft;
+import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.e2ee.EncryptedClient.Fallback;
+import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.client.e2ee.FileUpload;
+import dev.parley.client.e2ee.MissingKeysException;
+import dev.parley.client.e2ee.NoEncryptionException;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+
+/** {@code parley chat send}: sends one message. */
+final class SendCommand extends Command implements Callable<Void> {
+
+  private final ChatCommand chat;
+  private final Argument<Recipient> to = parameter(ChatCommand.RECIPIENT, Recipient.class);
+  private final Argument<String> text = parameter("TEXT", String.class, TEXT_HELP).optional();
+  private final Argument<Path> file =
+      option(
+          "--file",
+          "PATH",
+          Path.class,
+          "Attach this file, of at most 2 MB. TEXT is then optional.");
+  private final Argument<Boolean> committed =
+      flag("--committed", "Wait until the node has written it to disk.");
+  private final Argument<Boolean> plain =
+      flag(
+          "--unencrypted",
+          "If it can't be encrypted for all its readers, send it so that every node can read it.",
+          "For a recipient who never had a key, this choice is remembered.");
+
+  SendCommand(ChatCommand chat) {
+    super("Send a message.");
+    this.chat = chat;
+  }
+
+  @Override
+  public Void call() throws IOException {
+    if (text.get() == null && file.get() == null) {
+      throw wrongUsage("Missing required parameter: 'TEXT'");
+    }
+    String words = textOrInput(Objects.requireNonNullElse(text.get(), ""));
+    FileUpload upload = file.get() == null ? null : new LocalFile(file.get(), words).read();
+    try (BlockingClient link = chat.open()) {
+      WriteConcern delivery = committed.get() ? WriteConcern.COMMITTED : WriteConcern.ACCEPTED;
+      Fallback fallback = plain.get() ? Fallback.PLAIN_TEXT : Fallback.NONE;
+      EncryptedClient client = link.encrypted();
+      print(
+          link.await(
+              upload == null
+                  ? client.send(to.get(), Draft.text(words), delivery, fallback)
+                  : client.send(to.get(), upload, words, delivery, fallback)));
+    } catch (MissingKeysException | NoEncryptionException e) {
+      throw EncryptionFormat.advise(e, "--unencrypted");
+    }
+    return null;
+  }
+
+  private void print(Sent sent) {
+    if (chat.json()) {
+      JsonObject line = ChatJson.receipt(sent.receipt()).put("encrypted", sent.isEncrypted());
+      out().println(line.put("excluded", EncryptionFormat.list(sent.excluded())).encode());
+      out().flush();
+      return;
+    }
+    chat.print(sent.receipt());
+    EncryptionFormat.remarks(sent).forEach(err()::println);
+  }
+}

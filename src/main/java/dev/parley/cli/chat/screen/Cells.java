@@ -1,0 +1,116 @@
+package dev.parley.cli.chat.screen;
+
+import dev.parley.base.VisibleCharacters;
+import java.util.ArrayList;
+import java.util.List;
+import org.jline.utils.WCWidth;
+
+/**
+ * Lays out text in terminal cells. Control characters are escaped, since the text is untrusted.
+ * Emoji joiners and modifiers are dropped, because terminals don't agree on the width of the
+ * result.
+ */
+final class Cells {
+
+  private static final int ZERO_WIDTH_JOINER = 0x200d;
+  private static final int FIRST_SKIN_TONE = 0x1f3fb;
+  private static final int LAST_SKIN_TONE = 0x1f3ff;
+
+  /** The limit of combining marks on one letter; more could paint over other lines. */
+  private static final int MAX_MARKS = 4;
+
+  private Cells() {}
+
+  /** Escapes text so that it is safe to show in one line. */
+  static String visible(String text) {
+    StringBuilder safe = new StringBuilder(text.length());
+    int marks = 0;
+    for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
+      int point = text.codePointAt(i);
+      if (point == '\n') {
+        safe.append('⏎');
+      } else if (point == '\t') {
+        safe.append(' ');
+      } else if (!VisibleCharacters.contains(point)) {
+        safe.append("\\u{").append(Integer.toHexString(point)).append('}');
+      } else if (!isLeftOut(point)) {
+        marks = width(point) == 0 ? marks + 1 : 0;
+        if (marks <= MAX_MARKS) {
+          safe.appendCodePoint(point);
+        }
+      }
+    }
+    return safe.toString();
+  }
+
+  private static boolean isLeftOut(int point) {
+    return point == ZERO_WIDTH_JOINER
+        || isVariationSelector(point)
+        || point >= FIRST_SKIN_TONE && point <= LAST_SKIN_TONE;
+  }
+
+  private static boolean isVariationSelector(int point) {
+    return point >= 0xfe00 && point <= 0xfe0f || point >= 0xe0100 && point <= 0xe01ef;
+  }
+
+  static int width(int point) {
+    return Math.max(0, WCWidth.wcwidth(point));
+  }
+
+  /** The number of columns that visible text takes. */
+  static int width(String text) {
+    return text.codePoints().map(Cells::width).sum();
+  }
+
+  /** Truncates or pads visible text to exactly this many columns. */
+  static String fit(String text, int columns) {
+    int width = width(text);
+    if (width <= columns) {
+      return text + " ".repeat(columns - width);
+    }
+    if (columns <= 0) {
+      return "";
+    }
+    String begin = text.substring(0, end(text, 0, columns - 1));
+    return begin + '…' + " ".repeat(columns - 1 - width(begin));
+  }
+
+  /** The index after the last character that fits into this many columns. */
+  static int end(String text, int from, int columns) {
+    int width = 0;
+    int i = from;
+    while (i < text.length()) {
+      int point = text.codePointAt(i);
+      width += width(point);
+      if (width > columns) {
+        return i;
+      }
+      i += Character.charCount(point);
+    }
+    return i;
+  }
+
+  /** Breaks text into visible lines, between words where it can. There is at least one line. */
+  static List<String> wrap(String text, int columns) {
+    List<String> lines = new ArrayList<>();
+    text.lines().forEach(line -> wrapLine(visible(line), Math.max(2, columns), lines));
+    return lines.isEmpty() ? List.of("") : lines;
+  }
+
+  private static void wrapLine(String line, int columns, List<String> lines) {
+    int from = 0;
+    do {
+      int end = end(line, from, columns);
+      int next = end;
+      if (end < line.length()) {
+        int space = line.lastIndexOf(' ', end);
+        if (space > from) {
+          end = space;
+          next = space + 1;
+        }
+      }
+      lines.add(line.substring(from, end));
+      from = next;
+    } while (from < line.length());
+  }
+}

@@ -1,0 +1,113 @@
+package dev.parley.cli.chat.screen;
+
+import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.Recipient;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The user's conversations, sorted by latest activity, with unanswered requests last. */
+final class ChatList {
+
+  /** Only requests are limited: strangers can make any number, but only the user can accept. */
+  private static final int MAX_REQUESTS = 1_000;
+
+  private static final Comparator<Chat> ORDER =
+      Comparator.<Chat, Boolean>comparing(chat -> !chat.accepted)
+          .thenComparing(Comparator.<Chat>comparingLong(chat -> chat.activity).reversed());
+
+  private final Map<Recipient, Chat> chats = new LinkedHashMap<>();
+  private final Blocked blocked;
+  private Chat open;
+
+  ChatList(Blocked blocked) {
+    this.blocked = blocked;
+  }
+
+  /** The open conversation, null for none. */
+  Chat open() {
+    return open;
+  }
+
+  void open(Chat chat) {
+    open = chat;
+  }
+
+  /** Returns the conversation with a recipient, and creates it if there is none. */
+  Chat with(Recipient recipient) {
+    Chat known = chats.get(recipient);
+    if (known != null) {
+      return known;
+    }
+    List<Chat> requests = chats.values().stream().filter(chat -> !chat.accepted).toList();
+    if (requests.size() >= MAX_REQUESTS) {
+      requests.stream()
+          .sorted(ORDER)
+          .skip(MAX_REQUESTS / 2)
+          .filter(chat -> chat != open)
+          .forEach(chat -> chats.remove(chat.recipient));
+    }
+    Chat chat = new Chat(recipient);
+    chats.put(recipient, chat);
+    return chat;
+  }
+
+  Optional<Chat> find(Recipient recipient) {
+    return Optional.ofNullable(chats.get(recipient));
+  }
+
+  void remove(Chat chat) {
+    chats.remove(chat.recipient);
+    if (open == chat) {
+      open = null;
+    }
+  }
+
+  /** Updates the conversations from the node's list. */
+  void update(List<Conversation> lines) {
+    lines.forEach(line -> with(line.recipient()).update(line));
+    if (open != null && open.loaded) {
+      open.unread = 0;
+    }
+  }
+
+  /** The conversations in order, without those of blocked people. */
+  List<Chat> sorted() {
+    return chats.values().stream().filter(chat -> !isBlocked(chat)).sorted(ORDER).toList();
+  }
+
+  boolean isBlocked(Chat chat) {
+    return chat.recipient instanceof Recipient.Peer peer && blocked.contains(peer.address());
+  }
+
+  /** The next conversation with unread messages after the open one; wraps around at the end. */
+  Optional<Chat> nextUnread() {
+    List<Chat> sorted = sorted();
+    int from = sorted.indexOf(open) + 1;
+    List<Chat> turned = new ArrayList<>(sorted.subList(from, sorted.size()));
+    turned.addAll(sorted.subList(0, from));
+    return Stream.of(true, false)
+        .flatMap(accepted -> turned.stream().filter(chat -> chat.accepted == accepted))
+        .filter(chat -> chat.unread > 0 && chat != open)
+        .findFirst();
+  }
+
+  /** The conversation {@code step} lines below the open one; a negative number means above. */
+  Optional<Chat> neighbour(int step) {
+    List<Chat> sorted = sorted();
+    int at = sorted.indexOf(open);
+    return numbered(at < 0 ? 1 : at + step + 1);
+  }
+
+  /** The conversation with a number in the list, from 1. */
+  Optional<Chat> numbered(int number) {
+    List<Chat> sorted = sorted();
+    return number < 1 || number > sorted.size()
+        ? Optional.empty()
+        : Optional.of(sorted.get(number - 1));
+  }
+}

@@ -1,0 +1,176 @@
+package dev.parley.cli.chat.screen;
+
+import dev.parley.cli.chat.screen.Key.Press;
+import dev.parley.cli.chat.screen.ScreenView.Picture;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.history.HistoryClient;
+import java.time.ZoneId;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jline.terminal.Attributes;
+import org.jline.terminal.Attributes.LocalFlag;
+import org.jline.terminal.Size;
+import org.jline.terminal.Terminal;
+import org.jline.terminal.Terminal.Signal;
+import org.jline.terminal.TerminalBuilder;
+import org.jline.utils.Display;
+import org.jline.utils.InfoCmp.Capability;
+
+/**
+ * The full-screen chat. One thread changes the model and draws it; another reads keys and waits
+ * until each is handled.
+ */
+public final class ChatWindow {
+
+  private static final String PASTES_ON = "\u001b[?2004h";
+  private static final String PASTES_OFF = "\u001b[?2004l";
+  private static final int STATUS_SECONDS = 15;
+
+  private final Terminal terminal;
+  private final Display display;
+  private final ScheduledExecutorService thread;
+  private final ChatModel model;
+  private final Loader loader;
+  private final Outbox outbox;
+  private final LiveFeed feed;
+  private final KeyActions actions;
+
+  private Size size;
+  private boolean isDrawDue;
+
+  /**
+   * @param marksRead whether to publish the user's read positions
+   * @param rings whether to ring the terminal's bell for unread messages
+   */
+  public ChatWindow(
+      Terminal terminal,
+      EncryptedClient client,
+      ChatFiles files,
+      boolean marksRead,
+      boolean rings) {
+    // Otherwise box-drawing characters could be copied from the screen as letters.
+    System.setProperty(TerminalBuilder.PROP_DISABLE_ALTERNATE_CHARSET, "true");
+    this.terminal = terminal;
+    this.display = new Display(terminal, true);
+    this.thread = Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "screen"));
+    this.model = new ChatModel(client.plain().address(), new Blocked(files.blocked()));
+    ScreenCallbacks answers = new ScreenCallbacks(model, this::change);
+    HistoryClient history = HistoryClient.of(client, files.history());
+    this.loader = new Loader(client, history, model, answers, marksRead);
+    this.outbox = new Outbox(client, model, answers);
+    Runnable bell = rings ? () -> terminal.puts(Capability.bell) : () -> {};
+    this.feed = new LiveFeed(client, history, model, answers, loader, outbox, bell);
+    Commands commands = new Commands(client, model, answers, loader, outbox, files.downloads());
+    Finder finder = new Finder(model, loader, answers, client, files.history());
+    this.actions = new KeyActions(model, loader, commands, finder);
+  }
+
+  /** Runs until the user leaves; returns the exit code. */
+  public int run() throws InterruptedException {
+    Attributes before = terminal.enterRawMode();
+    Attributes keys = terminal.getAttributes();
+    keys.setLocalFlag(LocalFlag.ISIG, false);
+    terminal.setAttributes(keys);
+    terminal.handle(Signal.WINCH, signal -> change(this::resize));
+    terminal.puts(Capability.enter_ca_mode);
+    terminal.writer().write(PASTES_ON);
+    try {
+      change(this::resize);
+      feed.start();
+      thread.scheduleWithFixedDelay(
+          () -> change(this::tick), STATUS_SECONDS, STATUS_SECONDS, TimeUnit.SECONDS);
+      return readKeys();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException(e.getCause());
+    } finally {
+      feed.stop();
+      thread.shutdownNow();
+      thread.awaitTermination(1, TimeUnit.SECONDS);
+      terminal.writer().write(PASTES_OFF);
+      terminal.puts(Capability.exit_ca_mode);
+      terminal.flush();
+      terminal.setAttributes(before);
+    }
+  }
+
+  private int readKeys() throws InterruptedException, ExecutionException {
+    Keyboard keyboard = new Keyboard(terminal.reader());
+    while (true) {
+      Press press = keyboard.next();
+      if (press == null) {
+        return 0;
+      }
+      Optional<Integer> end = thread.submit(() -> press(press)).get();
+      if (end.isPresent()) {
+        return end.get();
+      }
+    }
+  }
+
+  private Optional<Integer> press(Press press) {
+    drawSoon();
+    if (press.key() == Key.REDRAW) {
+      resize();
+      return Optional.empty();
+    }
+    try {
+      return actions.press(press, view());
+    } catch (RuntimeException e) {
+      model.notice = ScreenCallbacks.text(e);
+      return Optional.empty();
+    }
+  }
+
+  private void tick() {
+    loader.askStatus();
+    outbox.sendNext();
+  }
+
+  /** Changes the model on its thread, and draws it. */
+  private void change(Runnable change) {
+    try {
+      thread.execute(
+          () -> {
+            try {
+              change.run();
+            } catch (RuntimeException e) {
+              model.notice = ScreenCallbacks.text(e);
+            }
+            drawSoon();
+          });
+    } catch (RejectedExecutionException e) {
+      // The window is closed.
+    }
+  }
+
+  /** Schedules one redraw after all queued tasks. */
+  private void drawSoon() {
+    if (!isDrawDue) {
+      isDrawDue = true;
+      thread.execute(this::draw);
+    }
+  }
+
+  private void resize() {
+    size = terminal.getSize();
+    if (size.getColumns() == 0 || size.getRows() == 0) {
+      size = new Size(80, 24);
+    }
+    display.resize(size.getRows(), size.getColumns());
+    display.clear();
+  }
+
+  private ScreenView view() {
+    return new ScreenView(model, size.getColumns(), size.getRows(), ZoneId.systemDefault());
+  }
+
+  private void draw() {
+    isDrawDue = false;
+    Picture picture = view().draw();
+    display.update(picture.lines(), size.cursorPos(picture.row(), picture.column()));
+  }
+}

@@ -1,0 +1,28 @@
+package dev.parley.cli.chat.screen;
+
+import java.util.List;
+
+/**
+ * Conversations or messages to choose from.
+ *
+ * @param chosen the index of the line on which the cursor is
+ */
+record Choice(List<Line> lines, int chosen) {
+
+  static final Choice NONE = new Choice(List.of(), 0);
+
+  /**
+   * One result.
+   *
+   * @param message the message that was found, null for the conversation
+   */
+  record Line(Chat chat, Entry message) {}
+
+  Choice {
+    lines = List.copyOf(lines);
+  }
+
+  Choice move(int step) {
+    return lines.isEmpty() ? this : new Choice(lines, Math.floorMod(chosen + step, lines.size()));
+  }
+}

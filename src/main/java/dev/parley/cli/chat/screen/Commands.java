@@ -1,0 +1,260 @@
+package dev.parley.cli.chat.screen;
+
+import dev.parley.base.Malformed;
+import dev.parley.client.GroupClient;
+import dev.parley.client.Receipt;
+import dev.parley.client.Recipient;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.e2ee.EncryptedClient.Fallback;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
+import io.vertx.core.Future;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Handles a typed line: sends it as a message, or runs it as a command. */
+final class Commands {
+
+  static final List<String> NAMES =
+      List.of(
+          "/to",
+          "/group",
+          "/members",
+          "/block",
+          "/unblock",
+          "/name",
+          "/ask",
+          "/give",
+          "/file",
+          "/save",
+          "/unencrypted",
+          "/help",
+          "/quit");
+
+  private static final List<String> HELP =
+      """
+      Alt+A               next conversation with unread messages
+      Alt+1 … Alt+9       a conversation by its number; Alt+↑ Alt+↓ the one above, below
+      Ctrl+K              go to a conversation by its name
+      Ctrl+F              search
+      PgUp PgDn           read back and forth
+      Tab                 complete a name or command
+      Alt+Enter           begin a new line in the message
+      ↑                   bring back what you sent last
+      Ctrl+L              draw the screen again
+      Ctrl+C              clear the line; on an empty one, leave
+
+      /to WHO             write to somebody: a name, an address or the id of a group
+      /group create TITLE [ADDRESS…], /group channel TITLE
+      /group add WHO, /group admin WHO, /group remove WHO, /group title TITLE, /group leave
+      /members            who is in this group
+      /block [WHO]        hide somebody's conversation; /unblock WHO shows it again
+      /name NAME          what others see as your name
+      /ask [WHO]          ask for the keys of messages that you can't read here
+      /give [WHO]         let somebody read earlier messages
+      /file PATH [TEXT]   send a picture or another file
+      /save [NUMBER]      save the latest file here, or the one with this number
+      /unencrypted TEXT   send it even if it can't be encrypted
+      /quit               leave"""
+          .lines()
+          .toList();
+
+  private final EncryptedClient client;
+  private final ChatModel model;
+  private final ScreenCallbacks answers;
+  private final Loader loader;
+  private final Outbox outbox;
+  private final KeyCommands keys;
+  private final FileCommands files;
+
+  Commands(
+      EncryptedClient client,
+      ChatModel model,
+      ScreenCallbacks answers,
+      Loader loader,
+      Outbox outbox,
+      Path downloads) {
+    this.client = client;
+    this.model = model;
+    this.answers = answers;
+    this.loader = loader;
+    this.outbox = outbox;
+    this.keys = new KeyCommands(client, model, answers);
+    this.files = new FileCommands(client, model, answers, outbox, downloads);
+  }
+
+  /** Runs a line; returns false if it ends the program. */
+  boolean run(String line) {
+    String[] words = line.strip().split("\\s+", 2);
+    String rest = words.length > 1 ? words[1].strip() : "";
+    try {
+      switch (words[0]) {
+        case "" -> {}
+        case "/quit" -> {
+          return false;
+        }
+        case "/to" -> loader.open(model.chats.with(recipient(rest)));
+        case "/group" -> group(rest);
+        case "/members" -> showMembers();
+        case "/block" -> block(rest);
+        case "/unblock" -> unblock(rest);
+        case "/name" ->
+            answers.use(client.setName(rest), done -> model.notice = "Others see it from now on.");
+        case "/ask" -> keys.ask(open(), rest.isEmpty() ? null : person(rest));
+        case "/give" -> keys.give(open(), rest.isEmpty() ? null : person(rest));
+        case "/file" -> files.send(open(), LocalFile.parse(rest));
+        case "/save" -> files.save(open(), rest);
+        case "/unencrypted" -> send(rest, Fallback.PLAIN_TEXT);
+        case "/help" -> model.page = HELP;
+        default -> {
+          if (line.startsWith("/")) {
+            throw new Malformed("there is no " + words[0] + "; /help lists the commands");
+          }
+          send(line, Fallback.NONE);
+        }
+      }
+    } catch (Malformed e) {
+      model.notice = e.getMessage();
+      model.input().replace(line);
+    }
+    return true;
+  }
+
+  private void send(String text, Fallback fallback) {
+    if (text.isBlank()) {
+      throw new Malformed("write a text after /unencrypted");
+    }
+    if (!outbox.send(open(), text, null, fallback)) {
+      throw new Malformed("too many messages are waiting for a connection");
+    }
+  }
+
+  private Chat open() {
+    if (model.chats.open() == null) {
+      throw new Malformed("choose a conversation first: Alt+1, Ctrl+K, or /to and an address");
+    }
+    return model.chats.open();
+  }
+
+  private Hash openGroup() {
+    if (open().recipient instanceof Recipient.Group group) {
+      return group.chat();
+    }
+    throw new Malformed("this is not a group");
+  }
+
+  private void group(String order) {
+    String[] words = order.split("\\s+", 2);
+    String rest = words.length > 1 ? words[1] : "";
+    GroupClient groups = client.plain().groups();
+    switch (words[0]) {
+      case "create" -> create(ChatKind.GROUP, rest);
+      case "channel" -> create(ChatKind.CHANNEL, rest);
+      case "add" -> change(MemberLimit.add(client, openGroup(), person(rest), Role.MEMBER));
+      case "admin" -> change(MemberLimit.add(client, openGroup(), person(rest), Role.ADMIN));
+      case "remove" -> change(groups.remove(openGroup(), person(rest)));
+      case "title" -> change(groups.setTitle(openGroup(), rest));
+      case "leave" -> change(groups.leave(openGroup()));
+      default -> throw new Malformed("/group create, channel, add, admin, remove, title or leave");
+    }
+  }
+
+  private void change(Future<Receipt> change) {
+    Chat group = open();
+    answers.use(change, done -> loader.loadMembers(group));
+  }
+
+  /** Creates a group. Addresses after the title are its first members. */
+  private void create(ChatKind kind, String text) {
+    Deque<String> words = new ArrayDeque<>(List.of(text.split(" ")));
+    Map<Address, Role> members = new HashMap<>();
+    while (!words.isEmpty() && words.getLast().startsWith("0x")) {
+      members.put(Address.parse(words.removeLast()), Role.MEMBER);
+    }
+    String title = String.join(" ", words);
+    if (title.isBlank()) {
+      throw new Malformed("give it a title");
+    }
+    answers.use(
+        MemberLimit.create(client, kind, title, members),
+        made -> {
+          Chat chat = model.chats.with(new Recipient.Group(made.chat()));
+          chat.kind = kind;
+          chat.title = title;
+          chat.activity = made.ts();
+          loader.open(chat);
+        });
+  }
+
+  private void showMembers() {
+    openGroup();
+    List<String> lines = new ArrayList<>();
+    for (Map.Entry<Address, Role> member : open().members.entrySet()) {
+      String role = member.getValue() == Role.ADMIN ? "admin   " : "        ";
+      lines.add(role + named(member.getKey()));
+    }
+    lines.sort(null);
+    model.page = lines;
+  }
+
+  private void block(String who) {
+    Address user = person(who.isEmpty() ? open().recipient.toString() : who);
+    model.blocked.add(user);
+    if (model.chats.open() != null && model.chats.isBlocked(model.chats.open())) {
+      model.chats.open(null);
+    }
+    model.notice = "Blocked. They don't learn of it. To undo it: /unblock " + user;
+  }
+
+  /** Unblocks a user, or lists the blocked users if none is named. */
+  private void unblock(String who) {
+    if (who.isEmpty()) {
+      model.page = model.blocked.users().stream().map(this::named).sorted().toList();
+    } else {
+      model.blocked.remove(person(who));
+    }
+  }
+
+  private String named(Address user) {
+    return user + "  " + model.names.of(user);
+  }
+
+  private Address person(String who) {
+    if (recipient(who) instanceof Recipient.Peer peer) {
+      return peer.address();
+    }
+    throw new Malformed("this is a group, not a person");
+  }
+
+  /** Finds somebody by name, address or id. */
+  private Recipient recipient(String who) {
+    if (who.isEmpty()) {
+      throw new Malformed("write a name or an address after it");
+    }
+    List<Recipient> named =
+        model.chats.sorted().stream()
+            .filter(chat -> model.names.of(chat).equalsIgnoreCase(who))
+            .map(chat -> chat.recipient)
+            .collect(Collectors.toCollection(ArrayList::new));
+    Chat open = model.chats.open();
+    if (open != null) {
+      open.members.keySet().stream()
+          .filter(member -> model.names.of(member).equalsIgnoreCase(who))
+          .map(Recipient.Peer::new)
+          .filter(member -> !named.contains(member))
+          .forEach(named::add);
+    }
+    if (named.size() > 1) {
+      throw new Malformed(named.size() + " have this name; use the address");
+    }
+    return named.isEmpty() ? Recipient.parse(who) : named.get(0);
+  }
+}

@@ -1,0 +1,122 @@
+package dev.parley.cli.chat.screen;
+
+import dev.parley.cli.chat.screen.ChatModel.Mode;
+import dev.parley.cli.chat.screen.Choice.Line;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.history.LocalHistory;
+import dev.parley.client.history.SearchPage.Found;
+import java.util.List;
+import java.util.Locale;
+
+/** Incremental search: finds conversations by name and messages by words, as the user types. */
+final class Finder {
+
+  private static final int MAX_FOUND = 200;
+
+  private final ChatModel model;
+  private final Loader loader;
+  private final ScreenCallbacks answers;
+  private final EncryptedClient client;
+  private final LocalHistory history;
+
+  private boolean searching;
+
+  Finder(
+      ChatModel model,
+      Loader loader,
+      ScreenCallbacks answers,
+      EncryptedClient client,
+      LocalHistory history) {
+    this.model = model;
+    this.loader = loader;
+    this.answers = answers;
+    this.client = client;
+    this.history = history;
+  }
+
+  void ask(Mode mode) {
+    model.mode = mode;
+    model.question.replace("");
+    update();
+  }
+
+  void close() {
+    model.mode = Mode.WRITE;
+    model.question.replace("");
+    model.choice = Choice.NONE;
+  }
+
+  /** Repeats the search after the input has changed. */
+  void update() {
+    if (model.mode == Mode.JUMP) {
+      model.choice = new Choice(chats(words().toLowerCase(Locale.ROOT)), 0);
+    } else {
+      search();
+    }
+  }
+
+  private String words() {
+    return model.question.text().strip();
+  }
+
+  private List<Line> chats(String words) {
+    return model.chats.sorted().stream()
+        .filter(chat -> contains(model.names.of(chat) + ' ' + chat.recipient, words))
+        .limit(MAX_FOUND)
+        .map(chat -> new Line(chat, null))
+        .toList();
+  }
+
+  /** Searches the local history, with at most one search running at a time. */
+  private void search() {
+    String words = words();
+    if (words.isEmpty() || searching) {
+      model.choice = words.isEmpty() ? Choice.NONE : model.choice;
+      return;
+    }
+    searching = true;
+    answers.use(
+        client.plain().compute(() -> history.search(words, MessageFilter.latest(MAX_FOUND))),
+        page -> found(words, page.found()),
+        failure -> {
+          searching = false;
+          model.notice = ScreenCallbacks.text(failure);
+        });
+  }
+
+  private void found(String words, List<Found> found) {
+    searching = false;
+    if (model.mode != Mode.SEARCH) {
+      return;
+    }
+    model.choice =
+        new Choice(
+            found.stream()
+                .map(one -> new Line(model.chats.with(one.chat()), Entry.of(one.read())))
+                .toList(),
+            0);
+    if (!words.equals(words())) {
+      search();
+    }
+  }
+
+  private static boolean contains(String text, String words) {
+    return text.toLowerCase(Locale.ROOT).contains(words);
+  }
+
+  /** Opens the selected result. */
+  void take() {
+    if (model.choice.lines().isEmpty()) {
+      return;
+    }
+    Line line = model.choice.lines().get(model.choice.chosen());
+    close();
+    model.page = List.of();
+    if (line.message() == null) {
+      loader.open(line.chat());
+    } else {
+      loader.open(line.chat(), line.message());
+    }
+  }
+}

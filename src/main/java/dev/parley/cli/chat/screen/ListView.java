@@ -1,0 +1,69 @@
+package dev.parley.cli.chat.screen;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jline.utils.AttributedString;
+import org.jline.utils.AttributedStringBuilder;
+import org.jline.utils.AttributedStyle;
+
+/** The list of conversations, with the numbers that Alt opens and the unread counts. */
+final class ListView {
+
+  private static final int NUMBERS = 9;
+  private static final int LARGEST_COUNT = 999;
+  private static final AttributedStyle QUIET = AttributedStyle.DEFAULT.faint();
+  private static final AttributedStyle UNREAD =
+      AttributedStyle.BOLD.foreground(AttributedStyle.YELLOW);
+
+  private final ChatModel model;
+  private final int width;
+
+  ListView(ChatModel model, int width) {
+    this.model = model;
+    this.width = width;
+  }
+
+  /** At most so many lines around the open conversation. */
+  List<AttributedString> draw(int height) {
+    List<AttributedString> lines = new ArrayList<>();
+    int open = 0;
+    int number = 1;
+    boolean isNew = false;
+    for (Chat chat : model.chats.sorted()) {
+      if (!chat.accepted && !isNew) {
+        isNew = true;
+        lines.add(new AttributedString(Cells.fit(" New people", width), QUIET));
+      }
+      if (chat == model.chats.open()) {
+        open = lines.size();
+      }
+      lines.add(line(chat, number++));
+    }
+    int from = Math.max(0, Math.min(open - height / 2, lines.size() - height));
+    return lines.subList(from, Math.min(lines.size(), from + height));
+  }
+
+  private AttributedString line(Chat chat, int number) {
+    boolean isOpen = chat == model.chats.open();
+    String count = count(chat);
+    AttributedStyle style =
+        isOpen
+            ? AttributedStyle.INVERSE
+            : chat.unread > 0 ? AttributedStyle.BOLD : AttributedStyle.DEFAULT;
+    String name = Cells.fit(model.names.of(chat), width - 4 - Cells.width(count));
+    return new AttributedStringBuilder()
+        .append(number <= NUMBERS ? " " + number + " " : "   ", isOpen ? style : QUIET)
+        .append(name, style)
+        .append(count, isOpen ? style : UNREAD)
+        .append(" ", style)
+        .toAttributedString();
+  }
+
+  private static String count(Chat chat) {
+    if (chat.unread == 0) {
+      return "";
+    }
+    boolean isMore = chat.unreadCapped || chat.unread > LARGEST_COUNT;
+    return " " + Math.min(chat.unread, LARGEST_COUNT) + (isMore ? "+" : "");
+  }
+}

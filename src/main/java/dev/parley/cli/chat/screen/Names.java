@@ -1,0 +1,100 @@
+package dev.parley.cli.chat.screen;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.client.Recipient;
+import dev.parley.protocol.Address;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The display names of users and conversations. */
+final class Names {
+
+  private static final int MAX_NAMES = 10_000;
+  private static final int TAIL_DIGITS = 4;
+
+  private final Address self;
+
+  /** The names that users have chosen; an empty string for a user without one. */
+  private final Map<Address, String> known = new BoundedMap<>(MAX_NAMES);
+
+  /** The end of the address of each user whose name looks like another user's name. */
+  private Map<Address, String> tails = Map.of();
+
+  Names(Address self) {
+    this.self = self;
+  }
+
+  boolean isAsked(Address user) {
+    return known.containsKey(user);
+  }
+
+  void learn(Collection<Address> asked, Map<Address, String> found) {
+    asked.forEach(user -> known.put(user, Cells.visible(found.getOrDefault(user, ""))));
+    tails =
+        known.entrySet().stream()
+            .filter(named -> !named.getValue().isEmpty())
+            .collect(
+                Collectors.groupingBy(
+                    named -> Lookalike.of(named.getValue()),
+                    Collectors.mapping(Map.Entry::getKey, Collectors.toSet())))
+            .values()
+            .stream()
+            .filter(alike -> alike.size() > 1)
+            .flatMap(alike -> distinctTails(alike).entrySet().stream())
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  /** As many last digits as it takes to tell the users apart: an impostor can choose a few. */
+  private static Map<Address, String> distinctTails(Set<Address> users) {
+    for (int digits = TAIL_DIGITS; ; digits++) {
+      Map<Address, String> ends = new HashMap<>();
+      for (Address user : users) {
+        ends.put(user, end(user.toString(), digits));
+      }
+      if (Set.copyOf(ends.values()).size() == users.size()) {
+        return ends;
+      }
+    }
+  }
+
+  void forget(Address user) {
+    known.remove(user);
+  }
+
+  /**
+   * Returns "You", the user's name, or a shortened address. If names look alike, the end of the
+   * address is appended.
+   */
+  String of(Address user) {
+    if (user.equals(self)) {
+      return "You";
+    }
+    String address = user.toString();
+    String name = known.getOrDefault(user, "");
+    if (name.isEmpty()) {
+      return shortened(address);
+    }
+    return tails.containsKey(user) ? name + " …" + tails.get(user) : name;
+  }
+
+  String of(Chat chat) {
+    if (chat.recipient instanceof Recipient.Peer peer) {
+      return peer.address().equals(self) ? "Notes to yourself" : of(peer.address());
+    }
+    if (chat.title.isBlank()) {
+      return shortened(chat.recipient.toString());
+    }
+    return (chat.isChannel() ? "# " : "") + Cells.visible(chat.title);
+  }
+
+  static String shortened(String id) {
+    return id.substring(0, 8) + '…' + end(id, TAIL_DIGITS);
+  }
+
+  private static String end(String id, int digits) {
+    return id.substring(id.length() - digits);
+  }
+}

@@ -1,0 +1,119 @@
+package dev.parley.cli.direct;
+
+import dev.parley.cli.key.UserKeyFile;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.LineConsole;
+import dev.parley.direct.DirectOptions;
+import dev.parley.node.HostPort;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The options of both ends of a direct session. */
+final class DirectFlags {
+
+  private static final int PORT = 5555;
+  private static final String LOOPBACK = "127.0.0.1";
+  private static final Pattern SIZE = Pattern.compile("(\\d{1,12})([kmgt]?)");
+
+  private final Command command;
+  private final Argument<String> nick;
+  private final Argument<Path> key;
+  private final Argument<Path> passphraseFile;
+  private final Argument<Path> downloads;
+  private final Argument<String> maxFile;
+  private final Argument<Boolean> plain;
+
+  DirectFlags(Command command) {
+    this.command = command;
+    nick =
+        command
+            .option("--nick", "NAME", String.class, "Your nickname, by default ${DEFAULT-VALUE}.")
+            .byDefault("friend");
+    key =
+        command.option(
+            "--key",
+            "FILE",
+            Path.class,
+            "Prove your address to the peer with this key file, if the peer runs Parley.");
+    passphraseFile =
+        command.option(
+            "--passphrase-file",
+            "FILE",
+            Path.class,
+            "A file whose first line is the passphrase of the key file. Without it,"
+                + " PARLEY_PASSPHRASE is used, or else you are prompted.");
+    downloads =
+        command
+            .option(
+                "--downloads",
+                "DIR",
+                Path.class,
+                "The folder for received files, by default the working directory.")
+            .byDefault(".");
+    maxFile =
+        command
+            .option(
+                "--max-file",
+                "SIZE",
+                String.class,
+                "The largest file that a peer may offer: 500k, 20m, 1g; 0 for none.")
+            .byDefault("1g");
+    plain =
+        command.flag(
+            "--plain", "Plain input and output without a line editor, even on a terminal.");
+  }
+
+  /** Parses the address to listen on or to connect to. Without a host it is this machine. */
+  HostPort address(String text) {
+    if (text == null) {
+      return new HostPort(LOOPBACK, PORT);
+    }
+    HostPort address = HostPort.parse(text);
+    if (address == null && text.matches(":?\\d{1,5}")) {
+      address = HostPort.parse(LOOPBACK + ":" + text.replace(":", ""));
+    }
+    if (address == null && text.matches("[^:\\[\\]\\s/]+") && !text.matches("\\d+")) {
+      address = new HostPort(text, PORT);
+    }
+    if (address == null) {
+      throw command.wrongUsage(
+          "ADDRESS must look like HOST:PORT, [IPV6]:PORT or PORT, not " + text);
+    }
+    return address;
+  }
+
+  DirectOptions options() {
+    DirectOptions options = DirectOptions.DEFAULT;
+    if (key.get() != null) {
+      options = options.withIdentity(new UserKeyFile(command, key, passphraseFile).unlock());
+    }
+    long largest = size(maxFile.get());
+    return largest == 0 ? options : options.withDownloads(downloads.get(), largest);
+  }
+
+  private long size(String text) {
+    Matcher matcher = SIZE.matcher(text.toLowerCase(Locale.ROOT));
+    if (!matcher.matches()) {
+      throw command.wrongUsage("--max-file must look like 500k, 20m or 1g, not " + text);
+    }
+    String unit = matcher.group(2);
+    int power = unit.isEmpty() ? 0 : 1 + "kmgt".indexOf(unit);
+    return Long.parseLong(matcher.group(1)) << 10 * power;
+  }
+
+  Nickname nickname() {
+    return Nickname.of(nick.get())
+        .orElseThrow(
+            () ->
+                command.wrongUsage("--nick must be 1 to " + Nickname.MAX_BYTES + " bytes of text"));
+  }
+
+  LineConsole screen() {
+    return plain.get()
+        ? new LineConsole.Plain(command.terminal(), command.out())
+        : LineConsole.of(command, DirectInput.NAMES);
+  }
+}

@@ -1,0 +1,115 @@
+package dev.parley.cli.direct;
+
+import dev.parley.cli.shell.Printable;
+import dev.parley.cli.shell.ShortNumber;
+import dev.parley.direct.DirectEvent;
+import dev.parley.direct.DirectEvent.Damaged;
+import dev.parley.direct.DirectEvent.FileFailed;
+import dev.parley.direct.DirectEvent.Line;
+import dev.parley.direct.DirectEvent.Missing;
+import dev.parley.direct.DirectEvent.NotProven;
+import dev.parley.direct.DirectEvent.Offered;
+import dev.parley.direct.DirectEvent.ParleyFound;
+import dev.parley.direct.DirectEvent.Progress;
+import dev.parley.direct.DirectEvent.Proven;
+import dev.parley.direct.DirectEvent.Received;
+import dev.parley.direct.DirectEvent.Sent;
+import dev.parley.direct.DirectSession;
+import dev.parley.node.HostPort;
+import dev.parley.protocol.Address;
+import io.netty.util.NetUtil;
+import io.vertx.core.net.SocketAddress;
+import java.util.List;
+
+/**
+ * Formats events of a direct session. The beginning of each line shows where it comes from, and a
+ * peer can't fake it: {@code <} is the peer, {@code --} this program, {@code !!} a warning.
+ */
+final class DirectFormat {
+
+  private static final int BAR = 20;
+  private static final int NAME = 24;
+
+  private DirectFormat() {}
+
+  static String of(DirectEvent event, DirectSession session) {
+    if (event instanceof Line line) {
+      return "< " + Printable.of(line.text());
+    } else if (event instanceof Damaged damaged) {
+      return "!! A message was dropped: " + damaged.what() + unreported(damaged.unreported());
+    } else if (event instanceof Missing missing) {
+      return "!! "
+          + (missing.frames() == 1 ? "A message" : missing.frames() + " messages")
+          + " of the other side never arrived: somebody may have removed them";
+    } else if (event instanceof ParleyFound) {
+      return "-- The other side runs Parley too. Compare your safety codes (/verify says how):\n-- "
+          + session.safetyCode();
+    } else if (event instanceof Proven proven) {
+      return "-- The other side has proven that it is " + proven.address();
+    } else if (event instanceof NotProven claimed) {
+      return "!! The other side claims to be " + claimed.address() + " and could not prove it";
+    }
+    return ofFile(event);
+  }
+
+  private static String ofFile(DirectEvent event) {
+    if (event instanceof Offered offered) {
+      return "-- The other side offers "
+          + Printable.of(offered.name())
+          + " ("
+          + bytes(offered.size())
+          + "): /accept or /refuse";
+    } else if (event instanceof Received received) {
+      return "-- Received " + received.file() + " (" + bytes(received.size()) + ")";
+    } else if (event instanceof Sent sent) {
+      return "-- Sent " + Printable.of(sent.name()) + " (" + bytes(sent.size()) + ")";
+    } else if (event instanceof FileFailed failed) {
+      return "!! "
+          + Printable.of(failed.name())
+          + (failed.incoming() ? " was not received: " : " was not sent: ")
+          + Printable.of(failed.why());
+    }
+    throw new IllegalArgumentException("no line: " + event);
+  }
+
+  /** {@code photo.jpg [#####---------------] 25% of 2.3MB}. */
+  static String bar(Progress progress) {
+    long percent = 100 * progress.done() / Math.max(1, progress.size());
+    int filled = (int) (BAR * percent / 100);
+    String name = Printable.of(progress.name());
+    String brief = name.length() > NAME ? name.substring(0, NAME - 1) + "…" : name;
+    return brief
+        + " ["
+        + "#".repeat(filled)
+        + "-".repeat(BAR - filled)
+        + "] "
+        + percent
+        + "% of "
+        + bytes(progress.size());
+  }
+
+  static List<String> verification(DirectSession session, Address proven) {
+    return List.of(
+        "Safety code: " + session.safetyCode(),
+        "Ask the other side for theirs, where you recognize them: in a call, face to face.",
+        "If all 40 digits match, nobody is intercepting. If not, disconnect. p2p-chat shows"
+            + " no code.",
+        proven == null
+            ? "The other side has not proven an address."
+            : "The other side has proven that it is " + proven);
+  }
+
+  /** HOST:PORT in the form that users type, such as {@code [::1]:5555}. */
+  static String address(SocketAddress address) {
+    byte[] ip = NetUtil.createByteArrayFromIpAddressString(address.hostAddress());
+    return HostPort.inUrl(NetUtil.bytesToIpAddress(ip)) + ":" + address.port();
+  }
+
+  private static String unreported(int count) {
+    return count == 0 ? "" : ", and " + count + " more before it";
+  }
+
+  private static String bytes(long size) {
+    return ShortNumber.number(size) + "B";
+  }
+}

@@ -1,0 +1,153 @@
+package dev.parley.cli.direct;
+
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.LineConsole;
+import dev.parley.cli.shell.Printable;
+import dev.parley.direct.DirectSession;
+import dev.parley.node.Parley;
+import dev.parley.protocol.Address;
+import io.vertx.core.Future;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Handles typed lines in a direct session: commands, and messages to the peer. */
+final class DirectInput {
+
+  static final List<String> NAMES =
+      List.of("/nick", "/verify", "/send", "/accept", "/refuse", "/version", "/help", "/quit");
+
+  private static final String HELP =
+      """
+      /nick NAME     change your nickname
+      /verify        show the safety code and the peer's proven address
+      /send FILE     offer a file
+      /accept        receive the offered file
+      /refuse        decline it, or cancel running transfers
+      /version       show the version of this program
+      /help          show this help
+      /quit          leave
+      //TEXT         send a line that begins with a slash""";
+
+  private final LineConsole screen;
+  private final Consumer<String> later;
+  private final Runnable quit;
+  private volatile Nickname nickname;
+  private DirectSession session;
+  private Address proven;
+
+  /**
+   * @param later shows a line; thread-safe
+   */
+  DirectInput(LineConsole screen, Nickname nickname, Consumer<String> later, Runnable quit) {
+    this.screen = screen;
+    this.nickname = nickname;
+    this.later = later;
+    this.quit = quit;
+  }
+
+  static String notice(String text) {
+    return "-- " + text;
+  }
+
+  static String error(String text) {
+    return "!! " + Printable.of(text);
+  }
+
+  /** The goodbye at the end of a session. */
+  String farewell() {
+    return nickname.leaves();
+  }
+
+  /** Sets the session for commands; null for none. */
+  void switchTo(DirectSession session) {
+    this.session = session;
+    proven = null;
+  }
+
+  void proven(Address address) {
+    proven = address;
+  }
+
+  /** Runs a line; completes when its message was sent. */
+  Future<Void> execute(String line) {
+    String[] words = line.strip().split("\\s+", 2);
+    String rest = words.length > 1 ? words[1] : "";
+    switch (words[0]) {
+      case "/nick" -> {
+        return rename(rest);
+      }
+      case "/quit" -> quit.run();
+      case "/help" -> screen.show(HELP);
+      case "/version" -> screen.show(notice("parley " + Parley.version()));
+      case "/verify" ->
+          DirectFormat.verification(present(), proven).forEach(shown -> screen.show(notice(shown)));
+      case "/send" -> offer(file(rest));
+      case "/accept" -> report(present().accept());
+      case "/refuse" -> report(present().refuse());
+      default -> {
+        return say(line);
+      }
+    }
+    return Future.succeededFuture();
+  }
+
+  private Future<Void> say(String line) {
+    if (line.isEmpty() && screen.isInteractive()) {
+      return Future.succeededFuture();
+    }
+    if (line.startsWith("/") && !line.startsWith("//")) {
+      throw new Failure(
+          "there is no "
+              + line.split("\\s", 2)[0]
+              + "; /help lists the commands, and // sends a line that begins with a slash");
+    }
+    String said = line.startsWith("//") ? line.substring(1) : line;
+    return report(present().send(nickname.says(said)));
+  }
+
+  private Future<Void> rename(String typed) {
+    Nickname renamed =
+        Nickname.of(typed)
+            .orElseThrow(
+                () -> new Failure("/nick NAME: a name has 1 to " + Nickname.MAX_BYTES + " bytes"));
+    Nickname before = nickname;
+    nickname = renamed;
+    screen.show(notice("You are " + renamed.name() + " now."));
+    return session == null
+        ? Future.succeededFuture()
+        : report(session.send(before.becomes(renamed)));
+  }
+
+  private void offer(Path file) {
+    String name = Printable.of(String.valueOf(file.getFileName()));
+    report(present().offer(file))
+        .onSuccess(
+            offered -> later.accept(notice("Offered " + name + ": the other side may accept it.")));
+  }
+
+  private static Path file(String typed) {
+    if (typed.isEmpty()) {
+      throw new Failure("/send needs a file: /send FILE");
+    }
+    try {
+      return typed.startsWith("~/")
+          ? Path.of(System.getProperty("user.home"), typed.substring(2))
+          : Path.of(typed);
+    } catch (InvalidPathException e) {
+      throw new Failure("not a valid file name: " + typed);
+    }
+  }
+
+  private DirectSession present() {
+    if (session == null) {
+      throw new Failure("not sent: nobody is connected");
+    }
+    return session;
+  }
+
+  private Future<Void> report(Future<Void> outcome) {
+    return outcome.onFailure(failure -> later.accept(error(String.valueOf(failure.getMessage()))));
+  }
+}

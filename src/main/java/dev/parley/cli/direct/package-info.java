@@ -1,0 +1,2 @@
+/** The commands for direct sessions with p2p-chat. */
+package dev.parley.cli.direct;

@@ -1,0 +1,51 @@
+package dev.parley.cli.node;
+
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.internal.threadchecker.BlockedThreadEvent;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs a warning about blocked threads, at most once a minute; stack traces at debug level. */
+final class BlockedThreads {
+
+  private static final Logger LOG = LoggerFactory.getLogger(BlockedThreads.class);
+
+  /** Shorter delays are only visible in the metrics. */
+  private static final long MIN_DELAY = TimeUnit.SECONDS.toNanos(1);
+
+  private static final long INTERVAL = TimeUnit.MINUTES.toNanos(1);
+
+  private final AtomicLong lastWarning = new AtomicLong(System.nanoTime() - INTERVAL);
+
+  BlockedThreads() {}
+
+  static void report(Vertx vertx) {
+    BlockedThreads threads = new BlockedThreads();
+    ((VertxInternal) vertx).blockedThreadChecker().setThreadBlockedHandler(threads::blocked);
+  }
+
+  void blocked(BlockedThreadEvent event) {
+    if (LOG.isDebugEnabled()) {
+      String stack = Arrays.toString(event.thread().getStackTrace());
+      LOG.debug("{} is blocked in {}", event.thread().getName(), stack);
+    }
+    long now = System.nanoTime();
+    long last = lastWarning.get();
+    if (event.duration() < MIN_DELAY
+        || now - last < INTERVAL
+        || !lastWarning.compareAndSet(last, now)) {
+      return;
+    }
+    double seconds = event.duration() / 1e9;
+    LOG.warn(
+        event.thread().getName().contains("eventloop")
+            ? "clients and peers had to wait for {} s: the machine is overloaded, or was suspended"
+            : "a task had to wait for the disk or the CPU for {} s: the machine is overloaded",
+        String.format(Locale.ROOT, "%.1f", seconds));
+  }
+}

@@ -1,0 +1,88 @@
+package dev.parley.cli.node;
+
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.client.ApiException;
+import dev.parley.client.ClientOptions;
+import dev.parley.crypto.SigningKey;
+import dev.parley.node.UrlFile;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+
+/** {@code parley doctor}: reports whether a node is healthy, and what to do if not. */
+public final class DoctorCommand extends Command implements Callable<Integer> {
+
+  private static final int PROBLEMS = 1;
+  private static final URI DEFAULT_NODE = URI.create("http://127.0.0.1:3000");
+
+  private final OperatorKeyFile operator = new OperatorKeyFile(this);
+  private final Argument<URI> node =
+      option(
+          "--node",
+          "URL",
+          URI.class,
+          "The node (default: the one of the data directory; with --key, " + DEFAULT_NODE + ").");
+  private final Argument<Boolean> json = flag("--json", "Print all that the node says, as JSON.");
+
+  public DoctorCommand() {
+    super(
+        "Report whether a running node is healthy, what is wrong, and what to do.",
+        "Exits with 0 if it is healthy, and with 1 if there are problems or no answer.");
+  }
+
+  @Override
+  public Integer call() {
+    SigningKey key =
+        operator
+            .find()
+            .orElseThrow(
+                () ->
+                    new Failure(
+                        "only operators may ask: name the node's data directory with --data on its"
+                            + " own machine, or your key file with --key"));
+    URI url = url();
+    JsonObject seen = ask(url, key);
+    if (json.get()) {
+      out().println(seen.encode());
+    } else {
+      HealthFormat.of(seen, url).forEach(out()::println);
+    }
+    out().flush();
+    return "well".equals(seen.getString("state")) ? 0 : PROBLEMS;
+  }
+
+  private URI url() {
+    if (node.get() != null) {
+      return node.get();
+    }
+    if (operator.data() == null && operator.hasUserKey()) {
+      return DEFAULT_NODE;
+    }
+    Path data = operator.data() == null ? Path.of("data") : operator.data();
+    return UrlFile.read(data)
+        .orElseThrow(
+            () ->
+                new Failure(
+                    "cannot read the node's address from " + data + ": name it with --node"));
+  }
+
+  private JsonObject ask(URI url, SigningKey key) {
+    try (BlockingClient link = BlockingClient.blocking(ClientOptions.of(url, key))) {
+      return link.await(link.client().overview());
+    } catch (IllegalArgumentException e) {
+      throw wrongUsage(e.getMessage(), e);
+    } catch (ApiException e) {
+      if (e.code().equals("not_operator")) {
+        throw new Failure(
+            "%s is not an operator of %s: put it into the node's setting `operators`"
+                .formatted(key.address(), url),
+            e);
+      }
+      throw e;
+    }
+  }
+}

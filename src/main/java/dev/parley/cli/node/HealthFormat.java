@@ -1,0 +1,62 @@
+package dev.parley.cli.node;
+
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Printable;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Formats a node's health report for its operator, in 80 columns. */
+final class HealthFormat {
+
+  private static final int WIDTH = 79;
+  private static final String INDENT = "  ";
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("d MMMM HH:mm", Locale.ENGLISH).withZone(ZoneId.systemDefault());
+
+  private final List<String> lines = new ArrayList<>();
+
+  private HealthFormat() {}
+
+  static List<String> of(JsonObject seen, URI node) {
+    HealthFormat format = new HealthFormat();
+    try {
+      format.wrapped("", seen.getString("summary"));
+      JsonArray problems = seen.getJsonArray("problems");
+      for (int i = 0; i < problems.size(); i++) {
+        format.problem(problems.getJsonObject(i), node);
+      }
+      return format.lines;
+    } catch (ClassCastException | NullPointerException e) {
+      throw new Failure("the node's answer is incomplete: does it run another version?", e);
+    }
+  }
+
+  private void problem(JsonObject problem, URI node) {
+    lines.add("");
+    String mark = problem.getString("level").equals("note") ? "-" : "!";
+    String since = TIME.format(Instant.ofEpochMilli(problem.getLong("since")));
+    wrapped("", "%s %s, since %s".formatted(mark, problem.getString("title"), since));
+    wrapped(INDENT, problem.getString("reason"));
+    wrapped(INDENT, problem.getString("remedy"));
+    lines.add(INDENT + Printable.of(node.resolve(problem.getString("help")).toString()));
+  }
+
+  private void wrapped(String indent, String text) {
+    StringBuilder line = new StringBuilder(indent);
+    for (String word : Printable.of(text).split(" ")) {
+      if (line.length() > indent.length() && line.length() + 1 + word.length() > WIDTH) {
+        lines.add(line.toString());
+        line.setLength(indent.length());
+      }
+      line.append(line.length() == indent.length() ? "" : " ").append(word);
+    }
+    lines.add(line.toString());
+  }
+}

@@ -1,0 +1,217 @@
+package dev.parley.cli.node;
+
+import dev.parley.base.secp256k1.Secp256k1;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.FailureHandler;
+import dev.parley.cli.shell.Logging;
+import dev.parley.cli.shell.NativeLibraries;
+import dev.parley.cli.shell.StandardOutput;
+import dev.parley.node.DemosServerOptions;
+import dev.parley.node.HostPort;
+import dev.parley.node.NodeConfig;
+import dev.parley.node.NodeRole;
+import dev.parley.node.Parley;
+import dev.parley.node.UrlFile;
+import dev.parley.node.cluster.Cluster;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.file.FileSystemOptions;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** {@code parley node}: runs a node until it is stopped. */
+public final class NodeCommand extends Command implements Callable<Integer> {
+
+  /** The command's result when the node has started and keeps running. */
+  public static final int RUNS_ON = -1;
+
+  private static final int SHUTDOWN_SECONDS = 30;
+
+  private final Argument<Path> config =
+      option(
+          "--config",
+          "FILE",
+          Path.class,
+          "The configuration file (default: conf/node.toml, if it exists).");
+  private final Argument<String> data =
+      option("--data", "DIR", String.class, "The node's data directory.");
+  private final Argument<String> http =
+      option(
+          "--http",
+          "HOST:PORT",
+          String.class,
+          "The address for clients; port 0 chooses a free port.");
+  private final Argument<List<String>> p2p =
+      repeatableOption(
+          "--p2p",
+          "MULTIADDR",
+          String.class,
+          "An address for peers; repeatable. Port 0 chooses a free port.");
+  private final Argument<List<String>> bootstrap =
+      repeatableOption(
+          "--bootstrap",
+          "MULTIADDR",
+          String.class,
+          "The address of a first peer, with its /p2p/…; repeatable.");
+  private final Argument<String> roles =
+      option(
+          "--roles",
+          "ROLE,…",
+          String.class,
+          "The services of this process: store, http, p2p, demos-signaling, demos-l2ps.");
+
+  private volatile boolean started;
+
+  public NodeCommand() {
+    super("Run a node.");
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    NodeConfig settings = NodeConfig.load(config.get(), System.getenv(), flags());
+    Logging.configure(settings.logLevel(), settings.jsonLog());
+    Logging.watchErrors(this::endUnlessStarted);
+    NativeLibraries.loadAll(settings.options().data());
+    log().info("signatures by {}", Secp256k1.load().name());
+    Vertx vertx = vertx(settings).await(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
+    BlockedThreads.report(vertx);
+    vertx.exceptionHandler(this::unhandled);
+    Parley node;
+    try {
+      node = Parley.create(vertx, settings.options().withLog(Logging.control())).await();
+    } catch (Exception e) {
+      vertx.close().await(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
+      throw e;
+    }
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(vertx, node), "parley-stop"));
+    started = true;
+    announce("ready" + addresses(settings, node));
+    inviteOperator(settings, node);
+    return RUNS_ON;
+  }
+
+  /** Not a field: the help creates this command too, and should not start the logging library. */
+  private static Logger log() {
+    return LoggerFactory.getLogger(NodeCommand.class);
+  }
+
+  private void unhandled(Throwable failure) {
+    log().error("this is a bug, please report it", failure);
+  }
+
+  private void endUnlessStarted(Error error) {
+    if (!started) {
+      FailureHandler.halt(error);
+    }
+  }
+
+  /** Prints the ready line. If that fails, the node keeps running. */
+  private void announce(String ready) {
+    try {
+      out().println(ready);
+      out().flush();
+    } catch (StandardOutput.Broken e) {
+      log().warn("the node runs, but {}: {}", e.getMessage(), ready);
+    }
+  }
+
+  private static void inviteOperator(NodeConfig settings, Parley node) {
+    if (node.operatorCode() != null) {
+      log()
+          .info(
+              "become this node's operator: open {}/#operator and enter {}",
+              // The browser keeps the key for one origin, so it must be the one that people use.
+              settings.options().http().trustForwardedFor()
+                  ? "https://YOUR-DOMAIN"
+                  : UrlFile.localUrl(settings.options().http().host(), node.httpPort()),
+              node.operatorCode());
+    }
+  }
+
+  private static String url(NodeConfig settings, Parley node) {
+    return "http://" + HostPort.inUrl(settings.options().http().host()) + ":" + node.httpPort();
+  }
+
+  private Map<String, String> flags() {
+    Map<String, String> flags = new HashMap<>();
+    if (http.get() != null) {
+      HostPort address = HostPort.parse(http.get());
+      if (address == null) {
+        throw wrongUsage("--http must be HOST:PORT, not " + http.get());
+      }
+      flags.put("http.host", address.host());
+      flags.put("http.port", String.valueOf(address.port()));
+    }
+    if (data.get() != null) {
+      flags.put("data", data.get());
+    }
+    if (!p2p.get().isEmpty()) {
+      flags.put("p2p.listen", String.join(",", p2p.get()));
+    }
+    if (!bootstrap.get().isEmpty()) {
+      flags.put("p2p.bootstrap", String.join(",", bootstrap.get()));
+    }
+    if (roles.get() != null) {
+      flags.put("roles", roles.get());
+    }
+    return flags;
+  }
+
+  private static Future<Vertx> vertx(NodeConfig settings) {
+    VertxOptions options =
+        new VertxOptions()
+            .setPreferNativeTransport(true)
+            // Vert.x's file cache isn't needed, and would use the temporary directory.
+            .setFileSystemOptions(
+                new FileSystemOptions()
+                    .setFileCachingEnabled(false)
+                    .setClassPathResolvingEnabled(false))
+            .setMaxEventLoopExecuteTime(100)
+            .setMaxEventLoopExecuteTimeUnit(TimeUnit.MILLISECONDS);
+    return settings
+        .cluster()
+        .map(cluster -> Cluster.join(options, cluster))
+        .orElseGet(() -> Future.succeededFuture(Vertx.vertx(options)));
+  }
+
+  private static String addresses(NodeConfig settings, Parley node) {
+    String listening = node.httpPort() < 0 ? "" : " http=" + url(settings, node);
+    String met = node.peerAddresses().isEmpty() ? "" : " p2p=" + node.peerAddresses().get(0);
+    return listening + met + demos(settings, node) + " node=" + node.peerId();
+  }
+
+  private static String demos(NodeConfig settings, Parley node) {
+    DemosServerOptions demos = settings.options().demos();
+    return demos(node, NodeRole.DEMOS_SIGNALING, demos.signaling().sockets().host())
+        + demos(node, NodeRole.DEMOS_L2PS, demos.l2ps().sockets().host());
+  }
+
+  private static String demos(Parley node, NodeRole role, String host) {
+    Integer port = node.demosPorts().get(role.wireName());
+    return port == null ? "" : " " + role.wireName() + "=ws://" + HostPort.inUrl(host) + ":" + port;
+  }
+
+  /** Shutdown hook: stops the node. The exit code is 0 after a clean stop, whatever the signal. */
+  private static void stop(Vertx vertx, Parley node) {
+    int code = 0;
+    try {
+      node.close().eventually(vertx::close).await(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
+    } catch (Exception e) {
+      System.err.println("parley node: did not stop cleanly: " + e.getMessage());
+      code = 1;
+    } catch (LinkageError e) {
+      System.err.println(
+          "parley node: did not stop cleanly, because its jar was replaced while it ran");
+      code = 1;
+    }
+    Runtime.getRuntime().halt(code);
+  }
+}

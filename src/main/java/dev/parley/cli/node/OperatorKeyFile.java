@@ -1,0 +1,87 @@
+package dev.parley.cli.node;
+
+import dev.parley.base.Malformed;
+import dev.parley.cli.key.UserKeyFile;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.crypto.SigningKey;
+import dev.parley.libp2p.keys.HostKeyFile;
+import dev.parley.node.OperatorKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** The options that select the operator key with which a command signs. */
+final class OperatorKeyFile {
+
+  private final Command command;
+  private final Argument<Path> data;
+  private final Argument<Path> nodeKey;
+  private final Argument<Path> key;
+  private final Argument<Path> passphraseFile;
+
+  OperatorKeyFile(Command command) {
+    this.command = command;
+    data =
+        command.option(
+            "--data",
+            "DIR",
+            Path.class,
+            "The node's data directory (default: ./data). Its key gives operator access.");
+    nodeKey =
+        command.option(
+            "--node-key",
+            "FILE",
+            Path.class,
+            "The node's own key, if its setting node.key_file names one.");
+    key =
+        command.option(
+            "--key",
+            "FILE",
+            Path.class,
+            "The key file of an operator, for a node on another machine.");
+    passphraseFile =
+        command.option(
+            "--passphrase-file",
+            "FILE",
+            Path.class,
+            "A file whose first line is the passphrase of --key.");
+  }
+
+  /** The data directory, null if none is named. */
+  Path data() {
+    return data.get();
+  }
+
+  boolean hasUserKey() {
+    return key.get() != null || passphraseFile.get() != null;
+  }
+
+  /** The operator's key; empty if neither key file is available. */
+  Optional<SigningKey> find() {
+    if (key.get() != null) {
+      return Optional.of(new UserKeyFile(command, key, passphraseFile).unlock());
+    }
+    Path directory = data.get() == null ? Path.of("data") : data.get();
+    Path file = nodeKey.get() == null ? directory.resolve("node.key") : nodeKey.get();
+    if (!Files.isReadable(file)) {
+      if (data.get() == null && nodeKey.get() == null) {
+        return Optional.empty();
+      }
+      throw new Failure(
+          Files.notExists(file)
+              ? "there is no "
+                  + file
+                  + ": if the node has the setting node.key_file, name that file with"
+                  + " --node-key"
+              : "cannot read " + file + ": run this as the user of the node");
+    }
+    try {
+      return Optional.of(OperatorKey.of(HostKeyFile.load(file)));
+    } catch (IOException | Malformed e) {
+      throw new Failure("cannot read the node's key: " + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package dev.parley.cli.node;
+
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.demos.mail.Mail;
+import dev.parley.demos.mail.MailOptions;
+import dev.parley.node.ParleyOptions;
+import dev.parley.store.Store;
+import dev.parley.store.db.Repair;
+import dev.parley.store.db.StoreOptions;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+
+/** {@code parley repair}: builds new databases from the readable data of damaged ones. */
+public final class RepairCommand extends Command implements Callable<Integer> {
+
+  private final Argument<Path> data =
+      option("--data", "DIR", Path.class, "The node's data directory (default: ./data).")
+          .byDefault("data");
+  private final Argument<Boolean> rebuild =
+      flag("--rebuild", "Rebuild even if no file is damaged, to create all indexes again.");
+  private final Argument<Boolean> acceptLoss =
+      flag("--accept-loss", "Don't repair; only remove the warning that records are missing.");
+
+  public RepairCommand() {
+    super(
+        "Build a new database from all readable data of a damaged one, which is kept.",
+        "The node must be stopped. When it runs again, it gets missing records from its peers.");
+  }
+
+  @Override
+  public Integer call() {
+    Path records = ParleyOptions.database(data.get());
+    Path mail = MailOptions.directory(data.get());
+    boolean hasMail = Repair.isPossible(mail);
+    if (acceptLoss.get()) {
+      Repair.acceptLoss(records);
+      if (hasMail) {
+        Repair.acceptLoss(mail);
+      }
+      return 0;
+    }
+    Consumer<String> lines =
+        line -> {
+          out().println(line);
+          out().flush();
+        };
+    Store.repair(StoreOptions.at(records), rebuild.get(), lines);
+    if (hasMail) {
+      Mail.repair(StoreOptions.at(mail), rebuild.get(), lines);
+    }
+    return 0;
+  }
+}

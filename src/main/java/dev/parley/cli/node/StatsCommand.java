@@ -1,0 +1,155 @@
+package dev.parley.cli.node;
+
+import dev.parley.bus.StoreStats;
+import dev.parley.bus.Warning;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Printable;
+import dev.parley.client.ClientOptions;
+import dev.parley.client.UnreachableException;
+import dev.parley.crypto.SigningKey;
+import dev.parley.node.ParleyOptions;
+import dev.parley.protocol.Domain;
+import dev.parley.store.StoreInspection;
+import dev.parley.store.db.StoreOptions;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+
+/** {@code parley stats}: shows statistics of a data directory, or a node's network state. */
+public final class StatsCommand extends Command implements Callable<Integer> {
+
+  /** Moves the cursor to the top left and clears the screen. */
+  private static final String CLEAR = "\u001b[H\u001b[2J";
+
+  private final OperatorKeyFile operator = new OperatorKeyFile(this);
+  private final Argument<Boolean> compact =
+      flag("--compact", "Compact the database first, to see the size without deleted data.");
+  private final Argument<URI> node =
+      option("--node", "URL", URI.class, "The URL of a running node.");
+  private final Argument<Integer> watch =
+      option(
+              "--watch",
+              "SECONDS",
+              int.class,
+              "With --node: refresh after this number of seconds (${FALLBACK-VALUE}), until Ctrl-C.")
+          .withoutValue("2");
+  private final Argument<Boolean> json = jsonLinesFlag();
+
+  public StatsCommand() {
+    super(
+        "Show statistics of a data directory: records, digests, bytes.",
+        "The node may be running.",
+        "With --node, show the network state of a running node: peers, mesh, sync.");
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    if (node.get() == null ? watch.get() != null || operator.hasUserKey() : compact.get()) {
+      throw wrongUsage("use --watch and --key with --node, and --compact without");
+    }
+    if (watch.get() != null && watch.get() < 1) {
+      throw wrongUsage("--watch needs at least one second");
+    }
+    if (node.get() == null) {
+      ofData();
+    } else {
+      ofNode();
+    }
+    out().flush();
+    return 0;
+  }
+
+  private void ofNode() throws InterruptedException {
+    try (BlockingClient link = client()) {
+      if (watch.get() == null) {
+        show(link.await(link.client().signedStatus()));
+        return;
+      }
+      while (true) {
+        out().print(json.get() ? "" : CLEAR);
+        try {
+          show(link.await(link.client().signedStatus()));
+        } catch (UnreachableException e) {
+          // The node may be restarting.
+          err().println(Printable.of(e.getMessage()));
+        }
+        TimeUnit.SECONDS.sleep(watch.get());
+      }
+    } catch (IllegalArgumentException e) {
+      throw wrongUsage(e.getMessage(), e);
+    }
+  }
+
+  /** Operators see who the peers are, others only how many there are and what they hold. */
+  private BlockingClient client() {
+    SigningKey key = operator.find().orElseGet(SigningKey::random);
+    return BlockingClient.blocking(ClientOptions.of(node.get(), key));
+  }
+
+  private void show(JsonObject status) {
+    if (json.get()) {
+      out().println(status.encode());
+    } else {
+      NetworkView.of(status).forEach(out()::println);
+    }
+    out().flush();
+  }
+
+  private void ofData() {
+    StoreOptions options =
+        StoreOptions.at(
+            ParleyOptions.database(operator.data() == null ? Path.of("data") : operator.data()));
+    if (compact.get()) {
+      StoreInspection.compact(options);
+    }
+    StoreInspection inspection = StoreInspection.of(options);
+    if (json.get()) {
+      out().println(object(inspection).encode());
+    } else {
+      print(inspection);
+    }
+  }
+
+  private void print(StoreInspection inspection) {
+    StoreStats stats = inspection.stats();
+    for (Domain domain : Domain.values()) {
+      out()
+          .printf(
+              "%-9s records=%d root=%s%n",
+              domain.kind(), stats.records().get(domain.ordinal()), inspection.roots().get(domain));
+    }
+    inspection
+        .tableBytes()
+        .forEach((table, bytes) -> out().printf("%-14s bytes=%d%n", table, bytes));
+    out().printf("total          bytes=%d%n", stats.diskBytes());
+    long messages = stats.records().get(Domain.MESSAGES.ordinal());
+    if (messages > 0) {
+      out().printf("per message    bytes=%d%n", stats.diskBytes() / messages);
+    }
+    stats.warnings().forEach(warning -> out().println("warning: " + warning.detail()));
+  }
+
+  private static JsonObject object(StoreInspection inspection) {
+    StoreStats stats = inspection.stats();
+    JsonObject domains = new JsonObject();
+    for (Domain domain : Domain.values()) {
+      domains.put(
+          domain.kind(),
+          new JsonObject()
+              .put("records", stats.records().get(domain.ordinal()))
+              .put("root", inspection.roots().get(domain).toString()));
+    }
+    JsonObject tables = new JsonObject();
+    inspection.tableBytes().forEach((table, bytes) -> tables.put(String.valueOf(table), bytes));
+    return new JsonObject()
+        .put("domains", domains)
+        .put("table_bytes", tables)
+        .put("warnings", new JsonArray(stats.warnings().stream().map(Warning::detail).toList()))
+        .put("bytes", stats.diskBytes());
+  }
+}

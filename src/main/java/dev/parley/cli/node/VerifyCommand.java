@@ -1,0 +1,96 @@
+package dev.parley.cli.node;
+
+import dev.parley.base.secp256k1.Secp256k1;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.crypto.Signatures;
+import dev.parley.node.ParleyOptions;
+import dev.parley.store.Verifier;
+import dev.parley.store.db.StoreOptions;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+
+/** {@code parley verify}: checks a data directory, two running nodes, or a node's web client. */
+public final class VerifyCommand extends Command implements Callable<Integer> {
+
+  private static final int DISAGREES = 1;
+
+  private final Argument<Path> data =
+      option("--data", "DIR", Path.class, "The node's data directory (default: ./data).");
+  private final Argument<Boolean> signatures =
+      flag(
+          "--signatures",
+          "Also verify every signature, which takes about 50 microseconds per record.");
+  private final Argument<URI> node =
+      option("--node", "URL", URI.class, "The URL of a running node.");
+  private final Argument<URI> against =
+      option("--against", "URL", URI.class, "The URL of the other node.");
+  private final Argument<URI> client =
+      option("--client", "URL", URI.class, "The URL of a node whose web client to compare.");
+  private final Argument<Boolean> json = jsonLinesFlag();
+
+  public VerifyCommand() {
+    super(
+        "Check all indexes and digests of a data directory, and list every error.",
+        "The node may be running; later changes are ignored.",
+        "With --node and --against, compare two running nodes and list each record that differs.",
+        "With --client, compare the web client that a node serves with that of this program.");
+  }
+
+  @Override
+  public Integer call() {
+    boolean ofData = data.get() != null || signatures.get();
+    boolean ofNodes = node.get() != null || against.get() != null;
+    if (ofNodes && (node.get() == null || against.get() == null || ofData || client.get() != null)
+        || ofData && client.get() != null) {
+      throw wrongUsage("choose one: --data with --signatures, --node with --against, or --client");
+    }
+    boolean agrees = ofNodes || client.get() != null ? compare() : verify();
+    out().flush();
+    return agrees ? 0 : DISAGREES;
+  }
+
+  private boolean compare() {
+    try {
+      if (client.get() != null) {
+        return ClientComparison.of(client.get(), json.get(), out()::println);
+      }
+      ComparisonFormat format =
+          new ComparisonFormat(node.get(), against.get(), json.get(), out()::println);
+      return new NodeComparison(node.get(), against.get()).run(format);
+    } catch (IllegalArgumentException e) {
+      throw wrongUsage(e.getMessage(), e);
+    }
+  }
+
+  private boolean verify() {
+    Signatures verifier = new Signatures(Secp256k1.load());
+    Verifier.Summary summary =
+        Verifier.verify(
+            StoreOptions.at(
+                ParleyOptions.database(data.get() == null ? Path.of("data") : data.get())),
+            record -> !signatures.get() || verifier.verify(record),
+            (place, problem) ->
+                out().println(json.get() ? disagreement(place, problem) : place + " " + problem));
+    if (json.get()) {
+      JsonObject line = new JsonObject().put("records", summary.records());
+      line.put("derived_rows", summary.derivedRows());
+      out().println(line.put("disagreements", summary.disagreements()).encode());
+    } else {
+      out()
+          .printf(
+              "records=%d derived_rows=%d disagreements=%d%n",
+              summary.records(), summary.derivedRows(), summary.disagreements());
+    }
+    return summary.disagreements() == 0;
+  }
+
+  private static String disagreement(Object place, Object problem) {
+    return new JsonObject()
+        .put("place", String.valueOf(place))
+        .put("problem", String.valueOf(problem))
+        .encode();
+  }
+}

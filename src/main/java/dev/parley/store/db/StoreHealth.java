@@ -1,0 +1,135 @@
+package dev.parley.store.db;
+
+import dev.parley.bus.StoreCondition;
+import dev.parley.bus.StoreCondition.TableCheck;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Whether the store accepts writes, and why not. Set by the writer, read by any thread. */
+public final class StoreHealth {
+
+  private static final Logger LOG = LoggerFactory.getLogger(StoreHealth.class);
+
+  private final Warnings warnings = new Warnings();
+  private final CommitTimes commitTimes = new CommitTimes(System::nanoTime);
+  private final AtomicLong messages = new AtomicLong();
+  private volatile long freeBytes;
+  private volatile long minFreeBytes;
+  private volatile String failure;
+  private volatile String lowDisk;
+  private volatile String missingFiles;
+
+  public boolean isWritable() {
+    return failure == null && lowDisk == null && missingFiles == null;
+  }
+
+  /** Warnings for the operator that don't stop writes. */
+  public Warnings warnings() {
+    return warnings;
+  }
+
+  /** Whether the last write or sync failed. */
+  boolean hasFailed() {
+    return failure != null;
+  }
+
+  /** Whether the database's files are in place. */
+  boolean hasFiles() {
+    return missingFiles == null;
+  }
+
+  boolean hasDiskSpace() {
+    return lowDisk == null;
+  }
+
+  /** Why writes are refused, without the paths that the operator sees. */
+  String reasonForClients() {
+    if (missingFiles != null) {
+      return "the database's files were moved, deleted or replaced";
+    }
+    return lowDisk != null && failure == null
+        ? "the disk is nearly full"
+        : "the store cannot write; the node's log says why";
+  }
+
+  /** Why writes are refused, for operators. */
+  public String reason() {
+    String missing = missingFiles;
+    if (missing != null) {
+      return missing;
+    }
+    String failed = failure;
+    String low = lowDisk;
+    if (failed != null) {
+      return failed;
+    }
+    return low != null ? low : "the store accepts writes";
+  }
+
+  /** Counts new messages. */
+  public void stored(long newMessages) {
+    messages.addAndGet(newMessages);
+  }
+
+  /** Counts how long the first change of a commit has waited. */
+  void committedAfter(long nanos) {
+    commitTimes.add(nanos);
+  }
+
+  public StoreCondition condition(TableCheck check) {
+    return new StoreCondition(
+        isWritable() ? "" : reason(),
+        freeBytes,
+        minFreeBytes,
+        messages.get(),
+        commitTimes.percentile(50),
+        commitTimes.percentile(99),
+        check);
+  }
+
+  void failed(String reason) {
+    failure = reason;
+  }
+
+  public void recovered() {
+    if (failure != null) {
+      LOG.info("the store accepts writes again");
+      failure = null;
+    }
+  }
+
+  /** Stops writes while the files are missing, since writes to deleted files are lost. */
+  void setFilesPresent(boolean there, Path directory) {
+    boolean were = missingFiles == null;
+    missingFiles =
+        there
+            ? null
+            : "the database's files in %s were moved, deleted or replaced".formatted(directory);
+    if (were && !there) {
+      LOG.error(
+          "writes are refused: {} while the node is running; restore them, or stop the node",
+          missingFiles);
+    } else if (!were && there) {
+      LOG.info("the database's files are back: writes are accepted again");
+    }
+  }
+
+  void setDiskSpace(long freeBytes, long minFreeBytes) {
+    this.freeBytes = freeBytes;
+    this.minFreeBytes = minFreeBytes;
+    boolean wasLow = lowDisk != null;
+    boolean low = freeBytes < minFreeBytes;
+    lowDisk =
+        low
+            ? "the disk is nearly full: %d MiB free, %d MiB needed"
+                .formatted(freeBytes >> 20, minFreeBytes >> 20)
+            : null;
+    if (low && !wasLow) {
+      LOG.error("writes are refused: {}", lowDisk);
+    } else if (wasLow && !low) {
+      LOG.info("there is disk space again: writes are accepted again");
+    }
+  }
+}

@@ -1,0 +1,155 @@
+package dev.parley.store.events;
+
+import dev.parley.bus.Event;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Group;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Identity;
+import dev.parley.protocol.Ids;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.ReadMark;
+import dev.parley.protocol.RecordCodec;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.SignedRecord;
+import dev.parley.store.db.Database;
+import dev.parley.store.inbox.DialogRows;
+import dev.parley.store.inbox.InboxChats;
+import dev.parley.store.rows.Arrival;
+import dev.parley.store.rows.Column;
+import dev.parley.store.rows.GroupRows;
+import dev.parley.store.rows.IndexEntry;
+import dev.parley.store.rows.MessageKeys;
+import dev.parley.store.rows.MessageValue;
+import dev.parley.store.rows.NodeIdCache;
+import dev.parley.store.rows.Tag;
+import dev.parley.store.rows.Visibility;
+import org.rocksdb.RocksIterator;
+
+/** Builds the event for an arrival from the stored record. */
+final class EventReads {
+
+  private final Database database;
+  private final GroupRows groups;
+  private final InboxChats chats;
+  private final NodeIdCache origins = new NodeIdCache();
+
+  EventReads(Database database) {
+    this.database = database;
+    groups = new GroupRows(database);
+    chats = new InboxChats(database);
+  }
+
+  /**
+   * The event of an arrival, without the receiver's role. Null if the record has expired, was
+   * replaced by a later one, or is not visible to members.
+   */
+  Event event(Arrival arrival) {
+    byte[] seen = database.get(Column.seen(arrival.domain().ordinal()), arrival.key().view());
+    if (seen == null) {
+      return null;
+    }
+    IndexEntry entry = IndexEntry.of(seen);
+    return switch (arrival.domain()) {
+      case MESSAGES -> message(arrival, entry);
+      case MEMBERS -> {
+        MemberOp op = groups.op(Hash.of(entry.place()), arrival.key());
+        yield op == null ? null : new Event(arrival.cursor(), op, op.kind(), null, null);
+      }
+      case READS -> read(arrival, entry);
+      case IDENTITY -> identity(arrival, entry);
+    };
+  }
+
+  /** The event for one user, null if that user gets none. */
+  Event event(Arrival arrival, Subscriber subscriber) {
+    Event event = event(arrival);
+    if (event == null || !concerns(event, arrival, subscriber)) {
+      return null;
+    }
+    Role standing = standing(event, subscriber);
+    return subscriber.isFirstDelivery(event, standing) ? withStanding(event, standing) : null;
+  }
+
+  /** Whether the event really concerns a subscriber who was found by a tag of the arrival. */
+  boolean concerns(Event event, Arrival arrival, Subscriber subscriber) {
+    Address user = subscriber.user();
+    SignedRecord record = event.record();
+    if (record instanceof Message message) {
+      return event.kind() == ChatKind.DM
+          ? user.equals(message.author()) || user.equals(message.peer())
+          : subscriber.groups().contains(message.chat());
+    } else if (record instanceof MemberOp op) {
+      // A former member is no longer subscribed to the group, so only the user tag can match.
+      return subscriber.groups().contains(op.chat()) || arrival.tag() == Tag.user(user);
+    } else if (record instanceof ReadMark mark) {
+      return user.equals(mark.author())
+          || (event.peer() == null
+              ? subscriber.groups().contains(mark.chat())
+              : user.equals(event.peer()));
+    }
+    return user.equals(record.author())
+        || chats.isAccepted(user, Ids.dmChat(user, record.author()));
+  }
+
+  /** The user's current role in the group of an op; null for non-members and for other events. */
+  Role standing(Event event, Subscriber subscriber) {
+    return event.record() instanceof MemberOp op ? groups.role(op.chat(), subscriber.user()) : null;
+  }
+
+  static Event withStanding(Event event, Role standing) {
+    return standing == null
+        ? event
+        : new Event(event.cursor(), event.record(), event.kind(), event.peer(), standing);
+  }
+
+  private Event message(Arrival arrival, IndexEntry entry) {
+    byte[] key = MessageKeys.of(arrival.key(), entry);
+    byte[] value = database.get(Column.MESSAGES, key);
+    if (value == null) {
+      return null;
+    }
+    Message message = MessageValue.read(key, value, origins::of);
+    return message.kind() == ChatKind.DM || Visibility.isVisible(database, message)
+        ? new Event(arrival.cursor(), message, message.kind(), null, null)
+        : null;
+  }
+
+  private Event read(Arrival arrival, IndexEntry entry) {
+    byte[] encoded = database.get(Column.READS, entry.place());
+    if (encoded == null) {
+      return null;
+    }
+    ReadMark mark = (ReadMark) RecordCodec.decode(Domain.READS, encoded);
+    if (!arrival.isOf(mark)) {
+      return null;
+    }
+    Group group = groups.group(mark.chat());
+    if (group == null) {
+      Address peer = peer(mark);
+      return peer == null ? null : new Event(arrival.cursor(), mark, ChatKind.DM, peer, null);
+    }
+    return groups.member(mark.chat(), mark.author()).isMember()
+        ? new Event(arrival.cursor(), mark, group.kind(), null, null)
+        : null;
+  }
+
+  private Address peer(ReadMark mark) {
+    try (RocksIterator rows = database.within(Column.MESSAGES)) {
+      return DialogRows.seekLatest(rows, mark.chat())
+          ? DialogRows.Latest.of(rows.key(), rows.value()).other(mark.author())
+          : null;
+    }
+  }
+
+  private Event identity(Arrival arrival, IndexEntry entry) {
+    byte[] encoded = database.get(Column.IDENTITY, entry.place());
+    if (encoded == null) {
+      return null;
+    }
+    Identity identity = (Identity) RecordCodec.decode(Domain.IDENTITY, encoded);
+    return arrival.isOf(identity) ? new Event(arrival.cursor(), identity, null, null, null) : null;
+  }
+}

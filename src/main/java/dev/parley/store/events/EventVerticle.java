@@ -1,0 +1,125 @@
+package dev.parley.store.events;
+
+import dev.parley.bus.Addresses;
+import dev.parley.bus.EventQuery;
+import dev.parley.bus.LiveEvents;
+import dev.parley.bus.Refusal;
+import dev.parley.store.db.Database;
+import dev.parley.store.db.RefusedQuery;
+import dev.parley.store.db.Workers;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.eventbus.Message;
+import io.vertx.core.eventbus.MessageConsumer;
+import java.security.SecureRandom;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Answers {@link EventQuery} and sends live events, on one worker thread. The feed exists only
+ * while there are listeners, so that a node without streams needs no memory for it.
+ */
+public final class EventVerticle extends VerticleBase {
+
+  private static final Logger LOG = LoggerFactory.getLogger(EventVerticle.class);
+
+  private final Addresses addresses;
+  private final Database database;
+
+  /** Null while nobody listens. */
+  private EventFeed feed;
+
+  private MessageConsumer<EventQuery> queries;
+  private MessageConsumer<Object> arrivals;
+  private boolean advancing;
+
+  public EventVerticle(Addresses addresses, Database database) {
+    this.addresses = addresses;
+    this.database = database;
+  }
+
+  @Override
+  public Future<?> start() {
+    EventBus bus = vertx.eventBus();
+    vertx.setPeriodic(EventQuery.CHECK_MS, timer -> forgetSilent());
+    arrivals = bus.localConsumer(addresses.arrivals(), message -> advance());
+    queries = bus.<EventQuery>consumer(addresses.events()).handler(this::answer);
+    return queries.completion();
+  }
+
+  @Override
+  public Future<?> stop() {
+    return Future.join(queries.unregister(), arrivals.unregister())
+        .onComplete(silent -> feed = null)
+        .compose(silent -> Workers.afterQueuedTasks(context));
+  }
+
+  private void forgetSilent() {
+    if (feed != null) {
+      feed.forgetSilent();
+      feed = feed.hasListeners() ? feed : null;
+    }
+  }
+
+  private static long nowMs() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+
+  private Future<?> send(String listener, LiveEvents events) {
+    return vertx.eventBus().request(listener, events);
+  }
+
+  private void answer(Message<EventQuery> message) {
+    EventQuery query = message.body();
+    try {
+      if (query instanceof EventQuery.Read read) {
+        message.reply(feed().read(read));
+      } else if (query instanceof EventQuery.Check check) {
+        message.reply(feed().check(check));
+      } else if (feed != null) {
+        feed.close((EventQuery.Close) query);
+      }
+    } catch (RefusedQuery e) {
+      message.fail(e.refusal().ordinal(), e.getMessage());
+    } catch (RuntimeException e) {
+      LOG.error("cannot answer {}", query.getClass().getSimpleName(), e);
+      message.fail(Refusal.UNAVAILABLE.ordinal(), "the store cannot read; the node's log says why");
+    }
+  }
+
+  private EventFeed feed() {
+    if (feed == null) {
+      feed =
+          new EventFeed(
+              database,
+              this::send,
+              new SecureRandom(),
+              EventVerticle::nowMs,
+              SubscriberRegistry.MAX_MEMBERSHIPS);
+    }
+    return feed;
+  }
+
+  /** Advances the feed one chunk at a time, so that requests are answered in between. */
+  private void advance() {
+    if (advancing || feed == null) {
+      return;
+    }
+    try {
+      if (feed.advance()) {
+        advancing = true;
+        context.runOnContext(
+            turn -> {
+              advancing = false;
+              advance();
+            });
+      }
+    } catch (RuntimeException e) {
+      // The listeners notice that the feed was reset, and read all their streams again.
+      feed = null;
+      LOG.error("cannot read what has arrived", e);
+    }
+  }
+}

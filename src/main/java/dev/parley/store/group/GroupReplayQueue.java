@@ -1,0 +1,226 @@
+package dev.parley.store.group;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.bus.Warning;
+import dev.parley.protocol.Hash;
+import dev.parley.store.db.Database;
+import dev.parley.store.db.Warnings;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.rocksdb.RocksDBException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Schedules replays of groups on background threads; it runs on the writer's context. Anybody can
+ * create a group whose replay is slow. So after a replay, the group has a cooldown of ten times the
+ * replay's duration. Slow groups share one thread, which also pauses during the cooldown.
+ */
+public final class GroupReplayQueue {
+
+  private static final Logger LOG = LoggerFactory.getLogger(GroupReplayQueue.class);
+
+  private static final long SLOW_MS = 100;
+  private static final int REST = 10;
+
+  /** The most rows to write in one turn of the writer, so that other records are not delayed. */
+  private static final int ROWS_A_TURN = 1_000;
+
+  private static final long RETRY_MS = 60_000;
+  private static final int MAX_KNOWN_SLOW = 10_000;
+
+  private final Vertx vertx;
+  private final Database database;
+  private final MemberWrites groups;
+  private final Warnings warnings;
+  private final Runnable written;
+  private final Lane quick;
+  private final Lane slow;
+
+  /** The slow groups that were replayed lately. */
+  private final Map<Hash, Boolean> knownSlow = new BoundedMap<>(MAX_KNOWN_SLOW);
+
+  /** The groups in their cooldown, and whether each needs another replay. */
+  private final Map<Hash, Boolean> resting = new HashMap<>();
+
+  private boolean stopped;
+
+  /**
+   * @param name of the threads
+   * @param written is called when groups have changed
+   */
+  public GroupReplayQueue(
+      Vertx vertx,
+      String name,
+      Database database,
+      MemberWrites groups,
+      Warnings warnings,
+      Runnable written) {
+    this.vertx = vertx;
+    this.database = database;
+    this.groups = groups;
+    this.warnings = warnings;
+    this.written = written;
+    quick = new Lane(name + ".groups");
+    slow = new Lane(name + ".slow-groups");
+  }
+
+  /** Queues the groups that the writer could not update incrementally. Call it after writes. */
+  public void schedulePending() {
+    for (Hash chat : groups.takeToReplay()) {
+      if (resting.computeIfPresent(chat, (rests, again) -> true) == null) {
+        add(chat);
+      }
+    }
+  }
+
+  private void add(Hash chat) {
+    (knownSlow.containsKey(chat) ? slow : quick).add(chat);
+  }
+
+  /** Everybody can read the warning, so only the log names the group. */
+  private void freeze(Hash chat) {
+    int frozen = groups.freeze(chat);
+    int max = database.options().maxReplayOps();
+    LOG.warn("group {} is frozen: it has more than {} ops", chat, max);
+    warnings.raise(
+        Warning.Code.GROUP_FROZEN,
+        (frozen == 1 ? "1 group has" : frozen + " groups have")
+            + " more ops than fit in memory ("
+            + max
+            + "), so nobody can be added or removed there on this node: restart it with a larger"
+            + " heap, or ask the members to create the group again");
+  }
+
+  /** Stops all replays. Unfinished ones are repeated at the next start. */
+  public Future<Void> stop() {
+    stopped = true;
+    return Future.join(quick.stop(), slow.stop()).mapEmpty();
+  }
+
+  /** Replays one group after the other on one thread. */
+  private final class Lane {
+
+    final WorkerExecutor threads;
+    private final Deque<Hash> waiting = new ArrayDeque<>();
+    private Future<?> running = Future.succeededFuture();
+    private volatile Thread thread;
+    private boolean busy;
+
+    Lane(String name) {
+      threads = vertx.createSharedWorkerExecutor(name, 1, 1, TimeUnit.HOURS);
+    }
+
+    void add(Hash chat) {
+      waiting.add(chat);
+      next();
+    }
+
+    /** Interrupts the running replay and waits for it, so that it cannot read a closed database. */
+    Future<Void> stop() {
+      Thread interrupted = thread;
+      if (interrupted != null) {
+        interrupted.interrupt();
+      }
+      return running.otherwiseEmpty().eventually(threads::close).mapEmpty();
+    }
+
+    private List<GroupReplay.Change> replay(Hash chat) {
+      thread = Thread.currentThread();
+      try {
+        return GroupReplay.of(database, chat);
+      } finally {
+        thread = null;
+      }
+    }
+
+    private void next() {
+      if (busy || stopped || waiting.isEmpty()) {
+        return;
+      }
+      busy = true;
+      Hash chat = waiting.remove();
+      groups.beginReplay(chat);
+      long start = System.nanoTime();
+      Future<List<GroupReplay.Change>> replay = threads.executeBlocking(() -> replay(chat), false);
+      running = replay;
+      replay
+          .onSuccess(
+              changes -> {
+                long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+                if (changes == null) {
+                  freeze(chat);
+                  finishAndContinue();
+                } else {
+                  write(chat, changes, 0, tookMs);
+                }
+              })
+          .onFailure(
+              failure -> {
+                if (!stopped) {
+                  LOG.error("cannot replay group {}", chat, failure);
+                  rest(chat, RETRY_MS, true);
+                }
+              });
+    }
+
+    private void write(Hash chat, List<GroupReplay.Change> changes, int from, long tookMs) {
+      if (stopped) {
+        return;
+      }
+      int to = Math.min(changes.size(), from + ROWS_A_TURN);
+      try {
+        groups.applyReplay(chat, changes.subList(from, to));
+        written.run();
+        if (to < changes.size()) {
+          vertx.runOnContext(turn -> write(chat, changes, to, tookMs));
+          return;
+        }
+        groups.finishReplay(chat);
+        written.run();
+      } catch (RocksDBException | RuntimeException e) {
+        LOG.error("cannot write the rows of group {}", chat, e);
+        rest(chat, RETRY_MS, true);
+        return;
+      }
+      if (tookMs > SLOW_MS) {
+        knownSlow.put(chat, true);
+      }
+      rest(chat, REST * tookMs, false);
+    }
+
+    private void rest(Hash chat, long millis, boolean again) {
+      if (millis == 0) {
+        finishAndContinue();
+        return;
+      }
+      resting.put(chat, again);
+      vertx.setTimer(
+          millis,
+          timer -> {
+            if (resting.remove(chat)) {
+              GroupReplayQueue.this.add(chat);
+            }
+            if (this == slow) {
+              finishAndContinue();
+            }
+          });
+      if (this != slow) {
+        finishAndContinue();
+      }
+    }
+
+    private void finishAndContinue() {
+      busy = false;
+      schedulePending();
+      next();
+    }
+  }
+}

@@ -1,0 +1,392 @@
+package dev.parley.store.group;
+
+import dev.parley.bus.Outcome;
+import dev.parley.bus.Refusal;
+import dev.parley.bus.Submission.Source;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Fingerprint;
+import dev.parley.protocol.GroupOp;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.HybridClock;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.RecordCodec;
+import dev.parley.protocol.Seniority;
+import dev.parley.protocol.SignedRecord;
+import dev.parley.store.db.Database;
+import dev.parley.store.inbox.InboxRows;
+import dev.parley.store.rows.Batch;
+import dev.parley.store.rows.Column;
+import dev.parley.store.rows.ConflictOrder;
+import dev.parley.store.rows.GroupKeys;
+import dev.parley.store.rows.GroupRow;
+import dev.parley.store.rows.GroupRows;
+import dev.parley.store.rows.IndexEntry;
+import dev.parley.store.rows.Keys;
+import dev.parley.store.rows.MemberRow;
+import dev.parley.store.rows.OpPlace;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+
+/**
+ * Applies membership ops. They form a set by id; of two copies, the one with the lowest (hlc,
+ * origin, sig) is kept. The resulting state of the group is kept in derived rows, which each op
+ * updates by a {@link GroupUpdate}. If that is not possible, the group waits for a {@link
+ * GroupReplay} in the background. A client's op succeeds only when the rows show it.
+ */
+public final class MemberWrites {
+
+  /** The most waiting ops that one arriving op may release; with more, the group is replayed. */
+  private static final int MAX_RELEASED = 256;
+
+  /** The most ops to keep in memory during a replay; with more, the group is replayed again. */
+  private static final int MAX_POSTPONED = 1_000;
+
+  private static final byte[] NOTHING = {};
+
+  /** The ops that arrived for a group since its replay began. */
+  private static final class Postponed {
+    final List<MemberOp> ops = new ArrayList<>();
+    boolean again;
+
+    void add(MemberOp op) {
+      if (ops.size() < MAX_POSTPONED) {
+        ops.add(op);
+      } else {
+        again = true;
+      }
+    }
+  }
+
+  private final Database database;
+  private final Batch batch;
+  private final HybridClock clock;
+  private final GroupRows groups;
+  private final InboxRows inbox;
+
+  /** The groups whose derived rows are out of date. */
+  private final Map<Hash, Postponed> postponed = new LinkedHashMap<>();
+
+  /** Those of them whose replay has written only a part of its changes. */
+  private final Set<Hash> halfWritten = new HashSet<>();
+
+  /** Those of them that have too many ops for a replay. They are tried again at the next start. */
+  private final Set<Hash> frozen = new HashSet<>();
+
+  private List<Hash> toReplay = new ArrayList<>();
+
+  public MemberWrites(Database database, Batch batch, HybridClock clock, InboxRows inbox) {
+    this.database = database;
+    this.batch = batch;
+    this.clock = clock;
+    this.groups = new GroupRows(database);
+    this.inbox = inbox;
+    try (RocksIterator rows = database.scan(Column.REPLAYS)) {
+      for (rows.seekToFirst(); rows.isValid(); rows.next()) {
+        postponed.put(Hash.of(rows.key()), new Postponed());
+        toReplay.add(Hash.of(rows.key()));
+      }
+    }
+  }
+
+  public Outcome apply(MemberOp op, Source source) throws RocksDBException {
+    batch.settle(op.key());
+    byte[] seen = database.get(Column.SEEN_MEMBER, op.key().view());
+    if (seen != null) {
+      return source == Source.REPLICA
+          ? applyKnown(op, IndexEntry.of(seen))
+          : ifApplied(op, Outcome.known(op.key(), IndexEntry.of(seen).hlc()));
+    }
+    batch.settle(op.chat());
+    MemberOp stamped = op;
+    if (source != Source.REPLICA) {
+      stamped = op.stamped(clock.tick());
+      Refusal refusal =
+          new GroupPermissions(groups, op.chat(), GroupOp.of(op), source == Source.UNDO)
+              .refusal(id -> isKnown(op.chat(), id));
+      if (refusal != Refusal.NOT_MEMBER && frozen.contains(op.chat())) {
+        return Outcome.refused(op.key(), Refusal.GROUP_FROZEN);
+      }
+      if (refusal != null) {
+        return Outcome.refused(op.key(), refusal);
+      }
+    }
+    inbox.accept(stamped);
+    store(stamped);
+    update(stamped);
+    Outcome stored = Outcome.stored(stamped.key(), stamped.hlc());
+    return source != Source.REPLICA && postponed.containsKey(op.chat())
+        ? ifApplied(op, stored)
+        : stored;
+  }
+
+  /** The outcome for a client's op that is stored: {@code success} only if it has taken effect. */
+  private Outcome ifApplied(MemberOp op, Outcome success) throws RocksDBException {
+    Hash chat = op.chat();
+    batch.settle(chat);
+    OpPlace place = groups.place(chat, op.key());
+    if (place != null && place.listed() && !halfWritten.contains(chat)) {
+      return leavesTargetIn(op, place) ? Outcome.refused(op.key(), Refusal.STALE_PREV) : success;
+    }
+    if (frozen.contains(chat)) {
+      return Outcome.refused(op.key(), Refusal.GROUP_FROZEN);
+    }
+    // With current rows, an op that is not listed is void, or a part of its past is missing.
+    return Outcome.refused(
+        op.key(), postponed.containsKey(chat) ? Refusal.GROUP_BUSY : Refusal.STALE_PREV);
+  }
+
+  /** Whether the op is a removal whose target is still a member, though no later op added it. */
+  private boolean leavesTargetIn(MemberOp op, OpPlace place) {
+    MemberRow target = groups.member(op.chat(), op.target());
+    if (op.type() != OpType.REMOVE || !target.isMember()) {
+      return false;
+    }
+    Seniority removal = place.seniority(op.key());
+    boolean hasOlderGrant =
+        target.membership() != null
+            && target.membership().grants().stream()
+                .anyMatch(grant -> grant.isOpen() && grant.place().isOlderThan(removal));
+    return hasOlderGrant || groups.row(op.chat()).heads().contains(op.key());
+  }
+
+  /** The final outcome of a record, after {@link #replayAll}. */
+  public Outcome afterReplays(SignedRecord record, Outcome before) throws RocksDBException {
+    if (before.refusal() == Refusal.GROUP_BUSY && record instanceof MemberOp op) {
+      return ifApplied(op, Outcome.stored(op.key(), groups.op(op.chat(), op.key()).hlc()));
+    }
+    return before;
+  }
+
+  public boolean isStored(MemberOp op) throws RocksDBException {
+    batch.settle(op.key());
+    return database.get(Column.SEEN_MEMBER, op.key().view()) != null;
+  }
+
+  private boolean isKnown(Hash chat, Hash op) {
+    return groups.place(chat, op) != null
+        || postponed.containsKey(chat) && groups.op(chat, op) != null;
+  }
+
+  private Outcome applyKnown(MemberOp op, IndexEntry seen) throws RocksDBException {
+    if (op.hlc() > seen.hlc()) {
+      return Outcome.known(op.key(), seen.hlc());
+    }
+    MemberOp held = groups.op(op.chat(), op.key());
+    if (ConflictOrder.ORDER.compare(op, held) >= 0) {
+      return Outcome.known(op.key(), seen.hlc());
+    }
+    batch.write();
+    batch.unindex(Domain.MEMBERS, op.key(), seen);
+    store(op);
+    OpPlace place = groups.place(op.chat(), op.key());
+    boolean movesTime = place != null && place.time() == held.hlc() && op.hlc() < held.hlc();
+    if (movesTime || postponed.containsKey(op.chat())) {
+      // The descendants of the op may now take effect earlier, too.
+      postpone(op.chat());
+    }
+    return Outcome.stored(op.key(), op.hlc());
+  }
+
+  private void store(MemberOp op) throws RocksDBException {
+    byte[] encoded = RecordCodec.encode(op);
+    batch.touch(op.key());
+    batch.touch(op.chat());
+    batch.put(Column.MEMBERS, GroupKeys.op(op.chat(), op.key()), encoded);
+    batch.index(op, op.chat().view(), Fingerprint.ofEncoded(encoded));
+  }
+
+  /** Updates the derived rows of the group for a stored op. */
+  private void update(MemberOp op) throws RocksDBException {
+    if (frozen.contains(op.chat())) {
+      return;
+    }
+    Postponed waiting = postponed.get(op.chat());
+    if (waiting != null) {
+      waiting.add(op);
+    } else if (updateRows(op)) {
+      release(op);
+    } else {
+      postpone(op.chat());
+    }
+  }
+
+  private boolean updateRows(MemberOp op) throws RocksDBException {
+    return new GroupUpdate(database, groups, batch, inbox, op.chat(), GroupOp.of(op)).run();
+  }
+
+  /** Applies the ops that were waiting for {@code op}, directly or indirectly. */
+  private void release(MemberOp op) throws RocksDBException {
+    Hash chat = op.chat();
+    if (waitingFor(chat, op.key()).isEmpty()) {
+      return;
+    }
+    // If the node stops before all of them are released, the group is replayed at the next start.
+    batch.put(Column.REPLAYS, chat.view(), NOTHING);
+    Deque<Hash> arrived = new ArrayDeque<>(List.of(op.key()));
+    int released = 0;
+    while (!arrived.isEmpty()) {
+      batch.write();
+      Hash next = arrived.remove();
+      if (groups.place(chat, next) == null) {
+        continue;
+      }
+      for (Hash id : waitingFor(chat, next)) {
+        batch.delete(Column.MEMBERS, GroupKeys.waiting(chat, next, id));
+        if (++released > MAX_RELEASED || !updateRows(groups.op(chat, id))) {
+          postpone(chat);
+          return;
+        }
+        batch.write();
+        arrived.add(id);
+      }
+    }
+    batch.delete(Column.REPLAYS, chat.view());
+    batch.touch(chat);
+  }
+
+  private List<Hash> waitingFor(Hash chat, Hash op) {
+    byte[] prefix = GroupKeys.waitingFor(chat, op);
+    List<Hash> waiting = new ArrayList<>();
+    try (RocksIterator rows = database.within(Column.MEMBERS)) {
+      rows.seek(prefix);
+      while (rows.isValid()
+          && Keys.startsWith(rows.key(), prefix)
+          && waiting.size() <= MAX_RELEASED) {
+        waiting.add(GroupKeys.opOf(rows.key()));
+        rows.next();
+      }
+    }
+    return waiting;
+  }
+
+  // Replays.
+
+  private void postpone(Hash chat) throws RocksDBException {
+    batch.put(Column.REPLAYS, chat.view(), NOTHING);
+    batch.touch(chat);
+    Postponed before = postponed.putIfAbsent(chat, new Postponed());
+    if (before == null) {
+      toReplay.add(chat);
+    } else {
+      before.again = true;
+    }
+  }
+
+  /** Returns the groups that were marked for a replay since the last call. */
+  List<Hash> takeToReplay() {
+    List<Hash> taken = toReplay;
+    toReplay = new ArrayList<>();
+    return taken;
+  }
+
+  /** Call it after the batch is written, and before the group's ops are read for the replay. */
+  void beginReplay(Hash chat) {
+    postponed.put(chat, new Postponed());
+  }
+
+  /** Gives up the replay of a group that has too many ops. Returns how many groups are frozen. */
+  int freeze(Hash chat) {
+    postponed.put(chat, new Postponed());
+    frozen.add(chat);
+    return frozen.size();
+  }
+
+  /** Writes a part of the changes that a replay has found. */
+  void applyReplay(Hash chat, List<GroupReplay.Change> changes) throws RocksDBException {
+    halfWritten.add(chat);
+    GroupArrivals arrivals = new GroupArrivals();
+    for (GroupReplay.Change change : changes) {
+      change.addTo(batch);
+      if (change.column() == Column.CHATS_META) {
+        batch.write(); // The group's row comes first: the arrivals of later changes need it.
+      } else {
+        note(chat, change, arrivals);
+      }
+    }
+    GroupRow group = groups.row(chat);
+    if (group != null) {
+      arrivals.addTo(batch, database, chat, group.group(), group.heads().get(0));
+    }
+    batch.touch(chat);
+    batch.write();
+  }
+
+  /** Updates inboxes and collects arrivals for a row that a replay changes. */
+  private void note(Hash chat, GroupReplay.Change change, GroupArrivals arrivals)
+      throws RocksDBException {
+    byte form = change.key()[GroupKeys.FORM];
+    if (form == GroupKeys.MEMBER) {
+      Address user = GroupKeys.userOf(change.key());
+      MemberRow before = groups.member(chat, user);
+      MemberRow after =
+          change.value() == null ? MemberRow.STRANGER : MemberRow.decode(change.value());
+      inbox.member(chat, user, before.since(), after.since());
+      arrivals.member(user, before, after);
+    } else if (form == GroupKeys.LISTED && change.value() != null) {
+      Hash op = Hash.of(change.value());
+      arrivals.listed(op, groups.op(chat, op).target());
+    }
+  }
+
+  /** Applies the ops that arrived during the replay. Call it after all its changes are written. */
+  void finishReplay(Hash chat) throws RocksDBException {
+    halfWritten.remove(chat);
+    Postponed since = postponed.remove(chat);
+    if (since.again) {
+      postpone(chat);
+    }
+    for (MemberOp op : since.ops) {
+      if (groups.place(chat, op.key()) == null) {
+        update(op);
+      }
+      // Keeps the replay marker until all ops are applied, in case the node stops in between.
+      batch.put(Column.REPLAYS, chat.view(), NOTHING);
+      batch.write();
+    }
+    if (!postponed.containsKey(chat)) {
+      batch.delete(Column.REPLAYS, chat.view());
+    }
+    batch.write();
+    batch.forgetMessages(chat);
+  }
+
+  /**
+   * Replays all groups that need it, synchronously, and returns how many. Use it only where no
+   * client is waiting.
+   */
+  public int replayAll() throws RocksDBException {
+    int replays = 0;
+    for (List<Hash> chats = takeToReplay(); !chats.isEmpty(); chats = takeToReplay()) {
+      for (Hash chat : chats) {
+        beginReplay(chat);
+        List<GroupReplay.Change> changes = GroupReplay.of(database, chat);
+        if (changes == null) {
+          freeze(chat);
+        } else {
+          applyReplay(chat, changes);
+          finishReplay(chat);
+        }
+        replays++;
+      }
+    }
+    return replays;
+  }
+
+  /** Discards the postponed ops after a failed write, since they may not have been stored. */
+  public void forget() {
+    for (Postponed waiting : postponed.values()) {
+      waiting.again = true;
+      waiting.ops.clear();
+    }
+  }
+}

@@ -1,0 +1,156 @@
+package dev.parley.store.rows;
+
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.SignedRecord;
+import dev.parley.store.db.Database;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
+
+/**
+ * Collects an atomic write: rows, changes of Merkle trees and digests, and records to announce.
+ *
+ * <p>Reads don't see the rows of the batch. So before a record is applied that depends on an
+ * earlier one of the same batch, {@link #settle} writes the batch.
+ */
+public final class Batch implements AutoCloseable {
+
+  /** Adds rows just before the write, such as indexes computed for the whole batch. */
+  interface Completion {
+    void complete() throws RocksDBException;
+  }
+
+  private final Database database;
+  private final SyncIndex index;
+  private final RecentMessagesCache tails;
+  private final ArrivalLog arrivals;
+  private final WriteBatch rows = new WriteBatch();
+  private final Set<Bytes> touched = new HashSet<>();
+  private final List<RecordChange> changes = new ArrayList<>();
+  private Completion completion = () -> {};
+  private List<SignedRecord> committing = new ArrayList<>();
+  private List<SignedRecord> committed = new ArrayList<>();
+
+  public Batch(Database database, SyncIndex index, RecentMessagesCache tails) {
+    this.database = database;
+    this.index = index;
+    this.tails = tails;
+    this.arrivals = new ArrivalLog(database);
+  }
+
+  /** Sets a function that is called before each write. */
+  void beforeWrite(Completion completion) {
+    this.completion = completion;
+  }
+
+  /** Writes the batch if it changes {@code subject}, so that reads see the changes. */
+  public void settle(Bytes subject) throws RocksDBException {
+    if (touched.contains(subject)) {
+      write();
+    }
+  }
+
+  /** Whether the batch changes {@code subject}. */
+  public boolean touches(Bytes subject) {
+    return touched.contains(subject);
+  }
+
+  /** Marks {@code subject} as changed by the batch. */
+  public void touch(Bytes subject) {
+    touched.add(subject);
+  }
+
+  public void put(Column column, byte[] key, byte[] value) throws RocksDBException {
+    rows.put(database.handle(column), key, value);
+  }
+
+  public void delete(Column column, byte[] key) throws RocksDBException {
+    rows.delete(database.handle(column), key);
+  }
+
+  /** Deletes the keys from {@code begin} (inclusive) to {@code end} (exclusive). */
+  public void deleteRange(Column column, byte[] begin, byte[] end) throws RocksDBException {
+    rows.deleteRange(database.handle(column), begin, end);
+  }
+
+  /** Adds a record to the indexes of its domain: by key, by time, and the Merkle tree. */
+  public void index(SignedRecord record, byte[] place, long fingerprint) throws RocksDBException {
+    byte[] key = record.key().view();
+    put(
+        Column.seen(record.domain().ordinal()),
+        key,
+        new IndexEntry(place, record.hlc(), fingerprint).encode());
+    put(
+        Column.TIMELINE,
+        Keys.timeline(record.domain(), record.hlc(), record.key()),
+        Keys.fingerprint(fingerprint));
+    changes.add(new RecordChange(record.domain(), key, record.hlc(), fingerprint, true));
+    committing.add(record);
+  }
+
+  /** Adds a record to the arrival log for event streams; the tags say whom it concerns. */
+  public void arrived(SignedRecord record, long tag, long other) throws RocksDBException {
+    arrivals.add(rows, record.domain(), record.key(), Arrival.version(record), tag, other);
+  }
+
+  /** The same for a message or an op that is in the store. */
+  public void arrived(Domain domain, Hash key, long tag, long other) throws RocksDBException {
+    arrivals.add(rows, domain, key, 0, tag, other);
+  }
+
+  /** Removes a replaced copy from the indexes of its domain. */
+  public void unindex(Domain domain, Hash key, IndexEntry seen) throws RocksDBException {
+    delete(Column.seen(domain.ordinal()), key.view());
+    delete(Column.TIMELINE, Keys.timeline(domain, seen.hlc(), key));
+    forget(domain, key.view(), seen.hlc(), seen.fingerprint());
+  }
+
+  /** Removes a record from the Merkle tree, after its rows were deleted. */
+  public void forget(Domain domain, byte[] key, long hlc, long fingerprint) {
+    changes.add(new RecordChange(domain, key, hlc, fingerprint, false));
+  }
+
+  /** Writes the batch atomically. */
+  public void write() throws RocksDBException {
+    try {
+      completion.complete();
+      if (rows.count() > 0) {
+        index.write(rows, changes);
+        tails.forget(committing);
+        committed.addAll(committing);
+      }
+    } finally {
+      clear();
+    }
+  }
+
+  /** Discards the rows that were not written. */
+  public void clear() {
+    rows.clear();
+    touched.clear();
+    changes.clear();
+    committing = new ArrayList<>();
+  }
+
+  /** Invalidates the cached recent messages of a chat, because their visibility has changed. */
+  public void forgetMessages(Hash chat) {
+    tails.forget(chat);
+  }
+
+  /** The records written since the last call. */
+  public List<SignedRecord> takeCommitted() {
+    List<SignedRecord> taken = committed;
+    committed = new ArrayList<>();
+    return taken;
+  }
+
+  @Override
+  public void close() {
+    rows.close();
+  }
+}

@@ -1,0 +1,64 @@
+package dev.parley.store.rows;
+
+import dev.parley.store.db.DatabaseLayout;
+import dev.parley.store.db.DatabaseLayout.Family;
+import dev.parley.store.inbox.InboxKeys;
+import java.util.List;
+
+/** The column families, with the length of the key prefix that their bloom filters use. */
+public enum Column implements Family {
+  /** {@code place[33] hlc[8] msg_id[32]} to {@link MessageValue}: see {@link MessageKeys}. */
+  MESSAGES(MessageKeys.PLACE),
+  /** {@code msg_id[32]} to {@code place[33] hlc[8] fingerprint[8]}. */
+  SEEN_MSG(2),
+  /** {@code domain[1] hlc[8] key[32]} to {@code fingerprint[8]}: every record in time order. */
+  TIMELINE(0),
+  /** {@code chat[32]} of a group to its {@link GroupRow}. */
+  CHATS_META(0),
+  /** Conversations of a user: see {@link InboxKeys}. */
+  USER_INBOX(0),
+  /** Ops of a group, and the rows derived from them: see {@link GroupKeys}. */
+  MEMBERS(32),
+  /** {@code op_id[32]} to {@code chat[32] hlc[8] fingerprint[8]}. */
+  SEEN_MEMBER(2),
+  /** {@code user[20]} to the encoded record. */
+  IDENTITY(0),
+  /** {@code key[32]} to {@code user[20] hlc[8] fingerprint[8]}. */
+  SEEN_IDENTITY(2),
+  /** {@code user[20] chat[32]} to the encoded record. */
+  READS(20),
+  /** {@code key[32]} to {@code user[20] chat[32] hlc[8] fingerprint[8]}. */
+  SEEN_READ(2),
+  /** {@code chat[32]} of groups whose derived rows do not reflect all their ops yet. */
+  REPLAYS(0),
+  /** {@code number[8]} to an {@link Arrival}: the newest records in the order of their arrival. */
+  ARRIVALS(0),
+  /** The saved copy of the Merkle trees and range digests: see {@link DigestKeys}. */
+  DIGESTS(0);
+
+  /** The database of the network's records. */
+  public static final DatabaseLayout LAYOUT = new DatabaseLayout(7, List.of(values()));
+
+  private static final Column[] SEEN = {SEEN_MSG, SEEN_MEMBER, SEEN_IDENTITY, SEEN_READ};
+
+  private final int prefixLength;
+
+  Column(int prefixLength) {
+    this.prefixLength = prefixLength;
+  }
+
+  @Override
+  public int prefixLength() {
+    return prefixLength;
+  }
+
+  @Override
+  public boolean isRebuiltAtStart() {
+    return this == DIGESTS;
+  }
+
+  /** The column that indexes a domain's records by key. */
+  public static Column seen(int domain) {
+    return SEEN[domain];
+  }
+}

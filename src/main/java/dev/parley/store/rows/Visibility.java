@@ -1,0 +1,93 @@
+package dev.parley.store.rows;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Group;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.Role;
+import dev.parley.store.db.Database;
+import java.util.HashMap;
+import java.util.Map;
+import org.rocksdb.RocksIterator;
+
+/**
+ * Decides which messages of a chat are visible. In a dialog, all are. In a group, the author must
+ * be a member now, or have been one when the message was stamped. In a channel, the author must be
+ * or have been an admin in the same way. This is computed on each read, so that late ops cannot
+ * make replicas differ.
+ */
+public final class Visibility implements AutoCloseable {
+
+  private final Database database;
+  private final GroupRows rows;
+  private final Group group;
+  private final Hash chat;
+
+  /** Caches whether each author may write now, which decides nearly all messages. */
+  private final Map<Address, Boolean> mayWrite = new HashMap<>();
+
+  /** Opened lazily, for the first author who may not write now. */
+  private RocksIterator standings;
+
+  private Visibility(Database database, Group group, Hash chat) {
+    this.database = database;
+    this.rows = new GroupRows(database);
+    this.group = group;
+    this.chat = chat;
+  }
+
+  /**
+   * The visibility in {@code chat}.
+   *
+   * @param group null for a dialog
+   */
+  public static Visibility of(Database database, Group group, Hash chat) {
+    return new Visibility(database, group, chat);
+  }
+
+  /** Whether members see a message of a group or channel, given the ops received so far. */
+  public static boolean isVisible(Database database, Message message) {
+    Group group = new GroupRows(database).group(message.chat());
+    if (group == null) {
+      return false;
+    }
+    try (Visibility visibility = new Visibility(database, group, message.chat())) {
+      return visibility.allows(message.kind(), message.author(), message.hlc());
+    }
+  }
+
+  /** Whether the message of a row is visible. */
+  public boolean allows(byte[] key, byte[] value) {
+    return group == null
+        || allows(MessageValue.kind(value), MessageValue.author(value), MessageKeys.hlcOf(key));
+  }
+
+  /** Whether a message is visible; {@code kind} is the kind of chat that its author signed. */
+  boolean allows(ChatKind kind, Address author, long hlc) {
+    // Anyone can sign a message to a channel as if it were a group, where all may write.
+    return kind == group.kind()
+        && (mayWrite.computeIfAbsent(
+                author, user -> mayWrite(group, rows.member(chat, user).role()))
+            || mayWrite(group, roleAt(author, hlc)));
+  }
+
+  private Role roleAt(Address author, long hlc) {
+    if (standings == null) {
+      standings = database.within(Column.MEMBERS);
+    }
+    return GroupRows.roleAt(standings, chat, author, hlc);
+  }
+
+  /** Whether users with this role may write in a group; the role is null for a non-member. */
+  public static boolean mayWrite(Group group, Role role) {
+    return role == Role.ADMIN || role == Role.MEMBER && group.kind() == ChatKind.GROUP;
+  }
+
+  @Override
+  public void close() {
+    if (standings != null) {
+      standings.close();
+    }
+  }
+}

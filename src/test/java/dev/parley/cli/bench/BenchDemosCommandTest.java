@@ -1,0 +1,81 @@
+package dev.parley.cli.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.cli.Shell;
+import dev.parley.cli.Shell.Result;
+import dev.parley.cli.shell.Await;
+import dev.parley.demos.server.SocketLimits;
+import dev.parley.demos.server.SocketOptions;
+import dev.parley.demos.server.signaling.SignalingServerOptions;
+import dev.parley.node.DemosServerOptions;
+import dev.parley.node.NodeRole;
+import dev.parley.node.Parley;
+import dev.parley.node.ParleyOptions;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BenchDemosCommandTest {
+
+  @TempDir private Path data;
+
+  @Test
+  @Tag("slow")
+  void messages_between_clients_arrive_and_are_counted() {
+    Vertx vertx = Vertx.vertx();
+    SignalingServerOptions signaling =
+        SignalingServerOptions.DEFAULT.withSockets(
+            new SocketOptions("127.0.0.1", 0, false, SocketLimits.DEFAULT));
+    ParleyOptions options =
+        ParleyOptions.at(data)
+            .withRoles(Set.of(NodeRole.DEMOS_SIGNALING))
+            .withDemos(DemosServerOptions.DEFAULT.withSignaling(signaling));
+    Parley node = Await.await(Parley.create(vertx, options));
+    String server = "ws://127.0.0.1:" + node.demosPorts().get("demos-signaling");
+
+    Result result =
+        new Shell()
+            .run(
+                "bench",
+                "demos",
+                "--server",
+                server,
+                "--clients",
+                "40",
+                "--in-flight",
+                "8",
+                "--seconds",
+                "1",
+                "--warmup",
+                "0",
+                "--json");
+
+    assertThat(result.code()).as(result.err()).isZero();
+    JsonObject report = new JsonObject(result.out());
+    assertThat(report.getDouble("messages_per_second")).isPositive();
+    assertThat(report.getInteger("lost_connections")).isZero();
+    assertThat(report.getInteger("lost_messages")).isZero();
+    assertThat(report.getString("refusal")).isEmpty();
+    Await.await(node.close().eventually(vertx::close));
+  }
+
+  @Test
+  void an_unreachable_server_gives_a_one_line_error() {
+    Result failed = new Shell().run("bench", "demos", "--server", "ws://127.0.0.1:1");
+    assertThat(failed.code()).isEqualTo(1);
+    assertThat(failed.err()).contains("Connection refused");
+  }
+
+  @Test
+  void invalid_load_options_are_a_usage_error() {
+    Result failed =
+        new Shell().run("bench", "demos", "--server", "ws://127.0.0.1:1", "--clients", "1");
+    assertThat(failed.code()).isEqualTo(2);
+    assertThat(failed.err()).contains("--clients must be").hasLineCount(1);
+  }
+}

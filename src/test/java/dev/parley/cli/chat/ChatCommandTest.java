@@ -1,0 +1,434 @@
+package dev.parley.cli.chat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.cli.KeyFiles;
+import dev.parley.cli.Shell;
+import dev.parley.cli.Shell.Result;
+import dev.parley.client.TestNode;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class ChatCommandTest {
+
+  @TempDir static Path data;
+
+  private static TestNode node;
+
+  @TempDir private Path home;
+
+  private String alice;
+  private String bob;
+
+  @BeforeAll
+  static void start() {
+    node = TestNode.start(data);
+  }
+
+  @AfterAll
+  static void stop() {
+    node.close();
+  }
+
+  @BeforeEach
+  void keys() {
+    alice = key("alice");
+    bob = key("bob");
+    // Whoever has used a chat can be written to with encryption.
+    as("alice", "inbox");
+    as("bob", "inbox");
+  }
+
+  private String key(String name) {
+    return KeyFiles.create(file(name), "secret");
+  }
+
+  private String file(String name) {
+    return home.resolve(name + ".json").toString();
+  }
+
+  private static Shell shell() {
+    return new Shell().environment("PARLEY_PASSPHRASE", "secret");
+  }
+
+  private Result as(String user, String... words) {
+    return as(shell(), user, words);
+  }
+
+  private Result as(Shell shell, String user, String... words) {
+    List<String> all = new ArrayList<>(List.of("chat", "--node", node.url().toString()));
+    all.addAll(List.of("--key", file(user)));
+    all.addAll(List.of(words));
+    return shell.run(all.toArray(String[]::new));
+  }
+
+  private static JsonObject json(Result result) {
+    return new JsonObject(result.out().strip());
+  }
+
+  @Test
+  void a_sent_message_can_be_read() {
+    assertThat(as("alice", "send", bob, "hi, Bob").out()).startsWith("accepted ");
+    as("bob", "send", alice, "hi, Alice", "--committed");
+
+    List<String> lines = as("bob", "read", alice).lines();
+    assertThat(lines).hasSize(2);
+    assertThat(lines.get(0)).endsWith("> hi, Bob").contains(alice.substring(0, 8));
+    assertThat(lines.get(1)).endsWith(" you> hi, Alice");
+  }
+
+  @Test
+  void json_output_is_one_object_per_line() {
+    String id = json(as("alice", "send", bob, "hi", "--json")).getString("id");
+    JsonObject read = json(as("bob", "read", alice, "--json"));
+    assertThat(read.getString("msg_id")).isEqualTo(id);
+    assertThat(read.getString("text")).isEqualTo("hi");
+    assertThat(read.getString("author")).isEqualTo(alice);
+  }
+
+  @Test
+  void local_history_works_offline_and_can_be_searched_and_deleted() {
+    as("alice", "send", bob, "Grüße aus Köln");
+    as("bob", "read", alice);
+    as("bob", "inbox");
+
+    String[] read = {"read", alice, "--node", "http://127.0.0.1:9"};
+    Result offline = as("bob", read);
+    assertThat(offline.code()).isZero();
+    assertThat(offline.out()).endsWith("> Grüße aus Köln\n").hasLineCount(1);
+    assertThat(offline.err()).contains("is the node running?").hasLineCount(1);
+    Result inbox = as("bob", "inbox", "--node", "http://127.0.0.1:9");
+    assertThat(inbox.out()).contains(alice).contains("Köln");
+    assertThat(inbox.err()).hasLineCount(1);
+
+    assertThat(as("bob", "search", "koln", "GRUSSE").out()).startsWith(alice).hasLineCount(1);
+    JsonObject found = json(as("bob", "search", "köln", "--json"));
+    assertThat(found.getString("text")).isEqualTo("Grüße aus Köln");
+    assertThat(as("alice", "search", "köln").out()).isEmpty();
+
+    assertThat(as("bob", "forget").code()).isEqualTo(2);
+    assertThat(as("bob", "forget", alice).code()).isZero();
+    assertThat(as("bob", "search", "köln").out()).isEmpty();
+    assertThat(as("bob", read).code()).isEqualTo(1);
+    as("bob", "read", alice);
+    assertThat(as("bob", "forget", "--all").code()).isZero();
+    assertThat(as("bob", "search", "köln").out()).isEmpty();
+  }
+
+  @Test
+  void files_are_sent_listed_and_saved() throws IOException {
+    Path table = Files.writeString(home.resolve("tide.txt"), "high water at nine");
+    as("alice", "send", bob, "for you", "--file", table.toString());
+    as("alice", "send", bob, "--file", table.toString());
+
+    List<String> lines = as("bob", "read", alice).lines();
+    assertThat(lines.get(0)).contains("> for you [tide.txt, 1 KB] ");
+    assertThat(lines.get(1)).contains("> [tide.txt, 1 KB] ");
+    assertThat(as("bob", "inbox").out()).contains("> [tide.txt, 1 KB]");
+    assertThat(as("bob", "search", "tide").lines()).hasSize(2);
+    assertThat(json(as("bob", "read", alice, "--limit", "1", "--json")).getJsonObject("file"))
+        .isEqualTo(new JsonObject().put("name", "tide.txt").put("size", 18));
+
+    String id = lines.get(0).substring(lines.get(0).lastIndexOf(' ') + 1);
+    Path saved = home.resolve("tide (2).txt");
+    assertThat(as("bob", "save", alice, id, "--to", home.toString()).out()).isEqualTo(saved + "\n");
+    assertThat(saved).hasContent("high water at nine");
+    JsonObject latest = json(as("bob", "save", alice, "--to", home.toString(), "--json"));
+    assertThat(latest.getString("saved")).isEqualTo(home.resolve("tide (3).txt").toString());
+
+    assertThat(as("bob", "save", alice, "ffffffffff").err()).contains("there is no file");
+    assertThat(as("alice", "send", bob).code()).isEqualTo(2);
+    assertThat(as("alice", "send", bob, "--file", home.toString()).code()).isEqualTo(1);
+  }
+
+  @Test
+  void options_may_come_before_or_after_the_command() {
+    String[] words = {
+      "chat", "inbox", "--json", "--node", node.url().toString(), "--key", file("alice")
+    };
+    assertThat(shell().run(words).code()).isZero();
+  }
+
+  @Test
+  void texts_are_encrypted_and_plain_text_needs_confirmation() {
+    JsonObject sent = json(as("alice", "send", bob, "hi", "--json"));
+    assertThat(sent.getBoolean("encrypted")).isTrue();
+    JsonObject read = json(as("bob", "read", alice, "--json"));
+    assertThat(read.getString("encryption")).isEqualTo("encrypted");
+
+    String stranger = key("carol");
+    Result refused = as("alice", "send", stranger, "hi");
+    assertThat(refused.code()).isEqualTo(1);
+    assertThat(refused.err()).contains(stranger).contains("--unencrypted").hasLineCount(1);
+    assertThat(as("alice", "send", stranger, "hi", "--unencrypted").err())
+        .contains("not encrypted");
+    assertThat(as("alice", "read", stranger).out()).contains("hi (not encrypted)");
+  }
+
+  @Test
+  void another_device_gets_the_keys_from_recovery_words_or_a_copy_of_the_key_file()
+      throws Exception {
+    as("bob", "send", alice, "for all devices");
+    String privateKey = shell().run("key", "export", "--private-key", "--key", file("alice")).out();
+    shell().input(privateKey).run("key", "import", "--light", "--key", file("phone"));
+    assertThat(as("phone", "keys").out()).contains("on another device");
+    assertThat(as("phone", "read", bob).out()).contains("this device does not have");
+    Result refused = as("phone", "send", bob, "hi");
+    assertThat(refused.err()).contains("parley chat keys enter").hasLineCount(1);
+
+    String words = as("alice", "keys", "words").out();
+    assertThat(as(shell().input(words), "phone", "keys", "enter").out()).contains("are encrypted");
+    assertThat(as("phone", "read", bob).out()).contains("for all devices");
+
+    String copy = shell().run("key", "export", "--key", file("alice")).out();
+    Files.writeString(Path.of(file("laptop")), copy);
+    assertThat(as("laptop", "read", bob).out()).contains("for all devices");
+  }
+
+  @Test
+  void a_key_reset_needs_confirmation_and_makes_new_keys() {
+    assertThat(as(shell().input("n\n"), "alice", "keys", "reset").err()).contains("[y/N]");
+    assertThat(json(as("alice", "keys", "--json")).getLong("epoch")).isEqualTo(1);
+    assertThat(as("alice", "keys", "reset", "--yes").code()).isZero();
+    assertThat(json(as("alice", "keys", "--json")).getLong("epoch")).isEqualTo(2);
+  }
+
+  @Test
+  void a_new_group_member_is_given_the_keys_of_old_messages() {
+    String group = as("alice", "group", "create", "Tea").out().strip();
+    as("alice", "send", group, "before");
+    as("alice", "group", "add", group, bob);
+    assertThat(as("bob", "read", group).out()).doesNotContain("before");
+
+    assertThat(as(shell().input("y\n"), "alice", "keys", "give", group, bob).err()).contains(bob);
+    assertThat(as("bob", "read", group).out()).contains("before");
+  }
+
+  @Test
+  void both_see_the_same_safety_number() {
+    String number = as("alice", "safety", bob).out();
+    assertThat(number.strip()).hasSize(71).isEqualTo(as("bob", "safety", alice).out().strip());
+  }
+
+  @Test
+  void text_may_come_from_standard_input() {
+    as(shell().input("two\nlines"), "alice", "send", bob, "-");
+    assertThat(json(as("bob", "read", alice, "--json")).getString("text")).isEqualTo("two\nlines");
+  }
+
+  @Test
+  void longer_chats_are_read_in_pages() {
+    as("alice", "send", bob, "one");
+    as("alice", "send", bob, "two");
+    Result latest = as("bob", "read", alice, "--limit", "1");
+    assertThat(latest.out()).contains("two").doesNotContain("one");
+    String cursor = latest.err().strip().replaceAll(".*--after ", "");
+    assertThat(as("bob", "read", alice, "--limit", "1", "--after", cursor).out()).contains("one");
+  }
+
+  @Test
+  void the_inbox_counts_unread_messages_until_they_are_marked_as_read() {
+    as("alice", "send", bob, "hello there");
+    assertThat(as("bob", "inbox").out()).contains("1 unread").contains("hello there");
+    assertThat(as("bob", "mark", alice).code()).isZero();
+    assertThat(json(as("bob", "inbox", "--json")).getInteger("unread")).isZero();
+  }
+
+  @Test
+  void a_read_receipt_is_shown_below_the_last_own_message() {
+    as("alice", "send", bob, "one");
+    as("alice", "send", bob, "two");
+    as("bob", "send", alice, "three");
+    assertThat(as("alice", "read", bob).lines()).hasSize(3);
+
+    as("bob", "mark", alice);
+    List<String> lines = as("alice", "read", bob).lines();
+    assertThat(lines).hasSize(4);
+    assertThat(lines.get(1)).endsWith("you> two");
+    assertThat(lines.get(2)).as("the time is that of a later message").isEqualTo("Read");
+
+    as("alice", "send", bob, "four");
+    assertThat(as("alice", "read", bob).out()).doesNotContain("Read");
+
+    as("bob", "mark", alice);
+    assertThat(as("alice", "read", bob).lines().get(4))
+        .matches("Read [0-9]{4}-[0-9]{2}-[0-9]{2} [0-9]{2}:[0-9]{2}");
+  }
+
+  @Test
+  void unanswered_requests_are_listed_under_their_own_heading() {
+    as("alice", "send", bob, "hello there");
+    assertThat(as("bob", "inbox").out()).startsWith("Not answered yet:").contains("hello there");
+    assertThat(json(as("bob", "inbox", "--json")).getBoolean("accepted")).isFalse();
+    as("bob", "send", alice, "hi");
+    assertThat(as("bob", "inbox").out()).doesNotContain("Not answered").contains("hi");
+    assertThat(as("bob", "inbox", "--requests").out()).isEmpty();
+  }
+
+  @Test
+  void a_group_is_made_changed_and_left() {
+    String group = as("alice", "group", "create", "Tea", bob).out().strip();
+    assertThat(as("bob", "send", group, "milk?").code()).isZero();
+    assertThat(as("alice", "group", "title", group, "Coffee").code()).isZero();
+    assertThat(as("bob", "inbox").out()).contains("\"Coffee\"");
+    assertThat(as("alice", "group", "members", group).out())
+        .contains(alice + "  admin 1   since ")
+        .contains(bob + "  member    since ")
+        .contains(" by " + alice);
+    assertThat(as("alice", "group", "add", group, bob, "--admin").code()).isZero();
+    assertThat(as("bob", "group", "leave", group).code()).isZero();
+    assertThat(as("alice", "group", "members", group).out()).doesNotContain(bob);
+  }
+
+  @Test
+  void removing_an_admin_lists_the_members_that_the_admin_added() {
+    String carol = key("carol");
+    String group = as("alice", "group", "create", "Tea").out().strip();
+    as("alice", "group", "add", group, bob, "--admin");
+    as("bob", "group", "add", group, carol);
+
+    Result removed = as("alice", "group", "remove", group, bob);
+    assertThat(removed.err()).contains(carol).contains("group remove --added " + group);
+    assertThat(as("alice", "group", "remove", "--added", group, bob).code()).isZero();
+    assertThat(as("alice", "group", "members", group).out()).doesNotContain(carol);
+  }
+
+  @Test
+  void the_changes_of_an_admin_are_undone_after_confirmation() {
+    String carol = key("carol");
+    String dave = key("dave");
+    String group = as("alice", "group", "create", "Tea", carol).out().strip();
+    as("alice", "group", "add", group, bob, "--admin");
+    as("bob", "group", "remove", group, carol);
+    as("bob", "group", "add", group, dave);
+
+    Result refused = as(shell().input("n\n"), "alice", "group", "remove", "--undo", group, bob);
+    assertThat(refused.code()).isEqualTo(1);
+    assertThat(refused.err())
+        .contains("goes: " + bob)
+        .contains("goes: " + dave)
+        .contains("will be member: " + carol);
+    assertThat(as(shell().input("y\n"), "alice", "group", "remove", "--undo", group, bob).code())
+        .isZero();
+    assertThat(as("alice", "group", "members", group).lines()).hasSize(2);
+    assertThat(as("carol", "inbox").out()).contains("Tea");
+  }
+
+  @Test
+  void a_request_for_keys_shows_the_command_that_grants_it() {
+    String carol = key("carol");
+    as("carol", "inbox");
+    String group = as("alice", "group", "create", "Tea", carol).out().strip();
+    as("alice", "send", group, "before Bob");
+    as("alice", "group", "add", group, bob);
+    as("bob", "keys", "ask", group, alice);
+
+    assertThat(as("alice", "read", group).lines().get(1))
+        .endsWith("parley chat keys give " + group + " " + bob + "]");
+    as("alice", "keys", "give", group, bob, "--yes");
+
+    assertThat(as("bob", "read", group).out()).contains("before Bob");
+  }
+
+  @Test
+  void undo_for_a_re_added_admin_covers_only_changes_since_then() {
+    String carol = key("carol");
+    String dave = key("dave");
+    String group = as("alice", "group", "create", "Tea").out().strip();
+    as("alice", "group", "add", group, bob, "--admin");
+    as("bob", "group", "add", group, carol);
+    as("alice", "group", "remove", group, bob);
+    as("alice", "group", "add", group, bob, "--admin");
+    as("bob", "group", "remove", group, carol);
+    as("bob", "group", "add", group, dave);
+
+    assertThat(as("alice", "group", "remove", "--undo", "--yes", group, bob).code()).isZero();
+
+    assertThat(as("alice", "group", "members", group).out())
+        .contains(carol)
+        .doesNotContain(dave)
+        .doesNotContain(bob + "  ");
+  }
+
+  @Test
+  void a_group_can_be_recreated_without_its_creator() {
+    String group = as("alice", "group", "create", "Tea").out().strip();
+    as("alice", "group", "add", group, bob, "--admin");
+    String renewed = as("bob", "group", "renew", group, "--without", alice).out().strip();
+    assertThat(as("bob", "group", "members", renewed).out()).contains(bob).doesNotContain(alice);
+    assertThat(as("alice", "read", group).out()).contains("goes on as " + renewed);
+  }
+
+  @Test
+  void a_refusal_gives_a_one_line_error() {
+    String group = as("alice", "group", "create", "Tea").out().strip();
+    Result refused = as("bob", "read", group);
+    assertThat(refused.code()).isEqualTo(1);
+    assertThat(refused.err()).startsWith("parley chat read: not_member").hasLineCount(1);
+  }
+
+  @Test
+  void a_name_can_be_set_shown_and_removed() {
+    assertThat(as("alice", "name", "Alice").code()).isZero();
+    assertThat(as("alice", "name").out().strip()).isEqualTo("Alice");
+    assertThat(json(as("bob", "name", "--of", alice, "--json")).getString("name"))
+        .isEqualTo("Alice");
+
+    assertThat(as("alice", "name", "").code()).isZero();
+    assertThat(as("alice", "name").err()).contains("has no name");
+    assertThat(as("alice", "name", "a".repeat(65)).err()).contains("at most 64 bytes");
+  }
+
+  @Test
+  void names_are_shown_next_to_addresses() {
+    as("alice", "name", "Alice");
+    as("alice", "send", bob, "hi");
+    as("bob", "send", alice, "hello");
+    String group = as("alice", "group", "create", "Tea", bob).out().strip();
+    as("alice", "send", group, "all welcome");
+
+    String part = alice.substring(0, 8) + '…' + alice.substring(38);
+    assertThat(as("bob", "read", alice).out()).contains(" " + part + " Alice> hi");
+    assertThat(as("bob", "inbox").out()).contains(alice + " \"Alice\"  you> hello");
+    assertThat(as("bob", "read", group).out()).contains(" " + part + " Alice> all welcome");
+    assertThat(as("bob", "group", "members", group).lines())
+        .anyMatch(line -> line.startsWith(alice) && line.endsWith("  \"Alice\""));
+  }
+
+  @Test
+  void escape_sequences_from_a_peer_are_not_executed() {
+    as("alice", "send", bob, "\u001b[31mred");
+    assertThat(as("bob", "read", alice).out()).contains("\\u{1b}[31mred").doesNotContain("\u001b");
+    assertThat(as("bob", "inbox").out()).doesNotContain("\u001b");
+  }
+
+  @Test
+  void an_absent_node_is_explained() {
+    String[] words = {"chat", "inbox", "--node", "http://127.0.0.1:1", "--key", file("alice")};
+    Result failed = shell().run(words);
+    assertThat(failed.code()).isEqualTo(1);
+    assertThat(failed.err().strip())
+        .isEqualTo(
+            "parley chat inbox: cannot reach http://127.0.0.1:1: connection refused; is the node"
+                + " running?");
+  }
+
+  @Test
+  void a_bad_node_address_is_a_usage_error() {
+    String[] words = {"chat", "inbox", "--node", "localhost:3000", "--key", file("alice")};
+    Result wrong = shell().run(words);
+    assertThat(wrong.code()).isEqualTo(2);
+    assertThat(wrong.err()).contains("http://host:port");
+  }
+}

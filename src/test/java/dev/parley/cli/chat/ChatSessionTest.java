@@ -1,0 +1,181 @@
+package dev.parley.cli.chat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.LineConsole;
+import dev.parley.cli.shell.Terminal;
+import dev.parley.client.ClientOptions;
+import dev.parley.client.Draft;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.Recipient;
+import dev.parley.client.TestNode;
+import dev.parley.client.WriteConcern;
+import dev.parley.client.e2ee.DeviceStore;
+import dev.parley.client.e2ee.EncryptedClient.Fallback;
+import dev.parley.client.e2ee.GroupCache;
+import dev.parley.client.e2ee.OwnKeys;
+import dev.parley.crypto.SigningKey;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PipedReader;
+import java.io.PipedWriter;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class ChatSessionTest {
+
+  @TempDir private Path data;
+
+  private final SigningKey alice = SigningKey.random();
+  private final SigningKey bob = SigningKey.random();
+  private final StringWriter screen = new StringWriter();
+
+  private TestNode node;
+  private BlockingClient aliceLink;
+  private BlockingClient bobLink;
+  private PrintWriter keyboard;
+  private CompletableFuture<Integer> conversation;
+
+  @BeforeEach
+  void start() throws IOException {
+    node = TestNode.start(data);
+    aliceLink = BlockingClient.open(ClientOptions.of(node.url(), alice), store(), GroupCache.NONE);
+    bobLink = BlockingClient.open(ClientOptions.of(node.url(), bob), store(), GroupCache.NONE);
+    aliceLink.await(aliceLink.encrypted().keys().check());
+    bobLink.await(bobLink.encrypted().keys().check());
+    chat(true);
+  }
+
+  private void chat(boolean marksRead) throws IOException {
+    PipedWriter typed = new PipedWriter();
+    keyboard = new PrintWriter(typed, true);
+    Terminal terminal = new Terminal(new BufferedReader(new PipedReader(typed)), null, Map.of());
+    LineConsole plain = new LineConsole.Plain(terminal, new PrintWriter(screen));
+    ChatSession conversing = new ChatSession(aliceLink, plain, marksRead);
+    conversation = CompletableFuture.supplyAsync(() -> exitCode(conversing));
+    sees("You are " + alice.address());
+  }
+
+  private static DeviceStore store() {
+    DeviceStore store = DeviceStore.inMemory();
+    OwnKeys.create(store, new SecureRandom());
+    return store;
+  }
+
+  private static int exitCode(ChatSession conversing) {
+    try {
+      return conversing.call();
+    } catch (InterruptedException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    keyboard.println("/quit");
+    assertThat(conversation.get(30, TimeUnit.SECONDS)).isZero();
+    aliceLink.close();
+    bobLink.close();
+    node.close();
+  }
+
+  private void sees(String text) {
+    await().untilAsserted(() -> assertThat(screen.toString()).contains(text));
+  }
+
+  private void bobSends(String text) {
+    Recipient to = new Recipient.Peer(alice.address());
+    bobLink.await(
+        bobLink.encrypted().send(to, Draft.text(text), WriteConcern.ACCEPTED, Fallback.NONE));
+  }
+
+  @Test
+  void incoming_messages_are_shown_and_typed_lines_are_sent() {
+    bobSends("are you there?");
+    sees("> are you there?");
+    keyboard.println("/to " + bob.address());
+    keyboard.println("yes \u001b[1m");
+    keyboard.println("/inbox");
+    sees("you> yes \\u{1b}[1m");
+  }
+
+  @Test
+  void messages_that_arrive_in_the_open_chat_are_marked_as_read() {
+    keyboard.println("/to " + bob.address());
+    keyboard.println("well?");
+    keyboard.println("/inbox");
+    sees("you> well?");
+    bobSends("well!");
+    sees("> well!");
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(
+                        aliceLink
+                            .await(aliceLink.client().conversations(1, null))
+                            .conversations()
+                            .get(0)
+                            .unread())
+                    .isZero());
+  }
+
+  @Test
+  void keeping_messages_unread_sends_no_read_receipts() throws Exception {
+    keyboard.println("/quit");
+    assertThat(conversation.get(30, TimeUnit.SECONDS)).isZero();
+    chat(false);
+    bobSends("are you there?");
+    keyboard.println("/to " + bob.address());
+    bobSends("well?");
+    sees("> well?");
+    keyboard.println("/inbox");
+    sees("2 unread");
+    Recipient to = new Recipient.Peer(alice.address());
+    assertThat(bobLink.await(bobLink.client().messages(to, MessageFilter.latest(1))).peerRead())
+        .isNull();
+  }
+
+  @Test
+  void a_group_is_created_and_members_are_added() {
+    keyboard.println("/group create Tea time");
+    keyboard.println("/group add " + bob.address());
+    keyboard.println("/group members");
+    sees(bob.address() + "  member");
+    keyboard.println("/inbox");
+    sees("\"Tea time\"");
+  }
+
+  @Test
+  void mistakes_are_explained_and_the_conversation_continues() {
+    keyboard.println("hello?");
+    sees("!! choose a recipient first");
+    keyboard.println("/fly");
+    sees("!! there is no /fly");
+    keyboard.println("/help");
+    sees("/quit");
+  }
+
+  @Test
+  void plain_text_needs_confirmation() {
+    keyboard.println("/to " + SigningKey.random().address());
+    keyboard.println("hello?");
+    sees("!! not sent: ");
+    keyboard.println("/unencrypted hello?");
+    sees("-- It is not encrypted");
+    keyboard.println("/inbox");
+    sees("you> hello?");
+  }
+}

@@ -1,0 +1,46 @@
+package dev.parley.cli.chat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.client.ClientOptions;
+import dev.parley.client.Draft;
+import dev.parley.client.Recipient;
+import dev.parley.client.TestNode;
+import dev.parley.client.WriteConcern;
+import dev.parley.client.e2ee.DeviceStore;
+import dev.parley.client.e2ee.EncryptedClient.Fallback;
+import dev.parley.client.e2ee.FileUpload;
+import dev.parley.client.e2ee.GroupCache;
+import dev.parley.client.e2ee.OwnKeys;
+import dev.parley.crypto.SigningKey;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class MessageFileTest {
+
+  @Test
+  void a_file_is_found_behind_many_pages_of_messages(@TempDir Path data) {
+    SigningKey alice = SigningKey.random();
+    Recipient self = new Recipient.Peer(alice.address());
+    DeviceStore store = DeviceStore.inMemory();
+    OwnKeys.create(store, new SecureRandom());
+    try (TestNode node = TestNode.start(data);
+        BlockingClient link =
+            BlockingClient.blocking(ClientOptions.of(node.url(), alice), store, GroupCache.NONE)) {
+      FileUpload file = FileUpload.of("old.txt", new byte[10]);
+      link.await(link.encrypted().send(self, file, "", WriteConcern.COMMITTED, Fallback.NONE));
+      // A page ends after eight messages of this size.
+      for (int i = 0; i < 350; i++) {
+        link.await(
+            link.client().send(self, Draft.text("x".repeat(65_536)), WriteConcern.COMMITTED));
+      }
+
+      assertThat(MessageFile.find(link, self, "").file().name()).isEqualTo("old.txt");
+    }
+  }
+}

@@ -1,0 +1,290 @@
+package dev.parley.cli.chat.screen;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.parley.client.ClientOptions;
+import dev.parley.client.Draft;
+import dev.parley.client.GroupClient;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import dev.parley.client.TestNode;
+import dev.parley.client.WriteConcern;
+import dev.parley.client.e2ee.DeviceStore;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.e2ee.EncryptedClient.Fallback;
+import dev.parley.client.e2ee.FileUpload;
+import dev.parley.client.e2ee.OwnKeys;
+import dev.parley.client.e2ee.ReadPage;
+import dev.parley.client.history.LocalHistory;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jline.terminal.Size;
+import org.jline.terminal.Terminal;
+import org.jline.terminal.impl.LineDisciplineTerminal;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The whole program on a terminal in memory. */
+@Tag("slow")
+class ChatWindowTest {
+
+  @TempDir private Path data;
+
+  private final SigningKey alice = SigningKey.random();
+  private final SigningKey bob = SigningKey.random();
+  private final Vertx vertx = Vertx.vertx();
+  private final ByteArrayOutputStream screen = new ByteArrayOutputStream();
+
+  private TestNode node;
+  private EncryptedClient bobClient;
+  private LineDisciplineTerminal terminal;
+  private CompletableFuture<Integer> window;
+
+  @BeforeEach
+  void open() throws IOException {
+    node = TestNode.start(data.resolve("node"));
+    bobClient = client(bob);
+    EncryptedClient client = client(alice);
+    ChatFiles files =
+        new ChatFiles(
+            LocalHistory.in(data.resolve("history"), alice), DeviceStore.inMemory(), data);
+    terminal = new LineDisciplineTerminal("test", "xterm", screen, StandardCharsets.UTF_8);
+    terminal.setSize(new Size(100, 24));
+    window = CompletableFuture.supplyAsync(() -> run(client, files));
+    sees("Connected.");
+  }
+
+  private EncryptedClient client(SigningKey user) {
+    ParleyClient client = ParleyClient.create(vertx, ClientOptions.of(node.url(), user));
+    DeviceStore store = DeviceStore.inMemory();
+    OwnKeys.create(store, new SecureRandom());
+    EncryptedClient encrypted = EncryptedClient.of(client, store);
+    done(encrypted.keys().status());
+    return encrypted;
+  }
+
+  private int run(EncryptedClient client, ChatFiles files) {
+    try (Terminal opened = terminal) {
+      return new ChatWindow(opened, client, files, true, true).run();
+    } catch (IOException | InterruptedException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    type("\u0003\u0003");
+    assertThat(window.get(30, TimeUnit.SECONDS)).isEqualTo(KeyActions.INTERRUPTED);
+    node.close();
+    done(vertx.close());
+  }
+
+  private static <T> T done(Future<T> answer) {
+    return answer.toCompletionStage().toCompletableFuture().join();
+  }
+
+  private void type(String text) throws IOException {
+    terminal.processInputBytes(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Waits for a text. Only what has changed is drawn, so all is drawn again each time. */
+  private void sees(String text) {
+    await()
+        .untilAsserted(
+            () -> {
+              type("\f");
+              String all = screen.toString(StandardCharsets.UTF_8);
+              String last = all.substring(Math.max(0, all.lastIndexOf("\u001b[2J")));
+              assertThat(last.replaceAll("\u001b\\[[0-9;?]*[A-Za-z]", "")).contains(text);
+            });
+  }
+
+  private void bobSends(String text) {
+    Recipient to = new Recipient.Peer(alice.address());
+    done(bobClient.send(to, Draft.text(text), WriteConcern.ACCEPTED, Fallback.NONE));
+  }
+
+  @Test
+  void two_people_talk_and_see_what_was_read() throws Exception {
+    bobSends("are you there?");
+    sees("New people");
+    type("\u001ba");
+    sees("are you there?");
+    type("yes 👋\r");
+    sees("Sent");
+    Recipient to = new Recipient.Peer(alice.address());
+    ReadPage page = done(bobClient.messages(to, MessageFilter.latest(10)));
+    assertThat(page.messages()).extracting(read -> read.message().text()).contains("yes 👋");
+    assertThat(page.page().peerRead()).isNotNull();
+    done(bobClient.plain().markRead(to, page.messages().get(0).record().hlc()));
+    sees("Read ");
+  }
+
+  @Test
+  void message_history_is_kept() throws Exception {
+    bobSends("the tide table is in the drawer");
+    sees("New people");
+    type("\u001b1");
+    sees("the tide table");
+    type("\u0006drawer");
+    sees("Search: ");
+    sees(" 1 ");
+    type("\r");
+    sees("Write to");
+  }
+
+  @Test
+  void a_member_who_would_turn_encryption_off_is_not_added() throws Exception {
+    Hash group = openFullGroup();
+    type("/group add " + SigningKey.random().address() + "\r");
+
+    sees("larger groups are not encrypted");
+    assertThat(done(bobClient.plain().groups().members(group, 500, null)).members())
+        .hasSize(EncryptedClient.MAX_MEMBERS);
+  }
+
+  @Test
+  void a_member_of_a_full_group_can_become_an_admin() throws Exception {
+    Hash group = openFullGroup();
+    GroupClient groups = bobClient.plain().groups();
+    Address member =
+        done(groups.members(group, 500, null)).members().stream()
+            .filter(one -> one.role() == Role.MEMBER)
+            .findFirst()
+            .orElseThrow()
+            .address();
+
+    type("/group admin " + member + "\r");
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(done(groups.members(group, 500, null)).members())
+                    .anyMatch(one -> one.address().equals(member) && one.role() == Role.ADMIN));
+  }
+
+  @Test
+  void a_group_is_created_with_its_first_members_unless_they_are_too_many() throws Exception {
+    StringBuilder crowd = new StringBuilder("/group create Crowd");
+    for (int others = 0; others < EncryptedClient.MAX_MEMBERS; others++) {
+      crowd.append(' ').append(SigningKey.random().address());
+    }
+    type("\u001b[200~" + crowd + "\u001b[201~\r");
+    sees("larger groups are not encrypted");
+
+    type("/group create Pair " + bobClient.plain().address() + "\r");
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(done(bobClient.plain().conversations(10, null)).conversations())
+                    .anyMatch(one -> "Pair".equals(one.title())));
+  }
+
+  private Hash openFullGroup() throws Exception {
+    Map<Address, Role> others = new HashMap<>(Map.of(alice.address(), Role.ADMIN));
+    while (others.size() < EncryptedClient.MAX_MEMBERS - 1) {
+      others.put(SigningKey.random().address(), Role.MEMBER);
+    }
+    Hash group = done(bobClient.plain().groups().create(ChatKind.GROUP, "Crowd", others)).chat();
+    type("/to " + group.toHex() + "\r");
+    sees("Crowd");
+    return group;
+  }
+
+  @Test
+  void files_are_sent_and_saved() throws Exception {
+    byte[] table = "high water at nine".getBytes(StandardCharsets.UTF_8);
+    Path own = Files.write(data.resolve("my table.txt"), table);
+    Recipient to = new Recipient.Peer(alice.address());
+    FileUpload upload = FileUpload.of("tide.txt", table);
+    done(bobClient.send(to, upload, "for you", WriteConcern.ACCEPTED, Fallback.NONE));
+    sees("New people");
+    type("\u001b1");
+    sees("for you [tide.txt, 1 KB]  /save 1");
+    type("/save 1\r");
+    sees("Saved as " + data.resolve("tide.txt"));
+    assertThat(data.resolve("tide.txt")).hasBinaryContent(table);
+
+    type("/file " + own + " and mine\r");
+    sees("and mine [my table.txt, 1 KB]  /save 2");
+    sees("Sent");
+    type("/file " + data + "/nothing.txt\r");
+    sees("there is no file");
+    type("\u0003/save 7\r");
+    sees("there is no such file");
+  }
+
+  @Test
+  void messages_of_a_blocked_user_are_hidden() throws Exception {
+    bobSends("buy now");
+    sees("New people");
+    type("\u001b1/block\r");
+    sees("Blocked.");
+    bobSends("buy more");
+    sees("Nobody here yet.");
+    type("/unblock " + bob.address() + "\r");
+    sees("New people");
+  }
+
+  @Test
+  void requested_keys_are_sent_after_the_user_agrees() throws Exception {
+    bobSends("one");
+    sees("New people");
+    type("\u001b1hello\r");
+    sees("Sent");
+    EncryptedClient other = client(bob);
+    done(other.keys().reset());
+    Recipient to = new Recipient.Peer(alice.address());
+    assertThat(done(other.askForKeys(to, alice.address()))).isEqualTo(2);
+    sees("asks for the keys of earlier messages");
+    type("/give\r");
+    sees("read 2 messages");
+    assertThat(done(other.askForKeys(to, alice.address()))).isEqualTo(2);
+    type("/give\r");
+    sees("has the keys now.");
+    assertThat(done(other.askForKeys(to, alice.address()))).isZero();
+  }
+
+  @Test
+  void keys_that_were_given_make_the_open_chat_readable() throws Exception {
+    Hash group = done(bobClient.plain().groups().create(ChatKind.GROUP, "Crew")).chat();
+    Recipient crew = new Recipient.Group(group);
+    done(bobClient.send(crew, Draft.text("before Alice"), WriteConcern.COMMITTED, Fallback.NONE));
+    done(bobClient.plain().groups().add(group, alice.address(), Role.MEMBER));
+    sees("Crew");
+    type("\u001b1");
+    sees("encrypted for a key");
+
+    done(bobClient.send(done(bobClient.offerKeys(crew, alice.address()))));
+
+    sees("before Alice");
+  }
+
+  @Test
+  void a_mistake_is_explained_and_can_be_corrected() throws Exception {
+    type("hello?\r");
+    sees("choose a conversation first");
+    type("\u0003/fly\r");
+    sees("there is no /fly");
+  }
+}

@@ -1,0 +1,62 @@
+package dev.parley.cli.chat.screen;
+
+import static dev.parley.client.TestNode.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.client.ClientOptions;
+import dev.parley.client.Draft;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import dev.parley.client.TestNode;
+import dev.parley.client.WriteConcern;
+import dev.parley.client.e2ee.DeviceStore;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.history.HistoryClient;
+import dev.parley.client.history.LocalHistory;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Address;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LoaderTest {
+
+  private final SigningKey alice = SigningKey.random();
+  private final ChatModel model =
+      new ChatModel(alice.address(), new Blocked(DeviceStore.inMemory()));
+
+  private static Recipient peer(int number) {
+    return new Recipient.Peer(
+        Address.of(ByteBuffer.allocate(Address.LENGTH).putInt(number).array()));
+  }
+
+  @Test
+  void all_accepted_conversations_are_listed(@TempDir Path data) {
+    try (TestNode node = TestNode.start(data.resolve("node"))) {
+      ParleyClient plain = ParleyClient.blocking(ClientOptions.of(node.url(), alice));
+      for (int i = 1; i <= 210; i++) {
+        await(plain.send(peer(i), Draft.text("hello"), WriteConcern.COMMITTED));
+      }
+      EncryptedClient client = EncryptedClient.of(plain, DeviceStore.inMemory());
+      HistoryClient history =
+          HistoryClient.of(client, LocalHistory.in(data.resolve("history"), alice));
+
+      new Loader(client, history, model, new ScreenCallbacks(model, Runnable::run), true).refresh();
+
+      assertThat(model.chats.sorted()).hasSize(210);
+    }
+  }
+
+  @Test
+  void requests_of_strangers_evict_no_accepted_conversation() {
+    for (int i = 0; i < 6_000; i++) {
+      model.chats.with(peer(i)).accepted = i < 2_500;
+    }
+
+    assertThat(model.chats.sorted())
+        .hasSizeLessThan(5_000)
+        .filteredOn(chat -> chat.accepted)
+        .hasSize(2_500);
+  }
+}

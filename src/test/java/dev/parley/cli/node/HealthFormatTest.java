@@ -1,0 +1,49 @@
+package dev.parley.cli.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.parley.cli.shell.Failure;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class HealthFormatTest {
+
+  private static final URI NODE = URI.create("http://127.0.0.1:3000");
+
+  @Test
+  void a_problem_shows_its_start_time_reason_remedy_and_help_page() {
+    List<String> lines = HealthFormat.of(seen("Port 4001 is closed."), NODE);
+    assertThat(lines.get(0)).isEqualTo("This node works.");
+    assertThat(lines.get(2)).startsWith("! Nobody can dial this node, since 1 January ");
+    assertThat(lines.subList(3, 6))
+        .containsExactly(
+            "  Port 4001 is closed.", "  Open it.", "  http://127.0.0.1:3000/docs/run/network");
+  }
+
+  @Test
+  void text_from_a_node_cannot_move_the_cursor_or_make_a_long_line() {
+    String reason = "\u001b[2J " + "word ".repeat(60);
+    assertThat(HealthFormat.of(seen(reason), NODE))
+        .allMatch(line -> line.length() < 80)
+        .noneMatch(line -> line.contains("\u001b"));
+  }
+
+  @Test
+  void a_malformed_answer_gives_a_readable_error() {
+    assertThatThrownBy(() -> HealthFormat.of(new JsonObject(), NODE)).isInstanceOf(Failure.class);
+  }
+
+  private static JsonObject seen(String reason) {
+    JsonObject seen =
+        new JsonObject(
+            """
+            {"summary": "This node works.", "problems": [{"level": "warning", "since": 1767268800000,
+             "title": "Nobody can dial this node", "remedy": "Open it.", "help": "/docs/run/network"}]}
+            """);
+    seen.getJsonArray("problems").getJsonObject(0).put("reason", reason);
+    return seen;
+  }
+}

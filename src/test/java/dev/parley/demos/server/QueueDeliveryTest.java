@@ -1,0 +1,93 @@
+package dev.parley.demos.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.bus.Addresses;
+import dev.parley.bus.BusCodec;
+import dev.parley.bus.MailChange;
+import dev.parley.bus.MailClient;
+import dev.parley.bus.MailQuery;
+import dev.parley.bus.WaitingLetter;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.NodeId;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.Message;
+import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class QueueDeliveryTest {
+
+  private static final WaitingLetter LETTER =
+      new WaitingLetter(1, 0, "id", "alice", "hash", Bytes.of(new byte[1]));
+
+  private final Vertx vertx = Vertx.vertx();
+  private final Context context = vertx.getOrCreateContext();
+  private final Addresses addresses =
+      Addresses.of(NodeId.ofPublicKey(ByteBuffer.allocate(33).put((byte) 2).array()));
+  private final MailClient mail = new MailClient(vertx, addresses, 100);
+  private final DeliveryOrder order = new DeliveryOrder();
+
+  /** Removals that the store has not finished. */
+  private final BlockingQueue<Message<MailChange.Batch>> removals = new LinkedBlockingQueue<>();
+
+  private volatile List<WaitingLetter> queue = List.of(LETTER);
+
+  @AfterEach
+  void close() {
+    vertx.close().await();
+  }
+
+  @Test
+  void a_received_message_is_not_sent_again_to_a_client_that_reconnects_at_once() throws Exception {
+    BusCodec.registerAll(vertx.eventBus());
+    vertx
+        .eventBus()
+        .<MailQuery.Queue>consumer(
+            addresses.mailReader(), query -> query.reply(letters(query.body().afterSequence())));
+    vertx.eventBus().<MailChange.Batch>consumer(addresses.mail(), removals::add);
+
+    BlockingQueue<WaitingLetter> first = connect();
+    assertThat(first.poll(10, TimeUnit.SECONDS)).isEqualTo(LETTER);
+    Message<MailChange.Batch> removal = removals.poll(10, TimeUnit.SECONDS);
+
+    BlockingQueue<WaitingLetter> second = connect();
+    assertThat(second.poll(100, TimeUnit.MILLISECONDS)).isNull();
+    queue = List.of();
+    removal.reply(new MailChange.Done(List.of(MailChange.Done.NOTHING)));
+    assertThat(second.poll(100, TimeUnit.MILLISECONDS)).isNull();
+  }
+
+  private MailQuery.Letters letters(long afterSequence) {
+    return new MailQuery.Letters(
+        queue.stream().filter(letter -> letter.sequence() > afterSequence).toList());
+  }
+
+  /** A connection that confirms everything at once. */
+  private BlockingQueue<WaitingLetter> connect() {
+    BlockingQueue<WaitingLetter> received = new LinkedBlockingQueue<>();
+    QueueDelivery.Recipient client =
+        new QueueDelivery.Recipient() {
+          @Override
+          public boolean isThere() {
+            return true;
+          }
+
+          @Override
+          public List<Future<Void>> send(List<WaitingLetter> letters) {
+            received.addAll(letters);
+            return Collections.nCopies(letters.size(), Future.succeededFuture());
+          }
+        };
+    context.runOnContext(
+        turn -> new QueueDelivery(vertx, mail, order, "realm", "bob", client).start());
+    return received;
+  }
+}
