@@ -40,6 +40,6 @@ final class DifferencesJson {
     json.object().field("domain", record.domain().kind()).field("id", record.key());
     json.field("time", record.timeMs()).name("missing");
     boolean both = record.here() && record.there();
-    (both ? json.nothing() : json.string(record.here() ? "there" : "here")).end();
+    (both ? json.nullValue() : json.string(record.here() ? "there" : "here")).end();
   }
 }

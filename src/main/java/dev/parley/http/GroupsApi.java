@@ -120,7 +120,7 @@ final class GroupsApi {
     json.name("members").array();
     page.members().forEach(member -> RecordJsonWriter.member(json, member));
     json.endArray().name("next");
-    return (page.next() == null ? json.nothing() : json.address(page.next())).end();
+    return (page.next() == null ? json.nullValue() : json.address(page.next())).end();
   }
 
   private static JsonWriter json(GroupOpsPage page) {
@@ -130,6 +130,6 @@ final class GroupsApi {
     page.ops().forEach(op -> RecordJsonWriter.op(json, op));
     String cursor = page.cursor().toHex();
     json.endArray().field("cursor", cursor);
-    return (page.hasMore() ? json.field("next", cursor) : json.name("next").nothing()).end();
+    return (page.hasMore() ? json.field("next", cursor) : json.name("next").nullValue()).end();
   }
 }

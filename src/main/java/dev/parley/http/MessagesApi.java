@@ -114,7 +114,7 @@ final class MessagesApi {
     json.endArray();
     RecordJsonWriter.read(json, "peer_read", page.peerRead());
     json.name("next");
-    return (next == null ? json.nothing() : json.string(MessageCursor.format(next))).end();
+    return (next == null ? json.nullValue() : json.string(MessageCursor.format(next))).end();
   }
 
   /** Overestimates a little, because a buffer that is too small is copied to twice its size. */

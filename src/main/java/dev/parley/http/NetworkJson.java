@@ -62,7 +62,7 @@ final class NetworkJson {
     json.field("peer_id", peer.id()).field("address", peer.address());
     json.field("direction", peer.outbound() ? "outbound" : "inbound").field("agent", peer.agent());
     json.name("round_trip_ms");
-    (peer.roundTripMs() < 0 ? json.nothing() : json.number(peer.roundTripMs())).name("score");
+    (peer.roundTripMs() < 0 ? json.nullValue() : json.number(peer.roundTripMs())).name("score");
     rounded(json, peer.score()).name("mesh").array();
     peer.mesh().forEach(json::string);
     json.endArray().field("silent_ms", peer.silentMs());
@@ -74,12 +74,12 @@ final class NetworkJson {
     return Double.isFinite(value)
         ? json.number(
             BigDecimal.valueOf(value).setScale(2, RoundingMode.HALF_EVEN).stripTrailingZeros())
-        : json.nothing();
+        : json.nullValue();
   }
 
   private void domain(JsonWriter json, DomainState state) {
     json.object().field("domain", state.domain()).name("equal_ms_ago");
-    (state.equalAt() == 0 ? json.nothing() : json.number(Math.max(0, nowMs - state.equalAt())))
+    (state.equalAt() == 0 ? json.nullValue() : json.number(Math.max(0, nowMs - state.equalAt())))
         .field("missing_here", state.missingHere());
     json.field("missing_there", state.missingThere()).end();
   }

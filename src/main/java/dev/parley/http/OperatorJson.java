@@ -65,7 +65,7 @@ final class OperatorJson {
     json.field("now", seen.now().nowMs()).name("log");
     LogLevel log = shared.logLevel();
     if (log.level() == null) {
-      json.nothing();
+      json.nullValue();
     } else {
       json.object().field("level", log.level());
       time("until", log.untilMs()).end();
@@ -92,7 +92,7 @@ final class OperatorJson {
     peer.addresses().forEach(json::string);
     json.endArray().field("connected", peer.connected()).field("by", by(peer.fixed()));
     json.name("error");
-    (peer.failure().isEmpty() ? json.nothing() : json.string(peer.failure())).end();
+    (peer.failure().isEmpty() ? json.nullValue() : json.string(peer.failure())).end();
   }
 
   private void blocked(Blocked peer) {
@@ -114,7 +114,7 @@ final class OperatorJson {
     optional("per_minute", seen.messagesPerMinute());
     json.end().name("commit_ms");
     if (condition.commitP99Micros() == 0) {
-      json.nothing();
+      json.nullValue();
     } else {
       json.object().name("median").number(millis(condition.commitP50Micros()));
       json.name("p99").number(millis(condition.commitP99Micros())).end();
@@ -133,7 +133,7 @@ final class OperatorJson {
 
   private void check(TableCheck check) {
     if (check.startedMs() == 0) {
-      json.nothing();
+      json.nullValue();
       return;
     }
     json.object().field("running", check.running()).field("started", check.startedMs());
@@ -149,6 +149,6 @@ final class OperatorJson {
 
   private JsonWriter optional(String name, Long value) {
     json.name(name);
-    return value == null ? json.nothing() : json.number(value);
+    return value == null ? json.nullValue() : json.number(value);
   }
 }

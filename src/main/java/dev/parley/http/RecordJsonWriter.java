@@ -91,7 +91,7 @@ final class RecordJsonWriter {
    */
   static void op(JsonWriter json, MemberOp op, Role standing) {
     opFields(json.object().field("chat_id", op.chat()), op).name("standing");
-    (standing == null ? json.nothing() : json.string(standing.toString())).end();
+    (standing == null ? json.nullValue() : json.string(standing.toString())).end();
   }
 
   private static JsonWriter opFields(JsonWriter json, MemberOp op) {

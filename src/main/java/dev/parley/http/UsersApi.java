@@ -72,7 +72,7 @@ final class UsersApi {
       RecordJsonWriter.conversation(json, one, json.size() < FULL_INBOX_BYTES);
     }
     json.endArray().name("next");
-    return (page.next() == null ? json.nothing() : json.hex(page.next())).end();
+    return (page.next() == null ? json.nullValue() : json.hex(page.next())).end();
   }
 
   private static int expectedSize(ConversationsPage page) {

@@ -161,7 +161,7 @@ public final class JsonWriter {
     return literal(value ? "true" : "false");
   }
 
-  public JsonWriter nothing() {
+  public JsonWriter nullValue() {
     return literal("null");
   }
 

@@ -11,7 +11,7 @@ class JsonWriterTest {
   @Test
   void commas_separate_members_and_items() {
     JsonWriter json = new JsonWriter(1).object().field("a", "b").name("c").array();
-    json.number(1).number(20).object().end().nothing().bool(true).endArray();
+    json.number(1).number(20).object().end().nullValue().bool(true).endArray();
     json.name("d").object().end().name("e").decimal(Long.MAX_VALUE).end();
 
     assertThat(json.toString())

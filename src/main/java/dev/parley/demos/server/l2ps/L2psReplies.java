@@ -65,7 +65,7 @@ final class L2psReplies {
         json -> {
           json.field("targetId", asked);
           if (found == null) {
-            json.name("publicKey").nothing();
+            json.name("publicKey").nullValue();
           } else {
             json.field("publicKey", found);
           }
