@@ -44,11 +44,13 @@ class LayersTest {
           Map.entry("http", "protocol crypto bus"),
           Map.entry("direct", "protocol crypto"),
           Map.entry("client", "protocol crypto"),
-          Map.entry("demos", "protocol crypto bus store client cli node"),
-          Map.entry("node", "protocol crypto bus store libp2p replica gossip sync http demos"),
+          Map.entry("demos", "protocol crypto bus store libp2p client cli node"),
+          Map.entry(
+              "node", "protocol crypto bus store libp2p replica gossip sync http client demos"),
           Map.entry("load", "protocol crypto client demos"),
           Map.entry("rxjava3", "protocol bus client node"),
-          Map.entry("cli", "protocol crypto bus store libp2p http direct client node load demos"));
+          Map.entry(
+              "cli", "protocol crypto bus store libp2p sync http direct client node load demos"));
 
   /**
    * Sub-packages, lowest first. Each uses only those before it, and not the package that contains
