@@ -105,7 +105,7 @@ async function build(directory) {
     ...options,
     entryPoints: ['src/worker.ts'],
     outdir: directory,
-    define: { FILES: JSON.stringify(['/favicon.svg', ...names.map(name => `/client/${name}`)]) },
+    define: { FILES: JSON.stringify(['favicon.svg', ...names.map(name => `client/${name}`)]) },
   });
 
   const index = readFileSync(join(home, 'public/index.html'), 'utf8')

@@ -87,8 +87,7 @@ beforeEach(() => {
   const serviceWorker = {
     ready: Promise.resolve(registration),
     register: async () => registration,
-    getRegistration: async () => registration,
-    getRegistrations: async () => [registration],
+    getRegistration: async (scope: string) => ({ ...registration, scope }),
   };
   Object.defineProperty(globalThis, 'navigator', { value: { serviceWorker }, configurable: true });
 });

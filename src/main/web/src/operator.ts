@@ -66,6 +66,7 @@ export interface NodeProblem {
   readonly reason: string;
   readonly values: { readonly [name: string]: number };
   readonly remedy: string;
+  /** The path of a page of the documentation, without the node's prefix. */
   readonly help: string | null;
 }
 

@@ -1,4 +1,7 @@
 /** The service worker: it caches the page and its files for offline use. It never intercepts or caches API requests. */
+import { filesCache, scopedName, TITLE_KEY, titleCache } from './base-url';
+
+/** The page's files, relative to the node's base URL. The build fills it in. */
 declare const FILES: readonly string[];
 
 /** The used part of the worker's global scope. It is declared here, because the worker types conflict with the DOM types. */
@@ -14,6 +17,7 @@ interface Scope {
 
 /** A tab or window with the page. */
 interface Client {
+  readonly url: string;
   readonly visibilityState: DocumentVisibilityState;
   focus(): Promise<Client>;
   postMessage(message: unknown): void;
@@ -27,22 +31,23 @@ interface WorkerEvent extends MessageEvent {
 }
 
 const scope = globalThis as unknown as Scope;
-const CACHE = 'parley';
-const PAGE = '/';
+const BASE = new URL('.', scope.registration.scope);
+const CACHE = filesCache(BASE);
+const PAGE = BASE.href;
+const URLS = FILES.map(file => PAGE + file);
 const TIMEOUT_MS = 2_000;
 
-const isKept = ({ method, mode, url }: Request): boolean => {
-  const { origin, pathname } = new URL(url);
-  return (
-    method === 'GET' &&
-    origin === location.origin &&
-    (FILES.includes(pathname) || (mode === 'navigate' && pathname === PAGE))
-  );
-};
+const withoutQuery = (url: string): string => url.replace(/[?#].*/, '');
+
+const isCached = ({ method, mode, url }: Request): boolean =>
+  method === 'GET' && (URLS.includes(withoutQuery(url)) || (mode === 'navigate' && withoutQuery(url) === PAGE));
+
+const cached = (request: Request | string): Promise<Response | undefined> =>
+  caches.match(request, { cacheName: CACHE, ignoreVary: true });
 
 /** Fetches the page from the node; falls back to the cached page, which matches the cached files. */
 async function page(): Promise<Response> {
-  const kept = await caches.match(PAGE, { ignoreVary: true });
+  const kept = await cached(PAGE);
   try {
     const response = await fetch(PAGE, kept ? { signal: AbortSignal.timeout(TIMEOUT_MS) } : {});
     return response.ok ? response : (kept ?? response);
@@ -53,26 +58,36 @@ async function page(): Promise<Response> {
 }
 
 async function file(request: Request): Promise<Response> {
-  return (await caches.match(request, { ignoreVary: true })) ?? fetch(request);
+  return (await cached(request)) ?? fetch(request);
 }
 
-scope.addEventListener('install', event =>
-  event.waitUntil(caches.open(CACHE).then(cache => cache.addAll([PAGE, ...FILES]))),
-);
+/**
+ * Caches the page and its files. The node also serves this script in place of any worker that another program has left
+ * behind. Such a scope has no files, and the installation must succeed there, or the browser would keep the old worker.
+ */
+async function install(): Promise<void> {
+  try {
+    await (await caches.open(CACHE)).addAll([PAGE, ...URLS]);
+  } catch (e) {
+    if ((await fetch(`${PAGE}client/manifest.webmanifest`)).status !== 404) throw e;
+  }
+}
+
+scope.addEventListener('install', event => event.waitUntil(install()));
 
 // Deletes the files of earlier versions: no page that needs them is open any more.
 scope.addEventListener('activate', event =>
   event.waitUntil(
     caches.open(CACHE).then(async cache => {
       for (const request of await cache.keys()) {
-        if (![PAGE, ...FILES].includes(new URL(request.url).pathname)) await cache.delete(request);
+        if (![PAGE, ...URLS].includes(request.url)) await cache.delete(request);
       }
     }),
   ),
 );
 
 scope.addEventListener('fetch', event => {
-  if (isKept(event.request)) event.respondWith(event.request.mode === 'navigate' ? page() : file(event.request));
+  if (isCached(event.request)) event.respondWith(event.request.mode === 'navigate' ? page() : file(event.request));
 });
 
 scope.addEventListener('message', event => {
@@ -83,12 +98,18 @@ scope.addEventListener('message', event => {
   }
 });
 
+/** The tabs that show this node's page. The browser lists all tabs of the origin. */
+async function openPages(): Promise<Client[]> {
+  const tabs = await scope.clients.matchAll({ type: 'window', includeUncontrolled: true });
+  return tabs.filter(({ url }) => withoutQuery(url) === PAGE);
+}
+
 /** The conversation to show once the new page has loaded. */
 let chatToOpen: string | undefined;
 
 /** Opens the conversation of a notification; the notification's tag is the chat id. */
 async function show(chat: string): Promise<void> {
-  const [client] = await scope.clients.matchAll({ type: 'window', includeUncontrolled: true });
+  const [client] = await openPages();
   if (client) {
     client.postMessage({ chat });
     await client.focus();
@@ -105,13 +126,13 @@ scope.addEventListener('notificationclick', event => {
 });
 
 /** The tag of the push notification, which belongs to no conversation. */
-const SOMETHING_NEW = 'new';
+const SOMETHING_NEW = scopedName('new', BASE);
 
 /** Shows a generic notification, since only the page can read the sender and the text. */
 async function announce(): Promise<void> {
-  const pages = await scope.clients.matchAll({ type: 'window', includeUncontrolled: true });
+  const pages = await openPages();
   if (pages.some(({ visibilityState }) => visibilityState === 'visible')) return;
-  const title = await caches.match('/notification');
+  const title = await caches.match(TITLE_KEY, { cacheName: titleCache(BASE) });
   // Replaces the previous notification, and alerts the user again.
   const options = { tag: SOMETHING_NEW, renotify: true };
   await scope.registration.showNotification(title ? await title.text() : 'New messages', options);

@@ -28,7 +28,7 @@ export class Device {
 
   private constructor(
     private readonly name: string,
-    readonly page: URL,
+    readonly base: URL,
     private readonly db: Database,
     private readonly tabs: Tabs<WriteNotice>,
     readonly store: Store,
@@ -47,10 +47,10 @@ export class Device {
     });
   }
 
-  static async open(name: string, page: URL, arrived: (arrival: Arrival) => void): Promise<Device> {
+  static async open(name: string, base: URL, arrived: (arrival: Arrival) => void): Promise<Device> {
     const tabs = new Tabs<WriteNotice>(name);
     const db = await Database.open(name, () => device.gone());
-    const device: Device = new Device(name, page, db, tabs, new Store(db, tabs), arrived);
+    const device: Device = new Device(name, base, db, tabs, new Store(db, tabs), arrived);
     await device.load();
     return device;
   }
@@ -89,7 +89,7 @@ export class Device {
   }
 
   private begin(account: Account): void {
-    this.user.value = User.of(account, this.store, this.page, this.arrived);
+    this.user.value = User.of(account, this.store, this.base, this.arrived);
     this.phase.value = 'ready';
   }
 
@@ -118,7 +118,7 @@ export class Device {
     const silent = this.endPush();
     this.tabs.broadcast({ removed: true });
     this.gone();
-    await Promise.all([deleteDB(this.name), silent.then(forgetPage)]);
+    await Promise.all([deleteDB(this.name), silent.then(() => forgetPage(this.base))]);
   }
 
   private async endPush(): Promise<void> {

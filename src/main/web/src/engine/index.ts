@@ -1,5 +1,6 @@
 /** The engine: everything that the page shows and does, without HTML. */
 import { computed } from '@preact/signals';
+import { pageBase, scopedName } from '../base-url';
 import type { Arrival, Connection, Parley, Settings } from '../model';
 import { AccountActions } from './actions/account';
 import { PeopleActions } from './actions/people';
@@ -21,12 +22,12 @@ const DEFAULTS: Settings = {
 
 /**
  * Opens the engine with the data in this browser.
- * @param page the page's URL, whose origin is the node
+ * @param base the node's base URL, which ends with a slash
  * @param name the name of the database
  */
-export async function openParley(page = new URL(location.href), name = 'parley'): Promise<Parley> {
+export async function openParley(base = pageBase(), name = scopedName('parley', base)): Promise<Parley> {
   const listeners = new Set<(arrival: Arrival) => void>();
-  const device = await Device.open(name, page, arrival => listeners.forEach(listener => listener(arrival)));
+  const device = await Device.open(name, base, arrival => listeners.forEach(listener => listener(arrival)));
   const { tables } = device.store;
   const user = () => device.user.value;
   const search = new Search(user);
@@ -42,7 +43,7 @@ export async function openParley(page = new URL(location.href), name = 'parley')
     }),
     connection: computed((): Connection => {
       const { state, catchingUp, equal } = status.value;
-      return { state, catchingUp, nodes: 1 + equal.length, origin: originOf(page) };
+      return { state, catchingUp, nodes: 1 + equal.length, origin: originOf(base) };
     }),
     conversations: computed(() => user()?.conversations.accepted.value ?? []),
     newPeople: computed(() => user()?.conversations.requests.value ?? []),
@@ -64,7 +65,7 @@ export async function openParley(page = new URL(location.href), name = 'parley')
     ]),
     update: keepPage(computed(() => status.value.state === 'live')),
     account: new AccountActions(device),
-    people: new PeopleActions(user, page),
+    people: new PeopleActions(user, base),
     groups: {
       create: async (...args) => (await groups()).create(...args),
       add: async (...args) => (await groups()).add(...args),
@@ -86,6 +87,6 @@ export async function openParley(page = new URL(location.href), name = 'parley')
       return () => listeners.delete(listener);
     },
     report: () =>
-      JSON.stringify({ phase: device.phase.peek(), connection: status.peek(), origin: originOf(page) }, undefined, 2),
+      JSON.stringify({ phase: device.phase.peek(), connection: status.peek(), origin: originOf(base) }, undefined, 2),
   };
 }

@@ -50,7 +50,7 @@ export class User {
 
   private constructor(
     readonly session: Session,
-    private readonly page: URL,
+    private readonly base: URL,
     arrived: (arrival: Arrival) => void,
   ) {
     this.people = new People(session);
@@ -82,10 +82,10 @@ export class User {
     );
   }
 
-  static of(account: Account, store: Store, page: URL, arrived: (arrival: Arrival) => void): User {
-    const api = new Api(page.origin, keySigner(unhex(account.key)));
+  static of(account: Account, store: Store, base: URL, arrived: (arrival: Arrival) => void): User {
+    const api = new Api(base.href, keySigner(unhex(account.key)));
     const background = (work: Promise<unknown>): void => void work.catch(e => user.failed(e));
-    const user: User = new User({ self: account.address, store, api, background }, page, arrived);
+    const user: User = new User({ self: account.address, store, api, background }, base, arrived);
     background(user.run());
     return user;
   }
@@ -104,7 +104,7 @@ export class User {
       locked: false,
       push,
       ...(!copied && this.copyDue()),
-      invitation: invitationOf(address, this.page),
+      invitation: invitationOf(address, this.base),
     };
   });
 

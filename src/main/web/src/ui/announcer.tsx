@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { pageBase } from '../base-url';
 import type { Arrival, ChatId, Parley } from '../model';
 import { useParley } from './shared/context';
 import { nameOf, titleOf } from './shared/person';
@@ -10,7 +11,7 @@ import { line } from './shared/descriptions';
 /** On phones the service worker must show notifications, and open the conversation when one is pressed. */
 async function showNotification(title: string, body: string, chat: ChatId): Promise<void> {
   const worker = await navigator.serviceWorker?.getRegistration();
-  if (worker) return worker.showNotification(title, { body, tag: chat });
+  if (worker?.scope === pageBase().href) return worker.showNotification(title, { body, tag: chat });
   const notification = new Notification(title, { body, tag: chat });
   notification.onclick = () => {
     window.focus();

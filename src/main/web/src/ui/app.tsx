@@ -42,7 +42,7 @@ function App({ parley }: { parley: Parley }): JSX.Element | null {
 /** Routes by the URL fragment: the operator's page, an invitation, or a device code. It only navigates, and changes no data. */
 function openLink(parley: Parley): void {
   if (!location.hash) return;
-  const by = parley.people.readInvitation(location.href);
+  const by = parley.people.readInvitation(location.hash);
   if (location.hash === '#operator') replace({ at: 'operator' });
   else if (location.hash.startsWith('#device=')) replace({ at: 'joining', link: location.href });
   else if (by && by !== parley.me.value?.address) replace({ at: 'invited', by });

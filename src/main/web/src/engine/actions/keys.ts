@@ -33,7 +33,7 @@ export class KeyActions {
 
   /** Refuses plain HTTP from another machine: others in the network could steal the secrets entered here. */
   private requireSafePage(): void {
-    if (originOf(this.device.page) === 'exposed') throw new Refusal({ code: 'exposed' });
+    if (originOf(this.device.base) === 'exposed') throw new Refusal({ code: 'exposed' });
   }
 
   async startWithWallet(name: string): Promise<void> {
@@ -122,12 +122,12 @@ export class KeyActions {
   async offerDevice(): Promise<DeviceOffer> {
     this.requireSafePage();
     const { key, entropy, secrets, copied } = this.stored;
-    return Offer.start(this.device.page, JSON.stringify({ key, entropy, line: secrets.at(-1), copied }));
+    return Offer.start(this.device.base, JSON.stringify({ key, entropy, line: secrets.at(-1), copied }));
   }
 
   async joinDevice(code: string, show: (digits: string) => void): Promise<void> {
     this.requireSafePage();
-    const { key, entropy, line, copied } = JSON.parse(await join(this.device.page.origin, parseCode(code), show));
+    const { key, entropy, line, copied } = JSON.parse(await join(this.device.base, parseCode(code), show));
     await this.account.begin(
       { key: unhex(key), ...(entropy && { entropy: unhex(entropy) }) },
       { secrets: line ? [line] : [], copied },

@@ -15,7 +15,7 @@ const FRESH_MS = 60_000;
 export class PeopleActions implements People {
   constructor(
     private readonly user: () => User | undefined,
-    private readonly page: URL,
+    private readonly base: URL,
   ) {}
 
   private get present(): User {
@@ -34,7 +34,7 @@ export class PeopleActions implements People {
 
   /** Looks up a person with a throwaway key: an invited visitor has no key yet, and nodes answer only signed requests. */
   private async lookAsNobody(address: Address): Promise<Person> {
-    const api = new Api(this.page.origin, keySigner(newPrivateKey()));
+    const api = new Api(this.base.href, keySigner(newPrivateKey()));
     const identity = await api.get<WireIdentity>(`/identity/${address}`).catch(() => undefined);
     if (identity) checkIdentity(identity, Date.now());
     const isHis = identity?.address === address;

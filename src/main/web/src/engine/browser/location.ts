@@ -10,11 +10,12 @@ export function originOf({ protocol, hostname }: Pick<URL, 'protocol' | 'hostnam
 }
 
 /** The user's invitation: a link, or only the address if the link would point to localhost. */
-export const invitationOf = (address: Address, page: URL): string =>
-  originOf(page) === 'this_machine' ? address : `${page.origin}/#${address}`;
+export const invitationOf = (address: Address, base: URL): string =>
+  originOf(base) === 'this_machine' ? address : `${base.href}#${address}`;
 
-/** The first address in a text, undefined if there is none. */
+/** The address after the `#` of a link, or else the first one in a text; undefined if there is none. */
 export function addressIn(text: string): Address | undefined {
-  const found = /(?<![0-9a-z])0x[0-9a-f]{40}(?![0-9a-z])/.exec(text.toLowerCase())?.[0];
+  const all = text.toLowerCase().match(/(?<![0-9a-z])0x[0-9a-f]{40}(?![0-9a-z])/g);
+  const found = all?.find(address => text.toLowerCase().includes(`#${address}`)) ?? all?.[0];
   return isAddress(found) ? found : undefined;
 }

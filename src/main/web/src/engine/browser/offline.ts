@@ -1,7 +1,9 @@
 /** Caches the page for offline use with a service worker. Browsers don't allow one over plain HTTP from another machine. */
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
+import { filesCache, titleCache } from '../../base-url';
 
-const WORKER = '/worker.js';
+/** Relative to the page, so that the worker's scope is the node's base URL. */
+const WORKER = 'worker.js';
 
 interface Policies {
   createPolicy(name: string, rules: { createScriptURL: () => string }): { createScriptURL(input: string): string };
@@ -17,12 +19,18 @@ function workerAddress(): string {
 
 const workers = (): ServiceWorkerContainer | undefined => globalThis.navigator?.serviceWorker;
 
+/** The registration of this node's worker. The browser may name another one, whose scope contains the node's. */
+export async function ownRegistration(base: string): Promise<ServiceWorkerRegistration | undefined> {
+  const registration = await workers()?.getRegistration(base);
+  return registration?.scope === base ? registration : undefined;
+}
+
 /** Installs the worker. The signal gets a function that loads a newer version, as soon as the browser has one. */
 export function keepPage(isConnected: ReadonlySignal<boolean>): ReadonlySignal<(() => void) | undefined> {
   const update = signal<(() => void) | undefined>(undefined);
   const container = workers();
-  const offer = (worker: ServiceWorker | null): void => {
-    if (worker?.state !== 'installed' || !container!.controller) return;
+  const offer = (worker: ServiceWorker | null, { active }: ServiceWorkerRegistration): void => {
+    if (worker?.state !== 'installed' || !active || active !== container!.controller) return;
     update.value = () => {
       container!.addEventListener('controllerchange', () => location.reload(), { once: true });
       worker.postMessage('update');
@@ -31,14 +39,14 @@ export function keepPage(isConnected: ReadonlySignal<boolean>): ReadonlySignal<(
   container
     ?.register(workerAddress())
     .then(registration => {
-      offer(registration.waiting);
+      offer(registration.waiting, registration);
       // Checks for an update after each reconnect: the node may have been upgraded.
       effect(() => {
         if (isConnected.value) registration.update().catch(() => undefined);
       });
       registration.addEventListener('updatefound', () => {
         const worker = registration.installing;
-        worker?.addEventListener('statechange', () => offer(worker));
+        worker?.addEventListener('statechange', () => offer(worker, registration));
       });
     })
     // The page works without the worker, but not offline.
@@ -46,9 +54,8 @@ export function keepPage(isConnected: ReadonlySignal<boolean>): ReadonlySignal<(
   return update;
 }
 
-/** Deletes the page and its worker from the browser. */
-export async function forgetPage(): Promise<void> {
-  const registrations = (await workers()?.getRegistrations()) ?? [];
-  await Promise.all(registrations.map(registration => registration.unregister()));
-  if ('caches' in globalThis) await Promise.all((await caches.keys()).map(name => caches.delete(name)));
+/** Deletes the page and its worker from the browser. Other nodes and applications of the same origin keep theirs. */
+export async function forgetPage(base: URL): Promise<void> {
+  await (await ownRegistration(base.href))?.unregister();
+  if ('caches' in globalThis) await Promise.all([caches.delete(filesCache(base)), caches.delete(titleCache(base))]);
 }

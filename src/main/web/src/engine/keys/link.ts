@@ -60,9 +60,9 @@ class TemporaryUser {
   readonly address: Address;
   private readonly api: Api;
 
-  constructor(origin: string, key: Uint8Array) {
+  constructor(base: URL, key: Uint8Array) {
     this.address = addressOf(key);
-    this.api = new Api(origin, keySigner(key));
+    this.api = new Api(base.href, keySigner(key));
   }
 
   async send(to: Address, control: Uint8Array): Promise<void> {
@@ -131,16 +131,16 @@ export class Offer implements DeviceOffer {
   readonly problem = signal<Problem | null>(null);
 
   private constructor(
-    page: URL,
+    base: URL,
     private readonly keys: string,
   ) {
-    this.rendezvous = new TemporaryUser(page.origin, rendezvousKey(this.secret));
-    if (originOf(page) === 'https') this.link = `${page.origin}/#device=${hex(this.secret)}`;
+    this.rendezvous = new TemporaryUser(base, rendezvousKey(this.secret));
+    if (originOf(base) === 'https') this.link = `${base.href}#device=${hex(this.secret)}`;
   }
 
   /** Fails if the node does not answer: a code would be useless then. */
-  static async start(page: URL, keys: string): Promise<Offer> {
-    const offer = new Offer(page, keys);
+  static async start(base: URL, keys: string): Promise<Offer> {
+    const offer = new Offer(base, keys);
     await offer.look().catch(refuse);
     void offer.watch();
     return offer;
@@ -210,9 +210,9 @@ export class Offer implements DeviceOffer {
 }
 
 /** Requests the keys for the new device, and waits until the user has agreed on the other one. `show` gets the digits to compare. */
-export async function join(origin: string, code: Uint8Array, show: (digits: string) => void): Promise<string> {
+export async function join(base: URL, code: Uint8Array, show: (digits: string) => void): Promise<string> {
   const own = x25519.keygen();
-  const self = new TemporaryUser(origin, newPrivateKey());
+  const self = new TemporaryUser(base, newPrivateKey());
   const rendezvous = addressOf(rendezvousKey(code));
   await self.send(rendezvous, concat(own.publicKey, proof(code, own.publicKey, self.address))).catch(refuse);
   show(digitsOf(code, own.publicKey));

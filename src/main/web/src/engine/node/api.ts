@@ -64,8 +64,9 @@ export class Api {
   private info: Promise<NodeInfo> | undefined;
   private clockError = 0;
 
+  /** @param base the node's base URL. Paths are appended to it, and are signed without it. */
   constructor(
-    private readonly base: string,
+    readonly base: string,
     readonly signer: Signer,
   ) {}
 
@@ -173,7 +174,7 @@ export class Api {
   private async fetch(path: string, init: RequestInit): Promise<Response> {
     let response: Response;
     try {
-      response = await fetch(this.base + path, {
+      response = await fetch(this.base.replace(/\/$/, '') + path, {
         cache: 'no-store',
         credentials: 'omit',
         redirect: 'error',

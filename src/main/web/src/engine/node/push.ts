@@ -2,13 +2,16 @@
 import type { Problem } from '../../model';
 import { Refusal } from '../../model';
 import { type Api, ApiError } from './api';
+import { ownRegistration } from '../browser/offline';
 import { equal, unbase64 } from '../bytes';
 import { problemOf } from '../outbox';
 import type { Session } from '../session';
 
 /** The browser's subscription for the node with this key. A subscription for another key is replaced. */
-async function subscription(applicationServerKey: Uint8Array<ArrayBuffer>): Promise<PushSubscription> {
-  const { pushManager: push } = await navigator.serviceWorker.ready;
+async function subscription(base: string, applicationServerKey: Uint8Array<ArrayBuffer>): Promise<PushSubscription> {
+  await navigator.serviceWorker.ready;
+  const push = (await ownRegistration(base))?.pushManager;
+  if (!push) throw new DOMException('no service worker', 'InvalidStateError');
   const old = await push.getSubscription();
   const key = old?.options.applicationServerKey;
   if (old && key && equal(new Uint8Array(key), applicationServerKey)) return old;
@@ -19,7 +22,10 @@ async function subscription(applicationServerKey: Uint8Array<ArrayBuffer>): Prom
 /** Subscribes. This is idempotent: the node returns the same id for the same subscription. */
 async function subscribe(api: Api): Promise<string> {
   const { key } = await api.get<{ key: string }>('/push');
-  const { endpoint } = await subscription(Uint8Array.from(unbase64(key.replaceAll('-', '+').replaceAll('_', '/'))));
+  const { endpoint } = await subscription(
+    api.base,
+    Uint8Array.from(unbase64(key.replaceAll('-', '+').replaceAll('_', '/'))),
+  );
   return (await api.post<{ id: string }>('/push', { endpoint })).id;
 }
 
@@ -64,7 +70,7 @@ export async function stop({ api, store }: Session): Promise<void> {
 /** Unsubscribes without waiting for the node, which may be down. The push service then refuses the node's next push. */
 export async function end(api: Api, id: string | undefined): Promise<void> {
   if (id) api.request('DELETE', `/push/${encodeURIComponent(id)}`, '', { keepalive: true }).catch(() => undefined);
-  const registration = await navigator.serviceWorker.getRegistration();
+  const registration = await ownRegistration(api.base);
   await registration?.pushManager
     .getSubscription()
     .then(old => old?.unsubscribe())

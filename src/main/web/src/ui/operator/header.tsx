@@ -11,15 +11,15 @@ export function SiteHeader(): JSX.Element {
   };
   return (
     <header class="site">
-      <a class="wordmark" href="/" onClick={toChat}>
+      <a class="wordmark" href="./" onClick={toChat}>
         <Logo />
         <span>Parley</span>
       </a>
       <nav aria-label={t('site')}>
-        <a href="/" onClick={toChat}>
+        <a href="./" onClick={toChat}>
           {t('chat')}
         </a>
-        <a href="/docs">{t('docs')}</a>
+        <a href="docs">{t('docs')}</a>
         <a href="#operator" aria-current="page">
           {t('operator')}
         </a>

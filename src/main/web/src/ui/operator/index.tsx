@@ -81,7 +81,7 @@ function WrongClock({ aheadMs }: { aheadMs: number }): JSX.Element {
       <p>{t('clock.node.text')}</p>
       <p>
         <strong>{t('remedy')}:</strong> {t('clock.node.remedy')}{' '}
-        <a href="/docs/run/problems#a-node-lags-behind">{t('problem.help')}</a>
+        <a href="docs/run/problems#a-node-lags-behind">{t('problem.help')}</a>
       </p>
     </section>
   );

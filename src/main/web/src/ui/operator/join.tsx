@@ -24,7 +24,7 @@ export function Join({ addresses }: { addresses: readonly string[] }): JSX.Eleme
           </p>
           {ONLY_HERE.test(best) && <p class="small quiet">{t('join.local')}</p>}
           <p class="small quiet">
-            {t('join.risk')} <a href="/docs/run/network#let-others-join">{t('join.help')}</a>
+            {t('join.risk')} <a href="docs/run/network#let-others-join">{t('join.help')}</a>
           </p>
           <div class="pair">
             <CopyButton text={best} />

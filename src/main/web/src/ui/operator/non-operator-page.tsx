@@ -14,7 +14,7 @@ export function NonOperatorPage({ controls, claimable }: { controls: Operator; c
       {claimable ? <EnterCode controls={controls} /> : <AskOperator />}
       <p class="small quiet">{t('stranger.why')}</p>
       <p class="small">
-        <a href="/docs/run/operator">{t('stranger.help')}</a>
+        <a href="docs/run/operator">{t('stranger.help')}</a>
       </p>
     </div>
   );

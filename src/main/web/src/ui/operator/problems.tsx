@@ -54,7 +54,7 @@ function Problem({ problem }: { problem: NodeProblem }): JSX.Element {
       <p>{known?.reason ? fill(known.reason, figures(problem.values)) : inEnglish(problem.reason)}</p>
       <p>
         <strong>{t('remedy')}:</strong> {known?.remedy ?? inEnglish(problem.remedy)}{' '}
-        {problem.help && <a href={problem.help}>{t('problem.help')}</a>}
+        {problem.help && <a href={`./${problem.help.replace(/^\//, '')}`}>{t('problem.help')}</a>}
       </p>
     </>
   );

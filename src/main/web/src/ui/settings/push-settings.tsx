@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect, useId } from 'preact/hooks';
+import { pageBase, TITLE_KEY, titleCache } from '../../base-url';
 import { Refusal } from '../../model';
 import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
@@ -21,7 +22,7 @@ function Choice(): JSX.Element {
   const title = t('push.title');
   // The service worker has no texts, and cannot read which language the user has chosen.
   useEffect(() => {
-    void caches.open('notification').then(cache => cache.put('/notification', new Response(title)));
+    void caches.open(titleCache(pageBase())).then(cache => cache.put(TITLE_KEY, new Response(title)));
   }, [title]);
   const change = async (): Promise<void> => {
     if (!on && (await Notification.requestPermission()) !== 'granted') throw new Refusal({ code: 'push_forbidden' });

@@ -31,7 +31,7 @@ export function Settings(): JSX.Element {
       <section>
         <h2>{t('help')}</h2>
         <p class="pair">
-          <a href="/docs">{t('help.docs')}</a>
+          <a href="docs">{t('help.docs')}</a>
           <a href="#operator">{t('help.node')}</a>
           <CopyButton text={parley.report()} label={t('help.report')} />
         </p>

@@ -92,6 +92,13 @@ class BrowserIT {
   }
 
   @Test
+  void the_page_works_below_a_path_prefix() throws Exception {
+    try (TestNode node = TestNode.start(directory.resolve("data"))) {
+      run("prefix", Map.of("PARLEY_NODE", node.url().resolve("/").toString()));
+    }
+  }
+
+  @Test
   void people_read_the_documentation_of_a_node() throws Exception {
     try (TestNode node = TestNode.start(directory.resolve("data"))) {
       run("docs", Map.of("PARLEY_NODE", node.url().resolve("/").toString()));

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The web client is alone on its origin, and runs nothing but its own scripts. */
 class PagePolicyTest {
 
-  private static final Pattern FILE = Pattern.compile("(?:href|src)=\"(/client/[^\"]+)\"");
+  private static final Pattern FILE = Pattern.compile("(?:href|src)=\"(client/[^\"]+)\"");
 
   @AutoClose
   private static final TestNode node = TestNode.with(new FaultyStore(), TestNode.options());
@@ -70,7 +70,7 @@ class PagePolicyTest {
   @Test
   void files_with_a_hash_in_their_name_are_cached_for_a_year() {
     Matcher files = FILE.matcher(get("/", Map.of()).body());
-    for (String path : files.results().map(file -> file.group(1)).toList()) {
+    for (String path : files.results().map(file -> "/" + file.group(1)).toList()) {
       Reply file = get(path, Map.of());
       assertThat(file.status()).as(path).isEqualTo(200);
       boolean isHashed = path.matches(".*-[0-9A-Z]{8}\\..*");
