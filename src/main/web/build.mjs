@@ -12,7 +12,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { loadTogether } from './lazy-bundle.mjs';
+import { bundleLazyModules } from './lazy-bundle.mjs';
 
 const home = dirname(fileURLToPath(import.meta.url));
 
@@ -91,7 +91,7 @@ async function build(directory) {
     outdir: directory,
     jsx: 'automatic',
     jsxImportSource: 'preact',
-    plugins: [loadTogether(join(home, 'src'))],
+    plugins: [bundleLazyModules(join(home, 'src'))],
   });
   const outputs = Object.entries(metafile.outputs).map(([path, output]) => ({
     name: basename(path),

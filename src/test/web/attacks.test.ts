@@ -28,7 +28,7 @@ import {
   type WireOp,
 } from 'engine/wire';
 import type { Address, Chat, Parley, Refusal } from 'model';
-import { cable } from './proxy';
+import { startProxy } from './proxy';
 import { browser, closeAll, dialog, nodes, person, texts, until } from './people';
 
 after(closeAll);
@@ -63,7 +63,7 @@ async function victim(context: TestContext) {
   const answers = new Map<string, unknown>();
   let events: ServerResponse | undefined;
   const tell = (type: string, data: string) => events!.write(`event: ${type}\ndata: ${data}\n\n`);
-  const link = await cable(nodes[0]!, ({ url = '' }, response) => {
+  const link = await startProxy(nodes[0]!, ({ url = '' }, response) => {
     if (url.startsWith('/events')) {
       events = response.writeHead(200, { 'Content-Type': 'text/event-stream' });
       tell('ready', '{}');
@@ -169,7 +169,7 @@ test('a removed member gets no key from somebody who missed the removal', async 
 test('a removed member is not taken along when somebody who missed the removal renews the group', async context => {
   const { ada, id, remaining } = await missedRemoval(context);
 
-  const next = await openGroup(ada, await ada.groups.moveOn(id, []));
+  const next = await openGroup(ada, await ada.groups.recreate(id, []));
 
   assert.deepEqual(next.members.value.map(({ person }) => person.address).sort(), remaining);
 });
@@ -245,7 +245,7 @@ test('plain text is offered for a missing key only when the node has caught up',
 
 test('a key that the node refused is published again, so that nobody is offered plain text', async context => {
   let refuses = true;
-  const link = await cable(nodes[0]!, ({ method }, response) => {
+  const link = await startProxy(nodes[0]!, ({ method }, response) => {
     if (method !== 'PUT' || !refuses) return false;
     response.writeHead(401).end('{"code":"wrong_node"}');
     return true;
@@ -409,7 +409,7 @@ test('a key reset replaces an identity from a device whose clock is ahead', asyn
 
 test('a change of a group that the node cannot apply fails with its reason', async context => {
   let code = '';
-  const link = await cable(nodes[0]!, ({ method, url = '' }, response) => {
+  const link = await startProxy(nodes[0]!, ({ method, url = '' }, response) => {
     if (method !== 'POST' || !url.endsWith('/ops') || !code) return false;
     response.writeHead(code === 'group_frozen' ? 409 : 503).end(JSON.stringify({ code }));
     return true;
@@ -571,7 +571,7 @@ test('an event that keeps failing does not hold up the events of other chats', a
   const chat = { chat_id: '1'.repeat(64), kind: 'group' } as const;
   let events: WireMessage[] = [];
   let stream: ServerResponse | undefined;
-  const link = await cable(nodes[0]!, ({ url = '' }, response) => {
+  const link = await startProxy(nodes[0]!, ({ url = '' }, response) => {
     if (url.includes('/ops')) return !!response.writeHead(503).end('{"code":"overloaded"}');
     if (!url.startsWith('/events')) return false;
     stream = response.writeHead(200, { 'Content-Type': 'text/event-stream' });
@@ -669,11 +669,11 @@ for (const [what, piece] of [
 test('names that look alike are all marked, even if the imitator was met first and is verified', async () => {
   const [ben, ada, imitator] = await Promise.all([person('Ben'), person('Ada'), person('\u0410d\u0430')]);
   const [real, other] = [ada.me.value!.address, imitator.me.value!.address];
-  assert.equal((await ben.people.look(other)).tail, undefined);
+  assert.equal((await ben.people.lookUp(other)).tail, undefined);
   await ben.people.setChecked(other, true);
 
   for (const address of [real, other]) {
-    const { tail } = await ben.people.look(address);
+    const { tail } = await ben.people.lookUp(address);
     assert.ok(tail && address.endsWith(tail));
   }
 });

@@ -2,20 +2,20 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { after, describe, test } from 'node:test';
 import { openDB } from 'idb';
-import { cable } from './proxy';
+import { startProxy } from './proxy';
 import { browser, closeAll, dialog, nodes, person, texts, until } from './people';
 
 after(closeAll);
 
 describe('a device', { skip: nodes.length === 0 }, () => {
   test('without a connection keeps what is written, and sends it once it is back', async () => {
-    const link = await cable(nodes[0]!);
+    const link = await startProxy(nodes[0]!);
     const [ada, ben] = [await person('Ada', link.url), await person('Ben')];
     const chat = await dialog(ada, ben);
     await chat.send({ text: 'one' });
     await until(() => chat.messages.value[0]?.delivery?.state === 'sent', 'the first message is sent');
 
-    link.set(false);
+    link.setConnected(false);
     await until(() => ada.connection.value.state === 'offline', 'that the connection is lost');
     const two = await chat.send({ text: 'two' });
     await chat.send({ text: 'three', replyTo: two });
@@ -24,7 +24,7 @@ describe('a device', { skip: nodes.length === 0 }, () => {
     const atBen = await dialog(ben, ada);
     await atBen.send({ text: 'meanwhile' });
 
-    link.set(true);
+    link.setConnected(true);
     await until(() => texts(atBen).includes('three'), 'all messages');
     await until(() => texts(chat).includes('meanwhile'), 'what was missed');
     assert.deepEqual(texts(atBen).sort(), ['meanwhile', 'one', 'three', 'two']);
@@ -35,7 +35,7 @@ describe('a device', { skip: nodes.length === 0 }, () => {
 
   test('with a connection does not say that its queued messages wait for one', async context => {
     // The first message gets no answer.
-    const link = await cable(nodes[0]!, ({ method, url = '' }) => method === 'POST' && url.endsWith('/messages'));
+    const link = await startProxy(nodes[0]!, ({ method, url = '' }) => method === 'POST' && url.endsWith('/messages'));
     context.after(() => link.close());
     const chat = await dialog(await person('Ada', link.url), await person('Ben'));
 
@@ -52,7 +52,7 @@ describe('a device', { skip: nodes.length === 0 }, () => {
     const chat = await dialog(await person('Ada'), await person('Ben'));
 
     const sending = chat.send({ text: 'one' });
-    chat.keepDraft('tw');
+    chat.saveDraft('tw');
     await sending;
 
     assert.equal(chat.conversation.value.draft, 'tw');
@@ -61,7 +61,7 @@ describe('a device', { skip: nodes.length === 0 }, () => {
   test('follows the state of the network while it stays connected', async context => {
     const node = await (await fetch(`${nodes[0]}/node`)).json();
     let network = node.network;
-    const link = await cable(
+    const link = await startProxy(
       nodes[0]!,
       ({ url }, response) => url === '/node' && Boolean(response.end(JSON.stringify({ ...node, network }))),
     );

@@ -5,7 +5,7 @@ import { Api } from 'engine/node/api';
 import { secretOf, signingKey } from 'engine/keys/words';
 import { keySigner } from 'engine/signing';
 import type { Chat, Parley } from 'model';
-import { cable } from './proxy';
+import { startProxy } from './proxy';
 import { browser, closeAll, dialog, nodes, person, texts, until } from './people';
 
 after(closeAll);
@@ -189,14 +189,14 @@ test('a group goes on without its creator', async () => {
   const id = await ada.groups.create('group', 'Harbour crew', [addressOf(ben)]);
   const atAda = await openGroup(ada, id);
   await openGroup(ben, id);
-  const next = await ben.groups.moveOn(id, []);
+  const next = await ben.groups.recreate(id, []);
   await until(() => texts(atAda).includes('moved'), 'that the group has moved');
   assert.deepEqual(atAda.messages.value.at(-1)!.content, { type: 'moved', to: next });
 });
 
 test('a message to a group downloads no ops that the device has', async context => {
   const asked: string[] = [];
-  const link = await cable(nodes[0]!, ({ url = '' }) => {
+  const link = await startProxy(nodes[0]!, ({ url = '' }) => {
     if (url.includes('/ops?limit')) asked.push(url);
     return false;
   });

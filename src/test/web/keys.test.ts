@@ -9,7 +9,7 @@ import { parseCode, showCode } from 'engine/keys/link';
 import { newPassphrase, secretOf, signingKey, wordsOf } from 'engine/keys/words';
 import { addressOf, newPrivateKey } from 'engine/signing';
 import { type Parley, Refusal } from 'model';
-import { cable } from './proxy';
+import { startProxy } from './proxy';
 import { browser, closeAll, dialog, nodes, person, texts, until } from './people';
 import { vectors } from './vectors';
 
@@ -163,13 +163,13 @@ describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
   });
 
   test('is told that the node is down, and the code outlasts that', async context => {
-    const link = await cable(nodes[0]!);
+    const link = await startProxy(nodes[0]!);
     context.after(() => link.close());
     const ada = await person('Ada', link.url);
     const offer = await ada.account.offerDevice();
     context.after(() => offer.cancel());
 
-    link.set(false);
+    link.setConnected(false);
     await assert.rejects(ada.account.offerDevice(), refuses('offline'));
     await assert.rejects(
       (await browser(link.url)).account.joinDevice(offer.code, () => undefined),
@@ -177,7 +177,7 @@ describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
     );
     await until(() => offer.problem.value?.code === 'offline', 'that the node is down');
 
-    link.set(true);
+    link.setConnected(true);
     await until(() => !offer.problem.value, 'that the node is back');
     assert.deepEqual(offer.state.value, { step: 'waiting' });
   });

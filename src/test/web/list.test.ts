@@ -10,7 +10,7 @@ import { GroupWriter } from 'engine/group-writer';
 import { dialogId, readContent } from 'engine/records';
 import type { WireMessage } from 'engine/wire';
 import type { Conversation } from 'model';
-import { cable } from './proxy';
+import { startProxy } from './proxy';
 import { fill, sender } from './dialogs';
 import { browser, closeAll, nodes, person, until } from './people';
 
@@ -23,7 +23,7 @@ const textOf = ({ last }: Conversation): string | undefined =>
 async function newDevice(context: TestContext, dialogs: number, messages: number) {
   const filled = await fill(nodes[0]!, dialogs, messages);
   const requests: string[] = [];
-  const link = await cable(nodes[0]!, ({ url = '' }) => requests.push(url) < 0);
+  const link = await startProxy(nodes[0]!, ({ url = '' }) => requests.push(url) < 0);
   const name = randomUUID();
   const load = () => Device.open(name, new URL(link.url), () => undefined);
   let device = await load();
@@ -206,7 +206,7 @@ describe('the list of conversations', { skip: nodes.length === 0 }, () => {
 test('a flood of requests does not keep the accepted conversations from a new device', async context => {
   const { words } = await fill(nodes[0]!, 2, 1);
   // The flood is newer than the accepted conversations, and the node never gets to its end.
-  const link = await cable(nodes[0]!, ({ url = '' }, response) => {
+  const link = await startProxy(nodes[0]!, ({ url = '' }, response) => {
     const isFlood = url.startsWith('/conversations') && !url.includes('only=accepted');
     if (isFlood && !url.includes('after=')) response.end(JSON.stringify({ conversations: [], next: 'flood' }));
     return isFlood;

@@ -1,8 +1,8 @@
 import { createServer, type IncomingMessage, request, type ServerResponse } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
 
-/** A network between a browser and its node, which can be cut. What `answers` takes does not reach the node. */
-export async function cable(
+/** A proxy between a browser and its node, which can be disconnected. What `answers` takes does not reach the node. */
+export async function startProxy(
   node: string,
   answers: (request: IncomingMessage, response: ServerResponse) => boolean = () => false,
 ) {
@@ -29,7 +29,7 @@ export async function cable(
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve));
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
-    set(connected: boolean) {
+    setConnected(connected: boolean) {
       cut = !connected;
       if (cut) sockets.forEach(socket => socket.destroy());
     },

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { after, beforeEach, describe, test } from 'node:test';
-import { cable } from './proxy';
+import { startProxy } from './proxy';
 import { browser, closeAll, nodes, person, until } from './people';
 
 /** The push service of a browser, with one subscription at most. */
@@ -107,21 +107,21 @@ async function subscribedTab(node: string, name: string) {
   const tab = await browser(node, name);
   await tab.account.start('Ada');
   await until(() => tab.connection.value.state === 'live', 'the connection');
-  await tab.notifyClosed(true);
+  await tab.setPush(true);
   return tab;
 }
 
 describe('notifications while no page is open', { skip: nodes.length === 0, timeout: 60_000 }, () => {
   test('begin and end in the browser and at the node', async () => {
-    const link = await cable(nodes[0]!, pushes.answers);
+    const link = await startProxy(nodes[0]!, pushes.answers);
     const ada = await person('Ada', link.url);
     assert.equal(ada.me.value!.push, undefined);
-    await ada.notifyClosed(true);
+    await ada.setPush(true);
     assert.equal(ada.me.value!.push, '1');
     assert.deepEqual([...pushes.subscriptions], [['1', push.subscription!.endpoint]]);
     assert.deepEqual(Buffer.from(push.subscription!.options.applicationServerKey), pushes.key);
 
-    await ada.notifyClosed(false);
+    await ada.setPush(false);
     assert.equal(ada.me.value!.push, undefined);
     assert.equal(push.subscription, null);
     await eventually(() => pushes.subscriptions.size === 0);
@@ -129,9 +129,9 @@ describe('notifications while no page is open', { skip: nodes.length === 0, time
   });
 
   test('end when everything is removed from the browser', async () => {
-    const link = await cable(nodes[0]!, pushes.answers);
+    const link = await startProxy(nodes[0]!, pushes.answers);
     const ada = await person('Ada', link.url);
-    await ada.notifyClosed(true);
+    await ada.setPush(true);
     await ada.account.remove();
     assert.equal(push.subscription, null);
     await eventually(() => pushes.subscriptions.size === 0);
@@ -139,7 +139,7 @@ describe('notifications while no page is open', { skip: nodes.length === 0, time
   });
 
   test('go on with the new key of a node', async () => {
-    const link = await cable(nodes[0]!, pushes.answers);
+    const link = await startProxy(nodes[0]!, pushes.answers);
     const name = randomUUID();
     await subscribedTab(link.url, name);
     pushes.key = Buffer.from([4, 1, 2, 3]);
@@ -150,33 +150,33 @@ describe('notifications while no page is open', { skip: nodes.length === 0, time
   });
 
   test('stay off where the browser or the node refuses, and say why', async () => {
-    const link = await cable(nodes[0]!, pushes.answers);
+    const link = await startProxy(nodes[0]!, pushes.answers);
     const ada = await person('Ada', link.url);
     push.fails = new DOMException('denied', 'NotAllowedError');
-    await assert.rejects(ada.notifyClosed(true), { message: 'push_forbidden' });
+    await assert.rejects(ada.setPush(true), { message: 'push_forbidden' });
     push.fails = new DOMException('no service', 'AbortError');
-    await assert.rejects(ada.notifyClosed(true), { message: 'push_failed' });
+    await assert.rejects(ada.setPush(true), { message: 'push_failed' });
     push.fails = undefined;
     pushes.refuses = { status: 400, code: 'validation' };
-    await assert.rejects(ada.notifyClosed(true), { message: 'push_unknown' });
+    await assert.rejects(ada.setPush(true), { message: 'push_unknown' });
     pushes.refuses = { status: 429, code: 'rate_limited' };
-    await assert.rejects(ada.notifyClosed(true), { message: 'push_full' });
+    await assert.rejects(ada.setPush(true), { message: 'push_full' });
     assert.equal(push.subscription, null);
-    link.set(false);
-    await assert.rejects(ada.notifyClosed(true), { message: 'offline' });
+    link.setConnected(false);
+    await assert.rejects(ada.setPush(true), { message: 'offline' });
     assert.equal(ada.me.value!.push, undefined);
     link.close();
   });
 
   test('stay off if they are switched off while another tab renews them', async () => {
-    const link = await cable(nodes[0]!, pushes.answers);
+    const link = await startProxy(nodes[0]!, pushes.answers);
     const name = randomUUID();
     const tab = await subscribedTab(link.url, name);
     let tellKey = (): void => undefined;
     pushes.ready = new Promise(resolve => (tellKey = resolve));
     const next = await browser(link.url, name);
     await eventually(() => pushes.requests.filter(request => request === 'GET /push').length === 2);
-    await tab.notifyClosed(false);
+    await tab.setPush(false);
     tellKey();
     await eventually(
       () => pushes.requests.includes('DELETE /push/2') && pushes.subscriptions.size === 0 && push.subscription === null,
@@ -186,7 +186,7 @@ describe('notifications while no page is open', { skip: nodes.length === 0, time
   });
 
   test('are begun anew by the next page if the push service failed for a moment', async () => {
-    const link = await cable(nodes[0]!, pushes.answers);
+    const link = await startProxy(nodes[0]!, pushes.answers);
     const name = randomUUID();
     await subscribedTab(link.url, name);
     push.fails = new DOMException('no service', 'AbortError');

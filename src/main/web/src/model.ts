@@ -47,7 +47,7 @@ export interface Parley {
   search(text: string): void;
   change(settings: Partial<Settings>): void;
   /** Turns notifications on or off for the time when no page is open; `me.push` is set while they are on. */
-  notifyClosed(on: boolean): Promise<void>;
+  setPush(on: boolean): Promise<void>;
   /** Calls `listener` for each incoming live message, only in the tab that should announce it. */
   onArrival(listener: (arrival: Arrival) => void): () => void;
   /** Text of a bug report, without contents, names and keys. */
@@ -223,7 +223,7 @@ export interface Chat {
   offerKeys(to: Address): Promise<KeyOffer>;
   /** Dismisses a key request without an answer. */
   refuseKeys(to: Address): Promise<void>;
-  keepDraft(text: string): void;
+  saveDraft(text: string): void;
   /** Marks all messages up to this one as read. New people get no read receipt before `people.accept`. */
   markRead(message: MessageId): void;
   mute(muted: boolean): void;
@@ -438,7 +438,7 @@ export interface People {
   /** The address in an invitation or a text, undefined if there is none. */
   readInvitation(text: string): Address | undefined;
   /** Looks up a person at the node. The person is not notified. */
-  look(address: Address): Promise<Person>;
+  lookUp(address: Address): Promise<Person>;
   /** The conversation with this person, which may have no message yet. */
   dialog(address: Address): Promise<ChatId>;
   /** Moves a conversation from `newPeople` to the others. */
@@ -461,7 +461,7 @@ export interface Groups {
   rename(chat: ChatId, title: string): Promise<void>;
   leave(chat: ChatId): Promise<void>;
   /** Creates a new group with the same members except `without`, and announces it in the old group. */
-  moveOn(chat: ChatId, without: readonly Address[]): Promise<ChatId>;
+  recreate(chat: ChatId, without: readonly Address[]): Promise<ChatId>;
 }
 
 export interface Undo {

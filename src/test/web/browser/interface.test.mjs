@@ -113,7 +113,7 @@ test('messages that are typed faster than they are stored stay apart, and failed
     await page.locator('.own .text').getByText('no', { exact: true }).waitFor();
     assert.deepEqual(await calls(page), ['send ok', 'send yes', 'send no']);
     assert.equal(await page.locator('#composer').inputValue(), 'bad 1\nbad 2\nso');
-    await page.locator('.composer .trouble').waitFor();
+    await page.locator('.composer .error-message').waitFor();
   });
 });
 
@@ -153,7 +153,7 @@ test('notifications while Parley is closed begin when the browser allows them', 
     assert.ok(!(await closed(page).isChecked()));
     await closed(page).check();
     await closed(page).uncheck();
-    assert.deepEqual(await calls(page), ['notifyClosed true', 'notifyClosed false']);
+    assert.deepEqual(await calls(page), ['setPush true', 'setPush false']);
     await page.evaluate(() => (Notification.requestPermission = async () => 'denied'));
     await closed(page).click();
     await page.getByText('Your browser forbids notifications from this page.').waitFor();

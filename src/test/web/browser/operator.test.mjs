@@ -75,7 +75,7 @@ test('the keyboard alone finds out why a node lags behind, and blocks it', async
       ['compare', 'block'],
     );
     await page.keyboard.press('Escape');
-    await page.locator('.desk').waitFor();
+    await page.locator('.layout').waitFor();
   });
 });
 

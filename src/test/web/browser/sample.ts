@@ -207,7 +207,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
           scenes.get(id)!.messages.filter(one => one.id !== which),
         ),
       excess: words => Math.max(0, words.length - 1000),
-      keepDraft: draft => change(id, { draft }),
+      saveDraft: draft => change(id, { draft }),
       markRead: () => scenes.get(id)!.conversation.unread > 0 && change(id, { unread: 0 }),
       mute: muted => change(id, { muted }),
       asking,
@@ -299,11 +299,11 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
 
   const people: People = {
     readInvitation: words => /0x[0-9a-f]{40}/.exec(words)?.[0],
-    look: async address => PEOPLE.find(one => one.address === address) ?? { address, name: '' },
+    lookUp: async address => PEOPLE.find(one => one.address === address) ?? { address, name: '' },
     dialog: async address => {
       const there = [...scenes.values()].find(one => one.conversation.peer?.address === address);
       if (there) return there.conversation.id;
-      const peer = await people.look(address);
+      const peer = await people.lookUp(address);
       const id = chatWith(peer);
       accepted.add(id);
       put(scene({ id, peer }, []));
@@ -316,7 +316,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     },
     block: async address => {
       called('block', address);
-      blocked.value = [...blocked.value, await people.look(address)];
+      blocked.value = [...blocked.value, await people.lookUp(address)];
       hidden.value = [
         scene({ id: 'b10c'.repeat(16), kind: 'group', title: 'Bargains' }, [message(unnamed, Date.now(), 'Only today')])
           .conversation,
@@ -348,7 +348,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     undo: async (_, who) => ({ back: [unnamed], gone: [long], apply: async () => called('undo', who) }),
     rename: async (id, title) => change(id, { title }),
     leave: async id => change(id, { role: undefined }),
-    moveOn: async id => id,
+    recreate: async id => id,
   };
 
   const node = operatorOf('operator', calls);
@@ -397,8 +397,8 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     },
     change: changed => void (settings.value = { ...settings.value, ...changed }),
     update: signal(undefined),
-    notifyClosed: async on => {
-      called('notifyClosed', on);
+    setPush: async on => {
+      called('setPush', on);
       me.value = { ...me.value!, push: on ? 'here' : undefined };
     },
     onArrival: listener => {

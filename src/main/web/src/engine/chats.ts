@@ -202,7 +202,7 @@ export class Chats {
   }
 
   /** Sends the pending read positions of accepted conversations to the node. */
-  async tellReads(): Promise<void> {
+  async sendReadReceipts(): Promise<void> {
     for (const id of this.table.ids.peek()) {
       const chat = this.table.at(id).peek();
       if (!chat?.untold || !chat.accepted) continue;

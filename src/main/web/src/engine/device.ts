@@ -3,7 +3,7 @@ import { effect, type Signal, signal } from '@preact/signals';
 import { deleteDB } from 'idb';
 import type { Arrival } from '../model';
 import { Refusal } from '../model';
-import { forgetPage } from './browser/offline';
+import { removeWorker } from './browser/offline';
 import { Database } from './store/database';
 import type { Account } from './store/documents';
 import { Store, type WriteNotice } from './store/store';
@@ -118,7 +118,7 @@ export class Device {
     const silent = this.endPush();
     this.tabs.broadcast({ removed: true });
     this.gone();
-    await Promise.all([deleteDB(this.name), silent.then(() => forgetPage(this.base))]);
+    await Promise.all([deleteDB(this.name), silent.then(() => removeWorker(this.base))]);
   }
 
   private async endPush(): Promise<void> {

@@ -6,7 +6,7 @@ import { AccountActions } from './actions/account';
 import { PeopleActions } from './actions/people';
 import { Search } from './actions/search';
 import { Device } from './device';
-import { keepPage } from './browser/offline';
+import { installWorker } from './browser/offline';
 import { originOf } from './browser/location';
 import { CONNECTING } from './node/status';
 
@@ -63,7 +63,7 @@ export async function openParley(base = pageBase(), name = scopedName('parley', 
       ...(user()?.stores.value === false ? [{ code: 'storage_failed' } as const] : []),
       ...(user()?.opened.value?.isTooLarge ? [{ code: 'group_too_large' } as const] : []),
     ]),
-    update: keepPage(computed(() => status.value.state === 'live')),
+    update: installWorker(computed(() => status.value.state === 'live')),
     account: new AccountActions(device),
     people: new PeopleActions(user, base),
     groups: {
@@ -74,14 +74,14 @@ export async function openParley(base = pageBase(), name = scopedName('parley', 
       undo: async (...args) => (await groups()).undo(...args),
       rename: async (...args) => (await groups()).rename(...args),
       leave: async (...args) => (await groups()).leave(...args),
-      moveOn: async (...args) => (await groups()).moveOn(...args),
+      recreate: async (...args) => (await groups()).recreate(...args),
     },
     operate: async () => new (await import('./node/operator')).NodeOperator(user()!.session.api),
     open: async id => user()?.open(id),
     close: () => user()?.close(),
     search: text => search.search(text),
     change: settings => void tables.settings.change('settings', old => ({ ...DEFAULTS, ...old, ...settings })),
-    notifyClosed: async on => (await import('./node/push'))[on ? 'start' : 'stop'](user()!.session),
+    setPush: async on => (await import('./node/push'))[on ? 'start' : 'stop'](user()!.session),
     onArrival(listener) {
       listeners.add(listener);
       return () => listeners.delete(listener);

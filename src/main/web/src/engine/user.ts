@@ -46,7 +46,7 @@ export class User {
   private readonly end = new AbortController();
   private readonly sync: Sync;
   private leads = false;
-  private stopMeeting = (): void => undefined;
+  private stopWatchingPeople = (): void => undefined;
 
   private constructor(
     readonly session: Session,
@@ -174,18 +174,18 @@ export class User {
       status,
       conversation: this.conversations.at(id),
       group,
-      tellsReads: () => session.store.tables.settings.at('settings').peek()?.tellReads ?? true,
-      tellReads: () => session.background(chats.tellReads()),
+      readReceiptsAreOn: () => session.store.tables.settings.at('settings').peek()?.tellReads ?? true,
+      sendReadReceipts: () => session.background(chats.sendReadReceipts()),
     });
     this.opened.value = view;
-    this.stopMeeting();
-    this.stopMeeting = this.meet(() => group?.named.value ?? [chat.peer!]);
+    this.stopWatchingPeople();
+    this.stopWatchingPeople = this.watchPeople(() => group?.named.value ?? [chat.peer!]);
     await view.start();
     if (group) session.background(chats.askReads(id));
   }
 
   /** Fetches the identities of the people whom the open conversation names, also of those who join it later. Returns how to stop. */
-  private meet(named: () => readonly Address[]): () => void {
+  private watchPeople(named: () => readonly Address[]): () => void {
     const met = new Set<Address>();
     return effect(() => {
       // Requests may have failed, so everybody is looked at again on the next connection.
@@ -197,7 +197,7 @@ export class User {
   }
 
   close(): void {
-    this.stopMeeting();
+    this.stopWatchingPeople();
     this.opened.peek()?.close();
     this.opened.value = undefined;
   }

@@ -53,7 +53,7 @@ export function Announcer(): JSX.Element {
     return () => navigator.serviceWorker?.removeEventListener('message', pressed);
   }, []);
   return (
-    <p class="only-heard" role="log">
+    <p class="visually-hidden" role="log">
       {said}
     </p>
   );

@@ -4,12 +4,12 @@ import type { Parley } from '../model';
 import { Announcer } from './announcer';
 import { ParleyContext } from './shared/context';
 import { MainLayout } from './main-layout';
-import { later } from './shared/lazy';
+import { lazy } from './shared/lazy';
 import { replace } from './shared/route';
 import { preferred, setLanguage, t } from './shared/texts';
 import { Welcome } from './welcome/welcome';
 
-const Unlock = later(async () => (await import('./welcome/unlock')).Unlock);
+const Unlock = lazy(async () => (await import('./welcome/unlock')).Unlock);
 
 function App({ parley }: { parley: Parley }): JSX.Element | null {
   switch (parley.phase.value) {
@@ -21,7 +21,7 @@ function App({ parley }: { parley: Parley }): JSX.Element | null {
       return <Unlock />;
     case 'removed':
       return (
-        <main class="peter-ground">
+        <main class="splash">
           <div class="panel">
             <p class="wordmark">Parley</p>
             <h1>{t('removed')}</h1>

@@ -3,19 +3,19 @@ import { useEffect, useState } from 'preact/hooks';
 import { ChatPane } from './chat/chat';
 import { useParley } from './shared/context';
 import { Logo } from './shared/flag';
-import { later } from './shared/lazy';
+import { lazy } from './shared/lazy';
 import { List } from './list/list';
 import { route } from './shared/route';
 import { listenToKeys } from './shortcuts';
 import { t } from './shared/texts';
 
-const NewChat = later(async () => (await import('./new-chat/new-chat')).NewChat);
-const Create = later(async () => (await import('./new-chat/create-group')).Create);
-const Invited = later(async () => (await import('./new-chat/new-chat')).Invited);
-const Details = later(async () => (await import('./details/details')).Details);
-const Settings = later(async () => (await import('./settings/settings')).Settings);
-const Operator = later(async () => (await import('./operator')).Operator);
-const Keyboard = later(async () => (await import('./shortcut-help')).Keyboard);
+const NewChat = lazy(async () => (await import('./new-chat/new-chat')).NewChat);
+const CreateGroup = lazy(async () => (await import('./new-chat/create-group')).CreateGroup);
+const Invited = lazy(async () => (await import('./new-chat/new-chat')).Invited);
+const Details = lazy(async () => (await import('./details/details')).Details);
+const Settings = lazy(async () => (await import('./settings/settings')).Settings);
+const Operator = lazy(async () => (await import('./operator')).Operator);
+const ShortcutHelp = lazy(async () => (await import('./shortcut-help')).ShortcutHelp);
 
 /** List and conversation side by side, or one of them where there is no room for two. */
 export function MainLayout(): JSX.Element {
@@ -36,14 +36,14 @@ export function MainLayout(): JSX.Element {
       {route.value.at === 'operator' ? (
         <Operator />
       ) : (
-        <main class={`desk at-${route.value.at}`}>
+        <main class={`layout at-${route.value.at}`}>
           <List />
           <div class="pane">
             <Pane />
           </div>
         </main>
       )}
-      {help && <Keyboard onClose={() => setHelp(false)} />}
+      {help && <ShortcutHelp onClose={() => setHelp(false)} />}
     </>
   );
 }
@@ -69,7 +69,7 @@ function Pane(): JSX.Element | null {
     case 'begin':
       return <NewChat />;
     case 'create':
-      return <Create kind={at.kind} />;
+      return <CreateGroup kind={at.kind} />;
     case 'invited':
       return <Invited by={at.by} />;
     case 'settings':

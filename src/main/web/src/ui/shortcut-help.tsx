@@ -15,7 +15,7 @@ const KEYS: readonly (readonly [keys: readonly string[], does: Key])[] = [
   [['?'], 'keys.help'],
 ];
 
-export function Keyboard({ onClose }: { onClose: () => void }): JSX.Element {
+export function ShortcutHelp({ onClose }: { onClose: () => void }): JSX.Element {
   return (
     <Dialog title={t('keys')} onClose={onClose}>
       <dl class="keys">

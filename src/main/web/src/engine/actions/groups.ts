@@ -88,7 +88,7 @@ export class GroupActions implements Groups {
     if (!now || !kept || !membersOf(kept).has(admin)) throw new Refusal({ code: 'group_changed' });
     const seen = kept.heads.slice(0, MAX_HEADS);
     const removal: Change = { op: 'remove', target: admin, role: 'member', kind: kept.create.kind };
-    const after = resolve([...ops, asIfDone(removal, session.self, seen)]);
+    const after = resolve([...ops, previewOp(removal, session.self, seen)]);
     const [before, then] = [now, after].map(state => membersOf(state as GroupState));
     const missingIn = (some: ReadonlyMap<Address, Role>, all: ReadonlyMap<Address, Role>) =>
       [...all.keys()].filter(user => !some.has(user)).map(user => people.at(user).peek());
@@ -99,7 +99,7 @@ export class GroupActions implements Groups {
     };
   }
 
-  async moveOn(chat: ChatId, without: readonly Address[]): Promise<ChatId> {
+  async recreate(chat: ChatId, without: readonly Address[]): Promise<ChatId> {
     const state = await this.present.groups.current(chat).catch(e => Promise.reject(new Refusal(problemOf(e))));
     const members = new Map([...membersOf(state)].filter(([member]) => !without.includes(member)));
     const next = await this.found(state.create.kind, state.title, members);
@@ -119,7 +119,7 @@ export class GroupActions implements Groups {
 }
 
 /** An unsigned op for a preview, dated now. */
-const asIfDone = (change: Change, author: Address, prev: readonly string[]): Op => ({
+const previewOp = (change: Change, author: Address, prev: readonly string[]): Op => ({
   ...change,
   op_id: 'f'.repeat(64),
   author,

@@ -26,19 +26,19 @@ export class PeopleActions implements People {
     return addressIn(text);
   }
 
-  async look(address: Address): Promise<Person> {
-    if (!this.user()) return this.lookAsNobody(address);
+  async lookUp(address: Address): Promise<Person> {
+    if (!this.user()) return this.lookUpAnonymously(address);
     await this.present.people.ask(address, FRESH_MS);
     return this.present.people.at(address).peek();
   }
 
   /** Looks up a person with a throwaway key: an invited visitor has no key yet, and nodes answer only signed requests. */
-  private async lookAsNobody(address: Address): Promise<Person> {
+  private async lookUpAnonymously(address: Address): Promise<Person> {
     const api = new Api(this.base.href, keySigner(newPrivateKey()));
     const identity = await api.get<WireIdentity>(`/identity/${address}`).catch(() => undefined);
     if (identity) checkIdentity(identity, Date.now());
-    const isHis = identity?.address === address;
-    return { address, name: isHis ? nameOf(identityOf(identity)) : '' };
+    const isRequested = identity?.address === address;
+    return { address, name: isRequested ? nameOf(identityOf(identity)) : '' };
   }
 
   async dialog(address: Address): Promise<ChatId> {
@@ -53,7 +53,7 @@ export class PeopleActions implements People {
     await this.change(id);
     const chat = session.store.tables.chat.at(id).peek();
     await chats.moveTo(id, chat?.last?.hlc ?? hlcAt(Date.now()), true);
-    await chats.tellReads().catch(() => undefined);
+    await chats.sendReadReceipts().catch(() => undefined);
   }
 
   private change(id: ChatId): Promise<unknown> {

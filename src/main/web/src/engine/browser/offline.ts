@@ -26,7 +26,7 @@ export async function ownRegistration(base: string): Promise<ServiceWorkerRegist
 }
 
 /** Installs the worker. The signal gets a function that loads a newer version, as soon as the browser has one. */
-export function keepPage(isConnected: ReadonlySignal<boolean>): ReadonlySignal<(() => void) | undefined> {
+export function installWorker(isConnected: ReadonlySignal<boolean>): ReadonlySignal<(() => void) | undefined> {
   const update = signal<(() => void) | undefined>(undefined);
   const container = workers();
   const offer = (worker: ServiceWorker | null, { active }: ServiceWorkerRegistration): void => {
@@ -55,7 +55,7 @@ export function keepPage(isConnected: ReadonlySignal<boolean>): ReadonlySignal<(
 }
 
 /** Deletes the page and its worker from the browser. Other nodes and applications of the same origin keep theirs. */
-export async function forgetPage(base: URL): Promise<void> {
+export async function removeWorker(base: URL): Promise<void> {
   await (await ownRegistration(base.href))?.unregister();
   if ('caches' in globalThis) await Promise.all([caches.delete(filesCache(base)), caches.delete(titleCache(base))]);
 }

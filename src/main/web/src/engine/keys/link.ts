@@ -141,7 +141,7 @@ export class Offer implements DeviceOffer {
   /** Fails if the node does not answer: a code would be useless then. */
   static async start(base: URL, keys: string): Promise<Offer> {
     const offer = new Offer(base, keys);
-    await offer.look().catch(refuse);
+    await offer.poll().catch(refuse);
     void offer.watch();
     return offer;
   }
@@ -153,7 +153,7 @@ export class Offer implements DeviceOffer {
   /** Polls until the keys are sent, also while the user compares the digits: a second device may ask later. */
   private async watch(): Promise<void> {
     for (await pause(); this.isOpen; await pause()) {
-      this.problem.value = await this.look().then(() => null, problemOf);
+      this.problem.value = await this.poll().then(() => null, problemOf);
     }
   }
 
@@ -161,7 +161,7 @@ export class Offer implements DeviceOffer {
    * Accepts one dialog with one valid request, and ends the offer on anything else. Whoever has seen the code can write as the
    * rendezvous address, and could bury the request of the real device under other messages or conversations.
    */
-  private async look(): Promise<void> {
+  private async poll(): Promise<void> {
     if (Date.now() >= this.expires) return this.end('code_expired');
     const { peers, more } = await this.rendezvous.callers();
     for (const peer of peers) if (peer) this.callers.add(peer);
@@ -192,7 +192,7 @@ export class Offer implements DeviceOffer {
 
   async confirm(): Promise<void> {
     if (this.state.peek().step !== 'asking') return;
-    if (!this.answered) await this.look().catch(refuse);
+    if (!this.answered) await this.poll().catch(refuse);
     if (this.state.peek().step !== 'asking') return;
     const { address, key } = this.asker!;
     const box = boxCipher(this.secret, agree(this.own.secretKey, key)!, this.own.publicKey, key).encrypt(

@@ -199,7 +199,7 @@ export class Sync {
       this.subscribed = true;
     }
     await this.readList();
-    await this.attempt(() => this.parts.chats.tellReads());
+    await this.attempt(() => this.parts.chats.sendReadReceipts());
     this.change({});
   }
 

@@ -44,9 +44,9 @@ interface Parts {
   readonly conversation: ReadonlySignal<Conversation>;
   readonly group: GroupView | undefined;
   /** Whether the user sends read receipts. */
-  readonly tellsReads: () => boolean;
+  readonly readReceiptsAreOn: () => boolean;
   /** Sends the user's read positions to the node. */
-  readonly tellReads: () => void;
+  readonly sendReadReceipts: () => void;
 }
 
 export class ChatView implements Chat {
@@ -304,12 +304,12 @@ export class ChatView implements Chat {
     );
   }
 
-  keepDraft(draft: string): void {
+  saveDraft(draft: string): void {
     this.change(old => (old.draft === draft ? old : { ...old, draft }));
   }
 
   markRead(id: MessageId): void {
-    const { session, chats, tellsReads, tellReads } = this.parts;
+    const { session, chats, readReceiptsAreOn, sendReadReceipts } = this.parts;
     const { position, unread } = this.chats.at(this.id).peek()!;
     const messages = this.window.messages.peek();
     const seen = messages.slice(0, messages.findIndex(one => idOf(one) === id) + 1);
@@ -317,7 +317,7 @@ export class ChatView implements Chat {
     const news = seen.filter(one => one.author !== session.self && isShown(one) && compareHlc(one.hlc, position) > 0);
     const message = news.at(-1) ?? (unread > 0 ? seen.at(-1) : undefined);
     if (seen.length > 0)
-      session.background(chats.moveTo(this.id, message?.hlc ?? position, tellsReads()).then(tellReads));
+      session.background(chats.moveTo(this.id, message?.hlc ?? position, readReceiptsAreOn()).then(sendReadReceipts));
   }
 
   async askForKeys(of: Address): Promise<void> {

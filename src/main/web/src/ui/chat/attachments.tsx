@@ -7,7 +7,7 @@ import { bytes } from '../shared/units';
 import { usePicture } from './use-picture';
 
 /** A preview of the files attached to the next message. */
-export function Attached({
+export function Attachments({
   files,
   onRemove,
 }: {

@@ -6,16 +6,16 @@ import { useParley } from '../shared/context';
 import { FlagOf } from '../shared/flag';
 import { hasMouse } from '../shared/focus';
 import { Icon } from '../shared/icon';
-import { later } from '../shared/lazy';
+import { lazy } from '../shared/lazy';
 import { Log } from './log';
 import { flagOf, nameOf, TitleOf, titleOf } from '../shared/person';
 import { back, go } from '../shared/route';
 import { t } from '../shared/texts';
 import { encryption } from '../shared/descriptions';
 
-const KeyRequestPrompt = later(async () => (await import('./earlier-keys')).KeyRequestPrompt);
+const KeyRequestPrompt = lazy(async () => (await import('./earlier-keys')).KeyRequestPrompt);
 
-const ChatSearch = later(async () => (await import('../search/chat-search')).ChatSearch);
+const ChatSearch = lazy(async () => (await import('../search/chat-search')).ChatSearch);
 
 /** The conversation that is open. */
 export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
@@ -103,7 +103,7 @@ function ContactRequest({ chat }: { chat: Chat }): JSX.Element | null {
         {t('accept')}
       </button>
       {!isHidden && (
-        <button type="button" class="grave" onClick={() => void block()}>
+        <button type="button" class="danger" onClick={() => void block()}>
           {t('block')}
         </button>
       )}

@@ -6,14 +6,14 @@ import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
 import { focusComposer, focusLastMessage, hasMouse } from '../shared/focus';
 import { Icon } from '../shared/icon';
-import { later } from '../shared/lazy';
+import { lazy } from '../shared/lazy';
 import { nameOf, titleOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { useFiles } from './use-files';
 import { useSendQueue } from './use-send-queue';
 import { line } from '../shared/descriptions';
 
-const Attached = later(async () => (await import('./attachments')).Attached);
+const Attachments = lazy(async () => (await import('./attachments')).Attachments);
 
 const MOST_LINES = 8;
 
@@ -46,7 +46,7 @@ function Field({ chat, conversation }: { chat: Chat; conversation: Conversation 
 
   const write = (next: string): void => {
     setText((typed.current = next));
-    chat.keepDraft(next);
+    chat.saveDraft(next);
   };
   const { problem, add } = useSendQueue(chat, unsent => {
     // The user may have typed on in the meantime.
@@ -102,7 +102,7 @@ function Field({ chat, conversation }: { chat: Chat; conversation: Conversation 
           </button>
         </p>
       )}
-      {files.files.length > 0 && <Attached files={files.files} onRemove={files.remove} />}
+      {files.files.length > 0 && <Attachments files={files.files} onRemove={files.remove} />}
       <label class="attach square" title={t('file.attach')}>
         <input
           type="file"

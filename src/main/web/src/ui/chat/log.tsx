@@ -14,14 +14,14 @@ import { useScrollAnchor } from './use-scroll-anchor';
 /** Messages of one author within this time are grouped. */
 const TOGETHER_MS = 5 * 60_000;
 
-const isTalk = (message: Message | undefined): boolean =>
+const isBubble = (message: Message | undefined): boolean =>
   message?.content.type === 'text' || message?.content.type === 'closed';
 
 const together = (a: Message | undefined, b: Message | undefined): boolean =>
   a !== undefined &&
   b !== undefined &&
-  isTalk(a) &&
-  isTalk(b) &&
+  isBubble(a) &&
+  isBubble(b) &&
   a.author.address === b.author.address &&
   b.time - a.time < TOGETHER_MS &&
   isSameDay(a.time, b.time);
@@ -35,7 +35,7 @@ export function Log({ chat }: { chat: Chat }): JSX.Element {
   const earlier = chat.earlier.value;
   // A separate signal: otherwise each keystroke in a draft would render all messages again.
   const kind = useComputed(() => chat.conversation.value.kind).value;
-  const lastOwn = messages.findLast(message => message.own && isTalk(message))?.id;
+  const lastOwn = messages.findLast(message => message.own && isBubble(message))?.id;
   useReading(scroller, chat);
   useScrollAnchor(scroller, messages, !chat.later.value);
   useEffect(() => {

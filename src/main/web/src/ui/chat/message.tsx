@@ -4,11 +4,11 @@ import { useState } from 'preact/hooks';
 import type { Chat, Conversation, Message } from '../../model';
 import { useAction } from '../shared/action';
 import { replyTarget } from './reply-target';
-import { Failed } from './send-failure';
+import { SendFailure } from './send-failure';
 import { FlagOf } from '../shared/flag';
 import { focusComposer, messageToFocus } from '../shared/focus';
 import { Icon } from '../shared/icon';
-import { later } from '../shared/lazy';
+import { lazy } from '../shared/lazy';
 import { nameOf, Name } from '../shared/person';
 import { LinkifiedText } from './linkified-text';
 import { go } from '../shared/route';
@@ -16,8 +16,8 @@ import { t } from '../shared/texts';
 import { clock } from '../shared/time';
 import { delivery, event, names } from '../shared/descriptions';
 
-const File = later(async () => (await import('./file')).File);
-const MessageDetails = later(async () => (await import('./message-details')).MessageDetails);
+const File = lazy(async () => (await import('./file')).File);
+const MessageDetails = lazy(async () => (await import('./message-details')).MessageDetails);
 
 interface Props {
   chat: Chat;
@@ -56,7 +56,7 @@ function Event({ chat, message, text }: Props & { text: string }): JSX.Element {
   const { delivery: state } = message;
   return (
     <li class="event quiet small">
-      {text} {state?.state === 'failed' && <Failed chat={chat} message={message} problem={state.problem} />}
+      {text} {state?.state === 'failed' && <SendFailure chat={chat} message={message} problem={state.problem} />}
     </li>
   );
 }
@@ -101,7 +101,7 @@ function MessageBubble({ chat, kind, message, active, follows, followed, newestO
             <>
               {' · '}
               {message.delivery.state === 'failed' ? (
-                <Failed chat={chat} message={message} problem={message.delivery.problem} />
+                <SendFailure chat={chat} message={message} problem={message.delivery.problem} />
               ) : (
                 delivery(message.delivery, kind !== 'dialog')
               )}

@@ -16,7 +16,7 @@ const QUALITY = 0.85;
 const ENDINGS: Record<string, string> = { 'image/jpeg': '.jpg', 'image/png': '.png', 'image/webp': '.webp' };
 
 /** Pictures are scaled down and re-encoded. That also strips their metadata, such as when and where they were taken. */
-export async function prepare(file: File): Promise<NewFile> {
+export async function prepareFile(file: File): Promise<NewFile> {
   if (file.size > MAX_PICTURE_BYTES) throw new Refusal({ code: 'file_too_large' });
   const bytes = await read(file);
   const picture = pictureIn(bytes, MAX_PIXELS);

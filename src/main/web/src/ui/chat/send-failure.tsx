@@ -4,7 +4,15 @@ import { t } from '../shared/texts';
 import { describeProblem } from '../shared/descriptions';
 
 /** Shows why the user's message was not sent, with buttons to retry or delete it. */
-export function Failed({ chat, message, problem }: { chat: Chat; message: Message; problem: Problem }): JSX.Element {
+export function SendFailure({
+  chat,
+  message,
+  problem,
+}: {
+  chat: Chat;
+  message: Message;
+  problem: Problem;
+}): JSX.Element {
   const plain =
     (problem.code === 'no_key' || problem.code === 'too_many') &&
     chat.conversation.value.encryption.state !== 'encrypted';

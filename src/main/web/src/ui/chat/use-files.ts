@@ -27,8 +27,8 @@ export function useFiles(): Files {
     const news = [...(chosen ?? [])].slice(0, MOST);
     if (news.length === 0) return;
     const prepareAll = async (): Promise<void> => {
-      const { prepare } = await import('./prepare-file');
-      for (const file of news) set([...now.files, await prepare(file)]);
+      const { prepareFile } = await import('./prepare-file');
+      for (const file of news) set([...now.files, await prepareFile(file)]);
     };
     setPreparing(count => count + 1);
     setProblem(null);

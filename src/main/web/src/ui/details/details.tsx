@@ -79,7 +79,7 @@ function Identity({ person }: { person: Person }): JSX.Element {
         </p>
       </section>
       <section>
-        <button type="button" class="grave" disabled={busy} onClick={() => void run(block)}>
+        <button type="button" class="danger" disabled={busy} onClick={() => void run(block)}>
           {t('block.name', { name: nameOf(person) })}
         </button>
         <p class="small quiet">{t('block.text')}</p>

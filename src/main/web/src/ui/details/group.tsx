@@ -98,13 +98,13 @@ function Leave({ chat }: { chat: Chat }): JSX.Element {
   };
   return (
     <section>
-      <button type="button" class="grave" onClick={() => setAsking(true)}>
+      <button type="button" class="danger" onClick={() => setAsking(true)}>
         {t('leave')}
       </button>
       {asking && (
         <Dialog title={t('leave')} onClose={() => setAsking(false)}>
           <p>{t(isLast ? 'leave.last' : 'leave.text')}</p>
-          <button type="button" class="grave" disabled={busy} onClick={() => void leave()}>
+          <button type="button" class="danger" disabled={busy} onClick={() => void leave()}>
             {t('leave')}
           </button>
           <ErrorMessage of={problem} />

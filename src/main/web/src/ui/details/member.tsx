@@ -68,7 +68,7 @@ export function MemberRow({ chat, member }: { chat: Chat; member: Member }): JSX
             </button>
           )}
           {can.remove && (
-            <button type="button" class="grave" onClick={() => setOpen('remove')}>
+            <button type="button" class="danger" onClick={() => setOpen('remove')}>
               {t('remove')}
             </button>
           )}
@@ -142,7 +142,7 @@ function Remove({ chat, member, onClose }: { chat: Chat; member: Member; onClose
           ))}
         </fieldset>
       )}
-      <button type="button" class="grave" disabled={busy} onClick={() => void remove()}>
+      <button type="button" class="danger" disabled={busy} onClick={() => void remove()}>
         {also.length > 0 ? t('remove.all', { count: also.length + 1 }) : t('remove')}
       </button>
       <ErrorMessage of={problem} />

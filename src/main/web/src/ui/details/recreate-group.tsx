@@ -21,7 +21,7 @@ export function RecreateGroup({
   const { busy, problem, run } = useAction();
   const name = nameOf(member.person);
   const found = async (): Promise<void> =>
-    replace({ at: 'chat', chat: await parley.groups.moveOn(chat.id, [member.person.address]) });
+    replace({ at: 'chat', chat: await parley.groups.recreate(chat.id, [member.person.address]) });
   return (
     <Dialog title={t('goOn.title', { name })} onClose={onClose}>
       <p>{t('goOn.text', { name })}</p>

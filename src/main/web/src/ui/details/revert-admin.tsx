@@ -50,7 +50,7 @@ export function RevertAdmin({
           </dl>
         </div>
       )}
-      <button type="button" class="grave" disabled={busy || !undo} onClick={() => void apply()}>
+      <button type="button" class="danger" disabled={busy || !undo} onClick={() => void apply()}>
         {t('undo.apply')}
       </button>
       <ErrorMessage of={problem} />

@@ -2,13 +2,13 @@ import type { JSX } from 'preact';
 import { useParley } from '../shared/context';
 import { Logo, FlagOf } from '../shared/flag';
 import { Icon } from '../shared/icon';
-import { later } from '../shared/lazy';
+import { lazy } from '../shared/lazy';
 import { go, route } from '../shared/route';
 import { Rows } from './rows';
 import { Status } from './status';
 import { t } from '../shared/texts';
 
-const Results = later(async () => (await import('../search/results')).Results);
+const Results = lazy(async () => (await import('../search/results')).Results);
 
 /** The left side: search, conversations and connection status. */
 export function List(): JSX.Element {

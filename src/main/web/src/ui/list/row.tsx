@@ -67,7 +67,7 @@ function Unread({ chat }: { chat: Conversation }): JSX.Element | null {
         {chat.unread}
         {chat.unreadCapped && '+'}
       </span>
-      <span class="only-heard">{t('unread', { count: chat.unread })}</span>
+      <span class="visually-hidden">{t('unread', { count: chat.unread })}</span>
     </span>
   );
 }

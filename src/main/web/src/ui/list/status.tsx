@@ -2,12 +2,12 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Connection, Me, Problem } from '../../model';
 import { useParley } from '../shared/context';
-import { later } from '../shared/lazy';
+import { lazy } from '../shared/lazy';
 import { type Key, t } from '../shared/texts';
 import { describeProblem } from '../shared/descriptions';
 
-const RenewKeys = later(async () => (await import('../settings/renew-keys')).RenewKeys);
-const SaveCopy = later(async () => (await import('../settings/save-copy')).SaveCopy);
+const RenewKeys = lazy(async () => (await import('../settings/renew-keys')).RenewKeys);
+const SaveCopy = lazy(async () => (await import('../settings/save-copy')).SaveCopy);
 
 const REASONS: Record<NonNullable<Me['copyDue']>, Key> = { answered: 'copy.due', may_forget: 'copy.mayForget' };
 

@@ -9,7 +9,7 @@ import { replace } from '../shared/route';
 import { t } from '../shared/texts';
 
 /** The form that creates a group or a channel. */
-export function Create({ kind }: { kind: 'group' | 'channel' }): JSX.Element {
+export function CreateGroup({ kind }: { kind: 'group' | 'channel' }): JSX.Element {
   const parley = useParley();
   const id = useId();
   const [title, setTitle] = useState('');

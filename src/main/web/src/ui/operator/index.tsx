@@ -11,7 +11,7 @@ import { t } from './texts';
 const PAUSE_MS = 5_000;
 
 /** Polls the node while the page is visible. */
-function keepFresh(controls: Controls): () => void {
+function pollWhileVisible(controls: Controls): () => void {
   let timer = 0;
   let ended = false;
   const ask = async (): Promise<void> => {
@@ -40,7 +40,7 @@ export function Operator(): JSX.Element {
     void parley.operate().then(made => {
       if (ended) return;
       setControls(made);
-      stop = keepFresh(made);
+      stop = pollWhileVisible(made);
     });
     return () => {
       ended = true;

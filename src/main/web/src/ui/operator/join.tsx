@@ -1,11 +1,11 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { CopyButton } from '../shared/copy-button';
-import { later } from '../shared/lazy';
+import { lazy } from '../shared/lazy';
 import { t as common } from '../shared/texts';
 import { t } from './texts';
 
-const QrCode = later(async () => (await import('../shared/qr-code')).QrCode);
+const QrCode = lazy(async () => (await import('../shared/qr-code')).QrCode);
 
 const ONLY_HERE = /^\/ip4\/127\.|^\/ip6\/::1\//;
 

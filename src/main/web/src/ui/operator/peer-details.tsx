@@ -47,7 +47,7 @@ export function PeerDetails({ controls, state, peer, onClose }: Props): JSX.Elem
       {found && <ComparisonResult found={found} />}
       <Facts peer={peer} />
       <p class="small quiet">{t('block.text')}</p>
-      <button type="button" class="grave" disabled={blocking.busy} onClick={() => void block()}>
+      <button type="button" class="danger" disabled={blocking.busy} onClick={() => void block()}>
         {t('block')}
       </button>
       <Refused of={blocking.problem} />

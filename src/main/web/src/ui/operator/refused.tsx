@@ -8,7 +8,7 @@ const REASONS = ['wrong_code', 'exists', 'peer_failed', 'not_found', 'in_setting
 /** Shows why the node refused: translated if the reason is known, otherwise in the node's own words. */
 export function Refused({ of: problem }: { of: Problem | null }): JSX.Element {
   return (
-    <p class="trouble alarm" role="alert">
+    <p class="error-message alarm" role="alert">
       {problem && words(problem)}
     </p>
   );

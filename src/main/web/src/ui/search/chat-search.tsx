@@ -41,7 +41,7 @@ export function ChatSearch({ chat, onClose }: { chat: Chat; onClose: () => void 
           <Icon name="close" />
         </button>
       </p>
-      <p class="only-heard" role="status">
+      <p class="visually-hidden" role="status">
         {found && !found.searching && t('found', { count: found.messages.length })}
       </p>
       <ul class="rows">

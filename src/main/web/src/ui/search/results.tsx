@@ -18,7 +18,7 @@ export function Results({ found }: { found: Found }): JSX.Element {
   const empty = found.conversations.length === 0 && found.messages.length === 0;
   return (
     <>
-      <p class="only-heard" role="status">
+      <p class="visually-hidden" role="status">
         {!found.searching && t('found', { count: found.conversations.length + found.messages.length })}
       </p>
       {found.conversations.length > 0 && <Rows chats={found.conversations} open={undefined} />}

@@ -35,7 +35,7 @@ export function Keys({ me }: { me: Me }): JSX.Element {
         <button type="button" onClick={() => setOpen('lock')}>
           {t(me.locked ? 'lock.change' : 'lock')}
         </button>
-        <button type="button" class="grave" onClick={() => setOpen('remove')}>
+        <button type="button" class="danger" onClick={() => setOpen('remove')}>
           {t('forget')}
         </button>
       </div>
@@ -104,7 +104,7 @@ function Forget({ onClose, onCopy }: { onClose: () => void; onCopy: () => void }
         </button>
         <button
           type="button"
-          class="grave"
+          class="danger"
           disabled={busy || !clickable}
           onClick={() => void run(() => parley.account.remove())}
         >

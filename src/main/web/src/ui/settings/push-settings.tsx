@@ -26,7 +26,7 @@ function Choice(): JSX.Element {
   }, [title]);
   const change = async (): Promise<void> => {
     if (!on && (await Notification.requestPermission()) !== 'granted') throw new Refusal({ code: 'push_forbidden' });
-    await parley.notifyClosed(!on);
+    await parley.setPush(!on);
   };
   return (
     <>

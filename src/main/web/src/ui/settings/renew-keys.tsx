@@ -32,7 +32,7 @@ export function RenewKeys({ onClose }: { onClose: () => void }): JSX.Element {
       <p>{t('renew.lost')}</p>
       <button
         type="button"
-        class="grave"
+        class="danger"
         disabled={busy || !clickable}
         onClick={() => void finish(() => parley.account.resetEncryptionKey())}
       >

@@ -36,7 +36,7 @@ export function useAction(): Action {
 
 export function ErrorMessage({ of }: { of: Problem | null }): JSX.Element {
   return (
-    <p class="trouble alarm" role="alert">
+    <p class="error-message alarm" role="alert">
       {of && describeProblem(of)}
     </p>
   );

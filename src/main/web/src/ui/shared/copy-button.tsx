@@ -15,7 +15,7 @@ export function CopyButton({ text, label }: { text: string; label?: string }): J
       <button type="button" onClick={() => void copy()} onBlur={() => setCopied(false)}>
         {copied ? t('copied') : (label ?? t('copy'))}
       </button>
-      <span class="only-heard" role="status">
+      <span class="visually-hidden" role="status">
         {copied && t('copied')}
       </span>
     </>

@@ -15,13 +15,13 @@ const ICONS = {
   file: 'M6 3h8l4 4v14H6zM14 3v4h4',
 } as const;
 
-const TURNING = new Set<keyof typeof ICONS>(['back', 'reply']);
+const MIRRORED = new Set<keyof typeof ICONS>(['back', 'reply']);
 
 export type IconName = keyof typeof ICONS;
 
 export function Icon({ name }: { name: IconName }): JSX.Element {
   return (
-    <svg class={TURNING.has(name) ? 'icon turning' : 'icon'} viewBox="0 0 24 24" aria-hidden="true">
+    <svg class={MIRRORED.has(name) ? 'icon mirrored' : 'icon'} viewBox="0 0 24 24" aria-hidden="true">
       <path d={ICONS[name]} />
     </svg>
   );

@@ -4,11 +4,11 @@ import { useEffect, useState } from 'preact/hooks';
 import { t } from './texts';
 
 /** A component whose script is loaded when it is shown for the first time. */
-export function later<Props extends object>(
+export function lazy<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
 ): (props: Props) => JSX.Element | null {
   const loaded = signal<ComponentType<Props> | null>(null);
-  return function Later(props: Props) {
+  return function Lazy(props: Props) {
     const [failed, setFailed] = useState(false);
     useEffect(() => {
       if (loaded.peek()) return;

@@ -25,7 +25,7 @@ export function PeoplePicker({ chosen, onChange, without = [] }: Props): JSX.Ele
   const paste = async (field: HTMLInputElement): Promise<void> => {
     const address = parley.people.readInvitation(field.value);
     if (!address || people.some(person => person.address === address)) return;
-    const person = await parley.people.look(address);
+    const person = await parley.people.lookUp(address);
     field.value = '';
     setPasted([person, ...pasted]);
     onChange([...chosen, address]);

@@ -16,7 +16,7 @@ export function usePerson(address: Address | undefined): Person | undefined {
     let timer: ReturnType<typeof setTimeout> | undefined;
     const look = async (delay: number): Promise<void> => {
       const unknown: Person = { address, name: '' };
-      const found = await parley.people.look(address).catch(() => unknown);
+      const found = await parley.people.lookUp(address).catch(() => unknown);
       if (!wanted) return;
       setPerson(found);
       if (!found.name && delay <= LAST_DELAY_MS) timer = setTimeout(() => void look(2 * delay), delay);

@@ -11,7 +11,7 @@ export function Unlock(): JSX.Element {
   const [passphrase, setPassphrase] = useState('');
   const { busy, problem, run } = useAction();
   return (
-    <main class="peter-ground">
+    <main class="splash">
       <div class="panel">
         <p class="wordmark">Parley</p>
         <form

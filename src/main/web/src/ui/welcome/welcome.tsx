@@ -4,13 +4,13 @@ import type { Person } from '../../model';
 import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
 import { FlagRow } from '../shared/flag';
-import { later } from '../shared/lazy';
+import { lazy } from '../shared/lazy';
 import { Name } from '../shared/person';
 import { replace, route } from '../shared/route';
 import { t } from '../shared/texts';
 import { usePerson } from '../shared/use-person';
 
-const SignIn = later(async () => (await import('./sign-in')).SignIn);
+const SignIn = lazy(async () => (await import('./sign-in')).SignIn);
 
 /** The first screen: a name is enough. The whole window is the Blue Peter, a white square on blue. */
 export function Welcome(): JSX.Element {
@@ -19,7 +19,7 @@ export function Welcome(): JSX.Element {
   const invited = at.at === 'invited' ? at.by : undefined;
   const inviter = usePerson(invited);
   return (
-    <main class="peter-ground">
+    <main class="splash">
       <div class="panel">
         <p class="wordmark">Parley</p>
         {known ? <SignIn onBack={() => setKnown(false)} /> : <Start inviter={inviter} onKnown={() => setKnown(true)} />}
