@@ -12,7 +12,7 @@ import { browser, closeAll, nodes, person, texts, until } from './people';
 after(closeAll);
 
 describe('after an absence', { skip: nodes.length === 0 }, () => {
-  test('a device reads what was encrypted for the keys that another device has renewed meanwhile', async context => {
+  test('a device decrypts messages for keys that another device rotated while it was offline', async context => {
     const {
       user,
       friends: [friend],

@@ -28,7 +28,7 @@ async function signedAhead(nodeAhead: number): Promise<number> {
   }
 }
 
-test('requests follow the clock of the node, but not so far that it could use them tomorrow', async () => {
+test('requests are signed with the node’s time, but never far in the future', async () => {
   const near = (time: number, hours: number) =>
     assert.ok(Math.abs(time - hours * HOUR) < HOUR / 2, `${time / HOUR} hours`);
   near(await signedAhead(HOUR), 1);

@@ -112,7 +112,7 @@ test('a lying node cannot alter, repeat, redirect or forge a message', async con
   );
 });
 
-test('a lying node cannot give its own key as that of somebody else', async context => {
+test('a lying node cannot replace a user’s encryption key with its own', async context => {
   const { ada, answers } = await victim(context);
   const [ben, eve] = [await person('Ben'), await person('Eve')];
   const { address } = ben.me.value!;
@@ -166,7 +166,7 @@ test('a removed member gets no key from somebody who missed the removal', async 
   assert.deepEqual(source.way === 2 && source.slots.map(({ reader }) => reader), remaining);
 });
 
-test('a removed member is not taken along when somebody who missed the removal renews the group', async context => {
+test('a removed member stays out when somebody who missed the removal recreates the group', async context => {
   const { ada, id, remaining } = await missedRemoval(context);
 
   const next = await openGroup(ada, await ada.groups.recreate(id, []));
@@ -554,7 +554,7 @@ test('the list of conversations is read again after the node has refused it', as
   await until(() => hasLast('first') && ada.problems.value.length === 0, 'the list');
 });
 
-test('a message that the prefetch brings before its event becomes the newest in the list', async context => {
+test('a message that is prefetched before its event arrives becomes the preview in the list', async context => {
   const { ada, address, answers, api, tell } = await victim(context);
   const ben = stranger();
   await say(ben, address, 'first');
@@ -617,7 +617,7 @@ for (const kind of ['dialog', 'group']) {
   });
 }
 
-test('the user is asked if the node has no identity of theirs, and can publish the same key again', async context => {
+test('a user whose identity is missing on the node is warned, and can publish the same key again', async context => {
   const { ada, address, tell, answers, api } = await victim(context);
   const before = await api.get<WireIdentity>(`/identity/${address}`);
   answers.set(`/identity/${address}`, 'not_found');

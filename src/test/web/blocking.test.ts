@@ -6,8 +6,8 @@ import { closeAll, dialog, nodes, person, texts, until } from './people';
 
 after(closeAll);
 
-describe('who is blocked', { skip: nodes.length === 0 }, () => {
-  test('is not heard of in groups, and those that he adds the user to stay apart', async () => {
+describe('a blocked user', { skip: nodes.length === 0 }, () => {
+  test('is hidden in groups, and so are the groups to which they add the user', async () => {
     const [ada, ben, cem] = [await person('Ada'), await person('Ben'), await person('Cem')];
     const [me, friend] = [ada.me.value!.address, cem.me.value!.address];
     const together = await ada.groups.create('group', 'Harbour crew', [ben.me.value!.address, friend]);

@@ -8,7 +8,7 @@ import { browser, closeAll, dialog, nodes, person, texts, until } from './people
 after(closeAll);
 
 describe('a device', { skip: nodes.length === 0 }, () => {
-  test('without a connection keeps what is written, and sends it once it is back', async () => {
+  test('queues messages while it is offline, and sends them after it reconnects', async () => {
     const link = await startProxy(nodes[0]!);
     const [ada, ben] = [await person('Ada', link.url), await person('Ben')];
     const chat = await dialog(ada, ben);
@@ -33,7 +33,7 @@ describe('a device', { skip: nodes.length === 0 }, () => {
     link.close();
   });
 
-  test('with a connection does not say that its queued messages wait for one', async context => {
+  test('does not show "waiting for connection" while it is online', async context => {
     // The first message gets no answer.
     const link = await startProxy(nodes[0]!, ({ method, url = '' }) => method === 'POST' && url.endsWith('/messages'));
     context.after(() => link.close());

@@ -58,7 +58,7 @@ function mallory() {
 }
 
 describe('the keys of earlier messages', { skip: nodes.length === 0 }, () => {
-  test('are given to who has lost them and asks', async () => {
+  test('are shared with a user who has lost them and asks for them', async () => {
     const [ada, ben] = [await person('Ada'), await person('Ben')];
     const atAda = await dialog(ada, ben);
     await atAda.send({ text: 'one' });
@@ -84,7 +84,7 @@ describe('the keys of earlier messages', { skip: nodes.length === 0 }, () => {
     assert.equal(again.conversations.value.concat(again.newPeople.value)[0]!.unread, 2, 'what was opened counts once');
   });
 
-  test('are given to a new member of a group, and to nobody who has left', async () => {
+  test('are shared with a new member of a group, but not with one who has left', async () => {
     const [ada, ben, cleo] = [await person('Ada'), await person('Ben'), await person('Cleo')];
     const address = cleo.me.value!.address;
     const id = await ada.groups.create('group', 'Harbour crew', [ben.me.value!.address]);
@@ -109,7 +109,7 @@ describe('the keys of earlier messages', { skip: nodes.length === 0 }, () => {
     assert.equal(delivery?.state === 'failed' && delivery.problem.code, 'no_reader');
   });
 
-  test('of other chats are never among them, whoever copies their names', async () => {
+  test('never include the key of another chat, even if an attacker copies a message from there', async () => {
     const ada = await person('Ada');
     const [spy, member] = [mallory(), mallory()];
     const secret = await ada.groups.create('group', 'Secret', [member.address]);

@@ -64,7 +64,7 @@ describe('the published examples of encryption', () => {
     for (const blob of examples.not_identities) assert.equal(keyOf(parseIdentity(unhex(blob))), undefined);
   });
 
-  test('lengths are rounded up', () => {
+  test('plaintexts are padded to the published lengths', () => {
     for (const [length, expected] of examples.pad) assert.equal(padded(length), expected);
   });
 
@@ -78,7 +78,7 @@ describe('the published examples of encryption', () => {
   });
 
   for (const vector of examples.messages) {
-    test(`"${vector.name}" is sealed byte for byte, and its readers open it`, () => {
+    test(`"${vector.name}" is encrypted byte for byte, and its readers decrypt it`, () => {
       const place = context(vector);
       const own = keys(vector.from);
       let key: MessageKey = unhex(vector.secret ?? '');
@@ -101,7 +101,7 @@ describe('the published examples of encryption', () => {
     });
   }
 
-  test('keys that were given open an earlier message', () => {
+  test('shared keys decrypt an earlier message', () => {
     for (const { reader, secrets, opens } of examples.given) {
       const earlier = examples.messages.find((message: any) => message.name === opens);
       assert.throws(() => openFor(reader, earlier), Malformed);
@@ -109,7 +109,7 @@ describe('the published examples of encryption', () => {
     }
   });
 
-  test('who asks for keys says for those of which time', () => {
+  test('a request for keys names a time range', () => {
     for (const { from, to, control } of examples.requests) {
       assert.equal(hex(encodePeriod({ from, to })), control);
       assert.deepEqual(parsePeriod(unhex(control)), { from, to });
@@ -118,18 +118,18 @@ describe('the published examples of encryption', () => {
   });
 
   for (const vector of examples.refused) {
-    test(`nobody opens what is wrong: ${vector.name}`, () => {
+    test(`an invalid message is rejected: ${vector.name}`, () => {
       assert.throws(() => openFor(vector.reader, vector), Malformed);
     });
   }
 
-  test('safety numbers are those published', () => {
+  test('safety numbers match the published ones', () => {
     for (const { addresses, digits } of examples.safety)
       assert.equal(safetyNumber(...addresses.map((one: string) => `0x${one}`)), digits);
   });
 });
 
-test('nothing is encrypted to a key on which every secret agrees', () => {
+test('nothing is encrypted to a low-order key', () => {
   assert.ok(!isUsable(new Uint8Array(32)));
   assert.ok(!isUsable(Uint8Array.of(1, ...new Uint8Array(31))));
   assert.throws(
@@ -138,7 +138,7 @@ test('nothing is encrypted to a key on which every secret agrees', () => {
   );
 });
 
-test('a key counts as usable exactly if a secret can be agreed with it', () => {
+test('a key is usable exactly if the key agreement with it succeeds', () => {
   const [zeros, ones] = ['00'.repeat(31), 'ff'.repeat(30)];
   const lowOrder = [
     `00${zeros}`,

@@ -21,7 +21,7 @@ const pattern = (size: number): Uint8Array => Uint8Array.from({ length: size }, 
 
 describe('the published examples of files', () => {
   for (const { name, size, ts: since, width, height, sha256: hash, control, parts } of examples.files) {
-    test(`"${name}" is described and sealed byte for byte, and its parts open`, () => {
+    test(`"${name}" is encoded and encrypted byte for byte, and its parts decrypt`, () => {
       const bytes = pattern(size);
       assert.equal(hex(sha256(bytes)), hash);
       const file: FileItem = { key: examples.key, hash, size, since, width, height, name };
@@ -40,16 +40,16 @@ describe('the published examples of files', () => {
     });
   }
 
-  test('what cannot be right brings no file', () => {
+  test('a malformed file item is ignored', () => {
     for (const [reason, control] of examples.not_files) assert.equal(decodeFileItem(unhex(control)), undefined, reason);
   });
 
-  test('parts of others, and altered ones, do not open', () => {
+  test('foreign and altered parts do not decrypt', () => {
     for (const [reason, control] of examples.refused_parts)
       assert.equal(openPart(key, context, unhex(control)), undefined, reason);
   });
 
-  test('names lose paths, and what hides or reverses text', () => {
+  test('file names lose paths and characters that hide or reverse text', () => {
     for (const [name, shown] of examples.names) assert.equal(fileName(name), shown);
   });
 
@@ -60,7 +60,7 @@ describe('the published examples of files', () => {
   });
 });
 
-test('the first bytes say what is a picture, and how large', () => {
+test('the type and size of a picture are read from its header', () => {
   for (const { name, bytes, type, width, height } of examples.pictures) {
     const found = type ? { type, width, height } : undefined;
     assert.deepEqual(pictureIn(unhex(bytes)), found, name);
@@ -72,7 +72,7 @@ const bytesOf = async (state: FileState): Promise<Uint8Array> => {
   return new Uint8Array(await (state as FileState & { state: 'here' }).file.arrayBuffer());
 };
 
-test('a file arrives whole, and its parts are seen by nobody', async () => {
+test('a file arrives complete, and its parts are not shown as messages', async () => {
   const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
   const chat = await dialog(ada, ben);
   const bytes = pattern(130_000);
@@ -142,7 +142,7 @@ async function opened(ben: Parley, attacker: Attacker, messages: number): Promis
   return chat;
 }
 
-test('unfinished, altered and foreign files', async () => {
+test('an incomplete, altered or foreign file is not shown as loaded', async () => {
   const ben = await person('Ben');
   const attacker = new Attacker(ben.me.value!.address);
   const bytes = pattern(130_000);
@@ -166,7 +166,7 @@ test('unfinished, altered and foreign files', async () => {
   assert.deepEqual(await bytesOf(first!.value), bytes);
 });
 
-test('files that never come cost nothing before somebody looks', async () => {
+test('announced files are not fetched before they are shown', async () => {
   const ben = await person('Ben');
   const attacker = new Attacker(ben.me.value!.address);
   const asked: string[] = [];

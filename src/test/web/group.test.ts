@@ -110,10 +110,10 @@ for (const [what, fields, admins] of [
   });
 }
 
-test('a history that needs too much work is given up', () => {
+test('a history that needs too much work is rejected', () => {
   assert.equal(resolve(chain(6_000, i => ({ op: i % 2 ? 'remove' : 'add', target: 'user' }))), undefined);
 });
 
-test('a group without its create is unknown', () => {
+test('a group without its create op is unknown', () => {
   assert.equal(resolve(examples.groups[0].ops.slice(1).map(op)), undefined);
 });

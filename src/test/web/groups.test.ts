@@ -29,7 +29,7 @@ async function restored(user: Parley): Promise<Parley> {
   return device;
 }
 
-test('a group talks, encrypted for its members', async () => {
+test('messages in a group are encrypted for its members', async () => {
   const [ada, ben, cem] = await Promise.all([person('Ada'), person('Ben'), person('Cem')]);
   const id = await ada.groups.create('group', 'Harbour crew', [addressOf(ben)]);
   const [atAda, atBen] = [await openGroup(ada, id), await openGroup(ben, id)];
@@ -147,7 +147,7 @@ test('a new device accepts the groups to which a contact added the user, whether
   }
 });
 
-test('what an admin did can be taken back', async () => {
+test('the changes of an admin can be reverted', async () => {
   const [ada, ben, cem] = await Promise.all([person('Ada'), person('Ben'), person('Cem')]);
   const id = await ada.groups.create('group', 'Harbour crew', [addressOf(cem)]);
   await ada.groups.add(id, [addressOf(ben)], 'admin');
@@ -184,7 +184,7 @@ test('a channel is read by all and written by its admins', async () => {
   await until(() => atBen.messages.value.at(-1)!.delivery?.state === 'failed', 'that Ben cannot write');
 });
 
-test('a group goes on without its creator', async () => {
+test('a group can be recreated without its creator', async () => {
   const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
   const id = await ada.groups.create('group', 'Harbour crew', [addressOf(ben)]);
   const atAda = await openGroup(ada, id);

@@ -17,20 +17,20 @@ after(closeAll);
 
 const refuses = (code: string) => (e: unknown) => e instanceof Refusal && e.problem.code === code;
 
-describe('words', () => {
-  test('give the key that Ethereum wallets and the terminal make of them', async () => {
+describe('recovery words', () => {
+  test('derive the same key as in Ethereum wallets and the terminal', async () => {
     const words = 'test test test test test test test test test test test junk';
     assert.equal(addressOf(await signingKey(secretOf(words))), '0xf39fd6e51aad88f6f4ce6ab8827279cfffb92266');
   });
 
-  test('stand for the secrets of the published examples', () => {
+  test('encode the secrets of the published examples', () => {
     for (const { secret, words } of vectors('e2ee').users) {
       assert.equal(wordsOf(unhex(secret)).join(' '), words);
       assert.equal(hex(secretOf(`  ${words.toUpperCase()} `)), secret);
     }
   });
 
-  test('with one that is wrong are refused', () => {
+  test('are refused if one word is wrong', () => {
     assert.throws(() => secretOf('test '.repeat(12)), refuses('wrong_words'));
     assert.throws(() => secretOf('parley'), refuses('wrong_words'));
   });
@@ -38,17 +38,17 @@ describe('words', () => {
   test('make a passphrase', () => assert.match(newPassphrase(), /^([a-z]+ ){5}[a-z]+$/));
 });
 
-describe('a copy', () => {
+describe('a key backup', () => {
   const key = unhex('9b131221d8d9f8d0e7cac6b08d1cf043fb407d5733eb703756de46fcfc38be98');
   const secret = { epoch: 3, secret: unhex('f70e0dcf575cc357e697d10e97e38a2f0e73030132da0fdbc832c58105f75348') };
 
-  test('gives back what was saved, only with its passphrase', async () => {
+  test('restores the keys, but only with its passphrase', async () => {
     const file = await writeCopy({ key, secret }, 'six words');
     assert.deepEqual(await readCopy(file, 'six words'), { key, secret });
     await assert.rejects(readCopy(file, 'other words'), refuses('wrong_passphrase'));
   });
 
-  test('by an Ethereum wallet can be read', async () => {
+  test('from an Ethereum wallet can be read', async () => {
     // The example of the specification of Web3 Secret Storage.
     const file = {
       version: 3,
@@ -71,7 +71,7 @@ describe('a copy', () => {
     assert.equal(keys.secret, undefined);
   });
 
-  test('that would take all memory or a day to open is refused at once', async () => {
+  test('with an excessive key derivation cost is refused at once', async () => {
     const { crypto, ...file } = JSON.parse(await writeCopy({ key }, ''));
     const costly = { n: 2 ** 24, r: 8, p: 1 };
     const slow = { n: 2 ** 17, r: 8, p: 1000 };
@@ -95,7 +95,7 @@ test('a code for another device can be typed, or followed as a link', () => {
 });
 
 describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
-  test('reads on there with a copy', async () => {
+  test('reads the same chats there after restoring a backup', async () => {
     const [ada, ben] = [await person('Ada'), await person('Ben')];
     const chat = await dialog(ada, ben);
     await chat.send({ text: 'to Ben' });
@@ -112,7 +112,7 @@ describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
     assert.deepEqual(second.problems.value, []);
   });
 
-  test('is not asked for a backup that exists, until there is a key that it lacks', async () => {
+  test('is reminded to make a backup only when the last one lacks a key', async () => {
     const [ada, ben] = [await person('Ada'), await person('Ben')];
     const file = await (await ben.account.saveCopy('six words')).text();
     const words = await ben.account.words();
@@ -146,7 +146,7 @@ describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
     assert.equal(fromFile.me.value!.copyDue, 'answered');
   });
 
-  test('is let in by the first one', async () => {
+  test('links it with a code from the first device', async () => {
     const ada = await person('Ada');
     const offer = await ada.account.offerDevice();
     const second = await browser();
@@ -162,7 +162,7 @@ describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
     await until(() => second.me.value!.name === 'Ada', 'the name');
   });
 
-  test('is told that the node is down, and the code outlasts that', async context => {
+  test('is told that the node is down, and the code stays valid', async context => {
     const link = await startProxy(nodes[0]!);
     context.after(() => link.close());
     const ada = await person('Ada', link.url);

@@ -155,7 +155,7 @@ describe('the list of conversations', { skip: nodes.length === 0 }, () => {
     await until(() => device.conversations().accepted.value.length === 1, 'the accepted dialog');
   });
 
-  test('has a group that is too large to resolve, which fails alone and can be left', async context => {
+  test('still works with a group that is too large to resolve, and the user can leave that group', async context => {
     const device = await newDevice(context, 1, 1);
     const eve = await person('Eve');
     const id = await eve.groups.create('group', 'Harbour crew', [device.user.api.signer.address]);
@@ -203,7 +203,7 @@ describe('the list of conversations', { skip: nodes.length === 0 }, () => {
   });
 });
 
-test('a flood of requests does not keep the accepted conversations from a new device', async context => {
+test('a new device gets the accepted conversations despite a flood of contact requests', async context => {
   const { words } = await fill(nodes[0]!, 2, 1);
   // The flood is newer than the accepted conversations, and the node never gets to its end.
   const link = await startProxy(nodes[0]!, ({ url = '' }, response) => {

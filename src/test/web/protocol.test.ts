@@ -68,7 +68,7 @@ describe('the published examples of the protocol', () => {
     });
   }
 
-  test('a second signature that can be computed from the first is not accepted', () => {
+  test('a malleated signature is rejected', () => {
     const { string_to_sign: text, sig } = protocol.records[0];
     const order = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n;
     const s = (order - BigInt(`0x${sig.slice(64, 128)}`)).toString(16).padStart(64, '0');

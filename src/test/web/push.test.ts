@@ -111,8 +111,8 @@ async function subscribedTab(node: string, name: string) {
   return tab;
 }
 
-describe('notifications while no page is open', { skip: nodes.length === 0, timeout: 60_000 }, () => {
-  test('begin and end in the browser and at the node', async () => {
+describe('push notifications', { skip: nodes.length === 0, timeout: 60_000 }, () => {
+  test('are turned on and off in both the browser and the node', async () => {
     const link = await startProxy(nodes[0]!, pushes.answers);
     const ada = await person('Ada', link.url);
     assert.equal(ada.me.value!.push, undefined);
@@ -138,7 +138,7 @@ describe('notifications while no page is open', { skip: nodes.length === 0, time
     link.close();
   });
 
-  test('go on with the new key of a node', async () => {
+  test('subscribe again when the node has a new key', async () => {
     const link = await startProxy(nodes[0]!, pushes.answers);
     const name = randomUUID();
     await subscribedTab(link.url, name);
@@ -185,7 +185,7 @@ describe('notifications while no page is open', { skip: nodes.length === 0, time
     link.close();
   });
 
-  test('are begun anew by the next page if the push service failed for a moment', async () => {
+  test('subscribe again at the next page load after a temporary failure of the push service', async () => {
     const link = await startProxy(nodes[0]!, pushes.answers);
     const name = randomUUID();
     await subscribedTab(link.url, name);

@@ -4,7 +4,7 @@ import { closeAll, dialog, person, texts, until } from './people';
 
 after(closeAll);
 
-test('two people talk, encrypted and live', async () => {
+test('two people exchange encrypted messages live', async () => {
   const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
   const chat = await dialog(ada, ben);
   await until(() => chat.conversation.value.encryption.state === 'encrypted', 'Ben has a key');

@@ -33,7 +33,7 @@ async function start(page, name) {
   await page.keyboard.press('Enter');
 }
 
-test('two people meet by an invitation, write to each other, and found a group', async () => {
+test('two people connect by an invitation, write to each other, and create a group', async () => {
   const ada = await open(browser, node);
   await start(ada, 'Ada');
   const invitation = await ada.locator('.invitation code').textContent();
@@ -85,7 +85,7 @@ const photo = page =>
     return [...bytes.slice(0, 2), 0xff, 0xe1, 0, camera.length + 2, ...camera, ...bytes.slice(2)];
   });
 
-test('a picture and a file arrive, without what the camera knew', async () => {
+test('a picture arrives without its EXIF data, and a file arrives too', async () => {
   const ada = await open(browser, node);
   await start(ada, 'Ada');
   const invitation = await ada.locator('.invitation code').textContent();
@@ -141,7 +141,7 @@ async function openCopy(page, { file, passphrase }) {
   await page.getByRole('button', { name: 'Go on' }).click();
 }
 
-test('a copy opens in another browser, and a code lets in a third one', async () => {
+test('a key backup is restored in a second browser, and a code links a third one', async () => {
   const first = await open(browser, node);
   await start(first, 'Mara');
   await first.getByRole('button', { name: 'Settings' }).click();
@@ -173,7 +173,7 @@ test('a copy opens in another browser, and a code lets in a third one', async ()
   assert.equal(await third.locator('.content code').textContent(), address);
 });
 
-test('copies and files go from the page to the terminal and back, and open what was encrypted before', async () => {
+test('key backups and files go from the page to the terminal and back, and earlier messages stay readable', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'parley-'));
   const keys = name => join(directory, name);
   const parley = (name, passphrase, ...words) =>

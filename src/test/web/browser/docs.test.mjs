@@ -24,7 +24,7 @@ async function visit(path, options, steps) {
   await page.context().close();
 }
 
-test('axe finds nothing', async () => {
+test('axe finds no accessibility problem', async () => {
   const axe = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
   await visit('', { bypassCSP: true }, async page => {
     const [phone, desktop] = LOOKS;
@@ -52,7 +52,7 @@ test('axe finds nothing', async () => {
   });
 });
 
-test('the keyboard leads from page to page and to what is searched', async () => {
+test('navigation and search work with the keyboard', async () => {
   await visit('', {}, async page => {
     const title = await page.title();
     await page.keyboard.press('ArrowRight');

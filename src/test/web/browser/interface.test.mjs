@@ -36,7 +36,7 @@ const LOOKS = [
 
 const looksOf = index => (ALL_LOOKS ? LOOKS : [LOOKS[index % LOOKS.length]]);
 
-test(`axe finds nothing on ${ALL_LOOKS ? 'any screen' : 'some screens'}`, async () => {
+test(`axe finds no accessibility problem on ${ALL_LOOKS ? 'any screen' : 'some screens'}`, async () => {
   const axe = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
   const page = await open(browser, 'about:blank', { phone: true, bypassCSP: true, reducedMotion: 'reduce' });
   const check = async name => {
@@ -66,7 +66,7 @@ test(`axe finds nothing on ${ALL_LOOKS ? 'any screen' : 'some screens'}`, async 
   await page.context().close();
 });
 
-test('a name is enough to start, and an invitation leads to who sent it', async () => {
+test('a name is enough to start, and an invitation opens the chat with its sender', async () => {
   const ada = '0xc4bad3c248edcf608bbd5652139374456583616f';
   await visit(`?welcome#${ada}`, {}, async page => {
     await page.getByRole('heading', { name: 'Ada Ferreira invites you' }).waitFor();
@@ -78,7 +78,7 @@ test('a name is enough to start, and an invitation leads to who sent it', async 
   });
 });
 
-test('the state of a message stands in words below the last own one', async () => {
+test('the delivery state is shown as text below the user’s last message', async () => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
     await page.keyboard.type('See you at the pier');
@@ -94,7 +94,7 @@ test('the state of a message stands in words below the last own one', async () =
   });
 });
 
-test('messages that are typed faster than they are stored stay apart, and failed ones come back', async () => {
+test('messages that are typed faster than they are stored stay separate, and failed ones return to the composer', async () => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
     await page.evaluate(() => {
@@ -146,7 +146,7 @@ test('on a touch screen Send leaves the focus in the text field, and there is no
   });
 });
 
-test('notifications while Parley is closed begin when the browser allows them', async () => {
+test('push notifications are turned on when the browser allows them', async () => {
   const closed = page => page.getByRole('checkbox', { name: 'Also when Parley is closed' });
   await visit('', { phone: true, permissions: ['notifications'] }, async page => {
     await page.getByRole('button', { name: 'Settings' }).click();
@@ -162,7 +162,7 @@ test('notifications while Parley is closed begin when the browser allows them', 
   });
 });
 
-test('new people wait apart until they are answered', async () => {
+test('chats from strangers are listed separately until the user answers', async () => {
   await visit('', {}, async page => {
     await page.getByText('New people (2)').click();
     await page.locator('.strangers .row', { hasText: '0xd703' }).click();
@@ -174,7 +174,7 @@ test('new people wait apart until they are answered', async () => {
   });
 });
 
-test('who removes a member sees whom it had added', async () => {
+test('the dialog that removes a member lists the people whom that member added', async () => {
   await visit('', {}, async page => {
     await details('Harbour crew')(page);
     await page.locator('.members summary', { hasText: 'Ada' }).click();
@@ -199,7 +199,7 @@ test('on a phone, "back" leads from the details to the conversation to the list'
   });
 });
 
-test('the keyboard finds, goes on, chooses a message and answers it', async () => {
+test('the keyboard can search, switch chats, select a message and reply to it', async () => {
   await visit('', {}, async page => {
     await page.keyboard.press('/');
     await page.keyboard.type('tide');
@@ -244,7 +244,7 @@ test('a message is found within its conversation', async () => {
   });
 });
 
-test('a screen reader hears what arrives, and nothing of the history', async () => {
+test('new messages are announced to screen readers, but the history is not', async () => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
     const heard = () => page.locator('[role=log], [aria-live]').allTextContents();
@@ -281,7 +281,7 @@ test('markup, disguised links and reversed text stay text', async () => {
   });
 });
 
-test('the name of a file is text, and words say what has come of it', async () => {
+test('a file name is shown as plain text, and so is the state of the download', async () => {
   await visit('', { phone: true }, async page => {
     await chat('Ada')(page);
     const name = '<img src=x onerror=alert(1)>.html';
@@ -305,7 +305,7 @@ test('the name of a file is text, and words say what has come of it', async () =
   });
 });
 
-test('large text and languages from right to left fit on a phone', async () => {
+test('large text and right-to-left languages fit on a phone', async () => {
   await visit('', { phone: true }, async page => {
     await page.evaluate(() => {
       document.documentElement.dir = 'rtl';
@@ -366,7 +366,7 @@ test('a thousand conversations, and ten thousand messages in one, cost little', 
   });
 });
 
-test('who scrolls back in ten thousand messages never loses the place', async () => {
+test('scrolling back through ten thousand messages keeps the scroll position', async () => {
   await visit('', {}, async page => {
     await page.evaluate(() => window.parley.crowd(1, 10_000));
     await chat('Person 1')(page);

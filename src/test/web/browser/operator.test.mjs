@@ -42,7 +42,7 @@ test('the code from the terminal makes an operator', async () => {
   });
 });
 
-test('who has no rights learns how to get them', async () => {
+test('a user who is no operator is told how to become one', async () => {
   await visit('stranger', {}, async page => {
     await page.getByText(await page.evaluate(() => window.parley.me.value.address)).waitFor();
     await page.getByRole('link', { name: 'How to become an operator' }).waitFor();
@@ -58,7 +58,7 @@ test('a problem says since when, why and what to do, in the language of the user
   });
 });
 
-test('the keyboard alone finds out why a node lags behind, and blocks it', async () => {
+test('an operator can inspect and block a lagging peer with the keyboard alone', async () => {
   await visit('troubled', {}, async page => {
     await page.getByRole('row', { name: /silent nothing listens at its address/ }).waitFor();
     const row = page.getByRole('row', { name: /behind lacks .*120.* clock .*4 minutes.* slow/ });
@@ -79,7 +79,7 @@ test('the keyboard alone finds out why a node lags behind, and blocks it', async
   });
 });
 
-test('the tools do what they say, and pass on what the node refuses', async () => {
+test('the operator’s tools call the node, and show its errors', async () => {
   await visit('troubled', {}, async page => {
     await page.getByText('Ways into the network').click();
     const address = page.getByLabel('Address of another node');
@@ -109,7 +109,7 @@ test('the tools do what they say, and pass on what the node refuses', async () =
   });
 });
 
-test('the page asks the node every five seconds, and only while somebody looks', async () => {
+test('the page polls the node every five seconds, and only while it is visible', async () => {
   const page = await open(browser, 'about:blank');
   await page.clock.install();
   await page.goto(`${server.address}#operator`);
@@ -131,7 +131,7 @@ test('the page asks the node every five seconds, and only while somebody looks',
   await page.context().close();
 });
 
-test('large text and languages from right to left fit on a phone', async () => {
+test('large text and right-to-left languages fit on a phone', async () => {
   await visit('troubled', { phone: true }, async page => {
     await page.evaluate(() => {
       document.documentElement.dir = 'rtl';

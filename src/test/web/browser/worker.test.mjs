@@ -121,7 +121,7 @@ async function pusher(page) {
   };
 }
 
-test('a push is told in the language of the user, unless a page is visible', async () => {
+test('a push shows a notification in the user’s language, unless the page is visible', async () => {
   const page = await open(browser, node, { permissions: ['notifications'] });
   await start(page, 'Ada');
   await page.getByRole('button', { name: 'Settings' }).click();
@@ -139,7 +139,7 @@ test('a push is told in the language of the user, unless a page is visible', asy
   assert.deepEqual(await push(), ['Neue Nachrichten'], 'the second replaces the first');
 });
 
-test('a newer page of the node is offered, and taken when the user wants it', async t => {
+test('a new version of the page is offered, and loaded when the user agrees', async t => {
   const server = await upgradable();
   t.after(server.close);
   const page = await open(browser, server.address);
