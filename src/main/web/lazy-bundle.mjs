@@ -1,6 +1,6 @@
 /**
- * A plugin for esbuild: what modules load later comes as one file instead of a dozen. Browsers open few connections to a
- * node, and the parts that several of them share would each be a file of its own.
+ * A plugin for esbuild: what modules load later comes as one file instead of a dozen. Browsers open few connections to
+ * a node, and the parts that several of them share would each be a file of its own.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, extname, join, resolve } from 'node:path';

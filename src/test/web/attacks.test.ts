@@ -58,7 +58,10 @@ async function say(by: Api, peer: Address, text: string): Promise<void> {
   await by.write(await by.prepare('POST', `/dialogs/${peer}/messages`, { text }, 'message', content));
 }
 
-/** A person whose node sends the events, and gives the answers, that a test makes up; a string is an error's code. `api` asks the honest node in her name. */
+/**
+ * A person whose node sends the events, and gives the answers, that a test makes up; a string is an error's code. `api`
+ * asks the honest node in her name.
+ */
 async function victim(context: TestContext) {
   const answers = new Map<string, unknown>();
   let events: ServerResponse | undefined;

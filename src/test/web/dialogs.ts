@@ -48,7 +48,9 @@ export function sender(from: Writer, to: Writer): (text: string) => Promise<unkn
   };
 }
 
-/** The user begins each dialog. Then "Friend 7" writes until "Message 20 of dialog 7" is the last, if `messages` is 20. */
+/**
+ * The user begins each dialog. Then "Friend 7" writes until "Message 20 of dialog 7" is the last, if `messages` is 20.
+ */
 export async function fill(node: string, dialogs: number, messages: number) {
   const [entropy, secret] = [random(32), random(32)];
   const user = await publish(node, await signingKey(entropy), secret, 'Ada');

@@ -102,7 +102,9 @@ async function eventually(condition: () => boolean): Promise<void> {
   }
 }
 
-/** The first tab of a new user. It connects before it subscribes, since it would otherwise renew the subscription then. */
+/**
+ * The first tab of a new user. It connects before it subscribes, since it would otherwise renew the subscription then.
+ */
 async function subscribedTab(node: string, name: string) {
   const tab = await browser(node, name);
   await tab.account.start('Ada');

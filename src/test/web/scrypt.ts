@@ -1,4 +1,6 @@
-/** The native scrypt of Node.js, which takes a quarter of the time. The tests in a browser use the one that is shipped. */
+/**
+ * The native scrypt of Node.js, which takes a quarter of the time. The tests in a browser use the one that is shipped.
+ */
 import { scrypt } from 'node:crypto';
 
 export const scryptAsync = (

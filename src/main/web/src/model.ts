@@ -1,6 +1,6 @@
 /**
- * The interface between the UI and the engine: signals to show, and functions to call. The engine has no HTML and no translations, so
- * it returns only codes, numbers and texts that users wrote.
+ * The interface between the UI and the engine: signals to show, and functions to call. The engine has no HTML and no
+ * translations, so it returns only codes, numbers and texts that users wrote.
  */
 import type { ReadonlySignal } from '@preact/signals';
 import type { Operator } from './operator';
@@ -15,7 +15,10 @@ export type MessageId = string;
 export type Time = number;
 
 export interface Parley {
-  /** `welcome`: there is no account yet. `locked`: `account.unlock` needs the passphrase. `removed`: all data was deleted. */
+  /**
+   * `welcome`: there is no account yet. `locked`: `account.unlock` needs the passphrase. `removed`: all data was
+   * deleted.
+   */
   readonly phase: ReadonlySignal<'loading' | 'welcome' | 'locked' | 'ready' | 'removed'>;
   readonly me: ReadonlySignal<Me | undefined>;
   readonly connection: ReadonlySignal<Connection>;
@@ -81,7 +84,9 @@ export type Problem =
   /** The message was for one person, who has no key or is no longer in the group. */
   | { readonly code: 'no_reader' }
   | { readonly code: 'too_long'; readonly bytes: number; readonly limit: number }
-  /** The message would be sent unencrypted: ask the user, then retry with `plain`. `withdrawn`: there was a key before. */
+  /**
+   * The message would be sent unencrypted: ask the user, then retry with `plain`. `withdrawn`: there was a key before.
+   */
   | { readonly code: 'no_key'; readonly withdrawn: boolean; readonly people: readonly Person[] }
   /** The node has no key of the reader, but it has not fetched everything from the other nodes yet. */
   | { readonly code: 'catching_up' }
@@ -89,7 +94,9 @@ export type Problem =
   | { readonly code: 'too_many' }
   /** The user's encryption keys were replaced on another device: `account.useWords` or `account.resetEncryptionKey`. */
   | { readonly code: 'keys_replaced'; readonly time: Time }
-  /** The node has no encryption key of the user, or hides it. `account.resetEncryptionKey` announces this device's key. */
+  /**
+   * The node has no encryption key of the user, or hides it. `account.resetEncryptionKey` announces this device's key.
+   */
   | { readonly code: 'keys_unknown' }
   /** This group has more ops than the page can resolve, or they are too complex. */
   | { readonly code: 'group_too_large' }
@@ -99,12 +106,15 @@ export type Problem =
   | { readonly code: 'exposed' }
   | { readonly code: 'file_too_large' | 'file_unreadable' }
   /**
-   * In order: the browser forbids notifications, its push service failed, the node does not know that service, or the node's limit is
-   * reached.
+   * In order: the browser forbids notifications, its push service failed, the node does not know that service, or the
+   * node's limit is reached.
    */
   | { readonly code: 'push_forbidden' | 'push_failed' | 'push_unknown' | 'push_full' }
   | { readonly code: 'wrong_passphrase' | 'wrong_words' | 'not_a_copy' | 'storage_failed' }
-  /** Linking a device failed. `code_used_twice`: a second request or another message came. `code_declined`: the old device gave no keys. */
+  /**
+   * Linking a device failed. `code_used_twice`: a second request or another message came. `code_declined`: the old
+   * device gave no keys.
+   */
   | { readonly code: 'not_a_code' | 'code_expired' | 'code_used_twice' | 'code_declined' }
   /** A key file or another device has the key of a different user than this browser. */
   | { readonly code: 'other_user'; readonly address: Address }
@@ -203,7 +213,9 @@ export interface Chat {
   /** Loads the file of a message, or retries after a failure. */
   file(message: MessageId): ReadonlySignal<FileState>;
 
-  /** Searches the messages of this conversation on this device. The answer is `found`; an empty text ends the search. */
+  /**
+   * Searches the messages of this conversation on this device. The answer is `found`; an empty text ends the search.
+   */
   search(text: string): void;
   readonly found: ReadonlySignal<Found | undefined>;
 
@@ -266,7 +278,10 @@ export type FileState =
   | { readonly state: 'loading' }
   /** The node has some of its parts. */
   | { readonly state: 'arriving'; readonly parts: number; readonly of: number }
-  /** `picture` is set if the file can be shown. Other files must only be saved: if opened, they would run with this page's origin. */
+  /**
+   * `picture` is set if the file can be shown. Other files must only be saved: if opened, they would run with this
+   * page's origin.
+   */
   | { readonly state: 'here'; readonly file: Blob; readonly picture?: Pick<Attachment, 'width' | 'height'> }
   /** `gone`: nodes keep files for 30 days. */
   | { readonly state: 'failed'; readonly reason: 'gone' | 'damaged' | 'offline' };
@@ -286,8 +301,8 @@ export interface Message {
 export type Content =
   | { readonly type: 'text'; readonly text: string; readonly replyTo?: Quote; readonly file?: Attachment }
   /**
-   * `waiting`: the key may still arrive. `no_key`: encrypted for a key that this device does not have. `ask`: a person who may have the
-   * key, and whether the user has asked already.
+   * `waiting`: the key may still arrive. `no_key`: encrypted for a key that this device does not have. `ask`: a person
+   * who may have the key, and whether the user has asked already.
    */
   | {
       readonly type: 'closed';
@@ -399,8 +414,8 @@ export interface Account {
   /** Starts to link another device of the user. */
   offerDevice(): Promise<DeviceOffer>;
   /**
-   * Links this device as the new one. `code` is the code that the first device shows, or a link that contains it. `show` gets the digits
-   * that the user compares on both devices.
+   * Links this device as the new one. `code` is the code that the first device shows, or a link that contains it.
+   * `show` gets the digits that the user compares on both devices.
    */
   joinDevice(code: string, show: (digits: string) => void): Promise<void>;
 
@@ -417,7 +432,9 @@ export interface Copy {
 
 export type OfferState =
   | { readonly step: 'waiting' | 'done' }
-  /** A device wants the keys. It is the user's if it shows the same digits. `confirm` gives the keys, `cancel` does not. */
+  /**
+   * A device wants the keys. It is the user's if it shows the same digits. `confirm` gives the keys, `cancel` does not.
+   */
   | { readonly step: 'asking'; readonly digits: string }
   /** The code is no longer valid, and no device got the keys. */
   | { readonly step: 'ended'; readonly problem: Problem };
@@ -456,7 +473,9 @@ export interface Groups {
   add(chat: ChatId, people: readonly Address[], role?: Role): Promise<void>;
   setRole(chat: ChatId, member: Address, role: Role): Promise<void>;
   remove(chat: ChatId, member: Address): Promise<void>;
-  /** Previews the removal of an admin that also reverts the admin's ops since `since`. Nothing changes before `apply`. */
+  /**
+   * Previews the removal of an admin that also reverts the admin's ops since `since`. Nothing changes before `apply`.
+   */
   undo(chat: ChatId, admin: Address, since: Time): Promise<Undo>;
   rename(chat: ChatId, title: string): Promise<void>;
   leave(chat: ChatId): Promise<void>;

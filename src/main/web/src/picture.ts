@@ -32,8 +32,8 @@ function read(bytes: Uint8Array, view: DataView): Picture | undefined {
 }
 
 /**
- * Finds the frame header, which follows tables and metadata. Parsing is strict: otherwise a decoder could find another frame, by
- * reading a marker where this code reads a length.
+ * Finds the frame header, which follows tables and metadata. Parsing is strict: otherwise a decoder could find another
+ * frame, by reading a marker where this code reads a length.
  */
 function jpeg(view: DataView): Picture | undefined {
   for (let at = 2; view.getUint8(at) === 0xff;) {

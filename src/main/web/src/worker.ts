@@ -4,7 +4,10 @@ import { filesCache, scopedName, TITLE_KEY, titleCache } from './base-url';
 /** The page's files, relative to the node's base URL. The build fills it in. */
 declare const FILES: readonly string[];
 
-/** The used part of the worker's global scope. It is declared here, because the worker types conflict with the DOM types. */
+/**
+ * The used part of the worker's global scope. It is declared here, because the worker types conflict with the DOM
+ * types.
+ */
 interface Scope {
   addEventListener(type: string, listener: (event: WorkerEvent) => void): void;
   skipWaiting(): void;

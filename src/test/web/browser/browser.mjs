@@ -12,7 +12,10 @@ export const PHONE = { width: 360, height: 740 };
 /** Axe takes a minute of CPU time for all screens in all looks, so each build tries only some. */
 export const ALL_LOOKS = Boolean(process.env.PARLEY_ALL_LOOKS);
 
-/** Opens an address in a profile of its own. `errors` collects what went wrong in the page, also what its policy forbade. */
+/**
+ * Opens an address in a profile of its own. `errors` collects what went wrong in the page, also what its policy
+ * forbade.
+ */
 export async function open(browser, address, { phone = false, night = false, locale = 'en-GB', ...more } = {}) {
   const context = await browser.newContext({
     viewport: phone ? PHONE : DESKTOP,

@@ -1,5 +1,5 @@
-// People in browsers and terminals, and the node at PARLEY_NODE between them. PARLEY_WEB is the page of `parley web` for a second
-// node, and PARLEY_COMMAND the words that begin a command, as JSON.
+// People in browsers and terminals, and the node at PARLEY_NODE between them. PARLEY_WEB is the page of `parley web`
+// for a second node, and PARLEY_COMMAND the words that begin a command, as JSON.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';

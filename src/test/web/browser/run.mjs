@@ -1,4 +1,5 @@
-// Runs tests in a browser: node run.mjs interface|operator|conversation|worker|prefix|docs. CHROMIUM is the path of the browser.
+// Runs tests in a browser: node run.mjs interface|operator|conversation|worker|prefix|docs. CHROMIUM is the path of the
+// browser.
 import { spawnSync } from 'node:child_process';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';

@@ -62,7 +62,9 @@ async function start(program) {
   throw new Error(`${program} ended before it was ready`);
 }
 
-/** Returns a function that measures a step of the page: the CPU time of its main thread, and its requests to the API. */
+/**
+ * Returns a function that measures a step of the page: the CPU time of its main thread, and its requests to the API.
+ */
 async function meter(page) {
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });

@@ -31,7 +31,10 @@ export class Arrivals {
     });
   }
 
-  /** Passes new messages from the leader tab to the others. The leader announces them itself if it is visible or no other tab is. */
+  /**
+   * Passes new messages from the leader tab to the others. The leader announces them itself if it is visible or no
+   * other tab is.
+   */
   async announce(chat: ChatId, messages: readonly Message[]): Promise<void> {
     const seenElsewhere = new Promise<boolean>(resolve => {
       this.seen = () => resolve(true);

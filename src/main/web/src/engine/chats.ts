@@ -92,7 +92,10 @@ export class Chats {
     });
   }
 
-  /** Accepts the groups to which a friend added the user, also if the group was known before the friend. Returns how to stop. */
+  /**
+   * Accepts the groups to which a friend added the user, also if the group was known before the friend. Returns how to
+   * stop.
+   */
   acceptGroupsOfFriends(): () => void {
     return effect(() => {
       const all = this.table.ids.value.map(id => this.table.get(id)!);

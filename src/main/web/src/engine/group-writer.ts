@@ -57,7 +57,10 @@ export class GroupWriter {
     }
   }
 
-  /** The `prev` of a new op: the heads and, if there is room, the user's newest op, so that a node cannot roll that op back. */
+  /**
+   * The `prev` of a new op: the heads and, if there is room, the user's newest op, so that a node cannot roll that op
+   * back.
+   */
   private seen(state: GroupState, ops: readonly Op[]): string[] {
     const own = ops
       .filter(({ author, op_id }) => author === this.session.self && state.counting.has(op_id))
@@ -88,7 +91,10 @@ export class GroupWriter {
     });
   }
 
-  /** Sends ops, and retries with the same signed ops. Newly signed ones would have other ids, and both sets might be stored. */
+  /**
+   * Sends ops, and retries with the same signed ops. Newly signed ones would have other ids, and both sets might be
+   * stored.
+   */
   private async post(chat: ChatId, body: { readonly ops: readonly SignedOp[] }): Promise<void> {
     for (let attempt = 1; ; attempt++) {
       try {

@@ -199,8 +199,9 @@ const lowers = ({ gives }: Placed): boolean => gives === NOTHING || gives === AS
 const stepsDown = (placed: Placed): boolean => placed.op.author === placed.op.target && lowers(placed);
 
 /**
- * Finds for each op the oldest add of its author by which it counts. That depends only on older adds, so one pass is enough. For each add
- * it looks only at the ops by and about that admin, unless an op is concurrent with the admin's own resignation.
+ * Finds for each op the oldest add of its author by which it counts. That depends only on older adds, so one pass is
+ * enough. For each add it looks only at the ops by and about that admin, unless an op is concurrent with the admin's
+ * own resignation.
  */
 function countOps(placed: readonly Placed[], isAfter: IsAfter): (number | undefined)[] {
   const countsBy: (number | undefined)[] = placed.map((_, i) => (i === 0 ? -1 : undefined));
@@ -272,7 +273,9 @@ export function roleOf(state: GroupState, user: Address, at?: bigint): Role | un
   return held.some(one => one.role === 'admin') ? 'admin' : 'member';
 }
 
-/** Whether readers may see a message of this author: a member (in a channel: an admin) now, or at the time of its stamp. */
+/**
+ * Whether readers may see a message of this author: a member (in a channel: an admin) now, or at the time of its stamp.
+ */
 export function mayWrite(state: GroupState, author: Address, hlc: string): boolean {
   const roles = [roleOf(state, author), roleOf(state, author, BigInt(hlc))];
   return roles.includes('admin') || (state.create.kind === 'group' && roles.includes('member'));

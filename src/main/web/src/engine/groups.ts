@@ -23,13 +23,14 @@ export class Groups {
   constructor(private readonly session: Session) {}
 
   /**
-   * The state computed from the ops on this device; undefined if there are none, or the group is too large. It may be outdated, so it must not decide
-   * who gets a key: use `current` for that.
+   * The state computed from the ops on this device; undefined if there are none, or the group is too large. It may be
+   * outdated, so it must not decide who gets a key: use `current` for that.
    */
   async state(chat: ChatId): Promise<GroupState | undefined> {
     const known = await this.session.store.tables.group.read(chat);
     if (!known) return this.resolve((await this.fetch(chat)).ops);
-    // Events may have been missed since an earlier era. Without an answer, the known ops are the best that this device has.
+    // Events may have been missed since an earlier era. Without an answer, the known ops are the best that this device
+    // has.
     return this.resolve((known.era === this.era ? known : await this.fetch(chat).catch(() => known)).ops);
   }
 

@@ -25,7 +25,9 @@ export class History {
     private readonly chats: Chats,
   ) {}
 
-  /** How far back the local history is complete: a cursor, null if it is all here, undefined if nothing was fetched yet. */
+  /**
+   * How far back the local history is complete: a cursor, null if it is all here, undefined if nothing was fetched yet.
+   */
   completeFrom(chat: Chat): string | null | undefined {
     return chat.complete?.era === this.era ? chat.complete.from : undefined;
   }
@@ -35,7 +37,10 @@ export class History {
     return node.at('current').peek()?.era ?? '';
   }
 
-  /** Fetches the newest messages of a chat, unless that was done in this era: events have brought all later ones. Returns the new ones. */
+  /**
+   * Fetches the newest messages of a chat, unless that was done in this era: events have brought all later ones.
+   * Returns the new ones.
+   */
   async prefetch(id: ChatId, limit: number): Promise<Message[]> {
     const chat = this.session.store.tables.chat.at(id).peek();
     return chat && this.completeFrom(chat) === undefined ? this.fetchEarlier(id, limit) : [];
@@ -67,7 +72,10 @@ export class History {
     return added;
   }
 
-  /** Retries the undecrypted messages if the user's keys have changed: a message can arrive before the identity with its key. */
+  /**
+   * Retries the undecrypted messages if the user's keys have changed: a message can arrive before the identity with its
+   * key.
+   */
   async openAgain(): Promise<void> {
     const { account, chat } = this.session.store.tables;
     const triedKeys = this.opener.ownKeys;
@@ -102,7 +110,10 @@ export class History {
     return added;
   }
 
-  /** Stores messages and returns the new ones. A preview in the list that could not be decrypted is replaced by its message. */
+  /**
+   * Stores messages and returns the new ones. A preview in the list that could not be decrypted is replaced by its
+   * message.
+   */
   private async store(id: ChatId, messages: readonly Message[]): Promise<Message[]> {
     const { store } = this.session;
     const added = await store.addMessages(id, messages);

@@ -1,7 +1,10 @@
 /** Sanitizes names and titles, and detects lookalikes. */
 import type { Address } from '../model';
 
-/** Control characters, invisible ones, and those that reverse text; the joiners U+200C and U+200D are part of some scripts. */
+/**
+ * Control characters, invisible ones, and those that reverse text; the joiners U+200C and U+200D are part of some
+ * scripts.
+ */
 const HIDDEN = /[\p{Cc}\p{Cs}\p{Co}\p{Zl}\p{Zp}]|(?![\u200c\u200d])\p{Cf}/gu;
 
 /** Makes untrusted text a single line, without characters that could hide or reverse the text around it. */
@@ -54,7 +57,10 @@ export function skeleton(name: string): string {
 
 const SHORTEST_TAIL = 4;
 
-/** Pairs different addresses with their last digits, as many as it takes to tell them apart: an impostor can choose a few of his. */
+/**
+ * Pairs different addresses with their last digits, as many as it takes to tell them apart: an impostor can choose a
+ * few of his.
+ */
 export function distinctTails(addresses: readonly Address[]): [Address, string][] {
   let digits = SHORTEST_TAIL;
   while (new Set(addresses.map(address => address.slice(-digits))).size < new Set(addresses).size) digits++;

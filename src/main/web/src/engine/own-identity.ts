@@ -45,8 +45,9 @@ export class OwnIdentity {
   }
 
   /**
-   * Compares the identity at the node with the secrets of this device, and publishes a new key or name if one is due, or the present
-   * ones again if the node has an older identity. Never replaces a key that was made elsewhere: that is the user's decision.
+   * Compares the identity at the node with the secrets of this device, and publishes a new key or name if one is due,
+   * or the present ones again if the node has an older identity. Never replaces a key that was made elsewhere: that is
+   * the user's decision.
    * @returns a problem that the user has to decide on
    */
   async check(): Promise<Problem | undefined> {

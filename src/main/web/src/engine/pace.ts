@@ -12,7 +12,8 @@ export function pacer(): () => Promise<void> {
 }
 
 /**
- * Keeps the items for which `check` does not throw. Yields to the event loop in between, since a signature takes about a millisecond.
+ * Keeps the items for which `check` does not throw. Yields to the event loop in between, since a signature takes about
+ * a millisecond.
  */
 export async function keepValid<T>(items: readonly T[], check: (item: T) => void): Promise<T[]> {
   const valid: T[] = [];

@@ -48,8 +48,8 @@ export class People {
   private readonly shown = new Cache<Address, ReadonlySignal<Person>>(10_000);
 
   /**
-   * The address tails of all people whose name looks like another name. All of them get one: a device cannot know who had the name
-   * first, and even a verified person can take the name of another.
+   * The address tails of all people whose name looks like another name. All of them get one: a device cannot know who
+   * had the name first, and even a verified person can take the name of another.
    */
   private readonly tails = computed(() => {
     const { person } = this.session.store.tables;
@@ -92,14 +92,20 @@ export class People {
     return this.session.store.tables.person.change(address, old => edit(old ?? { ...UNKNOWN, address }));
   }
 
-  /** Whether a person was fetched within `maxAge`. People without a key are fetched sooner: they may get one at any moment. */
+  /**
+   * Whether a person was fetched within `maxAge`. People without a key are fetched sooner: they may get one at any
+   * moment.
+   */
   private isFresh(address: Address, maxAge: number): boolean {
     const known = this.session.store.tables.person.at(address).peek();
     const patience = keyOf(identityOf(known)) ? maxAge : Math.min(maxAge, WITHOUT_KEY_MS);
     return known !== undefined && Math.abs(Date.now() - known.asked) < patience;
   }
 
-  /** Fetches the people who are not fresh, in few requests. If an identity is invalid, it fails after storing the others. */
+  /**
+   * Fetches the people who are not fresh, in few requests. If an identity is invalid, it fails after storing the
+   * others.
+   */
   async askAll(addresses: readonly Address[], maxAge = DAY): Promise<void> {
     const old = [...new Set(addresses)].filter(address => !this.isFresh(address, maxAge));
     let valid = true;

@@ -108,7 +108,9 @@ interface IdentityVersion {
 
 const digestOf = ({ blob }: IdentityVersion): string => hex(blake3(identityContent(unbase64(blob))));
 
-/** Whether an identity replaces another one of the same user. Nodes use the same order: the highest (ts, digest) wins. */
+/**
+ * Whether an identity replaces another one of the same user. Nodes use the same order: the highest (ts, digest) wins.
+ */
 export const isNewerIdentity = (one: IdentityVersion, other: IdentityVersion): boolean =>
   one.ts === other.ts ? digestOf(one) > digestOf(other) : one.ts > other.ts;
 

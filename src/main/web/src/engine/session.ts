@@ -7,6 +7,8 @@ export interface Session {
   readonly self: Address;
   readonly store: Store;
   readonly api: Api;
-  /** Runs work in the background. A storage failure is shown to the user; requests that the node refused are retried. */
+  /**
+   * Runs work in the background. A storage failure is shown to the user; requests that the node refused are retried.
+   */
   readonly background: (work: Promise<unknown>) => void;
 }

@@ -108,7 +108,9 @@ export class User {
     };
   });
 
-  /** A backup is due once a conversation has a reply, or with the first conversation if the storage is not persistent. */
+  /**
+   * A backup is due once a conversation has a reply, or with the first conversation if the storage is not persistent.
+   */
   private copyDue(): Pick<Me, 'copyDue'> {
     const { chat } = this.session.store.tables;
     const talks = chat.ids.value.map(id => chat.get(id)!).filter(({ accepted, last }) => accepted && last);
@@ -184,7 +186,10 @@ export class User {
     if (group) session.background(chats.askReads(id));
   }
 
-  /** Fetches the identities of the people whom the open conversation names, also of those who join it later. Returns how to stop. */
+  /**
+   * Fetches the identities of the people whom the open conversation names, also of those who join it later. Returns how
+   * to stop.
+   */
   private watchPeople(named: () => readonly Address[]): () => void {
     const met = new Set<Address>();
     return effect(() => {

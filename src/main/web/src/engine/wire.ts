@@ -69,7 +69,10 @@ export function require(condition: boolean, what: string): asserts condition {
   if (!condition) throw new Malformed(what);
 }
 
-/** Callers must check the form of all fields first: otherwise a node could move bytes from one field to the next, and the signature would hold. */
+/**
+ * Callers must check the form of all fields first: otherwise a node could move bytes from one field to the next, and
+ * the signature would hold.
+ */
 function checkSignature(record: WireRecord, author: Address, kind: RecordKind, content: Uint8Array): void {
   const { ts, hlc, origin, sig_version: version } = record;
   require(Number.isSafeInteger(ts) && isHlc(hlc) && isPeerId(origin) && (version === 1 || version === 2), 'fields');

@@ -20,7 +20,10 @@ async function showNotification(title: string, body: string, chat: ChatId): Prom
   };
 }
 
-/** Shows a system notification while the page is in the background: the chat's name, and the text only if the user wants it. */
+/**
+ * Shows a system notification while the page is in the background: the chat's name, and the text only if the user wants
+ * it.
+ */
 function notify(parley: Parley, { chat, message }: Arrival): void {
   const { notify: wanted, notifyWithText } = parley.settings.value;
   if (!wanted || chat.muted || document.visibilityState === 'visible') return;

@@ -39,7 +39,10 @@ function App({ parley }: { parley: Parley }): JSX.Element | null {
   }
 }
 
-/** Routes by the URL fragment: the operator's page, an invitation, or a device code. It only navigates, and changes no data. */
+/**
+ * Routes by the URL fragment: the operator's page, an invitation, or a device code. It only navigates, and changes no
+ * data.
+ */
 function openLink(parley: Parley): void {
   if (!location.hash) return;
   const by = parley.people.readInvitation(location.hash);

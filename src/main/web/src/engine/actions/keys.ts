@@ -103,7 +103,10 @@ export class KeyActions {
     await own.change(old => ({ ...old, secrets: [...retired(old.secrets, known!.ts), line], identityTs: known!.ts }));
   }
 
-  /** Replaces the announced key with a new one; if none is announced, announces this device's key. Old messages stay readable here. */
+  /**
+   * Replaces the announced key with a new one; if none is announced, announces this device's key. Old messages stay
+   * readable here.
+   */
   async resetEncryptionKey(): Promise<void> {
     const { people, session, identity: own } = this.device.user.peek()!;
     const served = await people.fetch(session.self);

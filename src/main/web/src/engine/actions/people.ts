@@ -32,7 +32,9 @@ export class PeopleActions implements People {
     return this.present.people.at(address).peek();
   }
 
-  /** Looks up a person with a throwaway key: an invited visitor has no key yet, and nodes answer only signed requests. */
+  /**
+   * Looks up a person with a throwaway key: an invited visitor has no key yet, and nodes answer only signed requests.
+   */
   private async lookUpAnonymously(address: Address): Promise<Person> {
     const api = new Api(this.base.href, keySigner(newPrivateKey()));
     const identity = await api.get<WireIdentity>(`/identity/${address}`).catch(() => undefined);

@@ -1,4 +1,6 @@
-/** Caches the page for offline use with a service worker. Browsers don't allow one over plain HTTP from another machine. */
+/**
+ * Caches the page for offline use with a service worker. Browsers don't allow one over plain HTTP from another machine.
+ */
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import { filesCache, titleCache } from '../../base-url';
 

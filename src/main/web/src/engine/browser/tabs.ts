@@ -22,8 +22,8 @@ export class Tabs<T extends TabMessage> {
   }
 
   /**
-   * Leader election: resolves when this tab becomes the leader, which it stays until it closes. Over plain HTTP from another machine
-   * browsers have no locks. Then every tab is a leader, and all store the same data.
+   * Leader election: resolves when this tab becomes the leader, which it stays until it closes. Over plain HTTP from
+   * another machine browsers have no locks. Then every tab is a leader, and all store the same data.
    */
   lead(end: AbortSignal): Promise<void> {
     const locks = globalThis.navigator?.locks;

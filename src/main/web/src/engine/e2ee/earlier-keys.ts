@@ -53,7 +53,10 @@ export class EarlierKeys {
     await this.chats.change(id, old => old && { ...old, asking: old.asking?.filter(({ by }) => by !== whom) });
   }
 
-  /** Collects the requested keys, or all keys if there is no request. Only keys that decrypt a message of this chat are included. */
+  /**
+   * Collects the requested keys, or all keys if there is no request. Only keys that decrypt a message of this chat are
+   * included.
+   */
   async offer(id: ChatId, to: Address): Promise<KeyOffer> {
     const chat = this.chats.at(id).peek()!;
     const period = chat.asking?.find(({ by }) => by === to) ?? { from: 0, to: Date.now() };

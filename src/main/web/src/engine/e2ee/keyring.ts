@@ -51,7 +51,10 @@ function stepsTo(key: Uint8Array, from: UserSecret): number | undefined {
   return undefined;
 }
 
-/** Advances the line to the key announced at `ts`, and adopts its epoch; undefined if that key is not derived from the line. */
+/**
+ * Advances the line to the key announced at `ts`, and adopts its epoch; undefined if that key is not derived from the
+ * line.
+ */
 export function follow(line: SecretLine, { epoch, key }: Announced, ts: number): SecretLine | undefined {
   const steps = stepsTo(key, secretOf(line));
   if (steps === undefined) return undefined;

@@ -24,7 +24,9 @@ import type { Chat } from '../store/documents';
 
 const DAY = 86_400_000;
 const MINUTE = 60_000;
-/** A reader's identity is fetched again if it is older, so that messages stop going to a key soon after it was reset. */
+/**
+ * A reader's identity is fetched again if it is older, so that messages stop going to a key soon after it was reset.
+ */
 const MAX_KEY_AGE = MINUTE;
 const MAX_USES = 200;
 
@@ -88,7 +90,10 @@ export class Sealer {
     return { control: seal(pairKey(own, own.public, to, context), pairSource(own.public, to), context, content) };
   }
 
-  /** Asks for a key again. After `no_key` the page offers plain text, so that needs a clear answer from a node that has caught up. */
+  /**
+   * Asks for a key again. After `no_key` the page offers plain text, so that needs a clear answer from a node that has
+   * caught up.
+   */
   private async requireKey(address: Address): Promise<Uint8Array> {
     const { network } = await this.session.api.node(true);
     const peer = await this.people.ask(address, 0);

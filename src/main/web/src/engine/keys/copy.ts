@@ -1,6 +1,6 @@
 /**
- * The backup of the user's keys, encrypted with a passphrase. It is the terminal client's key file, which Ethereum wallets can read
- * too.
+ * The backup of the user's keys, encrypted with a passphrase. It is the terminal client's key file, which Ethereum
+ * wallets can read too.
  */
 import { ctr } from '@noble/ciphers/aes.js';
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js';

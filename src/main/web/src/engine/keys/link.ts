@@ -1,7 +1,7 @@
 /**
- * Transfers the user's keys to another device. Both devices know a code, and exchange messages between two single-use addresses through
- * their nodes. Others may have seen the code: they cannot decrypt the keys or answer in place of the old device, and if they ask for the
- * keys, the two screens show different digits.
+ * Transfers the user's keys to another device. Both devices know a code, and exchange messages between two single-use
+ * addresses through their nodes. Others may have seen the code: they cannot decrypt the keys or answer in place of the
+ * old device, and if they ask for the keys, the two screens show different digits.
  */
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { x25519 } from '@noble/curves/ed25519.js';
@@ -80,7 +80,9 @@ class TemporaryUser {
     );
   }
 
-  /** The other user of each conversation, undefined for a group. `more` tells whether this is only a part of the list. */
+  /**
+   * The other user of each conversation, undefined for a group. `more` tells whether this is only a part of the list.
+   */
   async callers(): Promise<{ peers: (Address | undefined)[]; more: boolean }> {
     const { conversations, next } = await this.api.get<{ conversations: WireConversation[]; next?: string | null }>(
       `/conversations?limit=${PAGE}`,
@@ -88,7 +90,10 @@ class TemporaryUser {
     return { peers: conversations.slice(0, PAGE).map(({ peer }) => peer), more: Boolean(next) };
   }
 
-  /** The `control` of the newest messages that somebody has sent. `more` tells whether the dialog has any other messages. */
+  /**
+   * The `control` of the newest messages that somebody has sent. `more` tells whether the dialog has any other
+   * messages.
+   */
   async from(peer: Address): Promise<{ controls: Uint8Array[]; more: boolean }> {
     const { messages, next } = await this.api.get<{ messages: WireMessage[]; next?: string | null }>(
       `/dialogs/${peer}/messages?limit=${PAGE}`,
@@ -158,8 +163,8 @@ export class Offer implements DeviceOffer {
   }
 
   /**
-   * Accepts one dialog with one valid request, and ends the offer on anything else. Whoever has seen the code can write as the
-   * rendezvous address, and could bury the request of the real device under other messages or conversations.
+   * Accepts one dialog with one valid request, and ends the offer on anything else. Whoever has seen the code can write
+   * as the rendezvous address, and could bury the request of the real device under other messages or conversations.
    */
   private async poll(): Promise<void> {
     if (Date.now() >= this.expires) return this.end('code_expired');
@@ -209,7 +214,10 @@ export class Offer implements DeviceOffer {
   }
 }
 
-/** Requests the keys for the new device, and waits until the user has agreed on the other one. `show` gets the digits to compare. */
+/**
+ * Requests the keys for the new device, and waits until the user has agreed on the other one. `show` gets the digits to
+ * compare.
+ */
 export async function join(base: URL, code: Uint8Array, show: (digits: string) => void): Promise<string> {
   const own = x25519.keygen();
   const self = new TemporaryUser(base, newPrivateKey());

@@ -21,8 +21,8 @@ const providerOf = (page: object): Provider | undefined => (page as { ethereum?:
 export const hasWallet = (): boolean => providerOf(globalThis) !== undefined;
 
 /**
- * Derives all keys of the user from one signature. Every request is signed, so signing with the wallet itself would prompt the user all
- * the time.
+ * Derives all keys of the user from one signature. Every request is signed, so signing with the wallet itself would
+ * prompt the user all the time.
  */
 export async function askWallet(): Promise<{ readonly entropy: Uint8Array; readonly secret: Uint8Array }> {
   const wallet = providerOf(globalThis);

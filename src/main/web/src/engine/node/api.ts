@@ -8,8 +8,8 @@ const TIMEOUT_MS = 20_000;
 /** The node accepts signatures that are up to 30 seconds old. */
 const MAX_CLOCK_ERROR_MS = 20_000;
 /**
- * The largest clock correction, enough for a missed change to daylight saving time. It is limited because a dishonest node could keep
- * requests dated in the future and replay them later.
+ * The largest clock correction, enough for a missed change to daylight saving time. It is limited because a dishonest
+ * node could keep requests dated in the future and replay them later.
  */
 const MAX_CORRECTION_MS = 2 * 3_600_000;
 

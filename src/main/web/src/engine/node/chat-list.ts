@@ -1,4 +1,6 @@
-/** Reads the node's list of conversations. Previews are verified like all messages; the counts are the node's claims. */
+/**
+ * Reads the node's list of conversations. Previews are verified like all messages; the counts are the node's claims.
+ */
 import type { ChatId } from '../../model';
 import { type Chats, isShown, newChat, previewOf, withReadings } from '../chats';
 import { isSealed } from '../e2ee/sealed';
@@ -65,8 +67,8 @@ export class ChatList {
   }
 
   /**
-   * Fetches all conversations, their people, and the newest messages of the latest ones. A failure in one chat stops no other. The read
-   * fails at the end if an identity was invalid, or if something may succeed on a retry.
+   * Fetches all conversations, their people, and the newest messages of the latest ones. A failure in one chat stops no
+   * other. The read fails at the end if an identity was invalid, or if something may succeed on a retry.
    */
   async read(): Promise<void> {
     const recent: WireConversation[] = [];
@@ -95,7 +97,10 @@ export class ChatList {
     if (failure) throw failure;
   }
 
-  /** All pages of the list. If there are several, the accepted conversations come first, so that strangers cannot delay them. */
+  /**
+   * All pages of the list. If there are several, the accepted conversations come first, so that strangers cannot delay
+   * them.
+   */
   private async *pages(): AsyncGenerator<ConversationsPage> {
     const get = (query: string) => this.session.api.get<ConversationsPage>(`/conversations?limit=100${query}`);
     const first = await get('');
@@ -128,7 +133,9 @@ export class ChatList {
     await this.table.changeAll(edits);
   }
 
-  /** How a line of the list changes its chat; undefined if there is no such chat. A known preview is not verified again. */
+  /**
+   * How a line of the list changes its chat; undefined if there is no such chat. A known preview is not verified again.
+   */
   private async editFor(listed: WireConversation, skip: Skip): Promise<Edit<'chat'> | undefined> {
     const { chat_id: id, kind, peer } = listed;
     require(isHlc(listed.read_position) &&

@@ -11,8 +11,8 @@ export interface ServerEvent {
 const MAX_EVENT_CHARS = 1 << 20;
 
 /**
- * Yields an event for each block, and one without data for blocks that only move the cursor. `heard` is called for every chunk,
- * comments included, so that the caller can detect a dead connection.
+ * Yields an event for each block, and one without data for blocks that only move the cursor. `heard` is called for
+ * every chunk, comments included, so that the caller can detect a dead connection.
  */
 export async function* readEvents(body: ReadableStream<Uint8Array>, heard: () => void): AsyncGenerator<ServerEvent> {
   const reader = body.getReader();

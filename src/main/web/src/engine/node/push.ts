@@ -46,8 +46,8 @@ export async function start(session: Session): Promise<void> {
 }
 
 /**
- * Renews the subscription: the browser or the node may have dropped it, and another node has another key. After a temporary failure the
- * next page load retries.
+ * Renews the subscription: the browser or the node may have dropped it, and another node has another key. After a
+ * temporary failure the next page load retries.
  */
 export async function renew(session: Session): Promise<void> {
   const { api, store } = session;

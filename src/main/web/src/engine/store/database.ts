@@ -260,7 +260,9 @@ export class Database {
     this.vault = vault;
   }
 
-  /** Runs a write transaction. It fails if another tab has replaced the vault, since the old one might write plaintext. */
+  /**
+   * Runs a write transaction. It fails if another tab has replaced the vault, since the old one might write plaintext.
+   */
   private async write<T>(work: (tx: WriteTransaction) => Promise<T>): Promise<T> {
     const tx = this.db.transaction(STORES, 'readwrite');
     try {

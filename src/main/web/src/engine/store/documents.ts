@@ -142,7 +142,9 @@ export interface Message {
   readonly closed?: Closed | undefined;
   /** The readers named in the message's slots, if it has slots. */
   readonly readers?: readonly Address[] | undefined;
-  /** Of the user's own encrypted message in a group: who can decrypt it, also if the slots are in an earlier message. */
+  /**
+   * Of the user's own encrypted message in a group: who can decrypt it, also if the slots are in an earlier message.
+   */
   readonly sealedFor?: readonly Address[] | undefined;
   readonly oldKey?: boolean | undefined;
   /** The id that the message had on this device before it was sent. */

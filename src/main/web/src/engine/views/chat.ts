@@ -313,7 +313,8 @@ export class ChatView implements Chat {
     const { position, unread } = this.chats.at(this.id).peek()!;
     const messages = this.window.messages.peek();
     const seen = messages.slice(0, messages.findIndex(one => idOf(one) === id) + 1);
-    // The user's own messages are nothing new to read. The position passes them only if the count includes messages that are not shown.
+    // The user's own messages are nothing new to read. The position passes them only if the count includes messages
+    // that are not shown.
     const news = seen.filter(one => one.author !== session.self && isShown(one) && compareHlc(one.hlc, position) > 0);
     const message = news.at(-1) ?? (unread > 0 ? seen.at(-1) : undefined);
     if (seen.length > 0)

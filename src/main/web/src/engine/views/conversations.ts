@@ -49,7 +49,9 @@ export class Conversations {
       .sort((a, b) => b.time - a.time);
   }
 
-  /** Whether this is a dialog with a blocked person, or an unaccepted group to which a blocked person added the user. */
+  /**
+   * Whether this is a dialog with a blocked person, or an unaccepted group to which a blocked person added the user.
+   */
   private isBlocked(chat: Chat): boolean {
     const who = chat.peer ?? (chat.accepted ? undefined : chat.addedBy);
     return who !== undefined && this.session.store.tables.person.get(who)?.blocked === true;

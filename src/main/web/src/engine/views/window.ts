@@ -86,7 +86,9 @@ export class Window {
     this.before.value = 'more';
   }
 
-  /** Fetches the messages before the window, if this device may lack some. Returns whether nothing more can be fetched. */
+  /**
+   * Fetches the messages before the window, if this device may lack some. Returns whether nothing more can be fetched.
+   */
   private async fill(): Promise<boolean> {
     const { chat } = this.session.store.tables;
     for (let pages = 0; pages < MAX_PAGES; pages++) {

@@ -10,7 +10,10 @@ interface Link {
   text: string;
 }
 
-/** Protects against misleading links: a URL with credentials is not linked, and a disguised host is shown in its real form. */
+/**
+ * Protects against misleading links: a URL with credentials is not linked, and a disguised host is shown in its real
+ * form.
+ */
 export function link(written: string): Link | null {
   if (!URL.canParse(written)) return null;
   const url = new URL(written);

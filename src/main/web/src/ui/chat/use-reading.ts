@@ -3,8 +3,8 @@ import { useEffect } from 'preact/hooks';
 import type { Chat } from '../../model';
 
 /**
- * Marks visible messages as read while the page is in the foreground, and loads more messages when an end of the window becomes
- * visible.
+ * Marks visible messages as read while the page is in the foreground, and loads more messages when an end of the window
+ * becomes visible.
  */
 export function useReading(scroller: RefObject<HTMLElement | null>, chat: Chat): void {
   const messages = chat.messages.value;

@@ -8,7 +8,8 @@ function firstVisible(scroller: HTMLElement): Element | undefined {
 }
 
 /**
- * Scroll anchoring: keeps the visible messages in place while the window of messages changes. A user at the newest message stays there.
+ * Scroll anchoring: keeps the visible messages in place while the window of messages changes. A user at the newest
+ * message stays there.
  */
 export function useScrollAnchor(
   scroller: RefObject<HTMLElement | null>,

@@ -17,8 +17,8 @@ interface SendQueue {
 }
 
 /**
- * Hands messages to the outbox one after the other, since the user may send the next one while the last one is being stored. Calls
- * `giveBack` when the queue is empty and something has failed.
+ * Hands messages to the outbox one after the other, since the user may send the next one while the last one is being
+ * stored. Calls `giveBack` when the queue is empty and something has failed.
  */
 export function useSendQueue(chat: Chat, giveBack: (unsent: Unsent) => void): SendQueue {
   const parley = useParley();

@@ -6,7 +6,10 @@ import { Dialog, useClickGuard } from '../shared/dialog';
 import { t } from '../shared/texts';
 import { WordField } from '../shared/word-field';
 
-/** Shown when this device's encryption key is not the user's current one: import the current key from its words, or reset the key. */
+/**
+ * Shown when this device's encryption key is not the user's current one: import the current key from its words, or
+ * reset the key.
+ */
 export function RenewKeys({ onClose }: { onClose: () => void }): JSX.Element {
   const parley = useParley();
   const clickable = useClickGuard();

@@ -7,7 +7,9 @@ import { t } from '../shared/texts';
 
 type Lists = Awaited<ReturnType<ReturnType<typeof useParley>['account']['words']>>;
 
-/** The keys as words to write down. They hide when the window loses the focus, and there is no button that copies them. */
+/**
+ * The keys as words to write down. They hide when the window loses the focus, and there is no button that copies them.
+ */
 export function Words({ onClose }: { onClose: () => void }): JSX.Element {
   const parley = useParley();
   const clickable = useClickGuard();

@@ -2,7 +2,10 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { t } from './texts';
 
-/** Hidden where the browser offers no clipboard (plain HTTP from another machine); users can select the text by hand there. */
+/**
+ * Hidden where the browser offers no clipboard (plain HTTP from another machine); users can select the text by hand
+ * there.
+ */
 export function CopyButton({ text, label }: { text: string; label?: string }): JSX.Element | null {
   const [copied, setCopied] = useState(false);
   if (!navigator.clipboard) return null;

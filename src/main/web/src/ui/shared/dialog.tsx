@@ -37,8 +37,8 @@ export function Dialog({ title, onClose, children }: Props): JSX.Element {
 const CLICK_GUARD_MS = 500;
 
 /**
- * Clickjacking protection: false for half a second after the component appeared or the window got the focus. A click meant for another
- * page must not reveal or delete a key.
+ * Clickjacking protection: false for half a second after the component appeared or the window got the focus. A click
+ * meant for another page must not reveal or delete a key.
  */
 export function useClickGuard(): boolean {
   const [clickable, setClickable] = useState(false);

@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 
 /**
- * A flag is an identicon of an address: one of nine patterns in one of twelve pairs of colours. It helps to recognize people at a
- * glance; only the safety number is proof.
+ * A flag is an identicon of an address: one of nine patterns in one of twelve pairs of colours. It helps to recognize
+ * people at a glance; only the safety number is proof.
  */
 interface Flag {
   pattern: string;

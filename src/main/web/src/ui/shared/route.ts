@@ -2,8 +2,8 @@ import { signal } from '@preact/signals';
 import type { Address, ChatId } from '../../model';
 
 /**
- * The current route. It is kept in `history.state` and not in the URL, which would record who talks with whom. Only the operator's page
- * has its own URL.
+ * The current route. It is kept in `history.state` and not in the URL, which would record who talks with whom. Only the
+ * operator's page has its own URL.
  */
 export type Route =
   | { readonly at: 'list' }

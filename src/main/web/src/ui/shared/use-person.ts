@@ -5,7 +5,10 @@ import { useParley } from './context';
 const FIRST_DELAY_MS = 1_000;
 const LAST_DELAY_MS = 32_000;
 
-/** Looks up the person with an address. Retries with backoff while there is no name, since a new name arrives a little later. */
+/**
+ * Looks up the person with an address. Retries with backoff while there is no name, since a new name arrives a little
+ * later.
+ */
 export function usePerson(address: Address | undefined): Person | undefined {
   const parley = useParley();
   const [person, setPerson] = useState<Person>();
