@@ -13,6 +13,8 @@ import dev.parley.node.cluster.ClusterOptions;
 import dev.parley.protocol.Address;
 import dev.parley.store.db.Durability;
 import dev.parley.store.db.StoreOptions;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.jackson.DatabindCodec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +52,9 @@ public record NodeConfig(
   private static final Pattern CONTACT = Pattern.compile("(mailto:|https://)\\S+");
   private static final Set<String> LEVELS = Set.of("error", "warn", "info", "debug", "trace");
 
+  /** The tables that configure the whole process, which an embedded node leaves alone. */
+  private static final List<String> PROCESS_TABLES = List.of("log", "cluster");
+
   private enum LogFormat {
     TEXT,
     JSON
@@ -75,6 +80,24 @@ public record NodeConfig(
     readEnvironment(environment, settings);
     flags.forEach((name, value) -> settings.put(name, value, "flag"));
     return read(settings);
+  }
+
+  /** See {@link ParleyOptions#fromJson}. */
+  static ParleyOptions options(JsonObject json) {
+    for (String table : PROCESS_TABLES) {
+      if (json.fieldNames().stream().anyMatch(name -> (name + ".").startsWith(table + "."))) {
+        throw new InvalidSetting(
+            ("%s (JSON) is not a setting of an embedded node: the application sets up logging and"
+                    + " the cluster")
+                .formatted(table));
+      }
+    }
+    Settings settings = new Settings();
+    // The first pass collects the names of all settings.
+    options(settings);
+    flatten("", DatabindCodec.mapper().valueToTree(json), Settings.JSON, settings);
+    settings.refuseUnknown();
+    return options(settings);
   }
 
   private static void readFile(Path file, Settings settings) {
@@ -113,9 +136,14 @@ public record NodeConfig(
         flatten(name + ".", value, source, settings);
       } else if (value.isArray()) {
         StringJoiner items = new StringJoiner(",");
-        value.forEach(item -> items.add(item.asText()));
+        for (JsonNode item : value) {
+          if ((item.isContainerNode() || item.isNull()) && settings.known().contains(name)) {
+            throw new InvalidSetting("%s (%s) must be a list of strings".formatted(name, source));
+          }
+          items.add(item.asText());
+        }
         settings.put(name, items.toString(), source);
-      } else {
+      } else if (!value.isNull()) {
         settings.put(name, value.asText(), source);
       }
     }
@@ -148,6 +176,20 @@ public record NodeConfig(
   }
 
   static NodeConfig read(Settings settings) {
+    ParleyOptions options = options(settings);
+    Optional<ClusterOptions> cluster = ClusterSettings.read(settings);
+    if (cluster.isEmpty() && !NodeRole.standAlone(options.roles())) {
+      throw settings.wrong("roles", "must contain store unless cluster.enabled is true");
+    }
+    String level = settings.text("log.level", "info");
+    if (!LEVELS.contains(level)) {
+      throw settings.wrong("log.level", "must be one of error, warn, info, debug, trace");
+    }
+    boolean json = settings.choice("log.format", LogFormat.TEXT, LogFormat.class) == LogFormat.JSON;
+    return new NodeConfig(options, cluster, level, json);
+  }
+
+  private static ParleyOptions options(Settings settings) {
     Path data = settings.path("data", Path.of("./data"));
     ParleyOptions options =
         new ParleyOptions(
@@ -162,20 +204,11 @@ public record NodeConfig(
             null,
             InstantSource.system(),
             null);
-    Optional<ClusterOptions> cluster = ClusterSettings.read(settings);
-    if (cluster.isEmpty() && !NodeRole.standAlone(options.roles())) {
-      throw settings.wrong("roles", "must contain store unless cluster.enabled is true");
-    }
     if (options.roles().contains(NodeRole.DEMOS_L2PS)
         && options.demos().l2ps().networks().isEmpty()) {
       throw settings.wrong("demos.l2ps.networks", "must name a network for the role demos-l2ps");
     }
-    String level = settings.text("log.level", "info");
-    if (!LEVELS.contains(level)) {
-      throw settings.wrong("log.level", "must be one of error, warn, info, debug, trace");
-    }
-    boolean json = settings.choice("log.format", LogFormat.TEXT, LogFormat.class) == LogFormat.JSON;
-    return new NodeConfig(options, cluster, level, json);
+    return options;
   }
 
   private static Path keyFile(Settings settings, Path data) {

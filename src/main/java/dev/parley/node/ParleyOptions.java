@@ -4,6 +4,7 @@ import dev.parley.http.HttpOptions;
 import dev.parley.http.LogControl;
 import dev.parley.protocol.Address;
 import dev.parley.store.db.StoreOptions;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -12,7 +13,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Options of a node. Immutable; start from {@link #at}.
+ * Options of a node. Immutable; start from {@link #at} or {@link #fromJson}.
  *
  * @param data the data directory
  * @param keyFile the file of the node's key, created on the first start
@@ -63,6 +64,16 @@ public record ParleyOptions(
         null,
         InstantSource.system(),
         null);
+  }
+
+  /**
+   * Reads options from JSON, with the names and defaults of the file {@code node.toml}: {@code
+   * {"data": "chat", "http": {"port": 8080}}}. Files and environment variables are not read.
+   *
+   * @throws InvalidSetting for an unknown name or an invalid value
+   */
+  public static ParleyOptions fromJson(JsonObject json) {
+    return NodeConfig.options(json);
   }
 
   /** The directory of the database in a data directory. */

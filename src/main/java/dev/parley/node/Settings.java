@@ -23,6 +23,9 @@ final class Settings {
 
   private record Entry(String value, String source) {}
 
+  /** The source of settings that come from a JSON object. */
+  static final String JSON = "JSON";
+
   private static final Pattern AMOUNT = Pattern.compile("(\\d{1,12})\\s*([A-Za-z]+)");
 
   private final Map<String, Entry> entries = new LinkedHashMap<>();
@@ -197,7 +200,7 @@ final class Settings {
         String name = entry.getKey();
         String meant =
             known.stream().anyMatch(other -> other.startsWith(name + "."))
-                ? " but a table: put its settings below a line [%s]".formatted(name)
+                ? " but a table: " + tableAdvice(name, entry.getValue().source())
                 : SpellingSuggestion.of(name, known)
                     .map("; did you mean %s?"::formatted)
                     .orElse("");
@@ -205,5 +208,11 @@ final class Settings {
             "%s (%s) is not a setting%s".formatted(name, entry.getValue().source(), meant));
       }
     }
+  }
+
+  private static String tableAdvice(String table, String source) {
+    return source.equals(JSON)
+        ? "its value must be an object"
+        : "put its settings below a line [%s]".formatted(table);
   }
 }

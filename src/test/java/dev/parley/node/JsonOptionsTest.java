@@ -1,0 +1,74 @@
+package dev.parley.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.dataformat.toml.TomlMapper;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The JSON form of a node's options. */
+class JsonOptionsTest {
+
+  @Test
+  void values_are_read_by_the_names_of_the_settings() {
+    ParleyOptions options =
+        ParleyOptions.fromJson(
+            JsonObject.of(
+                "data", "chat",
+                "roles", JsonArray.of("store", "http"),
+                "http", JsonObject.of("port", 8080, "limits", Map.of("ip_rate", 5)),
+                "p2p.mdns", true,
+                "store", JsonObject.of("retention_days", 90)));
+
+    assertThat(options.keyFile()).isEqualTo(Path.of("chat", "node.key"));
+    assertThat(options.roles()).isEqualTo(Set.of(NodeRole.STORE, NodeRole.HTTP));
+    assertThat(options.http().port()).isEqualTo(8080);
+    assertThat(options.http().perIp().perSecond()).isEqualTo(5);
+    assertThat(options.network().mdns()).isTrue();
+    assertThat(options.store().retention()).isEqualTo(Duration.ofDays(90));
+  }
+
+  @Test
+  void the_shipped_settings_file_means_the_same_as_json() throws IOException {
+    Path file = NodeConfig.DEFAULT_FILE;
+    JsonObject json = new JsonObject(new TomlMapper().readTree(file.toFile()).toString());
+    json.remove("log");
+    json.remove("cluster");
+
+    assertThat(ParleyOptions.fromJson(json))
+        .isEqualTo(NodeConfig.load(file, Map.of(), Map.of()).options());
+  }
+
+  @Test
+  void null_means_the_default() {
+    assertThat(ParleyOptions.fromJson(new JsonObject("{\"data\": null, \"http\": null}")))
+        .isEqualTo(ParleyOptions.fromJson(new JsonObject()));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {"http": {"port": 70000}}     | http.port = 70000 (JSON) must be a whole number
+          {"htpp": {"port": 1}}         | htpp.port (JSON) is not a setting; did you mean http.port?
+          {"http": 8080}                | http (JSON) is not a setting but a table
+          {"roles": [{"store": true}]}  | roles (JSON) must be a list of strings
+          {"log": {"level": "debug"}}   | log (JSON) is not a setting of an embedded node
+          {"cluster.enabled": true}     | cluster (JSON) is not a setting of an embedded node
+          """)
+  void an_invalid_setting_is_refused_by_its_name(String json, String message) {
+    assertThatThrownBy(() -> ParleyOptions.fromJson(new JsonObject(json)))
+        .isInstanceOf(InvalidSetting.class)
+        .hasMessageStartingWith(message);
+  }
+}
