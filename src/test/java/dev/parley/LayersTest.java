@@ -44,13 +44,15 @@ class LayersTest {
           Map.entry("http", "protocol crypto bus"),
           Map.entry("direct", "protocol crypto"),
           Map.entry("client", "protocol crypto"),
-          Map.entry("demos", "protocol crypto bus store libp2p client cli node"),
+          Map.entry("demos", "protocol crypto bus store libp2p client shell node"),
+          Map.entry("shell", "protocol crypto store http client node"),
           Map.entry(
               "node", "protocol crypto bus store libp2p replica gossip sync http client demos"),
           Map.entry("load", "protocol crypto client demos"),
           Map.entry("rxjava3", "protocol bus client node"),
           Map.entry(
-              "cli", "protocol crypto bus store libp2p sync http direct client node load demos"));
+              "cli",
+              "protocol crypto bus store libp2p sync http direct client node shell load demos"));
 
   /**
    * Sub-packages, lowest first. Each uses only those before it, and not the package that contains
@@ -59,7 +61,7 @@ class LayersTest {
   private static final Map<String, String> SUB_LAYERS =
       Map.ofEntries(
           Map.entry("store", "db rows inbox group events"),
-          Map.entry("cli", "shell key chat node direct bench"));
+          Map.entry("cli", "key chat node direct bench"));
 
   /** Not static: it is large, and would slow down the garbage collection of all later tests. */
   private final JavaClasses classes =
@@ -161,7 +163,7 @@ class LayersTest {
   @Test
   void only_the_command_line_changes_settings_of_the_whole_process() {
     noClasses()
-        .that(notIn(inside("cli")))
+        .that(notIn(inside("cli"), inside("shell")))
         .and()
         .doNotHaveSimpleName("FallbackLogging")
         .should()

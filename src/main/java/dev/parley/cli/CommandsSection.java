@@ -1,7 +1,7 @@
 package dev.parley.cli;
 
-import dev.parley.cli.shell.Terminal;
 import dev.parley.http.pages.GeneratedSection;
+import dev.parley.shell.Terminal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -2,7 +2,6 @@ package dev.parley.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.cli.shell.Await;
 import dev.parley.demos.client.DemosOptions;
 import dev.parley.demos.client.KnownKeys;
 import dev.parley.demos.client.SendResult;
@@ -12,6 +11,7 @@ import dev.parley.demos.client.SignalingOptions;
 import dev.parley.demos.proof.ProofAlgorithm;
 import dev.parley.demos.proof.ProofKeys;
 import dev.parley.npm.OriginalDemosClient;
+import dev.parley.shell.Await;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;

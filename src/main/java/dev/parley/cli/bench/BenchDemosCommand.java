@@ -1,12 +1,12 @@
 package dev.parley.cli.bench;
 
-import dev.parley.cli.shell.Argument;
-import dev.parley.cli.shell.Command;
 import dev.parley.load.DemosPlan;
 import dev.parley.load.DemosPlan.Protocol;
 import dev.parley.load.DemosReport;
 import dev.parley.load.DemosRun;
 import dev.parley.load.SpawnedNode;
+import dev.parley.shell.Argument;
+import dev.parley.shell.Command;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;

@@ -1,8 +1,5 @@
 package dev.parley.cli.bench;
 
-import dev.parley.cli.shell.Argument;
-import dev.parley.cli.shell.BlockingClient;
-import dev.parley.cli.shell.Command;
 import dev.parley.client.WriteConcern;
 import dev.parley.load.BenchReport;
 import dev.parley.load.LoadPlan;
@@ -11,6 +8,9 @@ import dev.parley.load.LoadReport;
 import dev.parley.load.LoadRun;
 import dev.parley.load.SpawnedNode;
 import dev.parley.protocol.NodeId;
+import dev.parley.shell.Argument;
+import dev.parley.shell.BlockingClient;
+import dev.parley.shell.Command;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;

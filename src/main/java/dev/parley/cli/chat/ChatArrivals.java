@@ -1,9 +1,6 @@
 package dev.parley.cli.chat;
 
 import dev.parley.base.BoundedMap;
-import dev.parley.cli.shell.BlockingClient;
-import dev.parley.cli.shell.BlockingEvents;
-import dev.parley.cli.shell.Printable;
 import dev.parley.client.GroupClient;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.GroupChange;
@@ -17,6 +14,9 @@ import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.protocol.Hash;
+import dev.parley.shell.BlockingClient;
+import dev.parley.shell.BlockingEvents;
+import dev.parley.shell.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

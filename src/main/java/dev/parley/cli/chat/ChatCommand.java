@@ -1,11 +1,6 @@
 package dev.parley.cli.chat;
 
 import dev.parley.cli.key.UserKeyFile;
-import dev.parley.cli.shell.Argument;
-import dev.parley.cli.shell.BlockingClient;
-import dev.parley.cli.shell.Command;
-import dev.parley.cli.shell.Failure;
-import dev.parley.cli.shell.Printable;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
@@ -13,6 +8,11 @@ import dev.parley.client.history.Answer;
 import dev.parley.client.history.LocalHistory;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.FailureText;
+import dev.parley.shell.Argument;
+import dev.parley.shell.BlockingClient;
+import dev.parley.shell.Command;
+import dev.parley.shell.Failure;
+import dev.parley.shell.Printable;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;

@@ -1,7 +1,5 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.shell.BlockingClient;
-import dev.parley.cli.shell.Printable;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ConversationPage.Preview;
 import dev.parley.client.MemberPage.Member;
@@ -17,6 +15,8 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadPosition;
+import dev.parley.shell.BlockingClient;
+import dev.parley.shell.Printable;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;

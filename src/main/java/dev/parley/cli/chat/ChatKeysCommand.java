@@ -1,15 +1,15 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.shell.Argument;
-import dev.parley.cli.shell.BlockingClient;
-import dev.parley.cli.shell.Command;
-import dev.parley.cli.shell.Failure;
 import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.KeyOffer;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.crypto.Mnemonic;
 import dev.parley.protocol.Address;
+import dev.parley.shell.Argument;
+import dev.parley.shell.BlockingClient;
+import dev.parley.shell.Command;
+import dev.parley.shell.Failure;
 import io.vertx.core.json.JsonObject;
 import java.util.concurrent.Callable;
 

@@ -1,6 +1,5 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.shell.Failure;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.MissingKeysException;
@@ -9,6 +8,7 @@ import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
+import dev.parley.shell.Failure;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

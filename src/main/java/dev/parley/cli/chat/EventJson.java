@@ -1,6 +1,5 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.shell.BlockingClient;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.Checkpoint;
 import dev.parley.client.LiveEvent.GroupChange;
@@ -13,6 +12,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.RecordJson;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.MemberOp;
+import dev.parley.shell.BlockingClient;
 import io.vertx.core.json.JsonObject;
 
 /** Live events as JSON: the cursor, the type, and the fields that the HTTP API has for it. */

@@ -1,8 +1,5 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.shell.Argument;
-import dev.parley.cli.shell.BlockingClient;
-import dev.parley.cli.shell.Command;
 import dev.parley.client.GroupClient.Undo;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.Receipt;
@@ -11,6 +8,9 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
+import dev.parley.shell.Argument;
+import dev.parley.shell.BlockingClient;
+import dev.parley.shell.Command;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

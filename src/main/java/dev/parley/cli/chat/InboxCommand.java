@@ -1,14 +1,14 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.shell.Argument;
-import dev.parley.cli.shell.BlockingClient;
-import dev.parley.cli.shell.Command;
-import dev.parley.cli.shell.Printable;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.history.Answer;
 import dev.parley.client.history.HistoryClient;
 import dev.parley.protocol.InboxFilter;
+import dev.parley.shell.Argument;
+import dev.parley.shell.BlockingClient;
+import dev.parley.shell.Command;
+import dev.parley.shell.Printable;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,12 +1,12 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.shell.BlockingClient;
-import dev.parley.cli.shell.Failure;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.Attachment;
 import dev.parley.client.e2ee.ReadPage;
 import dev.parley.protocol.Message;
+import dev.parley.shell.BlockingClient;
+import dev.parley.shell.Failure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.shell.Argument;
-import dev.parley.cli.shell.BlockingClient;
-import dev.parley.cli.shell.Command;
 import dev.parley.client.Recipient;
+import dev.parley.shell.Argument;
+import dev.parley.shell.BlockingClient;
+import dev.parley.shell.Command;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.Objects;

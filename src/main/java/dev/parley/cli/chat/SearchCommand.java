@@ -1,13 +1,13 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.shell.Argument;
-import dev.parley.cli.shell.Command;
-import dev.parley.cli.shell.Failure;
-import dev.parley.cli.shell.Printable;
 import dev.parley.client.history.LocalHistory;
 import dev.parley.client.history.SearchPage;
 import dev.parley.client.history.SearchPage.Found;
 import dev.parley.protocol.Message;
+import dev.parley.shell.Argument;
+import dev.parley.shell.Command;
+import dev.parley.shell.Failure;
+import dev.parley.shell.Printable;
 import java.time.Instant;
 import java.util.List;
 

@@ -1,9 +1,6 @@
 package dev.parley.cli.chat;
 
 import dev.parley.cli.chat.screen.LocalFile;
-import dev.parley.cli.shell.Argument;
-import dev.parley.cli.shell.BlockingClient;
-import dev.parley.cli.shell.Command;
 import dev.parley.client.Draft;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
@@ -13,6 +10,9 @@ import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.client.e2ee.FileUpload;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
+import dev.parley.shell.Argument;
+import dev.parley.shell.BlockingClient;
+import dev.parley.shell.Command;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,5 @@
 package dev.parley.cli.direct;
 
-import dev.parley.cli.shell.Printable;
-import dev.parley.cli.shell.ShortNumber;
 import dev.parley.direct.DirectEvent;
 import dev.parley.direct.DirectEvent.Damaged;
 import dev.parley.direct.DirectEvent.FileFailed;
@@ -17,6 +15,8 @@ import dev.parley.direct.DirectEvent.Sent;
 import dev.parley.direct.DirectSession;
 import dev.parley.node.HostPort;
 import dev.parley.protocol.Address;
+import dev.parley.shell.Printable;
+import dev.parley.shell.ShortNumber;
 import io.netty.util.NetUtil;
 import io.vertx.core.net.SocketAddress;
 import java.util.List;

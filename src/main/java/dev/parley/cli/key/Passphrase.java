@@ -1,8 +1,8 @@
 package dev.parley.cli.key;
 
-import dev.parley.cli.shell.Failure;
-import dev.parley.cli.shell.Terminal;
 import dev.parley.node.FailureText;
+import dev.parley.shell.Failure;
+import dev.parley.shell.Terminal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package dev.parley.cli.node;
 
-import dev.parley.cli.shell.Argument;
-import dev.parley.cli.shell.Command;
 import dev.parley.demos.mail.Mail;
 import dev.parley.demos.mail.MailOptions;
 import dev.parley.node.ParleyOptions;
+import dev.parley.shell.Argument;
+import dev.parley.shell.Command;
 import dev.parley.store.Store;
 import dev.parley.store.db.Repair;
 import dev.parley.store.db.StoreOptions;

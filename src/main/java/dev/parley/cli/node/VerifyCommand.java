@@ -1,10 +1,10 @@
 package dev.parley.cli.node;
 
 import dev.parley.base.secp256k1.Secp256k1;
-import dev.parley.cli.shell.Argument;
-import dev.parley.cli.shell.Command;
 import dev.parley.crypto.Signatures;
 import dev.parley.node.ParleyOptions;
+import dev.parley.shell.Argument;
+import dev.parley.shell.Command;
 import dev.parley.store.Verifier;
 import dev.parley.store.db.StoreOptions;
 import io.vertx.core.json.JsonObject;

@@ -1,11 +1,11 @@
 package dev.parley.demos.cli;
 
-import dev.parley.cli.shell.Await;
-import dev.parley.cli.shell.Failure;
-import dev.parley.cli.shell.LineConsole;
-import dev.parley.cli.shell.Printable;
 import dev.parley.demos.client.SendResult;
 import dev.parley.demos.client.SignalingClient;
+import dev.parley.shell.Await;
+import dev.parley.shell.Failure;
+import dev.parley.shell.LineConsole;
+import dev.parley.shell.Printable;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;

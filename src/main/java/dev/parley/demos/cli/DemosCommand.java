@@ -1,13 +1,13 @@
 package dev.parley.demos.cli;
 
-import dev.parley.cli.shell.Argument;
-import dev.parley.cli.shell.Await;
-import dev.parley.cli.shell.Command;
-import dev.parley.cli.shell.Failure;
-import dev.parley.cli.shell.LineConsole;
-import dev.parley.cli.shell.Printable;
 import dev.parley.demos.client.SendResult;
 import dev.parley.demos.client.SignalingClient;
+import dev.parley.shell.Argument;
+import dev.parley.shell.Await;
+import dev.parley.shell.Command;
+import dev.parley.shell.Failure;
+import dev.parley.shell.LineConsole;
+import dev.parley.shell.Printable;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.List;

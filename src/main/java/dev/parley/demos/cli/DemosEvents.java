@@ -1,10 +1,10 @@
 package dev.parley.demos.cli;
 
-import dev.parley.cli.shell.Printable;
 import dev.parley.demos.cli.DemosOutput.Line;
 import dev.parley.demos.client.ConnectionState;
 import dev.parley.demos.client.DemosException;
 import dev.parley.demos.client.SignalingListener;
+import dev.parley.shell.Printable;
 import io.vertx.core.Future;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;

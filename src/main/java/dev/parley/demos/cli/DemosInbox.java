@@ -1,7 +1,7 @@
 package dev.parley.demos.cli;
 
 import dev.parley.base.SecretFile;
-import dev.parley.cli.shell.Failure;
+import dev.parley.shell.Failure;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.parley.demos.cli;
 
-import dev.parley.cli.shell.Argument;
-import dev.parley.cli.shell.Await;
-import dev.parley.cli.shell.Command;
-import dev.parley.cli.shell.Failure;
-import dev.parley.cli.shell.Printable;
 import dev.parley.demos.proof.ProofAlgorithm;
 import dev.parley.demos.proof.ProofKeys;
+import dev.parley.shell.Argument;
+import dev.parley.shell.Await;
+import dev.parley.shell.Command;
+import dev.parley.shell.Failure;
+import dev.parley.shell.Printable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

@@ -1,10 +1,6 @@
 package dev.parley.demos.cli;
 
 import dev.parley.base.Malformed;
-import dev.parley.cli.shell.Argument;
-import dev.parley.cli.shell.Await;
-import dev.parley.cli.shell.Command;
-import dev.parley.cli.shell.Failure;
 import dev.parley.demos.cli.DemosOutput.Line;
 import dev.parley.demos.client.ConnectionState;
 import dev.parley.demos.client.DemosException;
@@ -17,6 +13,10 @@ import dev.parley.demos.client.L2psOptions;
 import dev.parley.demos.client.SendResult;
 import dev.parley.demos.proof.NetworkKey;
 import dev.parley.demos.proof.ProofAlgorithm;
+import dev.parley.shell.Argument;
+import dev.parley.shell.Await;
+import dev.parley.shell.Command;
+import dev.parley.shell.Failure;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

@@ -1,8 +1,8 @@
 package dev.parley.demos.cli;
 
-import dev.parley.cli.shell.Await;
-import dev.parley.cli.shell.ShutdownHook;
 import dev.parley.demos.client.DemosException;
+import dev.parley.shell.Await;
+import dev.parley.shell.ShutdownHook;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.function.Consumer;

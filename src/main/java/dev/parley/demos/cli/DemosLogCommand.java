@@ -1,10 +1,6 @@
 package dev.parley.demos.cli;
 
 import dev.parley.base.Malformed;
-import dev.parley.cli.shell.Argument;
-import dev.parley.cli.shell.Command;
-import dev.parley.cli.shell.Failure;
-import dev.parley.cli.shell.Printable;
 import dev.parley.demos.mail.AuditEntry;
 import dev.parley.demos.mail.AuditLog;
 import dev.parley.demos.mail.AuditLog.Head;
@@ -14,6 +10,10 @@ import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PublicKey;
 import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.protocol.Bytes;
+import dev.parley.shell.Argument;
+import dev.parley.shell.Command;
+import dev.parley.shell.Failure;
+import dev.parley.shell.Printable;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;

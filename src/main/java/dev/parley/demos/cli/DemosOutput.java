@@ -1,9 +1,9 @@
 package dev.parley.demos.cli;
 
-import dev.parley.cli.shell.Failure;
-import dev.parley.cli.shell.Printable;
 import dev.parley.demos.client.ConnectionState;
 import dev.parley.demos.client.DemosException;
+import dev.parley.shell.Failure;
+import dev.parley.shell.Printable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;

@@ -1,12 +1,12 @@
 package dev.parley.demos.cli;
 
-import dev.parley.cli.shell.Argument;
-import dev.parley.cli.shell.Command;
-import dev.parley.cli.shell.Failure;
 import dev.parley.crypto.HexSecretFile;
 import dev.parley.crypto.InvalidKey;
 import dev.parley.demos.proof.ProofKeys;
 import dev.parley.node.FailureText;
+import dev.parley.shell.Argument;
+import dev.parley.shell.Command;
+import dev.parley.shell.Failure;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;

@@ -1,9 +1,5 @@
 package dev.parley.demos.cli;
 
-import dev.parley.cli.shell.Argument;
-import dev.parley.cli.shell.Await;
-import dev.parley.cli.shell.Command;
-import dev.parley.cli.shell.Failure;
 import dev.parley.demos.client.DemosException;
 import dev.parley.demos.client.DemosOptions;
 import dev.parley.demos.client.SignalingClient;
@@ -11,6 +7,10 @@ import dev.parley.demos.client.SignalingOptions;
 import dev.parley.demos.proof.ProofAlgorithm;
 import dev.parley.demos.proof.ProofKey;
 import dev.parley.demos.proof.ProofKeys;
+import dev.parley.shell.Argument;
+import dev.parley.shell.Await;
+import dev.parley.shell.Command;
+import dev.parley.shell.Failure;
 import io.vertx.core.Vertx;
 import java.net.URI;
 import java.nio.file.Files;

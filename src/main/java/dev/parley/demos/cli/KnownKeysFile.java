@@ -1,9 +1,9 @@
 package dev.parley.demos.cli;
 
 import dev.parley.base.SecretFile;
-import dev.parley.cli.shell.Failure;
 import dev.parley.demos.client.KnownKeys;
 import dev.parley.demos.proof.KemPublicKey;
+import dev.parley.shell.Failure;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

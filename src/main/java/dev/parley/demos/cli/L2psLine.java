@@ -1,12 +1,12 @@
 package dev.parley.demos.cli;
 
-import dev.parley.cli.shell.Printable;
 import dev.parley.demos.cli.DemosOutput.Line;
 import dev.parley.demos.client.Encrypted;
 import dev.parley.demos.client.L2psLetter;
 import dev.parley.demos.client.L2psListener.Arrival;
 import dev.parley.demos.proof.NetworkKey;
 import dev.parley.demos.proof.Undecryptable;
+import dev.parley.shell.Printable;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 

@@ -2,7 +2,6 @@ package dev.parley.cli.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.cli.shell.BlockingClient;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
 import dev.parley.client.Recipient;
@@ -14,6 +13,7 @@ import dev.parley.client.e2ee.FileUpload;
 import dev.parley.client.e2ee.GroupCache;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.crypto.SigningKey;
+import dev.parley.shell.BlockingClient;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import org.junit.jupiter.api.Tag;

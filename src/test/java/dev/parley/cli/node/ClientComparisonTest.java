@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell;
 import dev.parley.cli.Shell.Result;
-import dev.parley.cli.shell.Await;
 import dev.parley.http.WebClientVerticle;
 import dev.parley.node.Parley;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.RandomRecords;
+import dev.parley.shell.Await;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;

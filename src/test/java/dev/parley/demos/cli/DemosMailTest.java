@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell;
 import dev.parley.cli.Shell.Result;
-import dev.parley.cli.shell.Await;
 import dev.parley.crypto.HexSecretFile;
 import dev.parley.demos.proof.ProofKeys;
+import dev.parley.shell.Await;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;

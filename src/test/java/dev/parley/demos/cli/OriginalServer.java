@@ -1,6 +1,6 @@
 package dev.parley.demos.cli;
 
-import dev.parley.cli.shell.Await;
+import dev.parley.shell.Await;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;

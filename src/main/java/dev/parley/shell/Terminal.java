@@ -1,4 +1,4 @@
-package dev.parley.cli.shell;
+package dev.parley.shell;
 
 import java.io.BufferedReader;
 import java.io.Console;

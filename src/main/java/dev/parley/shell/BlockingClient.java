@@ -1,4 +1,4 @@
-package dev.parley.cli.shell;
+package dev.parley.shell;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.LiveEvent.NewMessage;

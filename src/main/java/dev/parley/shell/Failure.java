@@ -1,4 +1,4 @@
-package dev.parley.cli.shell;
+package dev.parley.shell;
 
 /** Ends a command with an error message for the user. */
 public final class Failure extends RuntimeException {

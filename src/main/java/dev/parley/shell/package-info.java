@@ -1,2 +1,2 @@
 /** What all commands share: arguments, the terminal, output, errors and logging. */
-package dev.parley.cli.shell;
+package dev.parley.shell;

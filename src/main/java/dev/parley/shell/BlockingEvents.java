@@ -1,4 +1,4 @@
-package dev.parley.cli.shell;
+package dev.parley.shell;
 
 import dev.parley.client.LiveEvent;
 import io.vertx.core.streams.ReadStream;

@@ -1,4 +1,4 @@
-package dev.parley.cli.shell;
+package dev.parley.shell;
 
 /** Runs an action when the process is stopped, for example by Ctrl-C, unless closed before. */
 public final class ShutdownHook implements AutoCloseable {

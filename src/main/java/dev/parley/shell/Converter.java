@@ -1,4 +1,4 @@
-package dev.parley.cli.shell;
+package dev.parley.shell;
 
 import dev.parley.base.Malformed;
 import java.util.function.Function;
