@@ -3,6 +3,7 @@ package dev.parley.gossip;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.Fuzz;
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.CborWriter;
@@ -23,7 +24,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class GossipCodecTest {
 
-  private static final long SEARCH_NANOS = Long.getLong("parley.fuzz.seconds", 1) * 1_000_000_000L;
   private static final Bytes ID = Bytes.of(new byte[GossipMessage.Query.ID_LENGTH]);
 
   private final RandomRecords records = new RandomRecords(1);
@@ -111,18 +111,19 @@ class GossipCodecTest {
 
   @Test
   void mutated_messages_are_read_or_refused() {
-    Random random = new Random(Long.getLong("parley.fuzz.seed", 1));
+    Random random = new Random(Fuzz.SEED);
     List<byte[]> samples = samples();
-    long end = System.nanoTime() + SEARCH_NANOS;
-    do {
-      byte[] one = samples.get(random.nextInt(samples.size()));
-      byte[] other = samples.get(random.nextInt(samples.size()));
-      try {
-        assertThat(GossipCodec.decode(DecoderFuzzTest.mutate(one, other, random))).isNotNull();
-      } catch (Malformed refused) {
-        assertThat(refused.getMessage()).isNotBlank();
-      }
-    } while (System.nanoTime() < end);
+    Fuzz.repeat(
+        150_000,
+        () -> {
+          byte[] one = samples.get(random.nextInt(samples.size()));
+          byte[] other = samples.get(random.nextInt(samples.size()));
+          try {
+            assertThat(GossipCodec.decode(DecoderFuzzTest.mutate(one, other, random))).isNotNull();
+          } catch (Malformed refused) {
+            assertThat(refused.getMessage()).isNotBlank();
+          }
+        });
   }
 
   private List<byte[]> samples() {

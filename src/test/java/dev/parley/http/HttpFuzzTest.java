@@ -2,6 +2,7 @@ package dev.parley.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Fuzz;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Message;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Random bytes and invalid requests: each gets a valid response or a closed connection, and nothing
- * reaches the writer. Takes {@code -Dparley.fuzz.seconds} and {@code -Dparley.fuzz.seed}.
+ * reaches the writer.
  */
 @Tag("slow")
 class HttpFuzzTest {
@@ -24,10 +25,8 @@ class HttpFuzzTest {
   private static final Pattern ANSWER =
       Pattern.compile(
           "HTTP/1\\.[01] (100|200|204|307|400|401|403|404|405|408|413|414|415|431|501) .*");
-  private static final long SECONDS = Long.getLong("parley.fuzz.seconds", 4);
-  private static final long SEED = Long.getLong("parley.fuzz.seed", System.nanoTime());
 
-  private final Random random = new Random(SEED);
+  private final Random random = new Random(Fuzz.SEED);
   private final FaultyStore store = new FaultyStore();
 
   @Test
@@ -35,22 +34,22 @@ class HttpFuzzTest {
     try (TestNode node = TestNode.with(store, TestNode.options())) {
       TestUser mallory = new TestUser(node);
       List<byte[]> seeds = seeds(mallory);
-      long until = System.nanoTime() + SECONDS * 1_000_000_000L;
-      int sent = 0;
-      while (System.nanoTime() < until) {
-        byte[] input = random.nextInt(8) == 0 ? noise() : mutated(seeds.get(sent % seeds.size()));
-        try (RawConnection connection = new RawConnection(node.port())) {
-          connection.write(input).closeOutput();
-          check(connection.readAll(), input);
-        }
-        sent++;
-      }
+      Fuzz.repeat(
+          10_000,
+          () -> {
+            byte[] input =
+                random.nextInt(8) == 0 ? noise() : mutated(seeds.get(random.nextInt(seeds.size())));
+            try (RawConnection connection = new RawConnection(node.port())) {
+              connection.write(input).closeOutput();
+              check(connection.readAll(), input);
+            }
+          });
 
-      assertThat(store.taken).as("seed %d", SEED).isEmpty();
+      assertThat(store.taken).as("seed %d", Fuzz.SEED).isEmpty();
       assertThat(mallory.call("GET", "/health/ready", null, Map.of()).status()).isEqualTo(200);
       assertThat(node.meters.get("parley.http.in.flight").gauge().value()).isZero();
       assertThat(node.meters.get("parley.http.refusals").tag("code", "internal").counter().count())
-          .as("seed %d", SEED)
+          .as("seed %d", Fuzz.SEED)
           .isZero();
     }
   }
@@ -58,7 +57,7 @@ class HttpFuzzTest {
   private static void check(String answer, byte[] input) {
     if (!answer.isEmpty()) {
       assertThat(answer.lines().findFirst().orElseThrow())
-          .as("seed %d, input %s", SEED, new String(input, StandardCharsets.ISO_8859_1))
+          .as("input %s", new String(input, StandardCharsets.ISO_8859_1))
           .matches(ANSWER);
     }
   }

@@ -2,9 +2,9 @@ package dev.parley.libp2p;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Fuzz;
 import dev.parley.base.Malformed;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -14,12 +14,10 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Nothing from outside does more to the decoders of keys, names and addresses than be refused: good
- * ones, mutated at random for as long as {@code parley.fuzz.seconds} says.
+ * ones, mutated at random.
  */
 @Tag("slow")
 class DecoderFuzzTest {
-
-  private static final Duration SEARCH = Duration.ofSeconds(Long.getLong("parley.fuzz.seconds", 1));
 
   private static final PrivateKey SECP256K1 = PrivateKey.generate(KeyType.SECP256K1, new Random(1));
   private static final PrivateKey ED25519 = PrivateKey.generate(KeyType.ED25519, new Random(2));
@@ -30,7 +28,7 @@ class DecoderFuzzTest {
           Multiaddr.parse("/dns4/example.org/tcp/443/tls/sni/example.org/ws"),
           Multiaddr.parse("/ip4/1.2.3.4/udp/1/webrtc-direct/certhash/uEiAAAAAA"));
 
-  private final Random random = new Random(Long.getLong("parley.fuzz.seed", 1));
+  private final Random random = new Random(Fuzz.SEED);
 
   @Test
   void mutated_addresses_are_read_and_written_the_same_or_refused() {
@@ -107,15 +105,16 @@ class DecoderFuzzTest {
 
   private void search(List<byte[]> good, Consumer<byte[]> decoder) {
     good.forEach(decoder);
-    long end = System.nanoTime() + SEARCH.toNanos() / 6;
-    do {
-      byte[] input = mutate(good.get(random.nextInt(good.size())));
-      try {
-        decoder.accept(input);
-      } catch (Malformed refused) {
-        assertThat(refused.getMessage()).isNotBlank();
-      }
-    } while (System.nanoTime() < end);
+    Fuzz.repeat(
+        20_000,
+        () -> {
+          byte[] input = mutate(good.get(random.nextInt(good.size())));
+          try {
+            decoder.accept(input);
+          } catch (Malformed refused) {
+            assertThat(refused.getMessage()).isNotBlank();
+          }
+        });
   }
 
   private byte[] mutate(byte[] good) {

@@ -2,11 +2,11 @@ package dev.parley.libp2p;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Fuzz;
 import dev.parley.libp2p.FramedStream.Prefix;
 import dev.parley.libp2p.wire.Varint;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,19 +16,18 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class FramedStreamFuzzTest {
 
-  private static final Duration SEARCH = Duration.ofSeconds(Long.getLong("parley.fuzz.seconds", 1));
-  private static final long SEED = Long.getLong("parley.fuzz.seed", 1);
   private static final int MAX_LENGTH = 3_000;
 
   @ParameterizedTest
   @EnumSource(Prefix.class)
   void mutated_messages_are_read_the_same_however_they_are_split(Prefix prefix) {
-    Random random = new Random(SEED);
-    long end = System.nanoTime() + SEARCH.toNanos();
-    do {
-      byte[] input = mutated(prefix, random);
-      assertThat(read(prefix, input, random, 50)).isEqualTo(read(prefix, input, random, 9_999));
-    } while (System.nanoTime() < end);
+    Random random = new Random(Fuzz.SEED);
+    Fuzz.repeat(
+        3_000,
+        () -> {
+          byte[] input = mutated(prefix, random);
+          assertThat(read(prefix, input, random, 50)).isEqualTo(read(prefix, input, random, 9_999));
+        });
   }
 
   private static byte[] mutated(Prefix prefix, Random random) {

@@ -2,8 +2,8 @@ package dev.parley.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Fuzz;
 import dev.parley.base.Malformed;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
@@ -12,30 +12,27 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Nothing that comes from outside does more to a decoder than be refused: records, mutated at
- * random for as long as {@code parley.fuzz.seconds} says. {@link DecoderFuzz} searches with a
- * guide.
+ * random. {@link DecoderFuzz} searches with a guide.
  */
 @Tag("slow")
 public class DecoderFuzzTest {
 
-  private static final Duration SEARCH = Duration.ofSeconds(Long.getLong("parley.fuzz.seconds", 1));
-  private static final long SEED = Long.getLong("parley.fuzz.seed", 1);
-
   @ParameterizedTest
   @EnumSource(Domain.class)
   void mutated_records_are_canonical_or_refused(Domain domain) {
-    Random random = new Random(SEED);
-    RandomRecords records = new RandomRecords(SEED);
-    long end = System.nanoTime() + SEARCH.toNanos();
-    do {
-      byte[] encoded = RecordCodec.encode(records.of(domain));
-      byte[] other = RecordCodec.encode(records.of(domain));
-      for (int i = 0; i < 100; i++) {
-        byte[] mutated = mutate(encoded, other, random);
-        decode(domain, mutated);
-        pass(mutated);
-      }
-    } while (System.nanoTime() < end);
+    Random random = new Random(Fuzz.SEED);
+    RandomRecords records = new RandomRecords(Fuzz.SEED);
+    Fuzz.repeat(
+        2_000,
+        () -> {
+          byte[] encoded = RecordCodec.encode(records.of(domain));
+          byte[] other = RecordCodec.encode(records.of(domain));
+          for (int i = 0; i < 100; i++) {
+            byte[] mutated = mutate(encoded, other, random);
+            decode(domain, mutated);
+            pass(mutated);
+          }
+        });
   }
 
   static void pass(byte[] input) {

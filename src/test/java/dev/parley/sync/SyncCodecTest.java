@@ -3,6 +3,7 @@ package dev.parley.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.Fuzz;
 import dev.parley.base.Malformed;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.protocol.Bytes;
@@ -27,7 +28,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class SyncCodecTest {
 
-  private static final long SEARCH_NANOS = Long.getLong("parley.fuzz.seconds", 1) * 1_000_000_000L;
   private static final Bytes NONCE = Bytes.of(new byte[SyncRequest.Hello.NONCE_LENGTH]);
   private static final Bytes DIGEST = Bytes.of(new byte[32]);
   private static final byte[] RECORD = {1, 2, 3};
@@ -160,17 +160,18 @@ class SyncCodecTest {
   }
 
   private static void search(List<byte[]> originals, Function<byte[], ?> decode) {
-    Random random = new Random(Long.getLong("parley.fuzz.seed", 1));
+    Random random = new Random(Fuzz.SEED);
     List<byte[]> samples = new ArrayList<>(originals);
-    long end = System.nanoTime() + SEARCH_NANOS;
-    do {
-      byte[] one = samples.get(random.nextInt(samples.size()));
-      byte[] other = samples.get(random.nextInt(samples.size()));
-      try {
-        assertThat(decode.apply(DecoderFuzzTest.mutate(one, other, random))).isNotNull();
-      } catch (Malformed refused) {
-        assertThat(refused.getMessage()).isNotBlank();
-      }
-    } while (System.nanoTime() < end);
+    Fuzz.repeat(
+        100_000,
+        () -> {
+          byte[] one = samples.get(random.nextInt(samples.size()));
+          byte[] other = samples.get(random.nextInt(samples.size()));
+          try {
+            assertThat(decode.apply(DecoderFuzzTest.mutate(one, other, random))).isNotNull();
+          } catch (Malformed refused) {
+            assertThat(refused.getMessage()).isNotBlank();
+          }
+        });
   }
 }

@@ -2,6 +2,7 @@ package dev.parley.libp2p.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Fuzz;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.HostOptions;
@@ -24,7 +25,6 @@ import io.vertx.core.buffer.Buffer;
 import java.io.ByteArrayOutputStream;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -40,14 +40,12 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class HostFuzzTest {
 
-  private static final Duration SEARCH = Duration.ofSeconds(Long.getLong("parley.fuzz.seconds", 1));
-  private static final long SEED = Long.getLong("parley.fuzz.seed", 1);
   private static final String ECHO = "/echo/1.0.0";
   private static final PrivateKey SPEAKER = SimHosts.key(7);
   private static final int MACHINES = 2_000;
 
-  private final Random random = new Random(SEED);
-  private final SimHosts hosts = new SimHosts(SEED);
+  private final Random random = new Random(Fuzz.SEED);
+  private final SimHosts hosts = new SimHosts(Fuzz.SEED);
   private final Host victim = hosts.host(1);
   private final Host honest = hosts.host(2);
   private int attacks;
@@ -89,16 +87,17 @@ class HostFuzzTest {
             believed += connection.remotePeer().equals(SPEAKER.peerId()) ? 1 : 0;
           }
         });
-    long end = System.nanoTime() + SEARCH.toNanos();
-    while (System.nanoTime() < end) {
-      for (int i = 0; i < 20; i++) {
-        attack.run();
-        hosts.time.run(random.nextInt(200));
-      }
-      hosts.time.run(60_000);
-      hosts.network.crash(SimHosts.ip(3_000 + attacks % MACHINES));
-      assertServes();
-    }
+    Fuzz.repeat(
+        100,
+        () -> {
+          for (int i = 0; i < 20; i++) {
+            attack.run();
+            hosts.time.run(random.nextInt(200));
+          }
+          hosts.time.run(60_000);
+          hosts.network.crash(SimHosts.ip(3_000 + attacks % MACHINES));
+          assertServes();
+        });
     // Some of the damage is behind the handshake.
     assertThat(believed).isPositive();
   }
@@ -171,7 +170,7 @@ class HostFuzzTest {
   /** All that a peer says who connects, or is connected to, introduces itself, pings, and talks. */
   private byte[] recorded(boolean dials) {
     ByteArrayOutputStream said = new ByteArrayOutputStream();
-    SimHosts stage = new SimHosts(SEED);
+    SimHosts stage = new SimHosts(Fuzz.SEED);
     Host other = stage.host(1);
     Loop loop = stage.time.loop();
     Transport tapped = tapped(stage.network.transport(loop, SimHosts.ip(2)), said);

@@ -2,6 +2,7 @@ package dev.parley.libp2p.identify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Fuzz;
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.Multiaddr;
@@ -16,10 +17,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class IdentifyFuzzTest {
 
-  private static final long SEARCH_NANOS = Long.getLong("parley.fuzz.seconds", 1) * 1_000_000_000L;
-  private static final long SEED = Long.getLong("parley.fuzz.seed", 1);
-
-  private final Random random = new Random(SEED);
+  private final Random random = new Random(Fuzz.SEED);
   private final PrivateKey key = PrivateKey.generate(KeyType.ED25519, random);
   private final List<Multiaddr> addresses =
       List.of(
@@ -73,16 +71,17 @@ class IdentifyFuzzTest {
   }
 
   private void search(byte[] original, Consumer<byte[]> read) {
-    long end = System.nanoTime() + SEARCH_NANOS;
-    do {
-      for (int i = 0; i < 50; i++) {
-        byte[] mutated = Mutations.mutate(original, random);
-        try {
-          read.accept(mutated);
-        } catch (Malformed refused) {
-          assertThat(refused.getMessage()).isNotBlank();
-        }
-      }
-    } while (System.nanoTime() < end);
+    Fuzz.repeat(
+        800,
+        () -> {
+          for (int i = 0; i < 50; i++) {
+            byte[] mutated = Mutations.mutate(original, random);
+            try {
+              read.accept(mutated);
+            } catch (Malformed refused) {
+              assertThat(refused.getMessage()).isNotBlank();
+            }
+          }
+        });
   }
 }

@@ -2,10 +2,10 @@ package dev.parley.libp2p.kad;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Fuzz;
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.wire.ProtoWriter;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -13,25 +13,23 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Messages, mutated at random for as long as {@code parley.fuzz.seconds} says. */
+/** Messages, mutated at random. */
 @Tag("slow")
 class KademliaMessageFuzzTest {
 
-  private static final Duration SEARCH = Duration.ofSeconds(Long.getLong("parley.fuzz.seconds", 1));
-  private static final long SEED = Long.getLong("parley.fuzz.seed", 1);
-
-  private final Random random = new Random(SEED);
+  private final Random random = new Random(Fuzz.SEED);
 
   @Test
   void mutated_messages_are_refused_or_valid() {
-    long end = System.nanoTime() + SEARCH.toNanos();
-    do {
-      byte[] encoded = message().encode();
-      assertThat(KademliaMessage.decode(encoded).encode()).isEqualTo(encoded);
-      for (int i = 0; i < 100; i++) {
-        decode(mutate(encoded));
-      }
-    } while (System.nanoTime() < end);
+    Fuzz.repeat(
+        1_000,
+        () -> {
+          byte[] encoded = message().encode();
+          assertThat(KademliaMessage.decode(encoded).encode()).isEqualTo(encoded);
+          for (int i = 0; i < 100; i++) {
+            decode(mutate(encoded));
+          }
+        });
   }
 
   @Test

@@ -2,10 +2,10 @@ package dev.parley.libp2p.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Fuzz;
 import dev.parley.base.secp256k1.BouncySecp256k1;
 import dev.parley.base.secp256k1.NativeSecp256k1;
 import java.math.BigInteger;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Random;
 import org.bouncycastle.util.BigIntegers;
@@ -14,9 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Peers with the library and peers without it must agree about everything. */
 class DerEcdsaTest {
 
-  private static final Duration SEARCH = Duration.ofSeconds(Long.getLong("parley.fuzz.seconds", 1));
-
-  private final Random random = new Random(Long.getLong("parley.fuzz.seed", 1));
+  private final Random random = new Random(Fuzz.SEED);
   private final DerEcdsa fast = new DerEcdsa(new NativeSecp256k1());
   private final DerEcdsa portable = new DerEcdsa(new BouncySecp256k1());
 
@@ -33,18 +31,19 @@ class DerEcdsaTest {
 
   @Test
   void both_implementations_agree_on_changed_signatures_and_keys() {
-    long end = System.nanoTime() + SEARCH.toNanos();
-    do {
-      byte[] secret = bytes(32);
-      byte[] message = bytes(20);
-      byte[] key = fast.publicKey(secret);
-      byte[] signature = fast.sign(secret, message);
-      assertThat(agreed(key, message, signature)).isTrue();
-      for (int i = 0; i < 20; i++) {
-        agreed(key, message, changed(signature));
-        agreed(changed(key), message, signature);
-      }
-    } while (System.nanoTime() < end);
+    Fuzz.repeat(
+        100,
+        () -> {
+          byte[] secret = bytes(32);
+          byte[] message = bytes(20);
+          byte[] key = fast.publicKey(secret);
+          byte[] signature = fast.sign(secret, message);
+          assertThat(agreed(key, message, signature)).isTrue();
+          for (int i = 0; i < 20; i++) {
+            agreed(key, message, changed(signature));
+            agreed(changed(key), message, signature);
+          }
+        });
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.parley.libp2p.mdns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Fuzz;
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.identify.Mutations;
 import dev.parley.libp2p.peers.TestPeers;
@@ -15,9 +16,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class DnsPacketFuzzTest {
 
-  private static final long SEARCH_NANOS = Long.getLong("parley.fuzz.seconds", 1) * 1_000_000_000L;
-
-  private final Random random = new Random(Long.getLong("parley.fuzz.seed", 1));
+  private final Random random = new Random(Fuzz.SEED);
 
   @Test
   void mutated_packets_are_bounded_or_refused() {
@@ -33,21 +32,22 @@ class DnsPacketFuzzTest {
                         120)
                     .records())
             .encoded();
-    long end = System.nanoTime() + SEARCH_NANOS;
-    do {
-      for (int i = 0; i < 100; i++) {
-        byte[] mutated = Mutations.mutate(original, random);
-        if (random.nextBoolean()) {
-          // Compression: a pointer to anywhere.
-          int at = 12 + random.nextInt(Math.max(1, mutated.length - 12));
-          if (at + 1 < mutated.length) {
-            mutated[at] = (byte) (0xc0 | random.nextInt(2));
-            mutated[at + 1] = (byte) random.nextInt(mutated.length);
+    Fuzz.repeat(
+        700,
+        () -> {
+          for (int i = 0; i < 100; i++) {
+            byte[] mutated = Mutations.mutate(original, random);
+            if (random.nextBoolean()) {
+              // Compression: a pointer to anywhere.
+              int at = 12 + random.nextInt(Math.max(1, mutated.length - 12));
+              if (at + 1 < mutated.length) {
+                mutated[at] = (byte) (0xc0 | random.nextInt(2));
+                mutated[at + 1] = (byte) random.nextInt(mutated.length);
+              }
+            }
+            read(mutated);
           }
-        }
-        read(mutated);
-      }
-    } while (System.nanoTime() < end);
+        });
   }
 
   static void read(byte[] bytes) {

@@ -2,10 +2,10 @@ package dev.parley.libp2p.multistream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Fuzz;
 import dev.parley.base.Malformed;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,9 +13,6 @@ import org.junit.jupiter.api.Test;
 /** Any bytes are messages or refused, however they are cut. */
 @Tag("slow")
 class NegotiationFuzzTest {
-
-  private static final Duration SEARCH = Duration.ofSeconds(Long.getLong("parley.fuzz.seconds", 1));
-  private static final long SEED = Long.getLong("parley.fuzz.seed", 1);
 
   private static final String[] WORDS = {
     MultistreamMessage.HEADER,
@@ -29,12 +26,13 @@ class NegotiationFuzzTest {
 
   @Test
   void mutated_messages_are_read_the_same_however_they_are_split() {
-    Random random = new Random(SEED);
-    long end = System.nanoTime() + SEARCH.toNanos();
-    do {
-      byte[] input = mutated(random);
-      assertThat(inPieces(input, random)).isEqualTo(atOnce(input));
-    } while (System.nanoTime() < end);
+    Random random = new Random(Fuzz.SEED);
+    Fuzz.repeat(
+        80_000,
+        () -> {
+          byte[] input = mutated(random);
+          assertThat(inPieces(input, random)).isEqualTo(atOnce(input));
+        });
   }
 
   @Test

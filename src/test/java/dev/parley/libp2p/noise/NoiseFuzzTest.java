@@ -2,13 +2,13 @@ package dev.parley.libp2p.noise;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Fuzz;
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Security.Secured;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,47 +20,52 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class NoiseFuzzTest {
 
-  private static final Duration SEARCH = Duration.ofSeconds(Long.getLong("parley.fuzz.seconds", 1));
-
-  private final Random random = new Random(Long.getLong("parley.fuzz.seed", 1));
+  private final Random random = new Random(Fuzz.SEED);
   private final TwoNodes nodes = new TwoNodes();
-  private final long end = System.nanoTime() + SEARCH.toNanos();
 
   @Test
   void mutated_payloads_are_payloads_or_refused() {
     byte[] noiseKey = Attacker.pair(1).publicKey();
     List<String> muxers = List.of("/yamux/1.0.0", "/mplex/6.7.0");
     byte[] good = HandshakePayload.of(nodes.dialKey, noiseKey, muxers).encoded();
-    do {
-      try {
-        HandshakePayload payload = HandshakePayload.decode(mutate(good));
-        assertThat(payload.muxers()).hasSizeLessThanOrEqualTo(HandshakePayload.MAX_MUXERS);
-        payload.proven(noiseKey);
-      } catch (Malformed | Libp2pException refused) {
-        assertThat(refused.getMessage()).isNotBlank();
-      }
-    } while (System.nanoTime() < end);
+    Fuzz.repeat(
+        60_000,
+        () -> {
+          try {
+            HandshakePayload payload = HandshakePayload.decode(mutate(good));
+            assertThat(payload.muxers()).hasSizeLessThanOrEqualTo(HandshakePayload.MAX_MUXERS);
+            payload.proven(noiseKey);
+          } catch (Malformed | Libp2pException refused) {
+            assertThat(refused.getMessage()).isNotBlank();
+          }
+        });
   }
 
   @Test
   void mutated_handshakes_succeed_unchanged_or_fail_with_a_reason() {
-    do {
-      TwoNodes pair = new TwoNodes();
-      int victim = random.nextInt(4);
-      int[] message = {0};
-      Future<Secured> dialling =
-          pair.dialNoise.secure(
-              new Tap(pair.dialled, bytes -> change(bytes, message[0]++ == victim)), true, null);
-      Future<Secured> listening =
-          pair.listenNoise.secure(
-              new Tap(pair.accepted, bytes -> change(bytes, message[0]++ == victim)), false, null);
-      pair.run();
-      pair.dialled.close(null);
-      pair.accepted.close(null);
-      pair.run();
-      assertGoodOrReasoned(dialling, pair.listenKey.publicKey());
-      assertGoodOrReasoned(listening, pair.dialKey.publicKey());
-    } while (System.nanoTime() < end);
+    Fuzz.repeat(
+        1_000,
+        () -> {
+          TwoNodes pair = new TwoNodes();
+          int victim = random.nextInt(4);
+          int[] message = {0};
+          Future<Secured> dialling =
+              pair.dialNoise.secure(
+                  new Tap(pair.dialled, bytes -> change(bytes, message[0]++ == victim)),
+                  true,
+                  null);
+          Future<Secured> listening =
+              pair.listenNoise.secure(
+                  new Tap(pair.accepted, bytes -> change(bytes, message[0]++ == victim)),
+                  false,
+                  null);
+          pair.run();
+          pair.dialled.close(null);
+          pair.accepted.close(null);
+          pair.run();
+          assertGoodOrReasoned(dialling, pair.listenKey.publicKey());
+          assertGoodOrReasoned(listening, pair.dialKey.publicKey());
+        });
   }
 
   private static void assertGoodOrReasoned(Future<Secured> outcome, Object expected) {
@@ -83,30 +88,33 @@ class NoiseFuzzTest {
 
   @Test
   void a_mutated_stream_delivers_only_a_prefix_of_the_sent_data() {
-    do {
-      CipherState[] here = keys();
-      CipherState[] there = keys();
-      byte[] said = new byte[1 + random.nextInt(5_000)];
-      random.nextBytes(said);
-      byte[] stream = sealed(said, here[0]);
-      boolean changed = random.nextBoolean();
-      ByteBuf heard = Unpooled.buffer();
-      List<Throwable> causes = new ArrayList<>();
-      TwoNodes pair = new TwoNodes();
-      SealedChannel channel = new SealedChannel(pair.accepted, pair.listenLoop, there[1], there[0]);
-      channel.reader(heard::writeBytes);
-      channel.closeHandler(causes::add);
-      pair.dialled.write(Unpooled.wrappedBuffer(changed ? mutate(stream) : stream));
-      pair.dialled.close(null);
-      pair.run();
+    Fuzz.repeat(
+        1_500,
+        () -> {
+          CipherState[] here = keys();
+          CipherState[] there = keys();
+          byte[] said = new byte[1 + random.nextInt(5_000)];
+          random.nextBytes(said);
+          byte[] stream = sealed(said, here[0]);
+          boolean changed = random.nextBoolean();
+          ByteBuf heard = Unpooled.buffer();
+          List<Throwable> causes = new ArrayList<>();
+          TwoNodes pair = new TwoNodes();
+          SealedChannel channel =
+              new SealedChannel(pair.accepted, pair.listenLoop, there[1], there[0]);
+          channel.reader(heard::writeBytes);
+          channel.closeHandler(causes::add);
+          pair.dialled.write(Unpooled.wrappedBuffer(changed ? mutate(stream) : stream));
+          pair.dialled.close(null);
+          pair.run();
 
-      byte[] got = Arrays.copyOf(heard.array(), heard.readableBytes());
-      assertThat(got).isEqualTo(Arrays.copyOf(said, got.length));
-      if (!changed) {
-        assertThat(got).hasSameSizeAs(said);
-      }
-      assertThat(causes).allSatisfy(cause -> assertThat(reasoned(cause)).isTrue());
-    } while (System.nanoTime() < end);
+          byte[] got = Arrays.copyOf(heard.array(), heard.readableBytes());
+          assertThat(got).isEqualTo(Arrays.copyOf(said, got.length));
+          if (!changed) {
+            assertThat(got).hasSameSizeAs(said);
+          }
+          assertThat(causes).allSatisfy(cause -> assertThat(reasoned(cause)).isTrue());
+        });
   }
 
   private static boolean reasoned(Throwable cause) {

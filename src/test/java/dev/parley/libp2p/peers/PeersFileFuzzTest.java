@@ -2,6 +2,7 @@ package dev.parley.libp2p.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Fuzz;
 import dev.parley.libp2p.identify.Mutations;
 import dev.parley.libp2p.peers.PeersFile.Entry;
 import java.nio.charset.StandardCharsets;
@@ -16,9 +17,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class PeersFileFuzzTest {
 
-  private static final long SEARCH_NANOS = Long.getLong("parley.fuzz.seconds", 1) * 1_000_000_000L;
-
-  private final Random random = new Random(Long.getLong("parley.fuzz.seed", 1));
+  private final Random random = new Random(Fuzz.SEED);
 
   @Test
   void a_mutated_file_gives_only_peers_that_it_could_write_again() {
@@ -28,15 +27,16 @@ class PeersFileFuzzTest {
                 i -> new Entry(TestPeers.peer(i), TestPeers.address(i), 1_000L * i, i % 3 > 0))
             .toList();
     byte[] original = PeersFile.format(entries).getBytes(StandardCharsets.UTF_8);
-    long end = System.nanoTime() + SEARCH_NANOS;
-    do {
-      String mutated = new String(Mutations.mutate(original, random), StandardCharsets.UTF_8);
-      List<Entry> read = new ArrayList<>();
-      PeersFile.parse(mutated, read);
+    Fuzz.repeat(
+        5_000,
+        () -> {
+          String mutated = new String(Mutations.mutate(original, random), StandardCharsets.UTF_8);
+          List<Entry> read = new ArrayList<>();
+          PeersFile.parse(mutated, read);
 
-      List<Entry> again = new ArrayList<>();
-      assertThat(PeersFile.parse(PeersFile.format(read), again)).isZero();
-      assertThat(again).isEqualTo(read);
-    } while (System.nanoTime() < end);
+          List<Entry> again = new ArrayList<>();
+          assertThat(PeersFile.parse(PeersFile.format(read), again)).isZero();
+          assertThat(again).isEqualTo(read);
+        });
   }
 }

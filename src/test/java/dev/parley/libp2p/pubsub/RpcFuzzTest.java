@@ -2,6 +2,7 @@ package dev.parley.libp2p.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Fuzz;
 import dev.parley.base.Malformed;
 import dev.parley.base.SipHash;
 import dev.parley.libp2p.KeyType;
@@ -10,23 +11,19 @@ import dev.parley.libp2p.identify.Mutations;
 import dev.parley.libp2p.pubsub.EncodedMessage.Parts;
 import dev.parley.libp2p.pubsub.Rpc.PeerHint;
 import dev.parley.libp2p.sim.VirtualTime;
-import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** RPCs, mutated at random for as long as {@code parley.fuzz.seconds} says. */
+/** RPCs, mutated at random. */
 @Tag("slow")
 class RpcFuzzTest {
 
-  private static final Duration SEARCH = Duration.ofSeconds(Long.getLong("parley.fuzz.seconds", 1));
-  private static final long SEED = Long.getLong("parley.fuzz.seed", 1);
-
-  private final VirtualTime time = new VirtualTime(SEED);
+  private final VirtualTime time = new VirtualTime(Fuzz.SEED);
   private final TestNode node = TestNode.on(time);
   private final JoinedTopic topic = node.join("news");
-  private final Random random = new Random(SEED);
+  private final Random random = new Random(Fuzz.SEED);
   private final PrivateKey key = PrivateKey.generate(KeyType.ED25519, random);
   private final SipHash hash = SipHash.withRandomKey(random);
   private final TopicTable table = new TopicTable(hash);
@@ -106,15 +103,16 @@ class RpcFuzzTest {
 
   @Test
   void mutated_rpcs_are_read_within_bounds_or_refused() {
-    long end = System.nanoTime() + SEARCH.toNanos();
-    do {
-      byte[] original = rpc();
-      reader.read(original, key.peerId());
-      for (int i = 0; i < 50; i++) {
-        byte[] mutated = Mutations.mutate(original, random);
-        read(mutated);
-      }
-    } while (System.nanoTime() < end);
+    Fuzz.repeat(
+        7_000,
+        () -> {
+          byte[] original = rpc();
+          reader.read(original, key.peerId());
+          for (int i = 0; i < 50; i++) {
+            byte[] mutated = Mutations.mutate(original, random);
+            read(mutated);
+          }
+        });
   }
 
   private void check(Rpc rpc, int length) {
@@ -136,15 +134,16 @@ class RpcFuzzTest {
 
   @Test
   void a_router_survives_any_rpc() {
-    long end = System.nanoTime() + SEARCH.toNanos();
-    do {
-      TestPeer peer = TestPeer.of(node, "news");
-      for (int i = 0; i < 50 && !peer.peer.gone; i++) {
-        peer.say(Mutations.mutate(rpc(), random));
-        time.run(random.nextInt(200));
-      }
-      peer.leave();
-    } while (System.nanoTime() < end);
+    Fuzz.repeat(
+        10_000,
+        () -> {
+          TestPeer peer = TestPeer.of(node, "news");
+          for (int i = 0; i < 50 && !peer.peer.gone; i++) {
+            peer.say(Mutations.mutate(rpc(), random));
+            time.run(random.nextInt(200));
+          }
+          peer.leave();
+        });
 
     assertThat(node.router.stats().peers()).isZero();
     assertThat(topic.meshPeers()).isEmpty();

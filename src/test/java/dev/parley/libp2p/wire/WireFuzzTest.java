@@ -2,55 +2,55 @@ package dev.parley.libp2p.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Fuzz;
 import dev.parley.base.Malformed;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Any bytes at all, for as long as {@code parley.fuzz.seconds} says. */
+/** Any bytes at all. */
 @Tag("slow")
 class WireFuzzTest {
 
-  private static final Duration SEARCH = Duration.ofSeconds(Long.getLong("parley.fuzz.seconds", 1));
-
-  private final Random random = new Random(Long.getLong("parley.fuzz.seed", 1));
+  private final Random random = new Random(Fuzz.SEED);
 
   @Test
   void random_bytes_are_a_canonical_number_or_refused() {
-    long end = System.nanoTime() + SEARCH.toNanos();
-    do {
-      byte[] bytes = new byte[random.nextInt(12)];
-      random.nextBytes(bytes);
-      ByteBuf source = Unpooled.wrappedBuffer(bytes);
-      try {
-        long number = Varint.tryRead(source, 1 + random.nextInt(9));
-        if (number != Varint.INCOMPLETE) {
-          ByteBuf written = Unpooled.buffer();
-          Varint.write(written, number);
-          assertThat(written).isEqualTo(Unpooled.wrappedBuffer(bytes, 0, source.readerIndex()));
-        }
-      } catch (Malformed refused) {
-        assertThat(source.readerIndex()).isZero();
-      }
-    } while (System.nanoTime() < end);
+    Fuzz.repeat(
+        1_000_000,
+        () -> {
+          byte[] bytes = new byte[random.nextInt(12)];
+          random.nextBytes(bytes);
+          ByteBuf source = Unpooled.wrappedBuffer(bytes);
+          try {
+            long number = Varint.tryRead(source, 1 + random.nextInt(9));
+            if (number != Varint.INCOMPLETE) {
+              ByteBuf written = Unpooled.buffer();
+              Varint.write(written, number);
+              assertThat(written).isEqualTo(Unpooled.wrappedBuffer(bytes, 0, source.readerIndex()));
+            }
+          } catch (Malformed refused) {
+            assertThat(source.readerIndex()).isZero();
+          }
+        });
   }
 
   @Test
   void random_bytes_are_read_to_their_end_or_refused() {
-    long end = System.nanoTime() + SEARCH.toNanos();
-    do {
-      byte[] bytes = new byte[random.nextInt(40)];
-      random.nextBytes(bytes);
-      if (bytes.length > 2) {
-        bytes[0] = (byte) (1 << 3 | random.nextInt(6));
-        bytes[1] = (byte) random.nextInt(bytes.length);
-      }
-      readAny(bytes);
-    } while (System.nanoTime() < end);
+    Fuzz.repeat(
+        500_000,
+        () -> {
+          byte[] bytes = new byte[random.nextInt(40)];
+          random.nextBytes(bytes);
+          if (bytes.length > 2) {
+            bytes[0] = (byte) (1 << 3 | random.nextInt(6));
+            bytes[1] = (byte) random.nextInt(bytes.length);
+          }
+          readAny(bytes);
+        });
   }
 
   private void readAny(byte[] bytes) {

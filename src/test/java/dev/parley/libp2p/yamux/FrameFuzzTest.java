@@ -2,12 +2,12 @@ package dev.parley.libp2p.yamux;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Fuzz;
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.LinkPair;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,39 +16,39 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class FrameFuzzTest {
 
-  private static final Duration SEARCH = Duration.ofSeconds(Long.getLong("parley.fuzz.seconds", 1));
-  private static final long SEED = Long.getLong("parley.fuzz.seed", 1);
   private static final int MEMORY = 600_000;
 
   @Test
   void mutated_frames_are_read_the_same_however_they_are_split() {
-    Random random = new Random(SEED);
-    long end = System.nanoTime() + SEARCH.toNanos();
-    do {
-      byte[] input = frames(random, 2_000);
-      assertThat(read(input, random, 60)).isEqualTo(read(input, random, Integer.MAX_VALUE));
-    } while (System.nanoTime() < end);
+    Random random = new Random(Fuzz.SEED);
+    Fuzz.repeat(
+        40_000,
+        () -> {
+          byte[] input = frames(random, 2_000);
+          assertThat(read(input, random, 60)).isEqualTo(read(input, random, Integer.MAX_VALUE));
+        });
   }
 
   @Test
   void a_session_takes_any_frames_without_growing_or_failing() {
-    Random random = new Random(SEED);
-    long end = System.nanoTime() + SEARCH.toNanos();
-    do {
-      RawPeer peer = new RawPeer(YamuxOptions.DEFAULT.withConnectionMemory(MEMORY));
-      peer.session.streamHandler(stream -> behave(stream, random));
-      for (int i = 0; i < 20; i++) {
-        peer.pair.near.write(Unpooled.wrappedBuffer(frames(random, 60_000)));
-        peer.pair.time.run(random.nextInt(30));
-        assertThat(peer.session.bufferedBytes()).isLessThan(3 * MEMORY);
-        assertThat(peer.session.streamCount()).isLessThanOrEqualTo(512);
-      }
-      peer.pair.near.close(null);
-      peer.settle();
-      assertThat(peer.closings).hasSize(1);
-      assertThat(peer.session.bufferedBytes()).isZero();
-      assertThat(peer.session.streamCount()).isZero();
-    } while (System.nanoTime() < end);
+    Random random = new Random(Fuzz.SEED);
+    Fuzz.repeat(
+        500,
+        () -> {
+          RawPeer peer = new RawPeer(YamuxOptions.DEFAULT.withConnectionMemory(MEMORY));
+          peer.session.streamHandler(stream -> behave(stream, random));
+          for (int i = 0; i < 20; i++) {
+            peer.pair.near.write(Unpooled.wrappedBuffer(frames(random, 60_000)));
+            peer.pair.time.run(random.nextInt(30));
+            assertThat(peer.session.bufferedBytes()).isLessThan(3 * MEMORY);
+            assertThat(peer.session.streamCount()).isLessThanOrEqualTo(512);
+          }
+          peer.pair.near.close(null);
+          peer.settle();
+          assertThat(peer.closings).hasSize(1);
+          assertThat(peer.session.bufferedBytes()).isZero();
+          assertThat(peer.session.streamCount()).isZero();
+        });
   }
 
   private static void behave(Duplex stream, Random random) {

@@ -1,0 +1,36 @@
+package dev.parley;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Repeats a check with random input. The seed and the number of rounds are fixed, so a busy machine
+ * tests as much as an idle one. {@code -Dparley.fuzz.seconds} runs each test for that long instead,
+ * and {@code -Dparley.fuzz.seed} chooses other inputs.
+ */
+public final class Fuzz {
+
+  /** The seed from which a fuzz test draws all of its input. */
+  public static final long SEED = Long.getLong("parley.fuzz.seed", 1);
+
+  private static final Long SECONDS = Long.getLong("parley.fuzz.seconds");
+
+  private Fuzz() {}
+
+  /** Runs the check {@code rounds} times; a failure names the round and the seed. */
+  public static void repeat(int rounds, Runnable check) {
+    long start = System.nanoTime();
+    for (long round = 0; round == 0 || continues(round, rounds, start); round++) {
+      try {
+        check.run();
+      } catch (AssertionError | RuntimeException | StackOverflowError e) {
+        throw new AssertionError("round " + round + " failed with -Dparley.fuzz.seed=" + SEED, e);
+      }
+    }
+  }
+
+  private static boolean continues(long round, int rounds, long start) {
+    return SECONDS == null
+        ? round < rounds
+        : System.nanoTime() - start < TimeUnit.SECONDS.toNanos(SECONDS);
+  }
+}
