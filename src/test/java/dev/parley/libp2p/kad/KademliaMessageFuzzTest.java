@@ -1,6 +1,7 @@
 package dev.parley.libp2p.kad;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.Fuzz;
 import dev.parley.base.Malformed;
@@ -36,12 +37,45 @@ class KademliaMessageFuzzTest {
   void nested_lengths_that_lie_are_refused() {
     ProtoWriter peer = new ProtoWriter().bytes(1, Peers.random(random).bytes());
     byte[] answer = new ProtoWriter().number(1, 4).message(8, peer).toBytes();
+    assertThat(KademliaMessage.decode(answer).closer()).hasSize(1);
+    int peerLengthAt = 3;
+    int idLengthAt = 5;
+    assertThat(answer[peerLengthAt]).isEqualTo((byte) (answer.length - peerLengthAt - 1));
+    assertThat(answer[idLengthAt]).isEqualTo((byte) (answer.length - idLengthAt - 1));
+
+    for (int excess = 1; excess <= 40; excess++) {
+      assertRefused(plus(answer, peerLengthAt, excess));
+      assertRefused(plus(answer, idLengthAt, excess));
+      // The id now ends outside of its peer, although the message has these bytes.
+      byte[] followed =
+          new ProtoWriter().number(1, 4).message(8, peer).bytes(2, new byte[40]).toBytes();
+      assertRefused(plus(followed, idLengthAt, excess));
+    }
+    for (int missing = 1; missing < answer[peerLengthAt]; missing++) {
+      assertRefused(plus(answer, peerLengthAt, -missing));
+    }
+  }
+
+  private static byte[] plus(byte[] bytes, int at, int difference) {
+    byte[] changed = bytes.clone();
+    changed[at] = (byte) (changed[at] + difference);
+    return changed;
+  }
+
+  private static void assertRefused(byte[] input) {
+    assertThatThrownBy(() -> KademliaMessage.decode(input)).isInstanceOf(Malformed.class);
+  }
+
+  @Test
+  void every_changed_byte_and_truncation_is_refused_or_valid() {
+    ProtoWriter peer = new ProtoWriter().bytes(1, Peers.random(random).bytes());
+    byte[] answer = new ProtoWriter().number(1, 4).message(8, peer).toBytes();
     for (int at = 0; at < answer.length; at++) {
       for (int value = 0; value < 256; value++) {
-        byte[] lying = answer.clone();
-        lying[at] = (byte) value;
-        decode(lying);
-        decode(Arrays.copyOf(lying, at));
+        byte[] changed = answer.clone();
+        changed[at] = (byte) value;
+        decode(changed);
+        decode(Arrays.copyOf(changed, at));
       }
     }
   }
