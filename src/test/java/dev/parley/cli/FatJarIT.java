@@ -14,6 +14,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -217,6 +219,14 @@ class FatJarIT {
 
     assertRefused(
         run("node", "--http", "127.0.0.1:0", "--data", "file/data"), 1, "data directory file/data");
+  }
+
+  /** Needs no mounting: not even root can create a file in {@code /proc}. */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void a_data_directory_that_cannot_be_written_is_refused() throws Exception {
+    assertRefused(run("node", "--http", "127.0.0.1:0", "--data", "/proc/data"), 1, "/proc/data");
+    assertRefused(run("node", "--http", "127.0.0.1:0", "--data", "/proc/sys"), 1, "/proc/sys");
   }
 
   @Test

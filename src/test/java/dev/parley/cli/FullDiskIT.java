@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.parley.Programs;
 import dev.parley.TestSize;
 import dev.parley.bus.NetworkState.Peer;
 import dev.parley.client.ParleyClient;
@@ -123,6 +124,31 @@ class FullDiskIT {
       writing.requireAllOn(node.url());
       assertThat(node.terminate()).isZero();
     }
+  }
+
+  /** Needs no mounting: a limit on the size of files makes writes fail as a full disk does. */
+  @Test
+  void failing_disk_writes_are_refused_and_nothing_is_lost() throws Exception {
+    Programs.assumeInstalled("prlimit");
+    Path data = directory.resolve("data");
+    try (JarNode node = JarNode.start(data, minFree(0))) {
+      URI url = node.url();
+      assertThat(writing.isTaken(url)).isTrue();
+      Programs.run(new ProcessBuilder("prlimit", "--pid=" + node.pid(), "--fsize=" + MIB));
+      Writing.await(writing.until(url));
+
+      assertRefusedForLackOfSpace();
+      assertThat(node.log()).contains("File too large");
+      writing.requireAllOn(url);
+
+      node.kill();
+    }
+    try (JarNode node = JarNode.start(data, minFree(0))) {
+      assertThat(writing.isTaken(node.url())).isTrue();
+      writing.requireAllOn(node.url());
+      assertThat(node.terminate()).isZero();
+    }
+    DataDirectory.assertSound(data);
   }
 
   @Test

@@ -63,6 +63,16 @@ class TemporaryDirectoryIT {
   }
 
   @Test
+  void a_node_starts_if_its_temporary_directory_does_not_exist() throws Exception {
+    Path data = directory.resolve("data");
+    try (JarNode node = JarNode.start(data, temporary(directory.resolve("missing")))) {
+      assertThat(node.log()).contains("signatures by libsecp256k1");
+      assertThat(node.terminate()).isZero();
+    }
+    assertThat(data).isDirectoryNotContaining("glob:**parley-native*");
+  }
+
+  @Test
   void the_start_fails_with_one_line_if_no_directory_allows_execution() throws Exception {
     Path tmp = mount("noexec");
     String data = tmp.resolve("data").toString();

@@ -161,6 +161,12 @@ class RepairTest {
   }
 
   @Test
+  void a_mount_point_cannot_be_replaced() {
+    assertThatThrownBy(() -> RepairPaths.of(Path.of("/dev")).requireSwap())
+        .hasMessageContaining("is a mount point");
+  }
+
+  @Test
   void a_symlink_to_the_database_is_preserved() throws IOException {
     Path elsewhere = Files.createDirectory(data.resolve("elsewhere"));
     Files.move(directory, elsewhere.resolve("db"));
