@@ -8,10 +8,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.TerminalFailureException;
 
 /** A node that runs from the jar. */
 final class JarNode implements AutoCloseable {
@@ -21,7 +24,6 @@ final class JarNode implements AutoCloseable {
       Map.of("PARLEY_HTTP_LIMITS_ADDRESS_RATE", "0", "PARLEY_HTTP_LIMITS_IP_RATE", "0");
 
   private static final HttpClient HTTP = HttpClient.newHttpClient();
-  private static final long STARTUP_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   private final Process process;
   private final Path out;
@@ -89,12 +91,14 @@ final class JarNode implements AutoCloseable {
   }
 
   private void awaitReady() throws IOException {
-    long start = System.nanoTime();
-    while (!output().endsWith("\n")) {
-      if (!process.isAlive() || System.nanoTime() - start > STARTUP_NANOS) {
-        throw new AssertionError("the node did not start: " + log());
-      }
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+    try {
+      Awaitility.await()
+          .atMost(Duration.ofMinutes(1))
+          .pollInterval(Duration.ofMillis(50))
+          .failFast(() -> !process.isAlive())
+          .until(() -> output().endsWith("\n"));
+    } catch (ConditionTimeoutException | TerminalFailureException e) {
+      throw new AssertionError("the node did not start: " + log(), e);
     }
   }
 

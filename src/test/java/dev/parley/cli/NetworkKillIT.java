@@ -22,15 +22,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Random nodes die while all are written to: nothing that was committed is lost anywhere. For so
- * many seconds as {@code -Dparley.kill.seconds} says.
+ * Random nodes die while all are written to: nothing that was committed is lost anywhere. {@code
+ * -Dparley.kills} sets the number of kills.
  */
 @Tag("slow")
 @Order(2)
 class NetworkKillIT {
 
-  private static final int SECONDS = Integer.getInteger("parley.kill.seconds", TestSize.of(8, 20));
-  private static final int PAUSE_SECONDS = TestSize.of(4, 10);
+  private static final int KILLS = Integer.getInteger("parley.kills", 2);
+  private static final int WRITES_BETWEEN_KILLS = TestSize.of(200, 3_000);
   private static final int NODES = 3;
 
   @TempDir private Path directory;
@@ -52,8 +52,9 @@ class NetworkKillIT {
       for (int node = 0; node < NODES; node++) {
         write(network, node);
       }
-      for (int passed = 0; passed < SECONDS; passed += PAUSE_SECONDS) {
-        Thread.sleep(Duration.ofSeconds(PAUSE_SECONDS).toMillis());
+      for (int kill = 0; kill < KILLS; kill++) {
+        int before = committed();
+        Awaitility.await().until(() -> committed() >= before + WRITES_BETWEEN_KILLS);
         int victim = random.nextInt(NODES);
         network.kill(victim);
         network.start(victim);
@@ -65,9 +66,7 @@ class NetworkKillIT {
       long equal = awaitEqualCounts(network);
       System.out.printf(
           "equal %d ms after the last write, messages=%d committed=%d%n",
-          (System.nanoTime() - quietSince) / 1_000_000,
-          equal,
-          writings.stream().mapToInt(Writing::count).sum());
+          (System.nanoTime() - quietSince) / 1_000_000, equal, committed());
       for (int node = 0; node < NODES; node++) {
         for (Writing writing : writings) {
           writing.requireAllOn(network.url(node));
@@ -82,6 +81,10 @@ class NetworkKillIT {
         assertThat(Exports.of(network.data(node))).isEqualTo(Exports.of(network.data(0)));
       }
     }
+  }
+
+  private int committed() {
+    return writings.stream().mapToInt(Writing::count).sum();
   }
 
   private void write(JarNetwork network, int node) throws Exception {

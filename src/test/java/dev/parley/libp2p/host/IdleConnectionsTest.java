@@ -10,12 +10,15 @@ import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.Libp2p;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -43,24 +46,31 @@ class IdleConnectionsTest {
       long before = Heap.used();
 
       for (Host client : clients) {
-        CompletableFuture<Object> connected = new CompletableFuture<>();
-        client
-            .loop()
-            .execute(
-                () ->
-                    client
-                        .connect(address)
-                        .onComplete(connected::complete, connected::completeExceptionally));
-        connected.get(10, TimeUnit.SECONDS);
+        onLoop(client, () -> client.connect(address));
       }
-      // Identify is over by then.
-      TimeUnit.SECONDS.sleep(2);
+      Awaitility.await().until(() -> identified(server) == CONNECTIONS);
+      Awaitility.await().until(() -> clients.stream().allMatch(host -> identified(host) == 1));
 
       long each = (Heap.used() - before) / CONNECTIONS;
       assertThat(each).isLessThan(MAX_BYTES_EACH);
     } finally {
       vertx.close().toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
     }
+  }
+
+  /** The number of connections on which the peer has identified itself. */
+  private static long identified(Host host) {
+    return onLoop(
+        host,
+        () ->
+            Future.succeededFuture(
+                host.connections().stream().filter(c -> c.info() != null).count()));
+  }
+
+  private static <T> T onLoop(Host host, Supplier<Future<T>> call) {
+    Promise<T> result = Promise.promise();
+    host.loop().execute(() -> call.get().onComplete(result));
+    return result.future().timeout(1, TimeUnit.MINUTES).await();
   }
 
   private static Host start(Vertx vertx, String... listen) throws Exception {
