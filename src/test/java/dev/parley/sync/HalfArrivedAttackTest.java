@@ -2,11 +2,9 @@ package dev.parley.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Stream;
 import io.vertx.core.buffer.Buffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,30 +20,16 @@ class HalfArrivedAttackTest {
   @Test
   void unfinished_messages_are_dropped_when_they_exceed_the_budget() {
     try (SyncAttack attack = new SyncAttack(directory, 20)) {
-      List<Stream> open = new ArrayList<>();
-      List<Stream> closed = new ArrayList<>();
-      for (int peer = 0; peer < PEERS; peer++) {
-        Host stranger = attack.network.stranger();
-        attack.network.connect(stranger, attack.victim.host());
-        for (int i = 0; i < SyncProtocol.SERVED; i++) {
-          Stream stream =
-              attack
-                  .network
-                  .cluster()
-                  .await(stranger.open(attack.victim.host().peerId(), SyncProtocol.RANGES));
-          stream.closeHandler(
-              cause -> {
-                open.remove(stream);
-                closed.add(stream);
+      List<Stream> open =
+          attack.openAllStreams(
+              PEERS,
+              stream -> {
+                stream.write(Buffer.buffer().appendInt(SyncCodec.MAX_FRAME));
+                stream.write(Buffer.buffer(new byte[BEGUN]));
+                attack.network.run(SyncAttack.SECOND);
               });
-          open.add(stream);
-          stream.write(Buffer.buffer().appendInt(SyncCodec.MAX_FRAME));
-          stream.write(Buffer.buffer(new byte[BEGUN]));
-          attack.network.run(SyncAttack.SECOND);
-        }
-      }
 
-      assertThat(closed).isNotEmpty();
+      assertThat(open).hasSizeLessThan(PEERS * SyncProtocol.SERVED);
       assertThat((long) open.size() * BEGUN).isLessThanOrEqualTo(SyncProtocol.MESSAGE_BYTES);
       attack.meetHonest();
       attack.until("an honest peer has room", SyncAttack.MINUTE, attack.messages.size());

@@ -1,6 +1,7 @@
 package dev.parley.sync;
 
 import dev.parley.libp2p.Host;
+import dev.parley.libp2p.Stream;
 import dev.parley.node.Author;
 import dev.parley.node.PeerNetwork;
 import dev.parley.node.PeerNetwork.Peer;
@@ -9,6 +10,7 @@ import dev.parley.protocol.Message;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** A node that is attacked by peers that lie, and an honest node. */
 final class SyncAttack implements AutoCloseable {
@@ -75,6 +77,26 @@ final class SyncAttack implements AutoCloseable {
       }
       network.run(SECOND);
     }
+  }
+
+  /**
+   * Lets new peers open as many sync streams to the victim as it serves, and hands each to {@code
+   * abuse}. The returned list loses a stream when it is closed.
+   */
+  List<Stream> openAllStreams(int peers, Consumer<Stream> abuse) {
+    List<Stream> open = new ArrayList<>();
+    for (int peer = 0; peer < peers; peer++) {
+      Host stranger = network.stranger();
+      network.connect(stranger, victim.host());
+      for (int i = 0; i < SyncProtocol.SERVED; i++) {
+        Stream stream =
+            network.cluster().await(stranger.open(victim.host().peerId(), SyncProtocol.RANGES));
+        stream.closeHandler(cause -> open.remove(stream));
+        open.add(stream);
+        abuse.accept(stream);
+      }
+    }
+    return open;
   }
 
   @Override

@@ -2,13 +2,11 @@ package dev.parley.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Stream;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import io.vertx.core.buffer.Buffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,22 +24,13 @@ class UnreadAnswersAttackTest {
     try (SyncAttack attack = new SyncAttack(directory, 20)) {
       byte[] leaves =
           SyncCodec.encode(new SyncRequest.Leaves(Domain.MESSAGES, Bytes.of(new byte[256])));
-      List<Stream> open = new ArrayList<>();
-      for (int peer = 0; peer < PEERS; peer++) {
-        Host stranger = attack.network.stranger();
-        attack.network.connect(stranger, attack.victim.host());
-        for (int i = 0; i < SyncProtocol.SERVED; i++) {
-          Stream stream =
-              attack
-                  .network
-                  .cluster()
-                  .await(stranger.open(attack.victim.host().peerId(), SyncProtocol.RANGES));
-          stream.closeHandler(cause -> open.remove(stream));
-          open.add(stream);
-          stream.pause();
-          stream.write(Buffer.buffer().appendInt(leaves.length).appendBytes(leaves));
-        }
-      }
+      List<Stream> open =
+          attack.openAllStreams(
+              PEERS,
+              stream -> {
+                stream.pause();
+                stream.write(Buffer.buffer().appendInt(leaves.length).appendBytes(leaves));
+              });
       attack.network.run(SyncAttack.SECOND);
       assertThat((long) open.size() * LEAVES_BYTES).isBetween(1L, SyncProtocol.MESSAGE_BYTES);
 
