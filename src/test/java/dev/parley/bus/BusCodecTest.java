@@ -16,15 +16,18 @@ import dev.parley.protocol.Role;
 import dev.parley.protocol.SignedRecord;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.junit5.VertxExtension;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.assertj.core.api.recursive.comparison.RecursiveComparisonConfiguration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@ExtendWith(VertxExtension.class)
 class BusCodecTest {
 
   private static final int MUTATIONS = 300;
@@ -179,8 +182,7 @@ class BusCodecTest {
   }
 
   @Test
-  void there_is_a_codec_for_every_message_that_is_tested() {
-    Vertx vertx = Vertx.vertx();
+  void there_is_a_codec_for_every_message_that_is_tested(Vertx vertx) {
     BusCodec.registerAll(vertx.eventBus());
     messages()
         .map(Object::getClass)
@@ -189,15 +191,12 @@ class BusCodecTest {
             type ->
                 assertThatThrownBy(() -> register(vertx, type))
                     .isInstanceOf(IllegalStateException.class));
-    vertx.close().await();
   }
 
   @Test
-  void a_second_node_in_the_same_vertx_may_register_the_codecs_again() {
-    Vertx vertx = Vertx.vertx();
+  void a_second_node_in_the_same_vertx_may_register_the_codecs_again(Vertx vertx) {
     BusCodec.registerAll(vertx.eventBus());
     BusCodec.registerAll(vertx.eventBus());
-    vertx.close().await();
   }
 
   @Test

@@ -11,6 +11,7 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.WriteConcern;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -20,13 +21,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A client listens while its node is killed, the network fails, and the client itself restarts. */
 @Tag("slow")
+@ExtendWith(VertxExtension.class)
 class EventsIT {
 
   private static final int ROUNDS = Integer.getInteger("parley.kills", 1);
@@ -34,8 +36,6 @@ class EventsIT {
       Integer.getInteger("parley.events", TestSize.of(600, 1_500)) / ROUNDS;
 
   @TempDir private Path directory;
-
-  private final Vertx vertx = Vertx.vertx();
 
   private final List<Hash> told = Collections.synchronizedList(new ArrayList<>());
 
@@ -45,13 +45,8 @@ class EventsIT {
   /** What a program saves to go on after a restart. */
   private String cursor;
 
-  @AfterEach
-  void stop() throws Exception {
-    Writing.await(vertx.close());
-  }
-
   @Test
-  void every_message_is_delivered_once_and_in_order_despite_failures() throws Exception {
+  void every_message_is_delivered_once_and_in_order_despite_failures(Vertx vertx) throws Exception {
     int port = FreePort.next();
     Cable cable = Writing.await(Cable.lay(vertx, port));
     CountDownLatch enough = new CountDownLatch(Integer.MAX_VALUE);

@@ -14,6 +14,7 @@ import dev.parley.client.WriteConcern;
 import dev.parley.crypto.SigningKey;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,10 +27,12 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes, of which one is killed while two people talk. */
 @Tag("slow")
+@ExtendWith(VertxExtension.class)
 class FailoverIT {
 
   private static final int MESSAGES = 400;
@@ -41,8 +44,7 @@ class FailoverIT {
   private final Queue<Resync> gaps = new ConcurrentLinkedQueue<>();
 
   @Test
-  void each_message_is_received_once(@TempDir Path directory) throws Exception {
-    Vertx vertx = Vertx.vertx();
+  void each_message_is_received_once(@TempDir Path directory, Vertx vertx) throws Exception {
     try (JarNetwork network = new JarNetwork(vertx, directory, 2)) {
       network.start(0);
       network.embed(1);
@@ -67,8 +69,6 @@ class FailoverIT {
           .containsExactlyInAnyOrderElementsOf(
               IntStream.range(0, MESSAGES).mapToObj(Integer::toString).toList());
       assertThat(gaps).isEmpty();
-    } finally {
-      await(vertx.close());
     }
   }
 

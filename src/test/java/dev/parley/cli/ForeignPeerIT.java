@@ -1,10 +1,9 @@
 package dev.parley.cli;
 
-import static dev.parley.cli.Writing.await;
-
 import dev.parley.cli.ForeignPeer.Language;
 import dev.parley.client.WriteConcern;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -12,17 +11,18 @@ import java.util.concurrent.CountDownLatch;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The lines with which the page on libp2p lets others take part. */
 @Tag("slow")
+@ExtendWith(VertxExtension.class)
 class ForeignPeerIT {
 
   @TempDir private Path directory;
 
   @Test
-  void messages_of_users_reach_a_peer_in_javascript() throws Exception {
-    Vertx vertx = Vertx.vertx();
+  void messages_of_users_reach_a_peer_in_javascript(Vertx vertx) throws Exception {
     try (JarNode node = JarNode.start(directory.resolve("data"), Map.of());
         ForeignPeer peer = ForeignPeer.start(Language.JAVASCRIPT, node.address())) {
       peer.address();
@@ -34,8 +34,6 @@ class ForeignPeerIT {
       Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> !peer.heard().isEmpty());
 
       writing.enough();
-    } finally {
-      await(vertx.close());
     }
   }
 }

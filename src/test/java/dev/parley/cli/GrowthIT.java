@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.sync.HostileAsker;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The story of {@link GrowthBenchmark} at a small size, and without its timings. */
 @Tag("slow")
+@ExtendWith(VertxExtension.class)
 class GrowthIT {
 
   /** More than one sketch may cover. */
@@ -29,11 +32,10 @@ class GrowthIT {
   }
 
   @Test
-  void ten_records_in_ten_days_are_found_in_one_session_after_strangers_have_asked_for_everything()
-      throws Exception {
+  void ten_records_in_ten_days_are_found_in_one_session_after_strangers_have_asked_for_everything(
+      Vertx vertx) throws Exception {
     Path ahead = nodes.copy("ahead");
     nodes.addTen(ahead);
-    Vertx vertx = Vertx.vertx();
     HostileAsker strangers = new HostileAsker();
     try (JarNode first = nodes.start(ahead)) {
       await(strangers.attack(vertx, first.address()));
@@ -44,7 +46,7 @@ class GrowthIT {
         assertThat(first.log() + second.log()).doesNotContain("rebuil", "OutOfMemory");
       }
     } finally {
-      await(strangers.close().eventually(vertx::close));
+      await(strangers.close());
     }
   }
 }

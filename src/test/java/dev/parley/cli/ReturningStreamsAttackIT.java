@@ -8,32 +8,28 @@ import dev.parley.client.WriteConcern;
 import dev.parley.store.db.OpenFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A thundering herd: all clients resume their streams at once after their node was killed. */
 @Tag("slow")
+@ExtendWith(VertxExtension.class)
 class ReturningStreamsAttackIT {
 
   private static final int CLIENTS = TestSize.of(1_000, 10_000);
 
-  private final Vertx vertx = Vertx.vertx();
-
-  @AfterEach
-  void stop() throws Exception {
-    Writing.await(vertx.close());
-  }
-
   @Test
   @Timeout(600)
-  void all_streams_resume_while_sends_continue(@TempDir Path directory) throws Exception {
+  void all_streams_resume_while_sends_continue(@TempDir Path directory, Vertx vertx)
+      throws Exception {
     assumeTrue(OpenFiles.limit() > CLIENTS * 3 / 2 + 2_000, "ulimit -n is too low for this");
     Map<String, String> settings = EventListeners.settingsFor(CLIENTS);
     Path data = directory.resolve("data");

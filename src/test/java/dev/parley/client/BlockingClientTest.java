@@ -11,6 +11,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.PfxOptions;
+import io.vertx.junit5.VertxExtension;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
@@ -19,9 +20,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client without an event loop: every future that it returns is complete. */
+@ExtendWith(VertxExtension.class)
 class BlockingClientTest {
 
   @TempDir private Path data;
@@ -60,8 +63,7 @@ class BlockingClientTest {
   }
 
   @Test
-  void an_untrusted_certificate_is_named_as_the_reason() throws Exception {
-    Vertx vertx = Vertx.vertx();
+  void an_untrusted_certificate_is_named_as_the_reason(Vertx vertx) throws Exception {
     String store = SelfSigned.in(data).toString();
     HttpServerOptions tls =
         new HttpServerOptions()
@@ -83,7 +85,6 @@ class BlockingClientTest {
           .isInstanceOf(UnreachableException.class)
           .hasMessageContaining("its certificate was refused");
     }
-    vertx.close().await(20, TimeUnit.SECONDS);
   }
 
   @Test

@@ -21,19 +21,21 @@ import dev.parley.protocol.Role;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.streams.ReadStream;
+import io.vertx.junit5.VertxExtension;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The events of a client, whatever happens to nodes and connections. */
 @Tag("slow")
+@ExtendWith(VertxExtension.class)
 class EventStreamTest {
 
   private final SigningKey alice = SigningKey.random();
@@ -43,14 +45,9 @@ class EventStreamTest {
   private ScriptedNode node;
 
   @BeforeEach
-  void start() {
-    vertx = Vertx.vertx();
+  void start(Vertx vertx) {
+    this.vertx = vertx;
     node = new ScriptedNode(vertx);
-  }
-
-  @AfterEach
-  void stop() {
-    await(vertx.close());
   }
 
   private ParleyClient client(URI... nodes) {

@@ -11,19 +11,21 @@ import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
+import io.vertx.junit5.VertxExtension;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A client of two nodes, of which the first one fails. */
+@ExtendWith(VertxExtension.class)
 class FailoverTest {
 
   private static final URI ABSENT = URI.create("http://127.0.0.1:1");
@@ -51,14 +53,9 @@ class FailoverTest {
   }
 
   @BeforeEach
-  void start() {
-    vertx = Vertx.vertx();
+  void start(Vertx vertx) {
+    this.vertx = vertx;
     proxy = new LossyProxy(vertx, one.url());
-  }
-
-  @AfterEach
-  void stop() {
-    await(vertx.close());
   }
 
   private ParleyClient client(SigningKey key, URI... nodes) {

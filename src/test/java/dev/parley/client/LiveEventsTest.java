@@ -13,20 +13,22 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Role;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What two users of a node hear of each other. */
+@ExtendWith(VertxExtension.class)
 class LiveEventsTest {
 
   @Test
-  void a_client_with_a_wrong_clock_receives_all_events_of_its_user(@TempDir Path data)
+  void a_client_with_a_wrong_clock_receives_all_events_of_its_user(@TempDir Path data, Vertx vertx)
       throws Exception {
-    Vertx vertx = Vertx.vertx();
     try (TestNode node = TestNode.start(data)) {
       InstantSource late = InstantSource.offset(InstantSource.system(), Duration.ofMinutes(-5));
       ClientOptions options = ClientOptions.of(node.url(), SigningKey.random());
@@ -62,8 +64,6 @@ class LiveEventsTest {
       assertThat(added.standing()).isEqualTo(Role.MEMBER);
       await(bob.groups().remove(group.chat(), alice.address()));
       assertThat(events.next(GroupChange.class).standing()).isNull();
-    } finally {
-      await(vertx.close());
     }
   }
 }

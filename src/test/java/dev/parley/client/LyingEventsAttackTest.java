@@ -1,6 +1,5 @@
 package dev.parley.client;
 
-import static dev.parley.client.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.LiveEvent.Interrupted;
@@ -11,12 +10,14 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Message;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A node that lies on the event stream deceives nobody and fills nothing. */
+@ExtendWith(VertxExtension.class)
 class LyingEventsAttackTest {
 
   private final SigningKey alice = SigningKey.random();
@@ -29,17 +30,12 @@ class LyingEventsAttackTest {
   private Stream stream;
 
   @BeforeEach
-  void start() throws Exception {
-    vertx = Vertx.vertx();
+  void start(Vertx vertx) throws Exception {
+    this.vertx = vertx;
     liar = new ScriptedNode(vertx);
     events = events(ClientOptions.of(liar.url(), alice));
     stream = liar.accept().ready("1");
     events.next(Ready.class);
-  }
-
-  @AfterEach
-  void stop() {
-    await(vertx.close());
   }
 
   private ReceivedEvents events(ClientOptions options) {

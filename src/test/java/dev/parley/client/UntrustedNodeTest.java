@@ -19,16 +19,18 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionException;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The client refuses invalid responses of a node. */
+@ExtendWith(VertxExtension.class)
 class UntrustedNodeTest {
 
   private static final NodeId NODE =
@@ -47,8 +49,8 @@ class UntrustedNodeTest {
   private int nodeRequests;
 
   @BeforeEach
-  void start() {
-    vertx = Vertx.vertx();
+  void start(Vertx vertx) {
+    this.vertx = vertx;
     server =
         await(
             vertx
@@ -64,11 +66,6 @@ class UntrustedNodeTest {
                     })
                 .listen(0, "127.0.0.1"));
     client = ParleyClient.create(vertx, ClientOptions.of(url(), reader));
-  }
-
-  @AfterEach
-  void stop() {
-    await(vertx.close());
   }
 
   private URI url() {

@@ -10,27 +10,23 @@ import dev.parley.libp2p.Multiaddr;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An operator far away asks the node to dial machines in the network where it stands. */
+@ExtendWith(VertxExtension.class)
 class OwnNetworkDialAttackTest {
 
   private static final String PEER = "/p2p/16Uiu2HAmLhLvBoYaoZfaMUKuibM6ac163GwKY74c5kiSLg5KvLpY";
 
-  private final Vertx vertx = Vertx.vertx();
   @TempDir private Path directory;
-
-  @AfterEach
-  void stop() {
-    await(vertx.close());
-  }
 
   @ParameterizedTest
   @ValueSource(
@@ -44,7 +40,7 @@ class OwnNetworkDialAttackTest {
         "/dns4/printer/tcp/80",
         "/dns4/nas.local/tcp/80"
       })
-  void a_public_node_does_not_dial_addresses_in_its_private_network(String address) {
+  void a_public_node_does_not_dial_addresses_in_its_private_network(String address, Vertx vertx) {
     NetworkOptions network =
         NetworkOptions.DEFAULT.withListen(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0")));
     ParleyOptions options =

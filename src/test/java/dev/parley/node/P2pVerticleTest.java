@@ -15,20 +15,22 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.internal.deployment.DeploymentContext;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The verticles that exchange records with peers, started and stopped one by one. */
 @Tag("slow")
+@ExtendWith(VertxExtension.class)
 class P2pVerticleTest {
 
   private static final String GOSSIP = "java:dev.parley.gossip.GossipVerticle";
@@ -42,14 +44,9 @@ class P2pVerticleTest {
   private Parley reader;
 
   @BeforeEach
-  void start() {
-    vertx = Vertx.vertx();
+  void start(Vertx vertx) {
+    this.vertx = vertx;
     writer = node("writer", List.of());
-  }
-
-  @AfterEach
-  void stop() {
-    await(vertx.close());
   }
 
   private Parley node(String name, List<Multiaddr> bootstrap) {

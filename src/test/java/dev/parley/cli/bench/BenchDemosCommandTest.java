@@ -14,20 +14,22 @@ import dev.parley.node.ParleyOptions;
 import dev.parley.shell.Await;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
+@ExtendWith(VertxExtension.class)
 class BenchDemosCommandTest {
 
   @TempDir private Path data;
 
   @Test
   @Tag("slow")
-  void messages_between_clients_arrive_and_are_counted() {
-    Vertx vertx = Vertx.vertx();
+  void messages_between_clients_arrive_and_are_counted(Vertx vertx) {
     SignalingServerOptions signaling =
         SignalingServerOptions.DEFAULT.withSockets(
             new SocketOptions("127.0.0.1", 0, false, SocketLimits.DEFAULT));
@@ -61,7 +63,6 @@ class BenchDemosCommandTest {
     assertThat(report.getInteger("lost_connections")).isZero();
     assertThat(report.getInteger("lost_messages")).isZero();
     assertThat(report.getString("refusal")).isEmpty();
-    Await.await(node.close().eventually(vertx::close));
   }
 
   @Test

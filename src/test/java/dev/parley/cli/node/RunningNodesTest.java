@@ -22,6 +22,7 @@ import dev.parley.protocol.NodeId;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -31,17 +32,18 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code stats --node} and {@code verify --node --against}, on real nodes that do not meet. */
 @Tag("slow")
+@ExtendWith(VertxExtension.class)
 class RunningNodesTest {
 
-  private final Vertx vertx = Vertx.vertx();
+  private Vertx vertx;
   private volatile Instant now = Instant.now();
   private final InstantSource clock = () -> now;
 
@@ -51,14 +53,10 @@ class RunningNodesTest {
   private Parley bob;
 
   @BeforeEach
-  void start() {
+  void start(Vertx vertx) {
+    this.vertx = vertx;
     ann = start("ann");
     bob = start("bob");
-  }
-
-  @AfterEach
-  void stop() {
-    await(vertx.close());
   }
 
   @Test

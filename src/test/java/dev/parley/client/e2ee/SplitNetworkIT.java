@@ -15,6 +15,7 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,14 +23,15 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes lose each other, and their users go on changing one group. */
 @Tag("slow")
+@ExtendWith(VertxExtension.class)
 class SplitNetworkIT {
 
   private static final NetworkOptions ALONE =
@@ -44,13 +46,8 @@ class SplitNetworkIT {
   private Vertx vertx;
 
   @BeforeEach
-  void start() {
-    vertx = Vertx.vertx();
-  }
-
-  @AfterEach
-  void stop() {
-    await(vertx.close());
+  void start(Vertx vertx) {
+    this.vertx = vertx;
   }
 
   private Parley node(String name, List<String> peers) {

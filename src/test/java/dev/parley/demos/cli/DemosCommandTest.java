@@ -15,6 +15,7 @@ import dev.parley.node.ParleyOptions;
 import dev.parley.shell.Await;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PipedReader;
@@ -27,24 +28,23 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@ExtendWith(VertxExtension.class)
 class DemosCommandTest {
 
   @TempDir static Path directory;
 
-  private static Vertx vertx;
   private static Parley node;
   private static String server;
 
   @BeforeAll
-  static void start() {
-    vertx = Vertx.vertx();
+  static void start(Vertx vertx) {
     SignalingServerOptions signaling =
         SignalingServerOptions.DEFAULT.withSockets(
             new SocketOptions("127.0.0.1", 0, false, SocketLimits.DEFAULT));
@@ -57,11 +57,6 @@ class DemosCommandTest {
     for (String name : List.of("alice", "bob", "eve")) {
       new Shell().run("demos", "keys", "new", "--keys", seed(name));
     }
-  }
-
-  @AfterAll
-  static void stop() {
-    Await.await(node.close().eventually(vertx::close));
   }
 
   private static String seed(String name) {

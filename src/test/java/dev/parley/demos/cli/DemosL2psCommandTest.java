@@ -15,27 +15,27 @@ import dev.parley.node.ParleyOptions;
 import dev.parley.shell.Await;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
+@ExtendWith(VertxExtension.class)
 class DemosL2psCommandTest {
 
   @TempDir static Path directory;
 
-  private static Vertx vertx;
   private static Parley node;
   private static String server;
 
   @BeforeAll
-  static void start() throws IOException {
-    vertx = Vertx.vertx();
+  static void start(Vertx vertx) throws IOException {
     L2psServerOptions l2ps =
         L2psServerOptions.DEFAULT
             .withSockets(new SocketOptions("127.0.0.1", 0, false, SocketLimits.DEFAULT))
@@ -48,11 +48,6 @@ class DemosL2psCommandTest {
     server = "ws://127.0.0.1:" + node.demosPorts().get("demos-l2ps");
     HexSecretFile.create(directory.resolve("key"), new byte[32]);
     HexSecretFile.create(directory.resolve("other"), "0123456789abcdef".repeat(2).getBytes());
-  }
-
-  @AfterAll
-  static void stop() {
-    Await.await(node.close().eventually(vertx::close));
   }
 
   private static String address(String who) {

@@ -23,6 +23,7 @@ import dev.parley.shell.Await;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -38,11 +39,11 @@ import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -51,6 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 @Order(2)
+@ExtendWith(VertxExtension.class)
 class DemosMailIT {
 
   private static final int PEOPLE = TestSize.of(4, 10);
@@ -63,17 +65,12 @@ class DemosMailIT {
   private Vertx vertx;
 
   @BeforeEach
-  void start() throws IOException {
-    vertx = Vertx.vertx();
+  void start(Vertx vertx) throws IOException {
+    this.vertx = vertx;
     HexSecretFile.create(directory.resolve("key"), new byte[32]);
     for (int i = 0; i <= PEOPLE; i++) {
       assertThat(new Shell().run("demos", "keys", "new", "--keys", seed(i)).code()).isZero();
     }
-  }
-
-  @AfterEach
-  void stop() {
-    Await.await(vertx.close());
   }
 
   private String seed(int who) {

@@ -16,18 +16,20 @@ import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.http.WebSocketFrame;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Attack: a server that wants its clients to fail, to fill their memory or to believe it. */
 @Tag("slow")
+@ExtendWith(VertxExtension.class)
 class HostileServerAttackTest {
 
   private static final ProofKeys KEYS = ProofKeys.fromMaster(new byte[32]);
@@ -40,15 +42,9 @@ class HostileServerAttackTest {
   private ScriptedServer server;
 
   @BeforeEach
-  void start() {
-    vertx = Vertx.vertx();
+  void start(Vertx vertx) {
+    this.vertx = vertx;
     server = ScriptedServer.start(vertx);
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
-    await(vertx.close());
   }
 
   private SignalingClient connected(SignalingListener listener) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.demos.server.SocketCounters.Reason;
 import dev.parley.demos.server.TestSocket.Frame;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -15,7 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(VertxExtension.class)
 class SocketServerTest {
 
   private static final Duration LONG = Duration.ofMinutes(1);
@@ -200,8 +203,7 @@ class SocketServerTest {
   }
 
   @Test
-  void the_next_port_is_used_if_a_port_is_taken() throws IOException {
-    Vertx vertx = Vertx.vertx();
+  void the_next_port_is_used_if_a_port_is_taken(Vertx vertx) throws IOException {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       SocketOptions options =
           new SocketOptions("127.0.0.1", taken.getLocalPort(), false, SocketLimits.DEFAULT);
@@ -210,8 +212,6 @@ class SocketServerTest {
 
       assertThat(first.port()).isGreaterThan(taken.getLocalPort());
       assertThat(second.port()).isGreaterThan(first.port());
-    } finally {
-      vertx.close().await();
     }
   }
 

@@ -14,6 +14,7 @@ import dev.parley.libp2p.Libp2p;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -25,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Tag("slow")
 @Isolated("it measures the heap")
+@ExtendWith(VertxExtension.class)
 class ConnectFloodAttackTest {
 
   private static final int CONNECTS = TestSize.of(4_000, 10_000);
@@ -42,43 +45,38 @@ class ConnectFloodAttackTest {
   private static final long MAX_HEAP_GROWTH = 16 << 20;
 
   @Test
-  void a_flood_from_one_machine_costs_little_and_others_are_served() throws Exception {
-    Vertx vertx = Vertx.vertx();
-    try {
-      Host victim = start(vertx);
-      Host honest = start(vertx);
-      Multiaddr address = victim.addresses().get(0);
-      long before = Heap.used();
-      long start = System.nanoTime();
-      ArrayDeque<Socket> open = new ArrayDeque<>();
-      for (int i = 0; i < CONNECTS; i++) {
-        open.add(connectFromElsewhere(address.port()));
-        if (open.size() > KEPT) {
-          open.poll().close();
-        }
-        if (i % 16 == 0) {
-          // Lets the victim accept. Behind a full backlog, each connect would wait for a second.
-          get(stats(victim));
-        }
-        if (i == CONNECTS / 2) {
-          assertThat(connect(honest, address).remotePeer()).isEqualTo(victim.peerId());
-        }
+  void a_flood_from_one_machine_costs_little_and_others_are_served(Vertx vertx) throws Exception {
+    Host victim = start(vertx);
+    Host honest = start(vertx);
+    Multiaddr address = victim.addresses().get(0);
+    long before = Heap.used();
+    long start = System.nanoTime();
+    ArrayDeque<Socket> open = new ArrayDeque<>();
+    for (int i = 0; i < CONNECTS; i++) {
+      open.add(connectFromElsewhere(address.port()));
+      if (open.size() > KEPT) {
+        open.poll().close();
       }
-      long growth = Heap.used() - before;
-      HostStats stats = get(stats(victim));
-      for (Socket socket : open) {
-        socket.close();
+      if (i % 16 == 0) {
+        // Lets the victim accept. Behind a full backlog, each connect would wait for a second.
+        get(stats(victim));
       }
-
-      assertThat(growth).isLessThan(MAX_HEAP_GROWTH);
-      assertThat(stats.inbound()).isEqualTo(1);
-      assertThat(stats.upgrading()).isLessThanOrEqualTo(32);
-      // The token bucket is refilled during the flood, and the last sockets can be in the backlog.
-      long refilled = ADMITTED_PER_SECOND * Duration.ofNanos(System.nanoTime() - start).toSeconds();
-      await().until(() -> refusedBy(victim), refused -> refused > CONNECTS - 200 - refilled);
-    } finally {
-      vertx.close().toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+      if (i == CONNECTS / 2) {
+        assertThat(connect(honest, address).remotePeer()).isEqualTo(victim.peerId());
+      }
     }
+    long growth = Heap.used() - before;
+    HostStats stats = get(stats(victim));
+    for (Socket socket : open) {
+      socket.close();
+    }
+
+    assertThat(growth).isLessThan(MAX_HEAP_GROWTH);
+    assertThat(stats.inbound()).isEqualTo(1);
+    assertThat(stats.upgrading()).isLessThanOrEqualTo(32);
+    // The token bucket is refilled during the flood, and the last sockets can be in the backlog.
+    long refilled = ADMITTED_PER_SECOND * Duration.ofNanos(System.nanoTime() - start).toSeconds();
+    await().until(() -> refusedBy(victim), refused -> refused > CONNECTS - 200 - refilled);
   }
 
   private static long refusedBy(Host host) throws Exception {

@@ -13,6 +13,7 @@ import dev.parley.libp2p.PrivateKey;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,11 +22,13 @@ import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** What connections cost that nobody uses, over real sockets and with real keys. */
 @Isolated("it measures the heap")
 @Tag("slow")
+@ExtendWith(VertxExtension.class)
 class IdleConnectionsTest {
 
   private static final int CONNECTIONS = 200;
@@ -34,28 +37,23 @@ class IdleConnectionsTest {
   private static final long MAX_BYTES_EACH = 48 << 10;
 
   @Test
-  void two_hundred_idle_connections_cost_a_bounded_heap_each() throws Exception {
-    Vertx vertx = Vertx.vertx();
-    try {
-      Host server = start(vertx, "/ip4/127.0.0.1/tcp/0");
-      List<Host> clients = new ArrayList<>();
-      for (int i = 0; i < CONNECTIONS; i++) {
-        clients.add(start(vertx));
-      }
-      Multiaddr address = server.addresses().get(0);
-      long before = Heap.used();
-
-      for (Host client : clients) {
-        onLoop(client, () -> client.connect(address));
-      }
-      Awaitility.await().until(() -> identified(server) == CONNECTIONS);
-      Awaitility.await().until(() -> clients.stream().allMatch(host -> identified(host) == 1));
-
-      long each = (Heap.used() - before) / CONNECTIONS;
-      assertThat(each).isLessThan(MAX_BYTES_EACH);
-    } finally {
-      vertx.close().toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+  void two_hundred_idle_connections_cost_a_bounded_heap_each(Vertx vertx) throws Exception {
+    Host server = start(vertx, "/ip4/127.0.0.1/tcp/0");
+    List<Host> clients = new ArrayList<>();
+    for (int i = 0; i < CONNECTIONS; i++) {
+      clients.add(start(vertx));
     }
+    Multiaddr address = server.addresses().get(0);
+    long before = Heap.used();
+
+    for (Host client : clients) {
+      onLoop(client, () -> client.connect(address));
+    }
+    Awaitility.await().until(() -> identified(server) == CONNECTIONS);
+    Awaitility.await().until(() -> clients.stream().allMatch(host -> identified(host) == 1));
+
+    long each = (Heap.used() - before) / CONNECTIONS;
+    assertThat(each).isLessThan(MAX_BYTES_EACH);
   }
 
   /** The number of connections on which the peer has identified itself. */

@@ -11,28 +11,24 @@ import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.crypto.SigningKey;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.net.URI;
 import java.security.SecureRandom;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(VertxExtension.class)
 class OutboxTest {
 
   private static final URI NO_NODE = URI.create("http://127.0.0.1:1");
 
-  private final Vertx vertx = Vertx.vertx();
   private final Drawn drawn = new Drawn();
   private final BlockingQueue<Runnable> answers = new LinkedBlockingQueue<>();
 
-  @AfterEach
-  void close() {
-    vertx.close().toCompletionStage().toCompletableFuture().join();
-  }
-
   @Test
-  void queued_messages_stop_waiting_for_a_connection_when_it_is_back() throws Exception {
+  void queued_messages_stop_waiting_for_a_connection_when_it_is_back(Vertx vertx) throws Exception {
     DeviceStore store = DeviceStore.inMemory();
     OwnKeys.create(store, new SecureRandom());
     ParleyClient plain = ParleyClient.create(vertx, ClientOptions.of(NO_NODE, SigningKey.random()));
