@@ -86,8 +86,8 @@ class DocsTest {
   @Test
   void every_package_is_described() throws IOException {
     String overview = Files.readString(DOCS.resolve("internals/overview.md"));
-    try (Stream<Path> rooms = Files.list(Path.of("src/main/java/dev/parley"))) {
-      assertThat(rooms.map(room -> "| `" + room.getFileName() + "` |"))
+    try (Stream<Path> packages = Files.list(Path.of("src/main/java/dev/parley"))) {
+      assertThat(packages.map(directory -> "| `" + directory.getFileName() + "` |"))
           .isNotEmpty()
           .allMatch(overview::contains);
     }
