@@ -43,7 +43,7 @@ class ClientsTest {
   }
 
   @Test
-  void what_is_submitted_in_one_turn_travels_as_one_message() throws Exception {
+  void submissions_of_one_turn_are_sent_as_one_message() throws Exception {
     WriterClient client = writer(100);
     List<SignedRecord> records = List.of(random.message(), random.identity(), random.message());
     List<Future<Outcome>> outcomes =

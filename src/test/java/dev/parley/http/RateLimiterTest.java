@@ -64,7 +64,7 @@ class RateLimiterTest {
   }
 
   @Test
-  void a_rate_of_zero_is_no_limit() {
+  void a_rate_of_zero_means_unlimited() {
     RateLimiter off = new RateLimiter("test", RateLimit.OFF, now::get);
 
     assertThat(IntStream.range(0, 10_000).mapToLong(i -> off.take("a", 9))).containsOnly(0L);

@@ -351,7 +351,7 @@ class DiscoveryTest {
   }
 
   @Test
-  void a_node_on_loopback_is_no_server_for_its_private_network() {
+  void a_node_on_loopback_is_not_a_server_for_its_private_network() {
     cluster.withAddresses(index -> index == 1 ? "127.0.0.1" : "192.168.1.2");
     start(2, options -> options);
 
@@ -359,7 +359,7 @@ class DiscoveryTest {
   }
 
   @Test
-  void a_node_that_only_dials_is_no_server() {
+  void a_node_that_only_dials_is_not_a_server() {
     start(2, options -> options.withListen(List.of()));
 
     assertThat(stats(1).mode()).isEqualTo(KademliaMode.CLIENT);

@@ -86,7 +86,7 @@ class FailingDomainTest {
   }
 
   @Test
-  void one_broken_peer_beside_a_working_one_is_no_warning() {
+  void one_broken_peer_causes_no_warning_while_another_works() {
     breakOps(() -> Future.succeededFuture(new SyncAnswer.Error("malformed", "no ops here")));
     attack.meetHonest();
     attack.network.run(2 * SyncAttack.MINUTE);

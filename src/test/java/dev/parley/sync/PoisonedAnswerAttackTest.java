@@ -125,7 +125,7 @@ class PoisonedAnswerAttackTest {
   }
 
   @Test
-  void digests_that_lie_lead_to_no_loop() {
+  void false_digests_cause_no_loop() {
     attack.victim.hold(attack.messages);
     Impostor liar =
         attack.impostor(

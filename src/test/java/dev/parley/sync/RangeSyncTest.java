@@ -101,7 +101,7 @@ class RangeSyncTest {
   }
 
   @Test
-  void what_else_differs_after_an_outage_is_found_by_a_sketch() {
+  void remaining_differences_after_an_outage_are_found_by_a_sketch() {
     outage();
     for (int i = 0; i < 20; i++) {
       ann.add(message(NOW - 1_500_000 - i * 1_000));

@@ -246,7 +246,7 @@ class L2psClientTest {
   }
 
   @Test
-  void what_others_encrypt_without_an_envelope_is_shown_unsigned() throws Exception {
+  void a_ciphertext_without_an_envelope_is_shown_as_unsigned() throws Exception {
     NetworkKey.Sealed sealed =
         NETWORK.seal("bare".getBytes(StandardCharsets.UTF_8), new SecureRandom());
     Encrypted encrypted =

@@ -152,7 +152,7 @@ class SignalingClientTest {
   }
 
   @Test
-  void an_id_that_is_a_key_registers_without_a_challenge_where_there_is_none() {
+  void an_id_that_is_a_key_registers_on_a_server_without_challenges() {
     server.registering((socket, frame) -> {});
     SignalingClient own = client(keyId(), server.options());
     await(own.connect());

@@ -100,7 +100,7 @@ class JsGossipIT {
 
   @ParameterizedTest
   @EnumSource
-  void what_js_announces_we_ask_for(JsStack stack) {
+  void we_request_messages_that_js_announces(JsStack stack) {
     JsPeer js = peers.js(JsOptions.of(stack).keptOutOfMeshes());
     JavaPeer java = peers.gossiping(KeyType.SECP256K1, SigningPolicy.STRICT_NO_SIGN);
     java.dial(js.address());
@@ -115,7 +115,7 @@ class JsGossipIT {
 
   @ParameterizedTest
   @EnumSource
-  void what_we_announce_js_asks_for(JsStack stack) {
+  void js_requests_messages_that_we_announce(JsStack stack) {
     JsPeer lazy = peers.js(JsOptions.of(stack).keptOutOfMeshes());
     JsPeer author = peers.js(JsOptions.of(stack));
     JavaPeer java = peers.gossiping(KeyType.SECP256K1, SigningPolicy.STRICT_NO_SIGN);

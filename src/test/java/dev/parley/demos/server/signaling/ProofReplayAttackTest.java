@@ -37,7 +37,7 @@ class ProofReplayAttackTest {
   }
 
   @Test
-  void a_challenge_that_was_answered_for_one_id_or_key_is_no_proof_for_another() {
+  void an_answered_challenge_is_not_valid_for_another_id_or_key() {
     try (RunningSignaling server = RunningSignaling.start(data);
         TestClient eve = server.connect()) {
       JsonObject seen = eve.challenged(KEY);
