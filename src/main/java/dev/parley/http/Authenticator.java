@@ -12,11 +12,12 @@ final class Authenticator {
   private final RateLimiter perIp;
   private final ClientIp clientIp;
 
-  Authenticator(HttpShared shared) {
-    this.signatures = shared.services().signatures();
-    this.perAddress = shared.perAddress();
-    this.perIp = shared.perIp();
-    this.clientIp = new ClientIp(shared.services().options().trustForwardedFor());
+  Authenticator(
+      Signatures signatures, RateLimiter perAddress, RateLimiter perIp, ClientIp clientIp) {
+    this.signatures = signatures;
+    this.perAddress = perAddress;
+    this.perIp = perIp;
+    this.clientIp = clientIp;
   }
 
   /** Throws unless the user signed the request. Returns the signed bytes. */

@@ -1,5 +1,6 @@
 package dev.parley.http;
 
+import dev.parley.bus.Addresses;
 import dev.parley.bus.EventPage;
 import dev.parley.bus.EventQuery;
 import dev.parley.bus.EventsClient;
@@ -45,7 +46,7 @@ final class EventStreams {
   private final int stallTicks;
 
   /** How long a client may take to receive the {@code end} event. */
-  private final long lastWordMs;
+  private final long endTimeoutMs;
 
   private final Map<Long, EventStream> open = new HashMap<>();
   private final FanOut fanOut;
@@ -58,7 +59,7 @@ final class EventStreams {
 
   private long lastNumber;
   private int reads;
-  private boolean resting;
+  private boolean readsPaused;
   private long unsent;
   private long session;
 
@@ -70,20 +71,28 @@ final class EventStreams {
 
   private boolean stopped;
 
-  EventStreams(Vertx vertx, HttpShared shared) {
-    HttpOptions options = shared.services().options();
-    StreamLimits limits = options.streams();
+  /**
+   * @param memoryBytes the memory of this event loop for requests and responses
+   * @param visits called with the user of each new stream
+   */
+  EventStreams(
+      Vertx vertx,
+      Addresses addresses,
+      StreamLimits limits,
+      long memoryBytes,
+      StreamQuota quota,
+      StreamMetrics metrics,
+      Consumer<Address> visits) {
     this.vertx = vertx;
     this.context = vertx.getOrCreateContext();
-    this.feed = new EventsClient(vertx, shared.services().addresses());
-    this.quota = shared.streams();
-    this.metrics = shared.streamMetrics();
-    this.visits =
-        user -> shared.push().subscriptions().seen(user, shared.services().clock().millis());
+    this.feed = new EventsClient(vertx, addresses);
+    this.quota = quota;
+    this.metrics = metrics;
+    this.visits = visits;
     this.fanOut = new FanOut(vertx, open);
-    this.maxUnsent = options.limits().memoryBytes() / options.instances() / 4;
+    this.maxUnsent = memoryBytes / 4;
     this.tickMs = Math.max(1, limits.heartbeat().toMillis() / HEARTBEAT_TICKS);
-    this.lastWordMs = Math.max(1, limits.stall().toMillis() / 30);
+    this.endTimeoutMs = Math.max(1, limits.stall().toMillis() / 30);
     this.stallTicks = (int) Math.max(1, limits.stall().toMillis() / tickMs);
   }
 
@@ -156,7 +165,7 @@ final class EventStreams {
 
   /** Ends a response with a final event. A slow client may not receive it. */
   void end(StreamedResponse response, Buffer last) {
-    response.end(last, vertx, lastWordMs);
+    response.end(last, vertx, endTimeoutMs);
   }
 
   private void add(EventStream stream) {
@@ -189,7 +198,7 @@ final class EventStreams {
             answer -> {
               reads--;
               answered(stream, number, answer);
-              rest();
+              pauseReads();
             });
   }
 
@@ -197,13 +206,13 @@ final class EventStreams {
    * Reads more pages after a short pause. Without it clients would starve: an event loop handles
    * their input only when it has no event bus messages left.
    */
-  private void rest() {
-    if (!resting) {
-      resting = true;
+  private void pauseReads() {
+    if (!readsPaused) {
+      readsPaused = true;
       vertx.setTimer(
           1,
           timer -> {
-            resting = false;
+            readsPaused = false;
             serve();
           });
     }

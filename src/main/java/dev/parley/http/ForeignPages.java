@@ -26,8 +26,8 @@ final class ForeignPages {
   }
 
   /** A copy of this check for the monitoring server, which is not behind the API's proxy. */
-  ForeignPages forOperations(HttpOptions options) {
-    return new ForeignPages(!options.exposesMetrics(), cors, pageCode);
+  ForeignPages forMonitoring(boolean listensLocally) {
+    return new ForeignPages(listensLocally, cors, pageCode);
   }
 
   /**

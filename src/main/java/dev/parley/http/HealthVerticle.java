@@ -12,6 +12,7 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
+import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 
 /** Checks the node's health every ten seconds, and reports its problems to operators. */
@@ -33,27 +34,41 @@ final class HealthVerticle extends VerticleBase {
   private static final long TIMEOUT_MS = 2_000;
   private static final int MAX_QUERIES = 10;
 
-  private final HttpShared shared;
+  private final NodeInfo node;
+  private final InstantSource clock;
+  private final HttpMetrics metrics;
+  private final MetricsScraper scraper;
+  private final LogLevel log;
   private final HealthMonitor monitor;
   private final long startedMs;
   private ReaderClient reader;
   private NetworkClient network;
   private Future<HealthMonitor> refreshing = Future.succeededFuture();
 
-  HealthVerticle(HttpShared shared) {
-    this.shared = shared;
-    this.monitor = new HealthMonitor(shared.services().options().exposesMetrics());
-    this.startedMs = shared.services().clock().millis();
+  HealthVerticle(
+      NodeInfo node,
+      InstantSource clock,
+      HealthMonitor monitor,
+      HttpMetrics metrics,
+      MetricsScraper scraper,
+      LogLevel log) {
+    this.node = node;
+    this.clock = clock;
+    this.monitor = monitor;
+    this.metrics = metrics;
+    this.scraper = scraper;
+    this.log = log;
+    this.startedMs = clock.millis();
   }
 
   @Override
   public Future<?> start() {
-    reader = new ReaderClient(vertx, shared.services().addresses(), MAX_QUERIES);
-    network = new NetworkClient(vertx, shared.services().addresses(), System::nanoTime);
+    reader = new ReaderClient(vertx, node.addresses(), MAX_QUERIES);
+    network = new NetworkClient(vertx, node.addresses(), System::nanoTime);
     vertx.setPeriodic(PERIOD_MS, timer -> refresh());
     return vertx
         .eventBus()
-        .<String>localConsumer(shared.services().addresses().health())
+        .<String>localConsumer(node.addresses().health())
         .handler(this::answer)
         .completion();
   }
@@ -65,28 +80,22 @@ final class HealthVerticle extends VerticleBase {
   }
 
   private Future<Buffer> overview(HealthMonitor seen) {
-    byte[] json = new OperatorJson(shared, seen, startedMs).write().toBytes();
+    byte[] json = new OperatorJson(node, log, seen, startedMs).write().toBytes();
     return Future.succeededFuture(Buffer.buffer(json));
   }
 
   private Future<Buffer> report(HealthMonitor seen) {
-    OperatorReport report = new OperatorReport(shared, seen, startedMs);
+    OperatorReport report = new OperatorReport(node.version(), seen, startedMs);
     Observation now = seen.now();
     return vertx.executeBlocking(
-        () -> {
-          shared
-              .metrics()
-              .store(now.store() == null ? HttpMetrics.NO_STORE : now.store(), now.condition());
-          shared.network().update(now.network());
-          return Buffer.buffer(report.with(shared.services().meters().scrape()));
-        });
+        () ->
+            Buffer.buffer(
+                report.with(scraper.scrape(now.store(), now.condition(), now.network()))));
   }
 
   /** The latest health state, refreshed if it is older than a second. */
   private Future<HealthMonitor> latest() {
-    boolean fresh =
-        monitor.now() != null
-            && shared.services().clock().millis() - monitor.now().nowMs() < FRESH_MS;
+    boolean fresh = monitor.now() != null && clock.millis() - monitor.now().nowMs() < FRESH_MS;
     return fresh ? Future.succeededFuture(monitor) : refresh();
   }
 
@@ -112,12 +121,12 @@ final class HealthVerticle extends VerticleBase {
                 all -> {
                   monitor.observe(
                       new Observation(
-                          shared.services().clock().millis(),
+                          clock.millis(),
                           stats.result(),
                           condition.result(),
                           peers.result() == null ? lastNetwork() : peers.result(),
                           peers.result() != null,
-                          shared.metrics().incidents()));
+                          metrics.incidents()));
                   return monitor;
                 });
     return refreshing;

@@ -133,9 +133,15 @@ public record HttpLimits(
         request);
   }
 
-  /** The share of one event loop, at least 1. */
-  static int share(int limit, int instances) {
-    return Math.max(1, (limit + instances - 1) / instances);
+  /** The limits of one of several event loops: its share of memory, requests and connections. */
+  HttpLimits dividedBy(int loops) {
+    return withMemoryBytes(Math.max(1, memoryBytes / loops))
+        .withInFlight(share(inFlight, loops))
+        .withConnections(share(connections, loops), share(connectionsPerIp, loops));
+  }
+
+  private static int share(int limit, int loops) {
+    return Math.max(1, (limit + loops - 1) / loops);
   }
 
   private static void positive(long value, String name) {

@@ -3,7 +3,6 @@ package dev.parley.http;
 import dev.parley.bus.StoreCondition;
 import dev.parley.bus.StoreStats;
 import dev.parley.bus.Warning;
-import dev.parley.http.health.Observation.Incidents;
 import dev.parley.protocol.Domain;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;

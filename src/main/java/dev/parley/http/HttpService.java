@@ -1,20 +1,22 @@
 package dev.parley.http;
 
-import dev.parley.http.push.PushMetrics;
-import dev.parley.http.push.PushVerticle;
-import dev.parley.http.push.WebPush;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.LocalMap;
+import io.vertx.ext.web.Router;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 
 /** The HTTP server of a node: the API, the pages and monitoring. */
 public final class HttpService {
@@ -22,17 +24,30 @@ public final class HttpService {
   private static final String PORTS = "parley.http.ports";
 
   private final Vertx vertx;
-  private final HttpShared shared;
+  private final HttpOptions options;
+  private final String nodeId;
+  private final MeterRegistry meters;
+  private final Consumer<Router> routes;
+  private final ApiFactory factory;
   private final JvmGcMetrics garbageCollections = new JvmGcMetrics();
   private final List<HttpVerticle> verticles = new CopyOnWriteArrayList<>();
   private int listenOn;
   private OperationsVerticle operations;
   private final List<String> deployments = new CopyOnWriteArrayList<>();
 
-  private HttpService(Vertx vertx, HttpShared shared) {
+  private HttpService(
+      Vertx vertx,
+      HttpOptions options,
+      NodeInfo node,
+      MeterRegistry meters,
+      Consumer<Router> routes,
+      ApiFactory factory) {
     this.vertx = vertx;
-    this.shared = shared;
-    MeterRegistry meters = shared.services().meters();
+    this.options = options;
+    this.nodeId = node.id().toString();
+    this.meters = meters;
+    this.routes = routes;
+    this.factory = factory;
     new JvmMemoryMetrics().bindTo(meters);
     new JvmThreadMetrics().bindTo(meters);
     new ProcessorMetrics().bindTo(meters);
@@ -40,11 +55,24 @@ public final class HttpService {
     garbageCollections.bindTo(meters);
   }
 
-  /** Starts the server. */
-  public static Future<HttpService> open(Vertx vertx, HttpServices services) {
+  /**
+   * Starts the server.
+   *
+   * @param clock the clock with which signed times are compared
+   * @param meters the metrics that {@code /metrics} serves
+   * @param routes adds the routes of an embedding program, once per event loop; null for none
+   */
+  public static Future<HttpService> open(
+      Vertx vertx,
+      HttpOptions options,
+      NodeInfo node,
+      OperatorOptions operators,
+      InstantSource clock,
+      PrometheusMeterRegistry meters,
+      Consumer<Router> routes) {
     return vertx
-        .executeBlocking(() -> HttpShared.of(vertx, services))
-        .compose(shared -> new HttpService(vertx, shared).open());
+        .executeBlocking(() -> new ApiFactory(vertx, options, node, operators, clock, meters))
+        .compose(factory -> new HttpService(vertx, options, node, meters, routes, factory).open());
   }
 
   /** The port of the API. */
@@ -59,19 +87,18 @@ public final class HttpService {
 
   /** The one-time code that makes a user the operator; null if there already is an operator. */
   public String operatorCode() {
-    return shared.operators().code();
+    return factory.operatorCode();
   }
 
   /** Stops listening and closes all connections. */
   public Future<Void> close() {
-    shared.logLevel().restore();
+    factory.close();
     garbageCollections.close();
     release();
     return Future.join(deployments.stream().map(vertx::undeploy).toList()).mapEmpty();
   }
 
   private Future<HttpService> open() {
-    HttpOptions options = shared.services().options();
     if (!reserve()) {
       garbageCollections.close();
       return Future.failedFuture(
@@ -81,39 +108,31 @@ public final class HttpService {
     return vertx
         .deployVerticle(this::verticle, instances)
         .onSuccess(deployments::add)
-        .compose(deployed -> vertx.deployVerticle(new HealthVerticle(shared)))
-        .onSuccess(deployments::add)
-        .compose(deployed -> openPush())
+        .compose(
+            deployed ->
+                Future.join(factory.backgroundVerticles().stream().map(this::deploy).toList()))
         .compose(deployed -> openOperations())
         .map(this)
         .recover(failure -> close().transform(closed -> Future.failedFuture(failure)));
   }
 
   private HttpVerticle verticle() {
-    HttpVerticle verticle = new HttpVerticle(shared, verticles.size(), listenOn);
+    HttpVerticle verticle =
+        new HttpVerticle(factory, options, meters, routes, verticles.size(), listenOn);
     verticles.add(verticle);
     return verticle;
   }
 
-  private Future<Void> openPush() {
-    WebPush push = shared.push();
-    if (!push.isOn()) {
-      return Future.succeededFuture();
-    }
-    PushMetrics metrics = new PushMetrics(shared.services().meters(), push.subscriptions());
-    return vertx
-        .deployVerticle(
-            new PushVerticle(push, shared.services().addresses(), shared.streams()::has, metrics))
-        .onSuccess(deployments::add)
-        .mapEmpty();
+  private Future<Void> deploy(Deployable verticle) {
+    return vertx.deployVerticle(verticle).onSuccess(deployments::add).mapEmpty();
   }
 
   private Future<Void> openOperations() {
-    if (shared.services().options().operations() == null) {
+    if (options.operations() == null) {
       return Future.succeededFuture();
     }
-    operations = new OperationsVerticle(shared);
-    return vertx.deployVerticle(operations).onSuccess(deployments::add).mapEmpty();
+    operations = new OperationsVerticle(factory, options);
+    return deploy(operations);
   }
 
   /**
@@ -122,9 +141,9 @@ public final class HttpService {
    * this number share, so each node needs a number of its own.
    */
   private boolean reserve() {
-    int port = shared.services().options().port();
+    int port = options.port();
     listenOn = port == 0 ? -1 : port;
-    while (ports().putIfAbsent(listenOn, shared.services().node().toString()) != null) {
+    while (ports().putIfAbsent(listenOn, nodeId) != null) {
       if (port != 0) {
         return false;
       }
@@ -134,7 +153,7 @@ public final class HttpService {
   }
 
   private void release() {
-    ports().removeIfPresent(listenOn, shared.services().node().toString());
+    ports().removeIfPresent(listenOn, nodeId);
   }
 
   private LocalMap<Integer, String> ports() {

@@ -1,9 +1,6 @@
 package dev.parley.http;
 
-import dev.parley.bus.NetworkClient;
-import dev.parley.bus.ReaderClient;
-import dev.parley.bus.Submission.Source;
-import dev.parley.bus.WriterClient;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
@@ -12,8 +9,6 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
-import java.util.EnumMap;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -25,7 +20,9 @@ final class HttpVerticle extends VerticleBase {
   /** TCP user timeout: a client that has lost its network is disconnected after this time. */
   private static final int UNACKNOWLEDGED_MS = 60_000;
 
-  private final HttpShared shared;
+  private final ApiFactory factory;
+  private final MeterRegistry meters;
+  private final Consumer<Router> routes;
   private final HttpOptions options;
   private final int instance;
   private final int listenOn;
@@ -37,25 +34,29 @@ final class HttpVerticle extends VerticleBase {
    * @param listenOn the port, or a negative number: all instances with that number share a free
    *     port
    */
-  HttpVerticle(HttpShared shared, int instance, int listenOn) {
-    this.shared = shared;
+  HttpVerticle(
+      ApiFactory factory,
+      HttpOptions options,
+      MeterRegistry meters,
+      Consumer<Router> routes,
+      int instance,
+      int listenOn) {
+    this.factory = factory;
+    this.meters = meters;
+    this.routes = routes;
     this.instance = instance;
     this.listenOn = listenOn;
-    this.options = shared.services().options();
+    this.options = options;
   }
 
   @Override
   public Future<?> start() {
-    LoopDelay.measure(vertx, instance, shared.services().meters());
-    HttpLimits limits = options.limits();
+    LoopDelay.measure(vertx, instance, meters);
+    HttpLimits limits = options.limits().dividedBy(options.instances());
     int perIp = options.trustForwardedFor() ? limits.connections() : limits.connectionsPerIp();
-    connections =
-        new OpenConnections(
-            HttpLimits.share(limits.connections(), options.instances()),
-            HttpLimits.share(perIp, options.instances()),
-            shared.metrics());
-    streams = new EventStreams(vertx, shared);
-    RequestPipeline pipeline = new RequestPipeline(vertx, shared, shared.foreignPages(), actions());
+    connections = new OpenConnections(limits.connections(), perIp, factory.metrics());
+    streams = factory.streams();
+    RequestPipeline pipeline = factory.api(streams);
     server =
         vertx
             .createHttpServer(serverOptions(options).setStrictThreadMode(isAlone()))
@@ -73,7 +74,7 @@ final class HttpVerticle extends VerticleBase {
 
   /** Whether there are no routes of an embedding program. */
   private boolean isAlone() {
-    return shared.services().routes() == null;
+    return routes == null;
   }
 
   /** The router, on which the routes of an embedding program come before the node's own. */
@@ -83,7 +84,7 @@ final class HttpVerticle extends VerticleBase {
     }
     Router router = Router.router(vertx);
     router.route().handler(EmbeddedPages::confine);
-    shared.services().routes().accept(router);
+    routes.accept(router);
     router.route().last().handler(context -> pipeline.handle(EmbeddedPages.release(context)));
     return request -> {
       String path = request.path();
@@ -100,46 +101,9 @@ final class HttpVerticle extends VerticleBase {
     return server.actualPort();
   }
 
-  private Map<Endpoint, Consumer<HttpCall>> actions() {
-    HttpServices services = shared.services();
-    int inFlight = HttpLimits.share(options.limits().inFlight(), options.instances());
-    // A call has at most one query at a time, but a batch of ops has many records.
-    ReaderClient reader = new ReaderClient(vertx, services.addresses(), 2 * inFlight);
-    WriterClient writer =
-        new WriterClient(
-            vertx, services.addresses(), Source.LOCAL, inFlight + 10 * OpsBody.MAX_OPS);
-    WriterClient undoing =
-        new WriterClient(vertx, services.addresses(), Source.UNDO, 10 * OpsBody.MAX_OPS);
-    NetworkClient network = new NetworkClient(vertx, services.addresses(), System::nanoTime);
-    Authenticator authenticator = new Authenticator(shared);
-    ReplayWaiter replays = new ReplayWaiter(vertx, inFlight / 4);
-    RecordSubmitter submitter = new RecordSubmitter(authenticator, writer, reader, replays);
-    GroupKindCache kinds = new GroupKindCache(authenticator, reader);
-
-    Map<Endpoint, Consumer<HttpCall>> actions = new EnumMap<>(Endpoint.class);
-    new MessagesApi(authenticator, reader, submitter, kinds).addTo(actions);
-    new GroupsApi(authenticator, reader, submitter, kinds).addTo(actions);
-    new OpsApi(vertx, authenticator, writer, undoing, submitter, replays, services.clock())
-        .addTo(actions);
-    new RecordsApi(authenticator, reader).addTo(actions);
-    ClientIp clientIp = new ClientIp(options.trustForwardedFor());
-    new EventsApi(authenticator, clientIp, streams).addTo(actions);
-    new UsersApi(authenticator, reader, network, submitter).addTo(actions);
-    new PushApi(shared, authenticator).addTo(actions);
-    new NodeApi(shared, authenticator, network, reader).addTo(actions);
-    OperatorAccess access =
-        new OperatorAccess(authenticator, shared.operators(), shared.repeats(), services.clock());
-    new OperatorApi(vertx, shared, authenticator, access).addTo(actions);
-    new OperatorPeersApi(vertx, services, access).addTo(actions);
-    new PagesApi(vertx, shared.pages(), options.isLocal() && !options.host().equals("::1"))
-        .addTo(actions);
-    new OperationsApi(vertx, shared, reader, network).addToPublicPort(actions);
-    return actions;
-  }
-
   private void opened(HttpConnection connection) {
     RequestTimeoutHandler timeout =
-        ConnectionSettings.apply(connection, options.limits(), shared.metrics());
+        ConnectionSettings.apply(connection, options.limits(), factory.metrics());
     connections.opened(connection, ClientIp.of(connection.remoteAddress()), timeout);
   }
 

@@ -4,19 +4,25 @@ import dev.parley.bus.NetworkClient;
 import dev.parley.bus.NetworkState;
 import dev.parley.bus.ReaderClient;
 import dev.parley.bus.Warning;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.JsonWriter;
 import dev.parley.protocol.Limits;
 import io.vertx.core.Future;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** The endpoint {@code GET /node}, which clients call before they can sign. */
 final class NodeApi {
 
-  private final HttpServices services;
+  private final NodeInfo node;
+  private final InstantSource clock;
+  private final int bodyBytes;
   private final Authenticator authenticator;
-  private final Operators operators;
+  private final Predicate<Address> isOperator;
+  private final boolean showPeers;
   private final NetworkClient network;
   private final StoreWarnings warnings;
   private NetworkState cachedState;
@@ -24,10 +30,24 @@ final class NodeApi {
   private JsonWriter answer;
   private JsonWriter answerWithoutPeers;
 
+  /**
+   * @param bodyBytes the limit of request bodies
+   * @param showPeers whether everybody may see the peers' identities, and not only operators
+   */
   NodeApi(
-      HttpShared shared, Authenticator authenticator, NetworkClient network, ReaderClient reader) {
-    this.services = shared.services();
-    this.operators = shared.operators();
+      NodeInfo node,
+      InstantSource clock,
+      int bodyBytes,
+      boolean showPeers,
+      Predicate<Address> isOperator,
+      Authenticator authenticator,
+      NetworkClient network,
+      ReaderClient reader) {
+    this.node = node;
+    this.clock = clock;
+    this.bodyBytes = bodyBytes;
+    this.showPeers = showPeers;
+    this.isOperator = isOperator;
     this.authenticator = authenticator;
     this.network = network;
     this.warnings = new StoreWarnings(reader, System::nanoTime);
@@ -37,7 +57,7 @@ final class NodeApi {
     actions.put(
         Endpoint.NODE,
         call -> {
-          boolean withPeers = services.options().showPeers() || isOperator(call);
+          boolean withPeers = showPeers || isOperator(call);
           Future<List<Warning>> known = warnings.latest();
           call.then(
               network.state().compose(state -> known.map(found -> answer(state, found, withPeers))),
@@ -50,14 +70,14 @@ final class NodeApi {
     if (!Credentials.areIn(call.request().headers())) {
       return false;
     }
-    long now = services.clock().millis();
-    Credentials claimed = Credentials.of(call.request().headers(), services.node(), now);
+    long now = clock.millis();
+    Credentials claimed = Credentials.of(call.request().headers(), node.id(), now);
     if (!claimed.isFresh()) {
       throw claimed.stale();
     }
     authenticator.requireRequest(
         new HttpCall(call.exchange(), call.endpoint(), null, claimed, call.body()));
-    return operators.contains(claimed.user());
+    return isOperator.test(claimed.user());
   }
 
   /** Caches the response until the state changes, because the endpoint needs no signature. */
@@ -76,14 +96,14 @@ final class NodeApi {
    */
   private JsonWriter node(NetworkState state, List<Warning> found, boolean withPeers) {
     JsonWriter json = new JsonWriter(2_048).object();
-    json.field("peer_id", services.node().toString()).name("addresses").array();
+    json.field("peer_id", node.id().toString()).name("addresses").array();
     state.addresses().forEach(json::string);
-    json.endArray().field("protocol", "p2p-mes-1").field("version", services.version());
+    json.endArray().field("protocol", "p2p-mes-1").field("version", node.version());
     limits(json.name("limits").object()).end();
     // Warnings may name peers.
     StoreWarnings.write(json.name("warnings"), found, state, withPeers);
     json.field("peers", state.peers().size()).name("network");
-    return new NetworkJson(services.clock().millis()).write(json, state, withPeers).end();
+    return new NetworkJson(clock.millis()).write(json, state, withPeers).end();
   }
 
   private JsonWriter limits(JsonWriter json) {
@@ -91,7 +111,7 @@ final class NodeApi {
     json.field("control_bytes", Limits.CONTROL_BYTES);
     json.field("title_bytes", Limits.TITLE_BYTES);
     json.field("blob_bytes", Limits.BLOB_BYTES);
-    json.field("body_bytes", services.options().limits().bodyBytes());
+    json.field("body_bytes", bodyBytes);
     json.field("ops", OpsBody.MAX_OPS);
     json.field("page", QueryParameters.MAX_PAGE);
     return json.field("request_window_ms", Limits.REQUEST_WINDOW_MS);

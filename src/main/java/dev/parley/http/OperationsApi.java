@@ -18,16 +18,21 @@ import java.util.function.Consumer;
 /** Endpoints for monitoring: health and metrics. */
 final class OperationsApi {
 
-  private static final String PROMETHEUS_TEXT = "text/plain; version=0.0.4; charset=utf-8";
-
   private final Vertx vertx;
-  private final HttpShared shared;
+  private final NodeInfo node;
+  private final MetricsScraper scraper;
   private final ReaderClient reader;
   private final NetworkClient network;
 
-  OperationsApi(Vertx vertx, HttpShared shared, ReaderClient reader, NetworkClient network) {
+  OperationsApi(
+      Vertx vertx,
+      NodeInfo node,
+      MetricsScraper scraper,
+      ReaderClient reader,
+      NetworkClient network) {
     this.vertx = vertx;
-    this.shared = shared;
+    this.node = node;
+    this.scraper = scraper;
     this.reader = reader;
     this.network = network;
   }
@@ -39,8 +44,8 @@ final class OperationsApi {
   }
 
   /** The API's port has no metrics: a node cannot tell whether a proxy publishes this port. */
-  void addToPublicPort(Map<Endpoint, Consumer<HttpCall>> actions) {
-    addProbes(actions, shared.services().options().showPeers());
+  void addToPublicPort(Map<Endpoint, Consumer<HttpCall>> actions, boolean showPeers) {
+    addProbes(actions, showPeers);
     actions.put(
         Endpoint.METRICS,
         call -> {
@@ -73,7 +78,7 @@ final class OperationsApi {
       boolean up, List<Warning> warnings, NetworkState state, boolean withPeers) {
     JsonWriter ready = status(up).field("catching_up", state.catchingUp());
     StoreWarnings.write(ready.name("warnings"), warnings, state, withPeers);
-    Map<String, Integer> listening = shared.services().listening();
+    Map<String, Integer> listening = node.listening();
     if (!listening.isEmpty()) {
       ready.name("listening").object();
       listening.forEach((server, port) -> ready.name(server).number(port));
@@ -90,25 +95,19 @@ final class OperationsApi {
     Future<NetworkState> networkState = network.state();
     Future<StoreStats> stats = reader.stats().otherwise(HttpMetrics.NO_STORE);
     Future<StoreCondition> condition = reader.condition().otherwise(StoreCondition.UNKNOWN);
-    Future.all(stats, condition)
-        .onComplete(
-            known -> {
-              shared.metrics().store(stats.result(), condition.result());
-              call.then(networkState.compose(this::scrape), text -> send(call, text));
-            });
-  }
-
-  private Future<String> scrape(NetworkState state) {
-    return vertx.executeBlocking(
-        () -> {
-          shared.network().update(state);
-          shared.metrics().network(state.discovery().warnings());
-          return shared.services().meters().scrape(PROMETHEUS_TEXT);
-        });
+    Future<String> text =
+        Future.all(stats, condition, networkState)
+            .compose(
+                known ->
+                    vertx.executeBlocking(
+                        () ->
+                            scraper.scrape(
+                                stats.result(), condition.result(), networkState.result())));
+    call.then(text, scraped -> send(call, scraped));
   }
 
   private static void send(HttpCall call, String text) {
-    call.response().putHeader(HttpHeaders.CONTENT_TYPE, PROMETHEUS_TEXT);
+    call.response().putHeader(HttpHeaders.CONTENT_TYPE, MetricsScraper.CONTENT_TYPE);
     call.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
     Cors.forbid(call.response());
     call.end(200, Buffer.buffer(text));

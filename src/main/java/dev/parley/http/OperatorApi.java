@@ -1,11 +1,13 @@
 package dev.parley.http;
 
+import dev.parley.bus.Addresses;
 import dev.parley.bus.CheckTables;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.JsonWriter;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -14,17 +16,31 @@ import java.util.function.Consumer;
 final class OperatorApi {
 
   private final Vertx vertx;
-  private final HttpShared shared;
+  private final Addresses addresses;
+  private final InstantSource clock;
+  private final Operators operators;
+  private final LogLevel log;
   private final Authenticator authenticator;
   private final OperatorAccess access;
   private final ClientIp clientIp;
 
-  OperatorApi(Vertx vertx, HttpShared shared, Authenticator authenticator, OperatorAccess access) {
+  OperatorApi(
+      Vertx vertx,
+      Addresses addresses,
+      InstantSource clock,
+      Operators operators,
+      LogLevel log,
+      Authenticator authenticator,
+      OperatorAccess access,
+      ClientIp clientIp) {
     this.vertx = vertx;
-    this.shared = shared;
+    this.addresses = addresses;
+    this.clock = clock;
+    this.operators = operators;
+    this.log = log;
     this.authenticator = authenticator;
     this.access = access;
-    this.clientIp = new ClientIp(shared.services().options().trustForwardedFor());
+    this.clientIp = clientIp;
   }
 
   void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
@@ -43,9 +59,7 @@ final class OperatorApi {
       return;
     }
     call.then(
-        vertx
-            .eventBus()
-            .<Buffer>request(shared.services().addresses().health(), what, HealthVerticle.LOCAL),
+        vertx.eventBus().<Buffer>request(addresses.health(), what, HealthVerticle.LOCAL),
         answer -> {
           call.response().putHeader(HttpHeaders.CONTENT_TYPE, type);
           call.response().putHeader(HttpHeaders.CACHE_CONTROL, HttpExchange.NO_STORE);
@@ -56,8 +70,7 @@ final class OperatorApi {
   private void enterCode(HttpCall call) {
     authenticator.requireRequest(call);
     call.query();
-    String entered = OperatorBody.text(call, "code");
-    Operators operators = shared.operators();
+    String entered = SmallBody.text(call, "code");
     Address user = call.credentials().user();
     OneTimeCode code = operators.redeem(entered, clientIp.of(call.request()));
     vertx
@@ -85,9 +98,9 @@ final class OperatorApi {
     if (!access.admitsOnce(call)) {
       return;
     }
-    OperatorBody.empty(call);
+    SmallBody.empty(call);
     call.then(
-        vertx.eventBus().request(shared.services().addresses().integrity(), new CheckTables()),
+        vertx.eventBus().request(addresses.integrity(), new CheckTables()),
         begun -> call.answer(202, new JsonWriter(32).object().field("running", true).end()));
   }
 
@@ -95,16 +108,12 @@ final class OperatorApi {
     if (!access.admitsOnce(call)) {
       return;
     }
-    OperatorBody.Logging wanted = OperatorBody.Logging.of(call);
-    LogLevel log = shared.logLevel();
+    LogLevelBody wanted = LogLevelBody.of(call);
     if (log.level() == null) {
       throw HttpError.because(
           ErrorCode.IN_SETTINGS, "the program that embeds this node controls the log level");
     }
-    log.change(
-        wanted.level(),
-        shared.services().clock().millis(),
-        TimeUnit.MINUTES.toMillis(wanted.minutes()));
+    log.change(wanted.level(), clock.millis(), TimeUnit.MINUTES.toMillis(wanted.minutes()));
     JsonWriter json = new JsonWriter(64).object().field("level", log.level());
     call.answer(200, json.field("until", log.untilMs()).end());
   }

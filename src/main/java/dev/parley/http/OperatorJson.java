@@ -18,13 +18,15 @@ final class OperatorJson {
 
   private static final int MAX_PEERS = 100;
 
-  private final HttpShared shared;
+  private final NodeInfo node;
+  private final LogLevel log;
   private final HealthMonitor seen;
   private final long startedMs;
   private final JsonWriter json = new JsonWriter(8_192);
 
-  OperatorJson(HttpShared shared, HealthMonitor seen, long startedMs) {
-    this.shared = shared;
+  OperatorJson(NodeInfo node, LogLevel log, HealthMonitor seen, long startedMs) {
+    this.node = node;
+    this.log = log;
     this.seen = seen;
     this.startedMs = startedMs;
   }
@@ -60,10 +62,9 @@ final class OperatorJson {
   }
 
   private void node() {
-    json.name("node").object().field("peer_id", shared.services().node().toString());
-    json.field("version", shared.services().version()).field("started", startedMs);
+    json.name("node").object().field("peer_id", node.id().toString());
+    json.field("version", node.version()).field("started", startedMs);
     json.field("now", seen.now().nowMs()).name("log");
-    LogLevel log = shared.logLevel();
     if (log.level() == null) {
       json.nullValue();
     } else {

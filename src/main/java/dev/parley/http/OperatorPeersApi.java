@@ -1,5 +1,6 @@
 package dev.parley.http;
 
+import dev.parley.bus.Addresses;
 import dev.parley.bus.PeerCommand;
 import dev.parley.bus.PeerCommand.Refused;
 import dev.parley.bus.PeerDifferences;
@@ -23,9 +24,9 @@ final class OperatorPeersApi {
   private final String address;
   private final OperatorAccess access;
 
-  OperatorPeersApi(Vertx vertx, HttpServices services, OperatorAccess access) {
+  OperatorPeersApi(Vertx vertx, Addresses addresses, OperatorAccess access) {
     this.vertx = vertx;
-    this.address = services.addresses().peers();
+    this.address = addresses.peers();
     this.access = access;
   }
 
@@ -43,7 +44,7 @@ final class OperatorPeersApi {
   private Consumer<HttpCall> change(String field, Function<String, PeerCommand> command) {
     return call -> {
       if (access.admitsOnce(call)) {
-        String peer = field == null ? call.parameter() : OperatorBody.text(call, field);
+        String peer = field == null ? call.parameter() : SmallBody.text(call, field);
         this.<String>ask(
             call,
             command.apply(peer),
@@ -54,7 +55,7 @@ final class OperatorPeersApi {
 
   private void compare(HttpCall call) {
     if (access.admits(call)) {
-      String peer = OperatorBody.text(call, "peer_id");
+      String peer = SmallBody.text(call, "peer_id");
       this.<PeerDifferences>ask(
           call,
           new PeerCommand.Compare(peer),

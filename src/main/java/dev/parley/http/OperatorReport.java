@@ -28,9 +28,9 @@ final class OperatorReport {
   private final StringBuilder text = new StringBuilder(16_384);
 
   /** Collects everything except the metrics. */
-  OperatorReport(HttpShared shared, HealthMonitor seen, long startedMs) {
+  OperatorReport(String version, HealthMonitor seen, long startedMs) {
     long now = seen.now().nowMs();
-    line("Parley " + shared.services().version() + ", Java " + Runtime.version());
+    line("Parley " + version + ", Java " + Runtime.version());
     line(System.getProperty("os.name") + " " + System.getProperty("os.arch"));
     line(Runtime.getRuntime().availableProcessors() + " processors");
     line("running for " + Duration.ofMillis(now - startedMs).toMinutes() + " minutes");

@@ -7,22 +7,23 @@ import dev.parley.http.push.Subscriptions.TooMany;
 import dev.parley.http.push.WebPush;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.JsonWriter;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.function.Consumer;
 
 /** Endpoints with which browsers ask for notifications by Web Push. */
 final class PushApi {
 
-  private final HttpShared shared;
+  private final InstantSource clock;
   private final WebPush push;
   private final Authenticator authenticator;
   private final ClientIp clientIp;
 
-  PushApi(HttpShared shared, Authenticator authenticator) {
-    this.shared = shared;
-    this.push = shared.push();
+  PushApi(WebPush push, InstantSource clock, Authenticator authenticator, ClientIp clientIp) {
+    this.clock = clock;
+    this.push = push;
     this.authenticator = authenticator;
-    this.clientIp = new ClientIp(shared.services().options().trustForwardedFor());
+    this.clientIp = clientIp;
   }
 
   void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
@@ -52,11 +53,11 @@ final class PushApi {
 
   private void add(HttpCall call) {
     Address user = user(call);
-    String endpoint = OperatorBody.text(call, "endpoint");
+    String endpoint = SmallBody.text(call, "endpoint");
     Object ip = clientIp.of(call.request());
     ClientNetwork network = ClientNetwork.of(clientIp.address(call.request()));
     try {
-      long nowMs = shared.services().clock().millis();
+      long nowMs = clock.millis();
       answer(call, push.subscriptions().add(user, endpoint, ip, network, nowMs).id());
     } catch (Malformed malformed) {
       throw HttpError.invalid(malformed);

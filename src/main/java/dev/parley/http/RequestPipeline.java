@@ -51,32 +51,36 @@ final class RequestPipeline {
   private int inFlight;
 
   /**
+   * @param limits the share of this event loop
+   * @param node the peer id for which requests must be signed
    * @param actions what to do for each endpoint that is served here
    */
   RequestPipeline(
       Vertx vertx,
-      HttpShared shared,
+      HttpLimits limits,
+      NodeId node,
+      InstantSource clock,
+      Cors cors,
       ForeignPages foreignPages,
+      RateLimiter perIp,
+      ClientIp clientIp,
+      HttpMetrics metrics,
       Map<Endpoint, Consumer<HttpCall>> actions) {
-    HttpServices services = shared.services();
-    HttpLimits limits = services.options().limits();
-    int instances = services.options().instances();
     this.context = vertx.getOrCreateContext();
     this.routes = new Routes(actions.keySet());
     this.actions = actions;
     this.foreignPages = foreignPages;
-    this.metrics = shared.metrics();
-    this.responses = new ResponseWriter(vertx, shared.cors(), limits.bodyBytes(), services.clock());
+    this.metrics = metrics;
+    this.responses = new ResponseWriter(vertx, cors, limits.bodyBytes(), clock);
     this.bodies = new BodyReader(limits.bodyBytes());
-    this.maxInFlight = HttpLimits.share(limits.inFlight(), instances);
+    this.maxInFlight = limits.inFlight();
     this.memory =
-        new MemoryBudget(
-            limits.memoryBytes() / instances, maxInFlight, System::nanoTime, metrics.memory());
+        new MemoryBudget(limits.memoryBytes(), maxInFlight, System::nanoTime, metrics.memory());
     vertx.setPeriodic(MEMORY_TICK_MS, tick -> memory.tick());
-    this.perIp = shared.perIp();
-    this.clientIp = new ClientIp(services.options().trustForwardedFor());
-    this.node = services.node();
-    this.clock = services.clock();
+    this.perIp = perIp;
+    this.clientIp = clientIp;
+    this.node = node;
+    this.clock = clock;
   }
 
   void handle(HttpServerRequest request) {

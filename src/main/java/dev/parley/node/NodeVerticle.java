@@ -1,12 +1,10 @@
 package dev.parley.node;
 
-import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.bus.Addresses;
 import dev.parley.bus.Query;
-import dev.parley.crypto.Signatures;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.HttpService;
-import dev.parley.http.HttpServices;
+import dev.parley.http.NodeInfo;
 import dev.parley.http.OperatorOptions;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
@@ -193,20 +191,15 @@ final class NodeVerticle extends VerticleBase {
   }
 
   private Future<Void> deployHttp() {
-    HttpServices services =
-        new HttpServices(
+    return HttpService.open(
+            vertx,
             options.http().withPush(options.http().push().withDirectory(options.data())),
-            Addresses.of(peerId),
-            peerId,
-            new Signatures(Secp256k1.load()),
+            new NodeInfo(peerId, Parley.version(), demosPorts()),
             new OperatorOptions(
                 options.operators(), operatorFile(), OperatorKey.of(key).address(), options.log()),
             options.clock(),
             meters,
-            Parley.version(),
-            options.routes(),
-            demosPorts());
-    return HttpService.open(vertx, services)
+            options.routes())
         .onSuccess(service -> http = service)
         .recover(failure -> Future.failedFuture(explain(failure)))
         .compose(service -> vertx.executeBlocking(() -> writeUrl(service.port())));

@@ -1,12 +1,10 @@
 package dev.parley.client;
 
-import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
-import dev.parley.crypto.Signatures;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.HttpService;
-import dev.parley.http.HttpServices;
+import dev.parley.http.NodeInfo;
 import dev.parley.http.OperatorOptions;
 import dev.parley.http.RateLimit;
 import dev.parley.libp2p.KeyType;
@@ -22,6 +20,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.Map;
 
 /** A node on a free port. */
 public final class TestNode implements AutoCloseable {
@@ -38,22 +37,11 @@ public final class TestNode implements AutoCloseable {
     BusCodec.registerAll(vertx.eventBus());
     store = Store.open(StoreOptions.at(data), clock);
     await(store.deploy(vertx, addresses));
-    HttpServices services =
-        new HttpServices(
-            HttpOptions.defaults()
-                .listenOn("127.0.0.1", 0)
-                .withInstances(1)
-                .withRates(limit, limit),
-            addresses,
-            peerId,
-            new Signatures(Secp256k1.load()),
-            OperatorOptions.NONE,
-            clock,
-            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
-            "test",
-            null,
-            java.util.Map.of());
-    http = await(HttpService.open(vertx, services));
+    HttpOptions options =
+        HttpOptions.defaults().listenOn("127.0.0.1", 0).withInstances(1).withRates(limit, limit);
+    NodeInfo node = new NodeInfo(peerId, "test", Map.of());
+    PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    http = await(HttpService.open(vertx, options, node, OperatorOptions.NONE, clock, meters, null));
   }
 
   public static TestNode start(Path data) {

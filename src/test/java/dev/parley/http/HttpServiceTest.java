@@ -4,10 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.FreePort;
-import dev.parley.base.secp256k1.Secp256k1;
-import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
-import dev.parley.crypto.Signatures;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.protocol.NodeId;
@@ -18,6 +15,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -82,16 +80,11 @@ class HttpServiceTest {
     return TestNode.await(
         HttpService.open(
             vertx,
-            new HttpServices(
-                options,
-                Addresses.of(node),
-                node,
-                new Signatures(Secp256k1.load()),
-                OperatorOptions.NONE,
-                InstantSource.system(),
-                new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
-                "test",
-                null,
-                java.util.Map.of())));
+            options,
+            new NodeInfo(node, "test", Map.of()),
+            OperatorOptions.NONE,
+            InstantSource.system(),
+            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
+            null));
   }
 }

@@ -2,14 +2,12 @@ package dev.parley.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
 import dev.parley.bus.Outcome;
 import dev.parley.bus.Outcomes;
 import dev.parley.bus.PeerCommand;
 import dev.parley.bus.Submission;
-import dev.parley.crypto.Signatures;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.node.BlockedLoops;
@@ -184,28 +182,20 @@ final class TestNode implements AutoCloseable {
 
   private void open(HttpOptions options) {
     warmUp();
-    server = await(HttpService.open(vertx, services(options, meters)));
+    server = serve(options, meters);
     loops = BlockedLoops.watchWork(vertx);
   }
 
-  private HttpServices services(HttpOptions options, PrometheusMeterRegistry registry) {
-    return new HttpServices(
-        options,
-        addresses(),
-        id,
-        new Signatures(Secp256k1.load()),
-        operators,
-        () -> Instant.now().plus(later.get()),
-        registry,
-        "test",
-        null,
-        java.util.Map.of());
+  private HttpService serve(HttpOptions options, PrometheusMeterRegistry registry) {
+    NodeInfo node = new NodeInfo(id, "test", Map.of());
+    InstantSource clock = () -> Instant.now().plus(later.get());
+    return await(HttpService.open(vertx, options, node, operators, clock, registry, null));
   }
 
   /** With the first requests, event loops load the classes that they run. */
   private void warmUp() {
     PrometheusMeterRegistry unread = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    server = await(HttpService.open(vertx, services(options(), unread)));
+    server = serve(options(), unread);
     TestUser first = new TestUser(this);
     String path = "/dialogs/" + first.address() + "/messages";
     for (int i = 0; i < 3; i++) {

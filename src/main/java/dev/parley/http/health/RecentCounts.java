@@ -1,6 +1,6 @@
 package dev.parley.http.health;
 
-import dev.parley.http.health.Observation.Incidents;
+import dev.parley.http.Incidents;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;

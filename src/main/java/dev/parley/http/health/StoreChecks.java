@@ -2,6 +2,7 @@ package dev.parley.http.health;
 
 import dev.parley.bus.StoreCondition;
 import dev.parley.bus.Warning;
+import dev.parley.http.Incidents;
 import dev.parley.http.health.Problem.Code;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,7 @@ final class StoreChecks {
   }
 
   static void load(Observation now, RecentCounts counts, List<Finding> found) {
-    long overloaded = counts.incidents(Observation.Incidents::overloaded);
+    long overloaded = counts.incidents(Incidents::overloaded);
     int queued = now.store() == null ? 0 : now.store().queued();
     if (overloaded > 0 || queued > MANY_QUEUED) {
       found.add(
@@ -70,7 +71,7 @@ final class StoreChecks {
                       HumanFormat.count(queued, "record") + (queued == 1 ? " waits" : " wait")),
               Map.of("requests", overloaded)));
     }
-    long internal = counts.incidents(Observation.Incidents::internal);
+    long internal = counts.incidents(Incidents::internal);
     if (internal > 0) {
       found.add(
           new Finding(
@@ -78,8 +79,8 @@ final class StoreChecks {
               HumanFormat.count(internal, "request") + " failed in the last ten minutes.",
               Map.of("requests", internal)));
     }
-    long limited = counts.incidents(Observation.Incidents::limited);
-    long connections = counts.incidents(Observation.Incidents::connections);
+    long limited = counts.incidents(Incidents::limited);
+    long connections = counts.incidents(Incidents::connections);
     if (limited > MANY_LIMITED || connections > 0) {
       found.add(
           new Finding(

@@ -9,7 +9,7 @@ import dev.parley.bus.StoreCondition;
 import dev.parley.bus.StoreCondition.TableCheck;
 import dev.parley.bus.StoreStats;
 import dev.parley.bus.Warning;
-import dev.parley.http.health.Observation.Incidents;
+import dev.parley.http.Incidents;
 import dev.parley.http.health.Problem.Code;
 import dev.parley.protocol.Domain;
 import java.util.List;

@@ -1,0 +1,188 @@
+package dev.parley.http;
+
+import dev.parley.base.secp256k1.Secp256k1;
+import dev.parley.bus.Addresses;
+import dev.parley.bus.NetworkClient;
+import dev.parley.bus.ReaderClient;
+import dev.parley.bus.Submission.Source;
+import dev.parley.bus.WriterClient;
+import dev.parley.crypto.Signatures;
+import dev.parley.http.health.HealthMonitor;
+import dev.parley.http.pages.Pages;
+import dev.parley.http.push.PushMetrics;
+import dev.parley.http.push.PushVerticle;
+import dev.parley.http.push.WebPush;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.vertx.core.Deployable;
+import io.vertx.core.Vertx;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/**
+ * Creates the parts of a node's API and connects them. It keeps the state that all event loops
+ * share, and passes each part only what that part needs.
+ */
+final class ApiFactory {
+
+  private static final int MAX_MONITORING_QUERIES = 100;
+
+  private final Vertx vertx;
+  private final HttpOptions options;
+  private final HttpLimits limitsPerLoop;
+  private final NodeInfo node;
+  private final Addresses addresses;
+  private final InstantSource clock;
+  private final PrometheusMeterRegistry meters;
+  private final HttpMetrics metrics;
+  private final MetricsScraper scraper;
+  private final StreamQuota streamQuota;
+  private final StreamMetrics streamMetrics;
+  private final ClientIp clientIp;
+  private final RateLimiter perIp;
+  private final Authenticator authenticator;
+  private final Cors cors;
+  private final ForeignPages foreignPages;
+  private final Operators operators;
+  private final OperatorAccess access;
+  private final LogLevel logLevel;
+  private final WebPush push;
+  private final Pages pages;
+
+  /** Blocks on the disk. */
+  ApiFactory(
+      Vertx vertx,
+      HttpOptions options,
+      NodeInfo node,
+      OperatorOptions operatorOptions,
+      InstantSource clock,
+      PrometheusMeterRegistry meters) {
+    this.vertx = vertx;
+    this.options = options;
+    this.node = node;
+    this.clock = clock;
+    this.meters = meters;
+    limitsPerLoop = options.limits().dividedBy(options.instances());
+    addresses = node.addresses();
+    metrics = new HttpMetrics(meters, options.limits().memoryBytes());
+    scraper = new MetricsScraper(meters, metrics, clock);
+    streamQuota = new StreamQuota(options.streams(), options.limits().connections());
+    streamMetrics = new StreamMetrics(meters, streamQuota);
+    clientIp = new ClientIp(options.trustForwardedFor());
+    perIp = new RateLimiter("ip", options.perIp(), System::nanoTime);
+    RateLimiter perAddress = new RateLimiter("address", options.perAddress(), System::nanoTime);
+    authenticator =
+        new Authenticator(new Signatures(Secp256k1.load()), perAddress, perIp, clientIp);
+    String pageCode = UUID.randomUUID().toString();
+    cors = new Cors(options.corsOrigins(), options.isLocal());
+    foreignPages = new ForeignPages(options.isLocal(), cors, pageCode);
+    operators = Operators.load(operatorOptions);
+    access = new OperatorAccess(authenticator, operators, new ReplayGuard(clock.millis()), clock);
+    logLevel = new LogLevel(vertx, operatorOptions.log());
+    push = WebPush.load(options.push());
+    pages = Pages.load(pageCode);
+  }
+
+  HttpMetrics metrics() {
+    return metrics;
+  }
+
+  /** The one-time code that makes a user the operator; null if there already is an operator. */
+  String operatorCode() {
+    return operators.code();
+  }
+
+  /** Undoes what an operator has changed for a time. */
+  void close() {
+    logLevel.restore();
+  }
+
+  /** The verticles that work in the background: health checks and notifications. */
+  List<Deployable> backgroundVerticles() {
+    List<Deployable> verticles = new ArrayList<>();
+    HealthMonitor monitor = new HealthMonitor(options.exposesMetrics());
+    verticles.add(new HealthVerticle(node, clock, monitor, metrics, scraper, logLevel));
+    if (push.isOn()) {
+      PushMetrics pushMetrics = new PushMetrics(meters, push.subscriptions());
+      verticles.add(new PushVerticle(push, addresses, streamQuota::has, pushMetrics));
+    }
+    return verticles;
+  }
+
+  /** Creates the event streams of the caller's event loop. */
+  EventStreams streams() {
+    return new EventStreams(
+        vertx,
+        addresses,
+        options.streams(),
+        limitsPerLoop.memoryBytes(),
+        streamQuota,
+        streamMetrics,
+        user -> push.subscriptions().seen(user, clock.millis()));
+  }
+
+  /** Creates the whole API for the caller's event loop. */
+  RequestPipeline api(EventStreams streams) {
+    // A call has at most one query at a time.
+    ReaderClient reader = new ReaderClient(vertx, addresses, 2 * limitsPerLoop.inFlight());
+    NetworkClient network = new NetworkClient(vertx, addresses, System::nanoTime);
+    Map<Endpoint, Consumer<HttpCall>> actions = new EnumMap<>(Endpoint.class);
+    addRecords(actions, reader, network);
+    new EventsApi(authenticator, clientIp, streams).addTo(actions);
+    new PushApi(push, clock, authenticator, clientIp).addTo(actions);
+    new NodeApi(
+            node,
+            clock,
+            options.limits().bodyBytes(),
+            options.showPeers(),
+            operators::contains,
+            authenticator,
+            network,
+            reader)
+        .addTo(actions);
+    new OperatorApi(vertx, addresses, clock, operators, logLevel, authenticator, access, clientIp)
+        .addTo(actions);
+    new OperatorPeersApi(vertx, addresses, access).addTo(actions);
+    new PagesApi(vertx, pages, options.isLocal() && !options.host().equals("::1")).addTo(actions);
+    new OperationsApi(vertx, node, scraper, reader, network)
+        .addToPublicPort(actions, options.showPeers());
+    return pipeline(foreignPages, actions);
+  }
+
+  /** Creates the metrics and the probes for the caller's event loop. */
+  RequestPipeline monitoring() {
+    ReaderClient reader = new ReaderClient(vertx, addresses, MAX_MONITORING_QUERIES);
+    NetworkClient network = new NetworkClient(vertx, addresses, System::nanoTime);
+    Map<Endpoint, Consumer<HttpCall>> actions = new EnumMap<>(Endpoint.class);
+    new OperationsApi(vertx, node, scraper, reader, network).addTo(actions);
+    return pipeline(foreignPages.forMonitoring(!options.exposesMetrics()), actions);
+  }
+
+  /** Adds the endpoints that read and write records. */
+  private void addRecords(
+      Map<Endpoint, Consumer<HttpCall>> actions, ReaderClient reader, NetworkClient network) {
+    int inFlight = limitsPerLoop.inFlight();
+    // A batch of ops has many records.
+    int opRecords = 10 * OpsBody.MAX_OPS;
+    WriterClient writer = new WriterClient(vertx, addresses, Source.LOCAL, inFlight + opRecords);
+    WriterClient undoing = new WriterClient(vertx, addresses, Source.UNDO, opRecords);
+    ReplayWaiter replays = new ReplayWaiter(vertx, inFlight / 4);
+    RecordSubmitter submitter = new RecordSubmitter(authenticator, writer, reader, replays);
+    GroupKindCache kinds = new GroupKindCache(authenticator, reader);
+    new MessagesApi(authenticator, reader, submitter, kinds).addTo(actions);
+    new GroupsApi(authenticator, reader, submitter, kinds).addTo(actions);
+    new OpsApi(vertx, authenticator, writer, undoing, submitter, replays, clock).addTo(actions);
+    new RecordsApi(authenticator, reader).addTo(actions);
+    new UsersApi(authenticator, reader, network, submitter).addTo(actions);
+  }
+
+  private RequestPipeline pipeline(
+      ForeignPages allowed, Map<Endpoint, Consumer<HttpCall>> actions) {
+    return new RequestPipeline(
+        vertx, limitsPerLoop, node.id(), clock, cors, allowed, perIp, clientIp, metrics, actions);
+  }
+}
