@@ -61,6 +61,7 @@ class LayersTest {
   private static final Map<String, String> SUB_LAYERS =
       Map.ofEntries(
           Map.entry("store", "db rows inbox group events"),
+          Map.entry("http", "server monitor api events push operator pages"),
           Map.entry("cli", "key chat node direct bench"));
 
   /** Not static: it is large, and would slow down the garbage collection of all later tests. */

@@ -7,11 +7,48 @@ import dev.parley.bus.ReaderClient;
 import dev.parley.bus.Submission.Source;
 import dev.parley.bus.WriterClient;
 import dev.parley.crypto.Signatures;
-import dev.parley.http.health.HealthMonitor;
+import dev.parley.http.api.GroupKindCache;
+import dev.parley.http.api.GroupOpsApi;
+import dev.parley.http.api.GroupsApi;
+import dev.parley.http.api.MessagesApi;
+import dev.parley.http.api.NodeApi;
+import dev.parley.http.api.OpsBody;
+import dev.parley.http.api.RecordSubmitter;
+import dev.parley.http.api.RecordsApi;
+import dev.parley.http.api.ReplayWaiter;
+import dev.parley.http.api.UsersApi;
+import dev.parley.http.events.EventStreams;
+import dev.parley.http.events.EventsApi;
+import dev.parley.http.events.StreamMetrics;
+import dev.parley.http.events.StreamQuota;
+import dev.parley.http.monitor.HealthMonitor;
+import dev.parley.http.monitor.MetricsScraper;
+import dev.parley.http.monitor.MonitoringApi;
+import dev.parley.http.monitor.NodeDescription;
+import dev.parley.http.operator.AdminApi;
+import dev.parley.http.operator.HealthVerticle;
+import dev.parley.http.operator.LogLevel;
+import dev.parley.http.operator.OperatorAccess;
+import dev.parley.http.operator.OperatorOptions;
+import dev.parley.http.operator.Operators;
+import dev.parley.http.operator.PeerAdminApi;
+import dev.parley.http.operator.ReplayGuard;
 import dev.parley.http.pages.Pages;
+import dev.parley.http.pages.PagesApi;
+import dev.parley.http.push.PushApi;
 import dev.parley.http.push.PushMetrics;
 import dev.parley.http.push.PushVerticle;
 import dev.parley.http.push.WebPush;
+import dev.parley.http.server.Authenticator;
+import dev.parley.http.server.ClientIp;
+import dev.parley.http.server.Cors;
+import dev.parley.http.server.Endpoint;
+import dev.parley.http.server.ForeignPages;
+import dev.parley.http.server.HttpCall;
+import dev.parley.http.server.HttpLimits;
+import dev.parley.http.server.HttpMetrics;
+import dev.parley.http.server.RateLimiter;
+import dev.parley.http.server.RequestPipeline;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Deployable;
 import io.vertx.core.Vertx;
@@ -34,7 +71,7 @@ final class ApiFactory {
   private final Vertx vertx;
   private final HttpOptions options;
   private final HttpLimits limitsPerLoop;
-  private final NodeInfo node;
+  private final NodeDescription node;
   private final Addresses addresses;
   private final InstantSource clock;
   private final PrometheusMeterRegistry meters;
@@ -57,7 +94,7 @@ final class ApiFactory {
   ApiFactory(
       Vertx vertx,
       HttpOptions options,
-      NodeInfo node,
+      NodeDescription node,
       OperatorOptions operatorOptions,
       InstantSource clock,
       PrometheusMeterRegistry meters) {
@@ -144,11 +181,11 @@ final class ApiFactory {
             network,
             reader)
         .addTo(actions);
-    new OperatorApi(vertx, addresses, clock, operators, logLevel, authenticator, access, clientIp)
+    new AdminApi(vertx, addresses, clock, operators, logLevel, authenticator, access, clientIp)
         .addTo(actions);
-    new OperatorPeersApi(vertx, addresses, access).addTo(actions);
+    new PeerAdminApi(vertx, addresses, access).addTo(actions);
     new PagesApi(vertx, pages, options.isLocal() && !options.host().equals("::1")).addTo(actions);
-    new OperationsApi(vertx, node, scraper, reader, network)
+    new MonitoringApi(vertx, node, scraper, reader, network)
         .addToPublicPort(actions, options.showPeers());
     return pipeline(foreignPages, actions);
   }
@@ -158,7 +195,7 @@ final class ApiFactory {
     ReaderClient reader = new ReaderClient(vertx, addresses, MAX_MONITORING_QUERIES);
     NetworkClient network = new NetworkClient(vertx, addresses, System::nanoTime);
     Map<Endpoint, Consumer<HttpCall>> actions = new EnumMap<>(Endpoint.class);
-    new OperationsApi(vertx, node, scraper, reader, network).addTo(actions);
+    new MonitoringApi(vertx, node, scraper, reader, network).addTo(actions);
     return pipeline(foreignPages.forMonitoring(!options.exposesMetrics()), actions);
   }
 
@@ -175,7 +212,8 @@ final class ApiFactory {
     GroupKindCache kinds = new GroupKindCache(authenticator, reader);
     new MessagesApi(authenticator, reader, submitter, kinds).addTo(actions);
     new GroupsApi(authenticator, reader, submitter, kinds).addTo(actions);
-    new OpsApi(vertx, authenticator, writer, undoing, submitter, replays, clock).addTo(actions);
+    new GroupOpsApi(vertx, authenticator, writer, undoing, submitter, replays, clock)
+        .addTo(actions);
     new RecordsApi(authenticator, reader).addTo(actions);
     new UsersApi(authenticator, reader, network, submitter).addTo(actions);
   }

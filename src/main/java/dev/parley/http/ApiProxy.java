@@ -1,5 +1,8 @@
 package dev.parley.http;
 
+import dev.parley.http.server.BodyReader;
+import dev.parley.http.server.Credentials;
+import dev.parley.http.server.HttpExchange;
 import dev.parley.netty.Channels;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

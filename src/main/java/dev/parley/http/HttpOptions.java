@@ -1,6 +1,10 @@
 package dev.parley.http;
 
+import dev.parley.http.events.StreamLimits;
 import dev.parley.http.push.PushOptions;
+import dev.parley.http.server.HttpLimits;
+import dev.parley.http.server.LocalMachine;
+import dev.parley.http.server.RateLimit;
 import java.util.List;
 import java.util.function.Consumer;
 

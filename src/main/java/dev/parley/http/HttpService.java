@@ -1,5 +1,7 @@
 package dev.parley.http;
 
+import dev.parley.http.monitor.NodeDescription;
+import dev.parley.http.operator.OperatorOptions;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -32,13 +34,13 @@ public final class HttpService {
   private final JvmGcMetrics garbageCollections = new JvmGcMetrics();
   private final List<HttpVerticle> verticles = new CopyOnWriteArrayList<>();
   private int listenOn;
-  private OperationsVerticle operations;
+  private MonitoringVerticle operations;
   private final List<String> deployments = new CopyOnWriteArrayList<>();
 
   private HttpService(
       Vertx vertx,
       HttpOptions options,
-      NodeInfo node,
+      NodeDescription node,
       MeterRegistry meters,
       Consumer<Router> routes,
       ApiFactory factory) {
@@ -65,7 +67,7 @@ public final class HttpService {
   public static Future<HttpService> open(
       Vertx vertx,
       HttpOptions options,
-      NodeInfo node,
+      NodeDescription node,
       OperatorOptions operators,
       InstantSource clock,
       PrometheusMeterRegistry meters,
@@ -131,7 +133,7 @@ public final class HttpService {
     if (options.operations() == null) {
       return Future.succeededFuture();
     }
-    operations = new OperationsVerticle(factory, options);
+    operations = new MonitoringVerticle(factory, options);
     return deploy(operations);
   }
 

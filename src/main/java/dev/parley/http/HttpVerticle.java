@@ -1,5 +1,13 @@
 package dev.parley.http;
 
+import dev.parley.http.events.EventStreams;
+import dev.parley.http.monitor.LoopDelay;
+import dev.parley.http.server.ClientIp;
+import dev.parley.http.server.ConnectionSettings;
+import dev.parley.http.server.HttpLimits;
+import dev.parley.http.server.OpenConnections;
+import dev.parley.http.server.RequestPipeline;
+import dev.parley.http.server.RequestTimeoutHandler;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;

@@ -1,7 +1,23 @@
 package dev.parley.http;
 
-import dev.parley.http.Endpoint.Access;
 import dev.parley.http.pages.Pages;
+import dev.parley.http.pages.PagesApi;
+import dev.parley.http.server.ClientIp;
+import dev.parley.http.server.ConnectionSettings;
+import dev.parley.http.server.Cors;
+import dev.parley.http.server.Endpoint;
+import dev.parley.http.server.Endpoint.Access;
+import dev.parley.http.server.ErrorCode;
+import dev.parley.http.server.ForeignPages;
+import dev.parley.http.server.HttpCall;
+import dev.parley.http.server.HttpError;
+import dev.parley.http.server.HttpExchange;
+import dev.parley.http.server.HttpMetrics;
+import dev.parley.http.server.MissingStoreLog;
+import dev.parley.http.server.OpenConnections;
+import dev.parley.http.server.RequestPipeline;
+import dev.parley.http.server.ResponseWriter;
+import dev.parley.http.server.Routes;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;

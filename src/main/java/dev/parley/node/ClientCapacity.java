@@ -2,7 +2,7 @@ package dev.parley.node;
 
 import dev.parley.demos.server.SocketLimits;
 import dev.parley.demos.server.SocketOptions;
-import dev.parley.http.HttpLimits;
+import dev.parley.http.server.HttpLimits;
 import dev.parley.store.db.OpenFiles;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,8 +4,8 @@ import dev.parley.bus.Addresses;
 import dev.parley.bus.Query;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.HttpService;
-import dev.parley.http.NodeInfo;
-import dev.parley.http.OperatorOptions;
+import dev.parley.http.monitor.NodeDescription;
+import dev.parley.http.operator.OperatorOptions;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.protocol.NodeId;
@@ -194,7 +194,7 @@ final class NodeVerticle extends VerticleBase {
     return HttpService.open(
             vertx,
             options.http().withPush(options.http().push().withDirectory(options.data())),
-            new NodeInfo(peerId, Parley.version(), demosPorts()),
+            new NodeDescription(peerId, Parley.version(), demosPorts()),
             new OperatorOptions(
                 options.operators(), operatorFile(), OperatorKey.of(key).address(), options.log()),
             options.clock(),

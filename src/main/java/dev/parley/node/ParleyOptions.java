@@ -1,7 +1,7 @@
 package dev.parley.node;
 
 import dev.parley.http.HttpOptions;
-import dev.parley.http.LogControl;
+import dev.parley.http.operator.LogControl;
 import dev.parley.protocol.Address;
 import dev.parley.store.db.StoreOptions;
 import io.vertx.core.json.JsonObject;

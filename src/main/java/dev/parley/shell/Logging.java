@@ -10,7 +10,7 @@ import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.AppenderBase;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
-import dev.parley.http.LogControl;
+import dev.parley.http.operator.LogControl;
 import java.util.Locale;
 import java.util.function.Consumer;
 import org.slf4j.Logger;

@@ -4,9 +4,9 @@ import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.HttpService;
-import dev.parley.http.NodeInfo;
-import dev.parley.http.OperatorOptions;
-import dev.parley.http.RateLimit;
+import dev.parley.http.monitor.NodeDescription;
+import dev.parley.http.operator.OperatorOptions;
+import dev.parley.http.server.RateLimit;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.protocol.NodeId;
@@ -39,7 +39,7 @@ public final class TestNode implements AutoCloseable {
     await(store.deploy(vertx, addresses));
     HttpOptions options =
         HttpOptions.defaults().listenOn("127.0.0.1", 0).withInstances(1).withRates(limit, limit);
-    NodeInfo node = new NodeInfo(peerId, "test", Map.of());
+    NodeDescription node = new NodeDescription(peerId, "test", Map.of());
     PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     http = await(HttpService.open(vertx, options, node, OperatorOptions.NONE, clock, meters, null));
   }

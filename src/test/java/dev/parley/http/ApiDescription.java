@@ -1,6 +1,7 @@
 package dev.parley.http;
 
 import dev.parley.http.pages.Resources;
+import dev.parley.http.server.Endpoint;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.pointer.JsonPointer;
@@ -19,14 +20,14 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** Reads the OpenAPI document for tests. */
-final class ApiDescription {
+public final class ApiDescription {
 
   private static final Set<String> METHODS = Set.of("get", "put", "post", "delete");
 
   private final JsonObject api = new JsonObject(Resources.text("/openapi.json"));
 
   /** One method of one path. */
-  final class Operation {
+  public final class Operation {
 
     private final String method;
     private final String path;
@@ -42,11 +43,11 @@ final class ApiDescription {
       return item.getJsonObject(method);
     }
 
-    String path() {
+    public String path() {
       return path;
     }
 
-    boolean isSigned() {
+    public boolean isSigned() {
       return !json().containsKey("security");
     }
 
@@ -57,20 +58,20 @@ final class ApiDescription {
       return isSigned() && !method.equals("get") && storesRecord;
     }
 
-    boolean takesBody() {
+    public boolean takesBody() {
       return json().containsKey("requestBody");
     }
 
-    Set<String> statuses() {
+    public Set<String> statuses() {
       return json().getJsonObject("responses").fieldNames();
     }
 
-    Set<String> codes(String status) {
+    public Set<String> codes(String status) {
       return codesOf(json().getJsonObject("responses").getJsonObject(status));
     }
 
     /** The names of the parameters in the path or in the query. */
-    Set<String> parameters(String in) {
+    public Set<String> parameters(String in) {
       Set<String> names = new TreeSet<>();
       for (JsonObject owner : List.of(item, json())) {
         for (Object reference : owner.getJsonArray("parameters", new JsonArray())) {
@@ -85,7 +86,7 @@ final class ApiDescription {
     }
 
     /** The operation's line in the table of endpoints. */
-    Endpoint endpoint() {
+    public Endpoint endpoint() {
       return Stream.of(Endpoint.values())
           .filter(endpoint -> endpoint.template().equals(path))
           .filter(endpoint -> endpoint.method().name().equalsIgnoreCase(method))
@@ -103,7 +104,7 @@ final class ApiDescription {
     return api.getString("openapi");
   }
 
-  Stream<Operation> operations() {
+  public Stream<Operation> operations() {
     return api.getJsonObject("paths").stream()
         .flatMap(
             path -> {
@@ -118,12 +119,12 @@ final class ApiDescription {
     return api.getJsonObject("components");
   }
 
-  JsonObject components(String kind) {
+  public JsonObject components(String kind) {
     return components().getJsonObject(kind);
   }
 
   /** The error codes that a response, or many, can have; not those of single ops. */
-  Set<String> codesOf(JsonObject responses) {
+  public Set<String> codesOf(JsonObject responses) {
     Set<String> codes = new TreeSet<>();
     walk(
         "",
@@ -178,7 +179,7 @@ final class ApiDescription {
     return examples;
   }
 
-  OutputUnit validate(JsonObject schema, Object instance) {
+  public OutputUnit validate(JsonObject schema, Object instance) {
     JsonSchemaOptions options =
         new JsonSchemaOptions().setBaseUri("https://parley.invalid/").setDraft(Draft.DRAFT202012);
     return Validator.create(JsonSchema.of((JsonObject) whole(schema)), options).validate(instance);

@@ -22,12 +22,12 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** An event feed that a test fills and disturbs. Every stream gets every event. */
-final class FakeFeed {
+public final class FakeFeed {
 
   /** Events of a page. */
   private static final int PAGE = 10;
 
-  final AtomicInteger reads = new AtomicInteger();
+  public final AtomicInteger reads = new AtomicInteger();
   final AtomicInteger checks = new AtomicInteger();
 
   private final Vertx vertx;
@@ -59,7 +59,7 @@ final class FakeFeed {
   }
 
   /** Lets records arrive, in one message to each listener. */
-  FakeFeed add(SignedRecord... records) {
+  public FakeFeed add(SignedRecord... records) {
     return run(
         () -> {
           List<Event> added = new ArrayList<>();
@@ -73,7 +73,7 @@ final class FakeFeed {
   }
 
   /** Closes all live streams, as if their users were in too many groups. */
-  FakeFeed evicts() {
+  public FakeFeed evicts() {
     return run(
         () ->
             listeners.forEach(
@@ -87,22 +87,22 @@ final class FakeFeed {
   }
 
   /** Forgets all listeners, as a new process would. */
-  FakeFeed restart() {
+  public FakeFeed restart() {
     return run(listeners::clear);
   }
 
   /** Loses what is sent from now on, or no longer. */
-  FakeFeed loses(boolean messages) {
+  public FakeFeed loses(boolean messages) {
     return run(() -> losing = messages);
   }
 
   /** Refuses reads, or no longer if null. */
-  FakeFeed refuses(Refusal reason) {
+  public FakeFeed refuses(Refusal reason) {
     return run(() -> refusal = reason);
   }
 
   /** Answers no read from now on, or all of them. */
-  FakeFeed holds(boolean reads) {
+  public FakeFeed holds(boolean reads) {
     return run(
         () -> {
           holding = reads;
@@ -113,12 +113,12 @@ final class FakeFeed {
   }
 
   /** The next read starts from here, because events are missing. */
-  FakeFeed forgets(Resync reason) {
+  public FakeFeed forgets(Resync reason) {
     return run(() -> resync = reason);
   }
 
   /** Number of streams that get live events. */
-  int live() {
+  public int live() {
     AtomicInteger live = new AtomicInteger();
     run(() -> listeners.values().forEach(one -> live.addAndGet(one.live.size())));
     return live.get();

@@ -19,12 +19,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A network whose state a test sets. */
-final class FakeNetwork {
+public final class FakeNetwork {
 
-  static final String COMMANDS = "p2p-mes/commands";
+  public static final String COMMANDS = "p2p-mes/commands";
 
   final Queue<MeshQuery> asked = new ConcurrentLinkedQueue<>();
-  final AtomicInteger statesAsked = new AtomicInteger();
+  public final AtomicInteger statesAsked = new AtomicInteger();
 
   private volatile NetworkState state = NetworkState.ALONE;
   private volatile Function<MeshQuery, Future<Outcomes>> mesh =
@@ -39,7 +39,7 @@ final class FakeNetwork {
   }
 
   /** With null it does not answer. */
-  FakeNetwork says(NetworkState newState) {
+  public FakeNetwork says(NetworkState newState) {
     state = newState;
     return this;
   }
@@ -61,7 +61,7 @@ final class FakeNetwork {
     }
   }
 
-  static NetworkState state(boolean catchingUp, Peer... peers) {
+  public static NetworkState state(boolean catchingUp, Peer... peers) {
     return new NetworkState(
         List.of("/ip4/192.0.2.1/tcp/4001"),
         catchingUp,
@@ -72,7 +72,7 @@ final class FakeNetwork {
             4, 3, "server", "reachable", false, List.of(), List.of(), List.of()));
   }
 
-  static Peer peer(String id, boolean outbound, List<String> mesh, DomainState... domains) {
+  public static Peer peer(String id, boolean outbound, List<String> mesh, DomainState... domains) {
     return new Peer(
         id,
         "/ip4/192.0.2.2/tcp/4001",
@@ -89,13 +89,13 @@ final class FakeNetwork {
   }
 
   /** All four domains equal at a time. */
-  static DomainState[] equalAt(long ms) {
+  public static DomainState[] equalAt(long ms) {
     return Stream.of("message", "member", "identity", "read")
         .map(domain -> new DomainState(domain, ms, 0, 0))
         .toArray(DomainState[]::new);
   }
 
-  static List<Peer> peers(int count, int from) {
+  public static List<Peer> peers(int count, int from) {
     List<Peer> peers = new ArrayList<>();
     for (int i = from; i < from + count; i++) {
       peers.add(peer(id(i), i % 2 == 0, List.of(), equalAt(1_000)));
@@ -104,7 +104,7 @@ final class FakeNetwork {
   }
 
   /** A name of the right form for each number. */
-  static String id(int number) {
+  public static String id(int number) {
     String letters = "123456789ABCDEFGHJKLMNPQRSTUVWXYZ";
     StringBuilder id = new StringBuilder("16Uiu2HAmLfizdwU2229Fs9mY9bwp4Wpyy4HTPEwStkH29RtB1");
     for (int rest = number, i = 0; i < 3; i++, rest /= letters.length()) {

@@ -23,10 +23,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** A store with faults that a test chooses. It keeps nothing. */
-final class FaultyStore {
+public final class FaultyStore {
 
-  final Queue<SignedRecord> taken = new ConcurrentLinkedQueue<>();
-  final AtomicReference<Refusal> fault = new AtomicReference<>();
+  public final Queue<SignedRecord> taken = new ConcurrentLinkedQueue<>();
+  public final AtomicReference<Refusal> fault = new AtomicReference<>();
 
   private final Queue<Runnable> held = new ConcurrentLinkedQueue<>();
   private volatile boolean holding;
@@ -43,20 +43,20 @@ final class FaultyStore {
     nonsense = true;
   }
 
-  void warns(Warning warning) {
+  public void warns(Warning warning) {
     warnings = List.of(warning);
   }
 
   /** From now on nothing is answered until {@link #release}. */
-  void hold() {
+  public void hold() {
     holding = true;
   }
 
-  int held() {
+  public int held() {
     return held.size();
   }
 
-  void release() {
+  public void release() {
     holding = false;
     for (Runnable answer = held.poll(); answer != null; answer = held.poll()) {
       answer.run();

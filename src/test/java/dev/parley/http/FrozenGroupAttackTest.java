@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Submission.Source;
 import dev.parley.http.TestUser.Reply;
+import dev.parley.http.operator.OperatorOptions;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;

@@ -3,6 +3,7 @@ package dev.parley.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.parley.http.server.HttpLimits;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Message;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package dev.parley.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.parley.http.server.HttpLimits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.FreePort;
 import dev.parley.bus.BusCodec;
+import dev.parley.http.monitor.NodeDescription;
+import dev.parley.http.operator.OperatorOptions;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.protocol.NodeId;
@@ -81,7 +83,7 @@ class HttpServiceTest {
         HttpService.open(
             vertx,
             options,
-            new NodeInfo(node, "test", Map.of()),
+            new NodeDescription(node, "test", Map.of()),
             OperatorOptions.NONE,
             InstantSource.system(),
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),

@@ -2,6 +2,7 @@ package dev.parley.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.http.server.HttpLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

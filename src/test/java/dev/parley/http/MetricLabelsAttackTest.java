@@ -6,6 +6,7 @@ import static dev.parley.http.FakeNetwork.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.NetworkState.Peer;
+import dev.parley.http.monitor.NetworkMetrics;
 import java.time.InstantSource;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

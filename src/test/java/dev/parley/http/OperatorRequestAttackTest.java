@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.crypto.SigningKey;
 import dev.parley.http.TestUser.Reply;
+import dev.parley.http.operator.OperatorOptions;
+import dev.parley.http.server.Endpoint;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;

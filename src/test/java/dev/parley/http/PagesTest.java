@@ -3,7 +3,7 @@ package dev.parley.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.http.TestUser.Reply;
-import dev.parley.http.health.Problem;
+import dev.parley.http.monitor.Problem;
 import dev.parley.http.pages.Article;
 import dev.parley.http.pages.Documentation;
 import dev.parley.http.pages.Target;

@@ -9,12 +9,12 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
 /** A socket for requests that no HTTP client sends. */
-final class RawConnection implements AutoCloseable {
+public final class RawConnection implements AutoCloseable {
 
   private final Socket socket;
   private final InputStream input;
 
-  RawConnection(int port) {
+  public RawConnection(int port) {
     try {
       socket = new Socket("127.0.0.1", port);
       socket.setSoTimeout(20_000);
@@ -25,7 +25,7 @@ final class RawConnection implements AutoCloseable {
     }
   }
 
-  RawConnection write(String text) {
+  public RawConnection write(String text) {
     return write(text.getBytes(StandardCharsets.ISO_8859_1));
   }
 
@@ -59,7 +59,7 @@ final class RawConnection implements AutoCloseable {
   }
 
   /** All that comes until the other side closes. */
-  String readAll() {
+  public String readAll() {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     try {
       input.transferTo(all);

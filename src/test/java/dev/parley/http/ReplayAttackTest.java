@@ -3,6 +3,7 @@ package dev.parley.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.http.TestUser.Reply;
+import dev.parley.http.server.RateLimit;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.Signature;

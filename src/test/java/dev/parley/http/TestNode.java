@@ -8,6 +8,9 @@ import dev.parley.bus.Outcome;
 import dev.parley.bus.Outcomes;
 import dev.parley.bus.PeerCommand;
 import dev.parley.bus.Submission;
+import dev.parley.http.monitor.NodeDescription;
+import dev.parley.http.operator.OperatorOptions;
+import dev.parley.http.server.RateLimit;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.node.BlockedLoops;
@@ -36,16 +39,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** An HTTP server on a free port, with a real store or a faulty one. */
-final class TestNode implements AutoCloseable {
+public final class TestNode implements AutoCloseable {
 
   private static final long PATIENCE_SECONDS = 30;
 
-  final NodeId id =
+  public final NodeId id =
       NodeId.of(PrivateKey.generate(KeyType.SECP256K1, new SecureRandom()).peerId().bytes());
-  final PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+  public final PrometheusMeterRegistry meters =
+      new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
   /** The newest op that was made for each group. */
-  final Map<Hash, Hash> newestOps = new ConcurrentHashMap<>();
+  public final Map<Hash, Hash> newestOps = new ConcurrentHashMap<>();
 
   /** How much later than the machine's the clock of the HTTP side is. */
   final AtomicReference<Duration> later = new AtomicReference<>(Duration.ZERO);
@@ -63,15 +67,15 @@ final class TestNode implements AutoCloseable {
   }
 
   /** A node that keeps records in {@code directory}. */
-  static TestNode withStore(Path directory) {
+  public static TestNode withStore(Path directory) {
     return withStore(directory, options());
   }
 
-  static TestNode withStore(Path directory, HttpOptions options) {
+  public static TestNode withStore(Path directory, HttpOptions options) {
     return withStore(directory, options, OperatorOptions.NONE);
   }
 
-  static TestNode withStore(Path directory, HttpOptions options, OperatorOptions operators) {
+  public static TestNode withStore(Path directory, HttpOptions options, OperatorOptions operators) {
     return withStore(StoreOptions.at(directory), options, operators);
   }
 
@@ -84,11 +88,11 @@ final class TestNode implements AutoCloseable {
   }
 
   /** A node before a store that does what a test tells it to. */
-  static TestNode with(FaultyStore store, HttpOptions options) {
+  public static TestNode with(FaultyStore store, HttpOptions options) {
     return with(store, options, OperatorOptions.NONE);
   }
 
-  static TestNode with(FaultyStore store, HttpOptions options, OperatorOptions operators) {
+  public static TestNode with(FaultyStore store, HttpOptions options, OperatorOptions operators) {
     TestNode node = new TestNode(operators);
     store.serve(node.vertx, node.addresses());
     node.open(options);
@@ -96,7 +100,7 @@ final class TestNode implements AutoCloseable {
   }
 
   /** Two instances on a free port, without limits on how often a test may call. */
-  static HttpOptions options() {
+  public static HttpOptions options() {
     return HttpOptions.defaults()
         .listenOn("127.0.0.1", 0)
         .withInstances(2)
@@ -104,48 +108,48 @@ final class TestNode implements AutoCloseable {
   }
 
   /** The same, with a listener for the metrics. */
-  static HttpOptions optionsWithMetrics() {
+  public static HttpOptions optionsWithMetrics() {
     return options().withOperations(new HttpOptions.OperationsListener("127.0.0.1", 0));
   }
 
-  int port() {
+  public int port() {
     return server.port();
   }
 
-  int operationsPort() {
+  public int operationsPort() {
     return server.operationsPort();
   }
 
   /** A request to the listener for the metrics. */
-  HttpRequest.Builder operations(String path) {
+  public HttpRequest.Builder operations(String path) {
     return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + operationsPort() + path));
   }
 
-  TestUser.Reply metrics() {
+  public TestUser.Reply metrics() {
     return TestUser.exchange(operations("/metrics").build());
   }
 
-  String url(String pathAndQuery) {
+  public String url(String pathAndQuery) {
     return "http://127.0.0.1:" + port() + pathAndQuery;
   }
 
   /** The code for the first operator. */
-  String operatorCode() {
+  public String operatorCode() {
     return server.operatorCode();
   }
 
   /** A peer-to-peer side beside it. */
-  FakeNetwork network() {
+  public FakeNetwork network() {
     return FakeNetwork.on(vertx, addresses());
   }
 
   /** Answers operators' commands in place of a peer-to-peer side. */
-  void peers(Handler<Message<PeerCommand>> answer) {
+  public void peers(Handler<Message<PeerCommand>> answer) {
     await(vertx.eventBus().consumer(addresses().peers(), answer).completion());
   }
 
   /** An event feed beside it. */
-  FakeFeed feed() {
+  public FakeFeed feed() {
     return FakeFeed.on(vertx, addresses());
   }
 
@@ -187,7 +191,7 @@ final class TestNode implements AutoCloseable {
   }
 
   private HttpService serve(HttpOptions options, PrometheusMeterRegistry registry) {
-    NodeInfo node = new NodeInfo(id, "test", Map.of());
+    NodeDescription node = new NodeDescription(id, "test", Map.of());
     InstantSource clock = () -> Instant.now().plus(later.get());
     return await(HttpService.open(vertx, options, node, operators, clock, registry, null));
   }

@@ -14,12 +14,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /** The event stream of a user, read from a socket whose pace a test decides. */
-final class TestStream implements AutoCloseable {
+public final class TestStream implements AutoCloseable {
 
   private static final int PATIENCE_MS = 20_000;
 
   /** What the node wrote up to an empty line. Members that it did not write are null. */
-  record Block(String id, String kind, JsonObject data, String text) {
+  public record Block(String id, String kind, JsonObject data, String text) {
 
     static Block parse(String text) {
       String data = field(text, "data: ");
@@ -56,7 +56,7 @@ final class TestStream implements AutoCloseable {
    * Asks for the stream of a user where he was, or where he is if {@code after} is null. Does not
    * wait for the answer.
    */
-  static TestStream open(TestUser user, String after) {
+  public static TestStream open(TestUser user, String after) {
     return open(user.node, request(user, after));
   }
 
@@ -81,7 +81,7 @@ final class TestStream implements AutoCloseable {
     return new TestStream(socket, user.node.port(), request(user, null));
   }
 
-  static TestStream open(TestNode node, String request) {
+  public static TestStream open(TestNode node, String request) {
     return open(node.port(), request);
   }
 
@@ -97,7 +97,7 @@ final class TestStream implements AutoCloseable {
     return request(user, after == null ? "/events" : "/events?after=" + after, Map.of());
   }
 
-  static String request(TestUser user, String path, Map<String, String> more) {
+  public static String request(TestUser user, String path, Map<String, String> more) {
     StringBuilder request = new StringBuilder("GET " + path + " HTTP/1.1\r\nhost: localhost\r\n");
     user.ts = Math.max(user.ts + 1, System.currentTimeMillis());
     Map<String, String> signature = user.requestHeaders("GET", path, "", user.ts);
@@ -107,14 +107,14 @@ final class TestStream implements AutoCloseable {
   }
 
   /** The lines before the first event. */
-  String head() {
+  public String head() {
     if (head == null) {
       head = readHead();
     }
     return head;
   }
 
-  void write(String text) {
+  public void write(String text) {
     try {
       socket.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
     } catch (IOException e) {
@@ -123,7 +123,7 @@ final class TestStream implements AutoCloseable {
   }
 
   /** The next event; comments are passed over. */
-  Block next() {
+  public Block next() {
     Block block = nextBlock();
     while (block.kind() == null) {
       block = nextBlock();
@@ -132,7 +132,7 @@ final class TestStream implements AutoCloseable {
   }
 
   /** The next block of lines, also one without an event. */
-  Block nextBlock() {
+  public Block nextBlock() {
     assertThat(head()).startsWith("HTTP/1.1 200");
     try {
       ByteArrayOutputStream text = new ByteArrayOutputStream();
@@ -151,7 +151,7 @@ final class TestStream implements AutoCloseable {
   }
 
   /** Reads until the node closes the connection. Returns what came, in chunks. */
-  String readToEnd() {
+  public String readToEnd() {
     try {
       return new String(input.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

@@ -32,98 +32,98 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** A client with its own signing code, which a test can make sign wrongly. */
-final class TestUser {
+public final class TestUser {
 
   static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   /** An answer. */
-  record Reply(int status, String body, HttpResponse<String> response) {
+  public record Reply(int status, String body, HttpResponse<String> response) {
 
-    JsonObject json() {
+    public JsonObject json() {
       return new JsonObject(body);
     }
 
-    String code() {
+    public String code() {
       return json().getString("code");
     }
 
-    String field() {
+    public String field() {
       return json().getJsonArray("errors").getJsonObject(0).getString("field");
     }
 
-    String header(String name) {
+    public String header(String name) {
       return response.headers().firstValue(name).orElse(null);
     }
   }
 
-  final SigningKey key;
+  public final SigningKey key;
   final TestNode node;
-  long ts = System.currentTimeMillis();
-  int version = SigningString.PLAIN;
+  public long ts = System.currentTimeMillis();
+  public int version = SigningString.PLAIN;
 
-  TestUser(TestNode node) {
+  public TestUser(TestNode node) {
     this(node, SigningKey.random());
   }
 
-  TestUser(TestNode node, SigningKey key) {
+  public TestUser(TestNode node, SigningKey key) {
     this.node = node;
     this.key = key;
   }
 
-  Address address() {
+  public Address address() {
     return key.address();
   }
 
   // Requests.
 
-  Reply send(Address peer, String text) {
+  public Reply send(Address peer, String text) {
     return send(peer, text, "");
   }
 
-  Reply send(Address peer, String text, String query) {
+  public Reply send(Address peer, String text, String query) {
     Message message = Message.dialog(peer, 0, text, Bytes.EMPTY, unsigned(++ts));
     String body = new JsonObject().put("text", text).encode();
     return post("/dialogs/" + peer + "/messages" + query, body, headers(message));
   }
 
-  Reply control(Address peer, int type, byte[] control) {
+  public Reply control(Address peer, int type, byte[] control) {
     Message message = Message.dialog(peer, type, "", Bytes.of(control), unsigned(++ts));
     return post("/dialogs/" + peer + "/control", control(type, control), headers(message));
   }
 
-  static String control(int type, byte[] control) {
+  public static String control(int type, byte[] control) {
     return new JsonObject()
         .put("msg_type", type)
         .put("control", Base64.getEncoder().encodeToString(control))
         .encode();
   }
 
-  Reply sendTo(Hash chat, ChatKind kind, String text) {
+  public Reply sendTo(Hash chat, ChatKind kind, String text) {
     Message message = Message.group(chat, kind, 0, text, Bytes.EMPTY, unsigned(++ts));
     String body = new JsonObject().put("text", text).encode();
     return post("/groups/" + chat + "/messages", body, headers(message));
   }
 
-  Reply mark(Address peer, long position) {
+  public Reply mark(Address peer, long position) {
     ReadMark mark = ReadMark.of(Ids.dmChat(address(), peer), position, unsigned(++ts));
     String body = new JsonObject().put("position", Long.toString(position)).encode();
     return post("/dialogs/" + peer + "/messages/read", body, headers(mark));
   }
 
-  Reply markGroup(Hash chat, long position) {
+  public Reply markGroup(Hash chat, long position) {
     ReadMark mark = ReadMark.of(chat, position, unsigned(++ts));
     String body = new JsonObject().put("position", Long.toString(position)).encode();
     return post("/groups/" + chat + "/messages/read", body, headers(mark));
   }
 
-  Reply publish(byte[] blob) {
+  public Reply publish(byte[] blob) {
     Identity identity = Identity.of(Bytes.of(blob), unsigned(++ts));
     String body = new JsonObject().put("blob", Base64.getEncoder().encodeToString(blob)).encode();
     return call("PUT", "/identity", body, headers(identity));
   }
 
-  Reply leave(Hash chat, ChatKind kind) {
+  public Reply leave(Hash chat, ChatKind kind) {
     MemberOp op = op(chat, OpType.REMOVE, address(), Role.MEMBER, kind, Bytes.EMPTY, "", ++ts);
     return leave(op);
   }
@@ -134,36 +134,36 @@ final class TestUser {
     return call("DELETE", path, null, headers(op));
   }
 
-  Reply identities(List<Address> users) {
+  public Reply identities(List<Address> users) {
     JsonArray addresses = new JsonArray(users.stream().map(Address::toString).toList());
     String body = new JsonObject().put("addresses", addresses).encode();
     return post("/identities", body, requestHeaders("POST", "/identities", body, ++ts));
   }
 
-  Reply get(String path) {
+  public Reply get(String path) {
     return call("GET", path, null, requestHeaders("GET", path, "", ++ts));
   }
 
   /** A request that stores no record, with a body or null. */
-  Reply signed(String method, String path, String body) {
+  public Reply signed(String method, String path, String body) {
     return call(method, path, body, requestHeaders(method, path, body == null ? "" : body, ++ts));
   }
 
-  Reply ops(Hash chat, JsonObject... ops) {
+  public Reply ops(Hash chat, JsonObject... ops) {
     String body = new JsonObject().put("ops", new JsonArray(java.util.List.of(ops))).encode();
     return ops(chat, body, "");
   }
 
-  Reply ops(Hash chat, String body, String query) {
+  public Reply ops(Hash chat, String body, String query) {
     String path = "/groups/" + chat + "/ops" + query;
     return post(path, body, requestHeaders("POST", path, body, ++ts));
   }
 
-  Reply post(String path, String body, Map<String, String> headers) {
+  public Reply post(String path, String body, Map<String, String> headers) {
     return call("POST", path, body, headers);
   }
 
-  Reply call(String method, String path, String body, Map<String, String> headers) {
+  public Reply call(String method, String path, String body, Map<String, String> headers) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(node.url(path))).timeout(Duration.ofSeconds(30));
     headers.forEach(request::header);
@@ -178,7 +178,7 @@ final class TestUser {
     return exchange(request.build());
   }
 
-  static Reply exchange(HttpRequest request) {
+  public static Reply exchange(HttpRequest request) {
     try {
       HttpResponse<String> response = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
       DescribedAnswers.check(response);
@@ -190,12 +190,12 @@ final class TestUser {
 
   // Signing.
 
-  Map<String, String> headers(SignedRecord record) {
+  public Map<String, String> headers(SignedRecord record) {
     Signature signature = key.sign(version, SigningString.ofRecord(record));
     return headers(record.signed().originTs(), signature);
   }
 
-  Map<String, String> requestHeaders(String method, String path, String body, long time) {
+  public Map<String, String> requestHeaders(String method, String path, String body, long time) {
     byte[] text =
         SigningString.ofRequest(
             method,
@@ -218,15 +218,15 @@ final class TestUser {
   }
 
   /** A record's claims before there is a signature. */
-  Signed unsigned(long time) {
+  public Signed unsigned(long time) {
     return new Signed(address(), time, node.id, version, null, 0);
   }
 
-  JsonObject create(Hash chat, Bytes nonce, ChatKind kind, String title) {
+  public JsonObject create(Hash chat, Bytes nonce, ChatKind kind, String title) {
     return json(op(chat, OpType.CREATE, address(), Role.ADMIN, kind, nonce, title, ++ts));
   }
 
-  JsonObject add(Hash chat, ChatKind kind, Address target, Role role) {
+  public JsonObject add(Hash chat, ChatKind kind, Address target, Role role) {
     return json(op(chat, OpType.ADD, target, role, kind, Bytes.EMPTY, "", ++ts));
   }
 
@@ -234,12 +234,12 @@ final class TestUser {
     return json(op(chat, OpType.REMOVE, target, Role.MEMBER, kind, Bytes.EMPTY, "", ++ts));
   }
 
-  JsonObject title(Hash chat, ChatKind kind, String title) {
+  public JsonObject title(Hash chat, ChatKind kind, String title) {
     return json(op(chat, OpType.SET_TITLE, address(), Role.MEMBER, kind, Bytes.EMPTY, title, ++ts));
   }
 
   /** An op that names the newest one that anybody has made for this group in the test. */
-  MemberOp op(
+  public MemberOp op(
       Hash chat,
       OpType type,
       Address target,
@@ -255,11 +255,11 @@ final class TestUser {
     return op;
   }
 
-  JsonObject json(MemberOp op) {
+  public JsonObject json(MemberOp op) {
     return json(op, text -> key.sign(version, text));
   }
 
-  JsonObject json(MemberOp op, Function<byte[], Signature> signer) {
+  public JsonObject json(MemberOp op, Function<byte[], Signature> signer) {
     JsonObject json = new JsonObject();
     json.put("op", op.type().toString()).put("target", op.target().toString());
     json.put("role", op.role().toString()).put("kind", op.kind().toString());

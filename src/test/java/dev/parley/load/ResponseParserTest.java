@@ -3,7 +3,7 @@ package dev.parley.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.http.pages.Gzip;
+import dev.parley.http.server.Gzip;
 import dev.parley.load.ResponseParser.NotHttp;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

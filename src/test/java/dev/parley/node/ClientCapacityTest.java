@@ -2,7 +2,7 @@ package dev.parley.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.http.HttpLimits;
+import dev.parley.http.server.HttpLimits;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -8,7 +8,7 @@ import dev.parley.demos.server.SocketLimits;
 import dev.parley.demos.server.SocketOptions;
 import dev.parley.demos.server.signaling.SignalingServerOptions;
 import dev.parley.http.HttpOptions.OperationsListener;
-import dev.parley.http.RateLimit;
+import dev.parley.http.server.RateLimit;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.IpNetwork;

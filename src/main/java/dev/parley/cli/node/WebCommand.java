@@ -1,9 +1,9 @@
 package dev.parley.cli.node;
 
 import dev.parley.client.UnreachableException;
-import dev.parley.http.LocalMachine;
 import dev.parley.http.WebClientVerticle;
 import dev.parley.http.pages.ClientFiles;
+import dev.parley.http.server.LocalMachine;
 import dev.parley.node.FailureText;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;

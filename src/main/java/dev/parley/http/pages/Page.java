@@ -1,5 +1,6 @@
 package dev.parley.http.pages;
 
+import dev.parley.http.server.Gzip;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import io.vertx.core.buffer.Buffer;

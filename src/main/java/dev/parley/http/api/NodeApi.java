@@ -1,0 +1,127 @@
+package dev.parley.http.api;
+
+import dev.parley.bus.NetworkClient;
+import dev.parley.bus.NetworkState;
+import dev.parley.bus.ReaderClient;
+import dev.parley.bus.Warning;
+import dev.parley.http.monitor.NetworkJson;
+import dev.parley.http.monitor.NodeDescription;
+import dev.parley.http.monitor.StoreWarnings;
+import dev.parley.http.server.Authenticator;
+import dev.parley.http.server.Credentials;
+import dev.parley.http.server.Endpoint;
+import dev.parley.http.server.HttpCall;
+import dev.parley.http.server.QueryParameters;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.JsonWriter;
+import dev.parley.protocol.Limits;
+import io.vertx.core.Future;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** The endpoint {@code GET /node}, which clients call before they can sign. */
+public final class NodeApi {
+
+  private final NodeDescription node;
+  private final InstantSource clock;
+  private final int bodyBytes;
+  private final Authenticator authenticator;
+  private final Predicate<Address> isOperator;
+  private final boolean showPeers;
+  private final NetworkClient network;
+  private final StoreWarnings warnings;
+  private NetworkState cachedState;
+  private List<Warning> cachedWarnings;
+  private JsonWriter answer;
+  private JsonWriter answerWithoutPeers;
+
+  /**
+   * @param bodyBytes the limit of request bodies
+   * @param showPeers whether everybody may see the peers' identities, and not only operators
+   */
+  public NodeApi(
+      NodeDescription node,
+      InstantSource clock,
+      int bodyBytes,
+      boolean showPeers,
+      Predicate<Address> isOperator,
+      Authenticator authenticator,
+      NetworkClient network,
+      ReaderClient reader) {
+    this.node = node;
+    this.clock = clock;
+    this.bodyBytes = bodyBytes;
+    this.showPeers = showPeers;
+    this.isOperator = isOperator;
+    this.authenticator = authenticator;
+    this.network = network;
+    this.warnings = new StoreWarnings(reader, System::nanoTime);
+  }
+
+  public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
+    actions.put(
+        Endpoint.NODE,
+        call -> {
+          boolean withPeers = showPeers || isOperator(call);
+          Future<List<Warning>> known = warnings.latest();
+          call.then(
+              network.state().compose(state -> known.map(found -> answer(state, found, withPeers))),
+              json -> call.answer(200, json));
+        });
+  }
+
+  /** Whether an operator signed the request. Others need no signature. */
+  private boolean isOperator(HttpCall call) {
+    if (!Credentials.areIn(call.request().headers())) {
+      return false;
+    }
+    long now = clock.millis();
+    Credentials claimed = Credentials.of(call.request().headers(), node.id(), now);
+    if (!claimed.isFresh()) {
+      throw claimed.stale();
+    }
+    authenticator.requireRequest(
+        new HttpCall(call.exchange(), call.endpoint(), null, claimed, call.body()));
+    return isOperator.test(claimed.user());
+  }
+
+  /** Caches the response until the state changes, because the endpoint needs no signature. */
+  private JsonWriter answer(NetworkState state, List<Warning> found, boolean withPeers) {
+    if (state != cachedState || found != cachedWarnings) {
+      answer = node(state, found, true);
+      answerWithoutPeers = node(state, found, false);
+      cachedState = state;
+      cachedWarnings = found;
+    }
+    return withPeers ? answer : answerWithoutPeers;
+  }
+
+  /**
+   * @param withPeers whether to include the peers' identities
+   */
+  private JsonWriter node(NetworkState state, List<Warning> found, boolean withPeers) {
+    JsonWriter json = new JsonWriter(2_048).object();
+    json.field("peer_id", node.id().toString()).name("addresses").array();
+    state.addresses().forEach(json::string);
+    json.endArray().field("protocol", "p2p-mes-1").field("version", node.version());
+    limits(json.name("limits").object()).end();
+    // Warnings may name peers.
+    StoreWarnings.write(json.name("warnings"), found, state, withPeers);
+    json.field("peers", state.peers().size()).name("network");
+    return new NetworkJson(clock.millis()).write(json, state, withPeers).end();
+  }
+
+  private JsonWriter limits(JsonWriter json) {
+    json.field("text_bytes", Limits.TEXT_BYTES);
+    json.field("control_bytes", Limits.CONTROL_BYTES);
+    json.field("title_bytes", Limits.TITLE_BYTES);
+    json.field("blob_bytes", Limits.BLOB_BYTES);
+    json.field("body_bytes", bodyBytes);
+    json.field("ops", OpsBody.MAX_OPS);
+    json.field("page", QueryParameters.MAX_PAGE);
+    return json.field("request_window_ms", Limits.REQUEST_WINDOW_MS);
+  }
+}

@@ -1,0 +1,90 @@
+package dev.parley.http.events;
+
+import dev.parley.bus.Event;
+import dev.parley.bus.EventPage.Resync;
+import dev.parley.http.api.RecordJsonWriter;
+import dev.parley.protocol.Identity;
+import dev.parley.protocol.JsonWriter;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.ReadMark;
+import dev.parley.protocol.SignedRecord;
+import io.vertx.core.buffer.Buffer;
+
+/** Writes events as {@code text/event-stream}: a cursor, a kind and a line of JSON. */
+final class EventWriter {
+
+  /** An upper bound for the JSON fields of a record, without its text and control. */
+  private static final int RECORD_BYTES = 1_024;
+
+  private final Buffer out = Buffer.buffer();
+
+  /** Asks the client to connect again a second after the stream has ended. */
+  EventWriter retry() {
+    out.appendString("retry: 1000\n\n");
+    return this;
+  }
+
+  EventWriter event(Event event) {
+    return write(event.cursor(), event.record().domain().kind(), json(event));
+  }
+
+  /** Tells the client that it has received all missed events. */
+  EventWriter ready(String cursor) {
+    return write(cursor, "ready", new JsonWriter(2).object().end());
+  }
+
+  /** Says that the client must read its lists again. */
+  EventWriter resync(String cursor, Resync reason) {
+    return write(cursor, "resync", reason(reason));
+  }
+
+  /** The final event, with the reason why the node ends the stream. */
+  EventWriter end(String cursor, StreamMetrics.End reason) {
+    return write(cursor, "end", reason(reason));
+  }
+
+  /** A heartbeat: a comment with the current cursor. It triggers no event in the client. */
+  EventWriter heartbeat(String cursor) {
+    out.appendString(":\n");
+    id(cursor).appendString("\n");
+    return this;
+  }
+
+  Buffer toBuffer() {
+    return out;
+  }
+
+  private EventWriter write(String cursor, String kind, JsonWriter data) {
+    id(cursor).appendString("event: ").appendString(kind).appendString("\ndata: ");
+    out.appendBytes(data.toBytes()).appendString("\n\n");
+    return this;
+  }
+
+  private Buffer id(String cursor) {
+    return out.appendString("id: ").appendString(cursor).appendString("\n");
+  }
+
+  private static JsonWriter reason(Enum<?> reason) {
+    return new JsonWriter(32).object().field("reason", reason.toString()).end();
+  }
+
+  private static JsonWriter json(Event event) {
+    SignedRecord record = event.record();
+    if (record instanceof Message message) {
+      int content = message.textUtf8().length + 4 * message.control().length() / 3;
+      JsonWriter json = new JsonWriter(RECORD_BYTES + content);
+      RecordJsonWriter.message(json, message);
+      return json;
+    }
+    JsonWriter json = new JsonWriter(RECORD_BYTES);
+    if (record instanceof MemberOp op) {
+      RecordJsonWriter.op(json, op, event.standing());
+    } else if (record instanceof ReadMark mark) {
+      RecordJsonWriter.read(json, mark, event.kind(), event.peer());
+    } else if (record instanceof Identity identity) {
+      RecordJsonWriter.identity(json, identity);
+    }
+    return json;
+  }
+}

@@ -1,2 +1,0 @@
-/** Health checks: finds a node's problems, and describes them for its operator. */
-package dev.parley.http.health;

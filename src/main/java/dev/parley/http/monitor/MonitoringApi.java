@@ -1,0 +1,121 @@
+package dev.parley.http.monitor;
+
+import dev.parley.bus.NetworkClient;
+import dev.parley.bus.NetworkState;
+import dev.parley.bus.ReaderClient;
+import dev.parley.bus.StoreCondition;
+import dev.parley.bus.StoreStats;
+import dev.parley.bus.Warning;
+import dev.parley.http.server.Cors;
+import dev.parley.http.server.Endpoint;
+import dev.parley.http.server.ErrorCode;
+import dev.parley.http.server.HttpCall;
+import dev.parley.http.server.HttpError;
+import dev.parley.http.server.HttpMetrics;
+import dev.parley.protocol.JsonWriter;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Endpoints for monitoring: health and metrics. */
+public final class MonitoringApi {
+
+  private final Vertx vertx;
+  private final NodeDescription node;
+  private final MetricsScraper scraper;
+  private final ReaderClient reader;
+  private final NetworkClient network;
+
+  public MonitoringApi(
+      Vertx vertx,
+      NodeDescription node,
+      MetricsScraper scraper,
+      ReaderClient reader,
+      NetworkClient network) {
+    this.vertx = vertx;
+    this.node = node;
+    this.scraper = scraper;
+    this.reader = reader;
+    this.network = network;
+  }
+
+  /** Adds the endpoints to the listener that the operator has opened for monitoring. */
+  public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
+    addProbes(actions, true);
+    actions.put(Endpoint.METRICS, this::metrics);
+  }
+
+  /** The API's port has no metrics: a node cannot tell whether a proxy publishes this port. */
+  public void addToPublicPort(Map<Endpoint, Consumer<HttpCall>> actions, boolean showPeers) {
+    addProbes(actions, showPeers);
+    actions.put(
+        Endpoint.METRICS,
+        call -> {
+          throw HttpError.because(
+              ErrorCode.NOT_FOUND, "metrics are served only at the address in http.metrics_listen");
+        });
+  }
+
+  private void addProbes(Map<Endpoint, Consumer<HttpCall>> actions, boolean withPeers) {
+    actions.put(Endpoint.LIVE, call -> call.answer(200, status(true).end()));
+    actions.put(Endpoint.READY, call -> ready(call, withPeers));
+  }
+
+  /** A node that is catching up is ready: it accepts writes, and serves the records that it has. */
+  private void ready(HttpCall call, boolean withPeers) {
+    Future<NetworkState> networkState = network.state();
+    reader
+        .stats()
+        .onComplete(
+            answer -> {
+              boolean up = answer.succeeded() && answer.result().writable();
+              List<Warning> warnings = answer.succeeded() ? answer.result().warnings() : List.of();
+              call.then(
+                  networkState,
+                  state -> call.answer(up ? 200 : 503, ready(up, warnings, state, withPeers)));
+            });
+  }
+
+  private JsonWriter ready(
+      boolean up, List<Warning> warnings, NetworkState state, boolean withPeers) {
+    JsonWriter ready = status(up).field("catching_up", state.catchingUp());
+    StoreWarnings.write(ready.name("warnings"), warnings, state, withPeers);
+    Map<String, Integer> listening = node.listening();
+    if (!listening.isEmpty()) {
+      ready.name("listening").object();
+      listening.forEach((server, port) -> ready.name(server).number(port));
+      ready.end();
+    }
+    return ready.end();
+  }
+
+  private static JsonWriter status(boolean up) {
+    return new JsonWriter(64).object().field("status", up ? "UP" : "DOWN");
+  }
+
+  private void metrics(HttpCall call) {
+    Future<NetworkState> networkState = network.state();
+    Future<StoreStats> stats = reader.stats().otherwise(HttpMetrics.NO_STORE);
+    Future<StoreCondition> condition = reader.condition().otherwise(StoreCondition.UNKNOWN);
+    Future<String> text =
+        Future.all(stats, condition, networkState)
+            .compose(
+                known ->
+                    vertx.executeBlocking(
+                        () ->
+                            scraper.scrape(
+                                stats.result(), condition.result(), networkState.result())));
+    call.then(text, scraped -> send(call, scraped));
+  }
+
+  private static void send(HttpCall call, String text) {
+    call.response().putHeader(HttpHeaders.CONTENT_TYPE, MetricsScraper.CONTENT_TYPE);
+    call.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+    Cors.forbid(call.response());
+    call.end(200, Buffer.buffer(text));
+  }
+}

@@ -1,0 +1,24 @@
+package dev.parley.http.operator;
+
+import dev.parley.protocol.Address;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Who may operate a node over HTTP.
+ *
+ * @param named the operators named in the settings; if there are none, the first user who enters
+ *     the one-time code becomes the operator
+ * @param file where that user is saved; null if nobody can enter a code
+ * @param machine the operator address derived from the node's key; null for none
+ * @param log changes the log level; null if operators cannot
+ */
+public record OperatorOptions(List<Address> named, Path file, Address machine, LogControl log) {
+
+  /** No operators. */
+  public static final OperatorOptions NONE = new OperatorOptions(List.of(), null, null, null);
+
+  public OperatorOptions {
+    named = List.copyOf(named);
+  }
+}

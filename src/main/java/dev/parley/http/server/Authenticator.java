@@ -1,0 +1,88 @@
+package dev.parley.http.server;
+
+import dev.parley.crypto.Signatures;
+import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.SigningString;
+
+/** Verifies signatures, then applies the rate limit of the user. */
+public final class Authenticator {
+
+  private final Signatures signatures;
+  private final RateLimiter perAddress;
+  private final RateLimiter perIp;
+  private final ClientIp clientIp;
+
+  public Authenticator(
+      Signatures signatures, RateLimiter perAddress, RateLimiter perIp, ClientIp clientIp) {
+    this.signatures = signatures;
+    this.perAddress = perAddress;
+    this.perIp = perIp;
+    this.clientIp = clientIp;
+  }
+
+  /** Throws unless the user signed the request. Returns the signed bytes. */
+  public byte[] requireRequest(HttpCall call) {
+    Credentials claimed = call.credentials();
+    byte[] text =
+        SigningString.ofRequest(
+            call.request().method().name(),
+            call.request().uri(),
+            claimed.user(),
+            claimed.ts(),
+            claimed.node().toString(),
+            call.body());
+    if (!signatures.signedBy(claimed.user(), claimed.version(), text, claimed.signature())) {
+      throw HttpError.because(
+          ErrorCode.BAD_SIGNATURE, "X-Sig does not sign this request by X-User");
+    }
+    charge(call, 1);
+    return text;
+  }
+
+  /** Throws unless the record's author signed it. */
+  public void requireRecord(HttpCall call, SignedRecord record) {
+    if (!isSigned(record)) {
+      throw notSigned(call);
+    }
+    chargeWrite(call);
+  }
+
+  /** The error for a wrong signature, which may also be due to a wrong clock. */
+  public static HttpError notSigned(HttpCall call) {
+    return call.credentials().isFresh()
+        ? HttpError.because(ErrorCode.BAD_SIGNATURE, "X-Sig does not sign this record by X-User")
+        : call.credentials().stale();
+  }
+
+  /**
+   * Takes a rate limit token for a verified record. An old record costs nothing: otherwise others
+   * could replay it to use up its author's tokens.
+   */
+  public void chargeWrite(HttpCall call) {
+    if (call.credentials().isFresh()) {
+      charge(call, 1);
+    }
+  }
+
+  /**
+   * Charges a verified request that does the work of several. The IP address pays too, since users
+   * cost nothing.
+   *
+   * @param requests how many it counts as, including the one that is paid already
+   */
+  public void chargeBatch(HttpCall call, int requests) {
+    if (requests > 1) {
+      perIp.charge(clientIp.of(call.request()), requests - 1, "IP address", call.response());
+      charge(call, requests - 1);
+    }
+  }
+
+  /** Takes rate limit tokens from the verified user. The response says how many are left. */
+  void charge(HttpCall call, int tokens) {
+    perAddress.charge(call.credentials().user(), tokens, "address", call.response());
+  }
+
+  public boolean isSigned(SignedRecord record) {
+    return signatures.verify(record);
+  }
+}

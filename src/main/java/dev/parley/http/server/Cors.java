@@ -1,0 +1,93 @@
+package dev.parley.http.server;
+
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import java.util.Collection;
+import java.util.Set;
+
+/**
+ * Sets the CORS headers. vertx-web's handler does not fit: it refuses requests from origins that
+ * are not allowed, also those from the node's own pages and preflights whose error a page should
+ * read.
+ */
+public final class Cors {
+
+  private static final CharSequence ORIGIN = HttpHeaders.createOptimized("origin");
+  private static final CharSequence ALLOW_ORIGIN =
+      HttpHeaders.createOptimized("access-control-allow-origin");
+  private static final CharSequence EXPOSE =
+      HttpHeaders.createOptimized("access-control-expose-headers");
+  private static final CharSequence EXPOSED =
+      HttpHeaders.createOptimized(
+          "retry-after, date, etag, allow, www-authenticate, x-request-id, ratelimit,"
+              + " ratelimit-policy");
+  private static final CharSequence ANY = HttpHeaders.createOptimized("*");
+  private static final CharSequence REQUEST_METHOD =
+      HttpHeaders.createOptimized("access-control-request-method");
+  private static final CharSequence RESOURCE_POLICY =
+      HttpHeaders.createOptimized("cross-origin-resource-policy");
+
+  /** The origin of every sandboxed page: the node's API reference, but also any foreign one. */
+  static final String SANDBOX = "null";
+
+  private static final CharSequence SAME_ORIGIN = HttpHeaders.createOptimized("same-origin");
+
+  private final Set<String> origins;
+  private final boolean local;
+  private final boolean any;
+
+  /**
+   * @param allowed origins, {@code *} for all; none for the default
+   * @param local whether the node serves this machine only: then the default is its own pages
+   */
+  public Cors(Collection<String> allowed, boolean local) {
+    this.any = allowed.contains("*") || allowed.isEmpty() && !local;
+    this.origins = Set.copyOf(allowed);
+    this.local = local;
+  }
+
+  /** Whether pages of an origin may call the node. */
+  boolean allows(String origin) {
+    return any || origins.contains(origin) || local && LocalMachine.isOrigin(origin);
+  }
+
+  /** Hides a response from pages of other origins. */
+  public static void forbid(HttpServerResponse response) {
+    response.putHeader(RESOURCE_POLICY, SAME_ORIGIN);
+  }
+
+  /** Adds the CORS headers to a normal (not preflight) response. */
+  void allow(HttpServerRequest request, HttpServerResponse response) {
+    String origin = request.headers().get(ORIGIN);
+    if (!any) {
+      String vary = response.headers().get(HttpHeaders.VARY);
+      response.putHeader(HttpHeaders.VARY, vary == null ? ORIGIN : vary + ", origin");
+    }
+    if (origin == null
+        || !allows(origin) && !(local && origin.equals(SANDBOX))
+        || response.headers().contains(RESOURCE_POLICY)
+        || response.headers().contains(ALLOW_ORIGIN)) {
+      return;
+    }
+    response.putHeader(ALLOW_ORIGIN, any ? ANY : origin).putHeader(EXPOSE, EXPOSED);
+  }
+
+  public static boolean isPreflight(HttpServerRequest request) {
+    return HttpMethod.OPTIONS.equals(request.method())
+        && request.headers().contains(REQUEST_METHOD)
+        && request.headers().contains(ORIGIN);
+  }
+
+  /**
+   * Allows the request for any path: a page can read the error of the real request, but not the
+   * error of a preflight.
+   */
+  public static void answerPreflight(HttpServerResponse response) {
+    response
+        .putHeader("access-control-allow-methods", "GET, HEAD, POST, PUT, DELETE")
+        .putHeader("access-control-allow-headers", Credentials.ALLOWED_HEADERS)
+        .putHeader("access-control-max-age", "7200");
+  }
+}

@@ -1,0 +1,72 @@
+package dev.parley.http.server;
+
+import dev.parley.http.server.Endpoint.Access;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+
+/**
+ * Blocks foreign web pages on a node that serves only its own machine. Any page in a local browser
+ * can send requests to it, even under the attacker's own host name (DNS rebinding).
+ */
+public final class ForeignPages {
+
+  private static final CharSequence ORIGIN = HttpHeaders.createOptimized("origin");
+
+  /** Proves that a sandboxed page is one of the node's own. */
+  private static final CharSequence PAGE_CODE = HttpHeaders.createOptimized("x-page-code");
+
+  private final boolean isLocal;
+  private final Cors cors;
+  private final String pageCode;
+
+  public ForeignPages(boolean isLocal, Cors cors, String pageCode) {
+    this.isLocal = isLocal;
+    this.cors = cors;
+    this.pageCode = pageCode;
+  }
+
+  /** A copy of this check for the monitoring server, which is not behind the API's proxy. */
+  public ForeignPages forMonitoring(boolean listensLocally) {
+    return new ForeignPages(listensLocally, cors, pageCode);
+  }
+
+  /**
+   * Throws if the request comes from a foreign page.
+   *
+   * @param endpoint null if the request matches no endpoint of the node
+   */
+  public void refuse(HttpServerRequest request, Endpoint endpoint) {
+    if (isLocal && !isForThisMachine(request)) {
+      throw HttpError.because(
+          ErrorCode.FOREIGN_PAGE,
+          "call it 127.0.0.1 or localhost; behind a proxy it needs http.trust_forwarded_for");
+    }
+    if (!admits(request, endpoint)) {
+      throw HttpError.because(
+          ErrorCode.FOREIGN_PAGE, "name the origin in http.cors_origins to allow its pages");
+    }
+  }
+
+  boolean admits(HttpServerRequest request, Endpoint endpoint) {
+    if (!isLocal) {
+      return true;
+    }
+    String origin = request.getHeader(ORIGIN);
+    return isForThisMachine(request)
+        && (origin == null || cors.allows(origin) || isOwnSandbox(request, origin, endpoint));
+  }
+
+  /** Checks the Host header. A request without one is fine, because browsers always send it. */
+  private static boolean isForThisMachine(HttpServerRequest request) {
+    String host = request.getHeader(HttpHeaders.HOST);
+    return host == null || LocalMachine.isAuthority(host);
+  }
+
+  /** Checks the page code. Preflights cannot carry it, and static files do not need it. */
+  private boolean isOwnSandbox(HttpServerRequest request, String origin, Endpoint endpoint) {
+    return origin.equals(Cors.SANDBOX)
+        && (endpoint != null && endpoint.access() == Access.PAGE
+            || Cors.isPreflight(request)
+            || pageCode.equals(request.getHeader(PAGE_CODE)));
+  }
+}

@@ -1,0 +1,145 @@
+package dev.parley.http.server;
+
+import dev.parley.base.Malformed;
+import dev.parley.bus.Refusal;
+import dev.parley.protocol.JsonWriter;
+import io.vertx.core.eventbus.ReplyException;
+
+/** An error response. It has no stack trace, so it is cheap to throw. */
+public final class HttpError extends RuntimeException {
+
+  private static final long serialVersionUID = 1;
+
+  private final ErrorCode code;
+  private final String field;
+  private final int retryAfterSeconds;
+
+  private HttpError(ErrorCode code, String field, String detail, int retryAfterSeconds) {
+    super(detail, null, false, false);
+    this.code = code;
+    this.field = field;
+    this.retryAfterSeconds = retryAfterSeconds;
+  }
+
+  public static HttpError because(ErrorCode code, String detail) {
+    int retryAfterSeconds =
+        switch (code) {
+          case OVERLOADED, GROUP_BUSY -> 1;
+          case UNAVAILABLE, STORE_TIMEOUT -> 5;
+          default -> 0;
+        };
+    return new HttpError(code, null, detail, retryAfterSeconds);
+  }
+
+  /**
+   * @param message continues a sentence that begins with the name of the invalid field
+   */
+  public static HttpError invalid(String field, String message) {
+    return new HttpError(ErrorCode.VALIDATION, field, message, 0);
+  }
+
+  public static HttpError invalid(Malformed malformed) {
+    return invalid(malformed.field(), malformed.reason());
+  }
+
+  public static HttpError rateLimited(String whose, long waitNanos) {
+    int seconds = (int) Math.min(3_600, 1 + waitNanos / 1_000_000_000L);
+    return new HttpError(
+        ErrorCode.RATE_LIMITED, null, "too many requests by this " + whose, seconds);
+  }
+
+  public static HttpError tooManyStreams(String whose) {
+    return new HttpError(
+        ErrorCode.RATE_LIMITED, null, "too many event streams " + whose + " are open", 30);
+  }
+
+  public static HttpError tooManySubscriptions(String detail) {
+    return new HttpError(ErrorCode.RATE_LIMITED, null, detail, 3_600);
+  }
+
+  /** The error for a refusal by the store. */
+  public static HttpError by(Refusal refusal) {
+    return switch (refusal) {
+      case INVALID -> invalid("body", "asks for a change that is never valid, whoever signs it");
+      case EXISTS -> because(ErrorCode.EXISTS, "you have created this group already");
+      case STALE_PREV ->
+          because(
+              ErrorCode.STALE_PREV,
+              "prev must name all heads of the group, and nothing that this node lacks: ask for the"
+                  + " heads again");
+      case GROUP_BUSY ->
+          because(
+              ErrorCode.GROUP_BUSY,
+              "the change is stored but not applied yet, as the node is recomputing the group: check"
+                  + " the group in a moment");
+      case GROUP_FROZEN ->
+          because(
+              ErrorCode.GROUP_FROZEN,
+              "the change is not applied, as the group has more ops than fit in this node's memory:"
+                  + " create the group again, or tell the node's operator");
+      case NOT_MEMBER -> because(ErrorCode.NOT_MEMBER, "you are not a member of this group");
+      case NOT_ADMIN ->
+          because(ErrorCode.NOT_ADMIN, "you are not an admin of this group, or not senior enough");
+      case NOT_FOUND -> because(ErrorCode.NOT_FOUND, "it does not exist");
+      case STALE ->
+          because(
+              ErrorCode.STALE_TIMESTAMP,
+              "X-Ts was too old when this node came to store the record: sign it again");
+      case NOT_YET_READ ->
+          invalid("position", "is in the future: send the hlc of a message that you have read");
+      case OVERLOADED -> because(ErrorCode.OVERLOADED, "the store's queue is full: try again");
+      case UNAVAILABLE -> because(ErrorCode.UNAVAILABLE, "the store is not available");
+    };
+  }
+
+  /** The error for a failed request to the store; null if the failure is unexpected. */
+  static HttpError ofStore(Throwable failure) {
+    if (!(failure instanceof ReplyException reply)) {
+      return null;
+    }
+    return switch (reply.failureType()) {
+      case RECIPIENT_FAILURE -> refused(reply);
+      case NO_HANDLERS -> because(ErrorCode.UNAVAILABLE, "the node's store is not running");
+      case TIMEOUT ->
+          because(
+              ErrorCode.STORE_TIMEOUT,
+              "the store did not answer; it may have stored a write: send the same request again");
+      case ERROR -> because(ErrorCode.UNAVAILABLE, "the node's store cannot be reached");
+    };
+  }
+
+  private static HttpError refused(ReplyException reply) {
+    Refusal refusal = Refusal.of(reply);
+    if (refusal == Refusal.UNAVAILABLE) {
+      return because(ErrorCode.UNAVAILABLE, reply.getMessage());
+    }
+    return refusal == null ? null : by(refusal);
+  }
+
+  public ErrorCode code() {
+    return code;
+  }
+
+  /** Seconds to wait before another attempt, 0 if that would not help. */
+  int retryAfterSeconds() {
+    return retryAfterSeconds;
+  }
+
+  /** The error as {@code application/problem+json} (RFC 9457). */
+  JsonWriter toJson() {
+    return open().end();
+  }
+
+  /** Like {@link #toJson}, but leaves the object open, so that the caller can add fields. */
+  public JsonWriter open() {
+    JsonWriter json = new JsonWriter(256).object();
+    json.field("type", "urn:parley:error:" + code).field("title", code.title());
+    json.field("status", code.status()).field("code", code.toString());
+    json.field("detail", field == null ? getMessage() : field + " " + getMessage());
+    if (field != null) {
+      json.name("errors").array().object().field("field", field).field("message", getMessage());
+      json.end().endArray();
+    }
+    return json;
+  }
+}

@@ -1,0 +1,180 @@
+package dev.parley.http.server;
+
+import dev.parley.base.Malformed;
+import dev.parley.bus.Refusal;
+import dev.parley.protocol.JsonWriter;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A request and its response, which is sent once. For use on one event loop. */
+public final class HttpExchange {
+
+  private static final Logger LOG = LoggerFactory.getLogger(HttpExchange.class);
+
+  private static final CharSequence PROBLEM =
+      HttpHeaders.createOptimized("application/problem+json");
+
+  /** The authentication scheme, which RFC 9110 requires in a 401. */
+  private static final CharSequence SCHEME = HttpHeaders.createOptimized("Parley");
+
+  public static final CharSequence NO_STORE = HttpHeaders.createOptimized("no-store");
+
+  private final HttpServerRequest request;
+  private final ResponseWriter writer;
+  private final HttpMetrics metrics;
+  private final MissingStoreLog missingStore;
+  private final long startedNanos = System.nanoTime();
+  private String id;
+  private Endpoint endpoint;
+  private MemoryBudget.Lease memory;
+  private Runnable onEnd;
+  private boolean ended;
+
+  public HttpExchange(
+      HttpServerRequest request,
+      ResponseWriter writer,
+      HttpMetrics metrics,
+      MissingStoreLog missingStore) {
+    this.request = request;
+    this.writer = writer;
+    this.metrics = metrics;
+    this.missingStore = missingStore;
+  }
+
+  public HttpServerRequest request() {
+    return request;
+  }
+
+  public HttpServerResponse response() {
+    return request.response();
+  }
+
+  /** Sets the endpoint under which the exchange is counted and logged. */
+  void endpoint(Endpoint matched) {
+    this.endpoint = matched;
+  }
+
+  /** Sets the memory that is released when the client has received the response. */
+  void memory(MemoryBudget.Lease lease) {
+    this.memory = lease;
+  }
+
+  public MemoryBudget.Lease memory() {
+    return memory;
+  }
+
+  /** Sets the action that runs just before the response is sent. */
+  void onEnd(Runnable action) {
+    this.onEnd = action;
+  }
+
+  /** Frees the memory and the in-flight slot of a request that may wait for a long time. */
+  public void free() {
+    memory.release();
+    onEnd.run();
+    onEnd = null;
+  }
+
+  boolean hasEnded() {
+    return ended;
+  }
+
+  /** Runs a step, and responds with an error if it throws. */
+  public void run(Runnable step) {
+    try {
+      step.run();
+    } catch (HttpError error) {
+      fail(error);
+    } catch (Malformed malformed) {
+      fail(HttpError.invalid(malformed));
+    } catch (RuntimeException unexpected) {
+      fail(internal(unexpected));
+    }
+  }
+
+  public void fail(HttpError error) {
+    fail(error, error.toJson());
+  }
+
+  /** Responds with an error whose JSON has additional fields. */
+  void fail(HttpError error, JsonWriter problem) {
+    if (ended) {
+      return;
+    }
+    ErrorCode code = error.code();
+    metrics.refused(code);
+    if (code.status() == 401) {
+      response().putHeader("www-authenticate", SCHEME);
+    }
+    if (error.retryAfterSeconds() > 0) {
+      response().putHeader(HttpHeaders.RETRY_AFTER, Integer.toString(error.retryAfterSeconds()));
+    }
+    response().putHeader(HttpHeaders.CONTENT_TYPE, PROBLEM);
+    response().putHeader(HttpHeaders.CACHE_CONTROL, NO_STORE);
+    end(code.status(), Buffer.buffer(problem.toBytes()));
+  }
+
+  /** The error for a failed step. Logs the failure, unless it is a refusal by the store. */
+  public HttpError errorFor(Throwable failure) {
+    HttpError error = HttpError.ofStore(failure);
+    if (error == null) {
+      return internal(failure);
+    }
+    if (Refusal.of(failure) == null) {
+      missingStore.report(failure);
+    }
+    return error;
+  }
+
+  private HttpError internal(Throwable unexpected) {
+    if (id == null) {
+      id = RequestId.of(request);
+    }
+    // Log the endpoint and not the path, because paths contain user addresses.
+    Object what = endpoint == null ? request.method() : endpoint;
+    LOG.error("request {} ({}) failed unexpectedly", id, what, unexpected);
+    return HttpError.because(ErrorCode.INTERNAL, "the node's log says why, at request " + id);
+  }
+
+  /**
+   * Sends the response, unless one was sent.
+   *
+   * @param content null for none
+   */
+  public void end(int status, Buffer content) {
+    if (!ended) {
+      settle(status);
+      writer.write(request, status, content, memory);
+    }
+  }
+
+  /**
+   * Begins a streamed response. The first write sends its head. The caller must release the memory.
+   */
+  public void begin(int status) {
+    settle(status);
+    writer.begin(request, status);
+  }
+
+  private void settle(int status) {
+    ended = true;
+    response().putHeader(RequestId.HEADER, id == null ? RequestId.of(request) : id);
+    // Do this first, so that metrics and the slot are up to date when the client has the response.
+    metrics.answered(endpoint, status, System.nanoTime() - startedNanos);
+    if (onEnd != null) {
+      onEnd.run();
+    }
+  }
+
+  /** Ends without a response: the client disconnected before its request was complete. */
+  void abandon() {
+    ended = true;
+    if (memory != null) {
+      memory.release();
+    }
+  }
+}

@@ -1,0 +1,28 @@
+package dev.parley.http.server;
+
+import java.util.Set;
+
+/** The loopback host names and addresses. */
+public final class LocalMachine {
+
+  private static final Set<String> NAMES = Set.of("127.0.0.1", "localhost", "[::1]", "::1");
+
+  private LocalMachine() {}
+
+  public static boolean isHost(String host) {
+    return NAMES.contains(host);
+  }
+
+  /** Whether a Host header names this machine, whatever the port. */
+  static boolean isAuthority(String authority) {
+    int port = authority.lastIndexOf(':');
+    boolean hasPort = port > authority.lastIndexOf(']');
+    return isHost(hasPort ? authority.substring(0, port) : authority);
+  }
+
+  /** Whether an Origin header names a page of this machine. */
+  static boolean isOrigin(String origin) {
+    int host = origin.indexOf("://") + 3;
+    return host >= 3 && isAuthority(origin.substring(host));
+  }
+}

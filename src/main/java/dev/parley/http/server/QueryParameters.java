@@ -1,0 +1,141 @@
+package dev.parley.http.server;
+
+import dev.parley.base.Malformed;
+import dev.parley.bus.MessageRange;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.InboxFilter;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Parses a query string. Refuses unknown and repeated parameters. */
+public final class QueryParameters {
+
+  public static final int MAX_PAGE = 500;
+
+  private static final int DEFAULT_PAGE = 50;
+  private static final long MAX_MS = Hlc.physicalMs(Long.MAX_VALUE);
+
+  private final Map<String, String> values = new HashMap<>();
+
+  /**
+   * @param query what follows the question mark, null if there is none
+   */
+  QueryParameters(String query, Set<String> known) {
+    int at = query == null || query.isEmpty() ? -1 : 0;
+    while (at >= 0) {
+      int ampersand = query.indexOf('&', at);
+      int end = ampersand < 0 ? query.length() : ampersand;
+      if (end > at) {
+        add(query.substring(at, end), known);
+      }
+      at = ampersand < 0 ? -1 : ampersand + 1;
+    }
+  }
+
+  private void add(String pair, Set<String> known) {
+    int equals = pair.indexOf('=');
+    String name = Percent.decode(equals < 0 ? pair : pair.substring(0, equals), true, "query");
+    if (!known.contains(name)) {
+      throw HttpError.invalid(
+          name.length() > 64 ? "query" : name, "is not a query parameter of this request");
+    }
+    String value = equals < 0 ? "" : Percent.decode(pair.substring(equals + 1), true, name);
+    if (values.put(name, value) != null) {
+      throw HttpError.invalid(name, "must not be repeated");
+    }
+  }
+
+  /** Whether {@code wait=committed} is asked for. */
+  public boolean untilDurable() {
+    String wait = values.get("wait");
+    if (wait != null && !wait.equals("committed")) {
+      throw HttpError.invalid("wait", "must be committed");
+    }
+    return wait != null;
+  }
+
+  public int limit() {
+    return (int) number("limit", DEFAULT_PAGE, 1, MAX_PAGE);
+  }
+
+  public InboxFilter only() {
+    String only = values.get("only");
+    if (only == null) {
+      return InboxFilter.ALL;
+    }
+    for (InboxFilter filter : List.of(InboxFilter.ACCEPTED, InboxFilter.REQUESTS)) {
+      if (only.equals(filter.toString())) {
+        return filter;
+      }
+    }
+    throw HttpError.invalid("only", "must be accepted or requests");
+  }
+
+  /** The raw value, null if absent. */
+  public String text(String name) {
+    return values.get(name);
+  }
+
+  /** The cursor of the previous page, null if absent. */
+  public Bytes cursor(String name, int bytes) {
+    String text = values.get(name);
+    if (text == null) {
+      return null;
+    }
+    if (text.length() == 2 * bytes) {
+      try {
+        return Bytes.of(HexFormat.of().parseHex(text));
+      } catch (IllegalArgumentException notHex) {
+        // Refused below.
+      }
+    }
+    throw HttpError.invalid(name, "must be a cursor of " + 2 * bytes + " hex digits");
+  }
+
+  public MessageRange range() {
+    boolean ascending = ascending();
+    Bytes after = MessageCursor.parse(values.get("after"), ascending);
+    long from = number("from_ts", 0, 0, MAX_MS);
+    long to = number("to_ts", MAX_MS, 0, MAX_MS);
+    // In descending order, the next page has earlier messages.
+    return new MessageRange(
+        ascending ? after : null, ascending ? null : after, from, to, ascending, limit(), parts());
+  }
+
+  private boolean parts() {
+    String only = values.get("only");
+    if (only != null && !only.equals("parts")) {
+      throw HttpError.invalid("only", "must be parts");
+    }
+    return only != null;
+  }
+
+  private boolean ascending() {
+    String order = values.getOrDefault("order", "desc");
+    if (!order.equals("asc") && !order.equals("desc")) {
+      throw HttpError.invalid("order", "must be asc or desc");
+    }
+    return order.equals("asc");
+  }
+
+  private long number(String name, long absent, long min, long max) {
+    String text = values.get(name);
+    if (text == null) {
+      return absent;
+    }
+    long value;
+    try {
+      value = Hlc.parse(text, name);
+    } catch (Malformed notNumber) {
+      value = -1;
+    }
+    if (value < min || value > max) {
+      throw HttpError.invalid(name, "must be a number from " + min + " to " + max);
+    }
+    return value;
+  }
+}

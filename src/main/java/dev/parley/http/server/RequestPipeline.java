@@ -1,0 +1,290 @@
+package dev.parley.http.server;
+
+import dev.parley.http.server.Endpoint.Access;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.NodeId;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Admits the requests of one event loop and calls their endpoints. Each step is cheaper than the
+ * next one: route, rate limit of the IP address, headers, memory, body.
+ */
+public final class RequestPipeline {
+
+  private static final long MEMORY_TICK_MS = 200;
+
+  /** Memory for a page of records: half a MiB, plus one record of the maximum size. */
+  private static final long LONG_RESPONSE_BYTES = 768 * 1024;
+
+  /** Memory for any other response. Files are shared in memory, and are sent in pieces. */
+  private static final long SHORT_RESPONSE_BYTES = 128 * 1024;
+
+  /** A body is in memory three times: as received chunks, as one array, and as a record. */
+  private static final int BODY_COPIES = 3;
+
+  private static final CharSequence SERVICE_WORKER = HttpHeaders.createOptimized("service-worker");
+
+  private static final byte[] NO_BODY = new byte[0];
+
+  private final Context context;
+  private final Routes routes;
+  private final Map<Endpoint, Consumer<HttpCall>> actions;
+  private final ForeignPages foreignPages;
+  private final ResponseWriter responses;
+  private final HttpMetrics metrics;
+  private final MissingStoreLog missingStore = new MissingStoreLog();
+  private final BodyReader bodies;
+  private final MemoryBudget memory;
+  private final RateLimiter perIp;
+  private final ClientIp clientIp;
+  private final NodeId node;
+  private final InstantSource clock;
+  private final int maxInFlight;
+  private int inFlight;
+
+  /**
+   * @param limits the share of this event loop
+   * @param node the peer id for which requests must be signed
+   * @param actions what to do for each endpoint that is served here
+   */
+  public RequestPipeline(
+      Vertx vertx,
+      HttpLimits limits,
+      NodeId node,
+      InstantSource clock,
+      Cors cors,
+      ForeignPages foreignPages,
+      RateLimiter perIp,
+      ClientIp clientIp,
+      HttpMetrics metrics,
+      Map<Endpoint, Consumer<HttpCall>> actions) {
+    this.context = vertx.getOrCreateContext();
+    this.routes = new Routes(actions.keySet());
+    this.actions = actions;
+    this.foreignPages = foreignPages;
+    this.metrics = metrics;
+    this.responses = new ResponseWriter(vertx, cors, limits.bodyBytes(), clock);
+    this.bodies = new BodyReader(limits.bodyBytes());
+    this.maxInFlight = limits.inFlight();
+    this.memory =
+        new MemoryBudget(limits.memoryBytes(), maxInFlight, System::nanoTime, metrics.memory());
+    vertx.setPeriodic(MEMORY_TICK_MS, tick -> memory.tick());
+    this.perIp = perIp;
+    this.clientIp = clientIp;
+    this.node = node;
+    this.clock = clock;
+  }
+
+  public void handle(HttpServerRequest request) {
+    HttpServerResponse response = request.response();
+    if (response.writeQueueFull()) {
+      // The client sends requests without reading the responses.
+      pause(request);
+      response.drainHandler(
+          drained -> {
+            response.drainHandler(null);
+            resume(request);
+            handle(request);
+          });
+      return;
+    }
+    HttpExchange exchange = new HttpExchange(request, responses, metrics, missingStore);
+    exchange.run(() -> admit(exchange));
+  }
+
+  /** Answers what the HTTP decoder could not read, and closes the connection. */
+  public void refuseInvalid(HttpServerRequest request) {
+    request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
+    new HttpExchange(request, responses, metrics, missingStore)
+        .fail(HttpError.because(ErrorCode.ofInvalid(request), "the request cannot be read"));
+    request.connection().close();
+  }
+
+  /**
+   * Whether the node itself must answer a request, bypassing the routes of an embedding program.
+   */
+  public boolean mustAnswer(HttpServerRequest request) {
+    return request.headers().contains(SERVICE_WORKER) || !foreignPages.admits(request, null);
+  }
+
+  private void admit(HttpExchange exchange) {
+    HttpServerRequest request = exchange.request();
+    Routes.Match match = routes.match(path(request));
+    Endpoint endpoint = match == null ? null : match.endpoint(request.method());
+    foreignPages.refuse(request, endpoint);
+    if (Cors.isPreflight(request)) {
+      Cors.answerPreflight(exchange.response());
+      exchange.end(204, null);
+      return;
+    }
+    Object ip = clientIp.of(request);
+    if (endpoint == null || !endpoint.isOperations()) {
+      perIp.charge(ip, 1, "IP address", exchange.response());
+    }
+    if (match == null) {
+      throw HttpError.because(ErrorCode.NOT_FOUND, "there is no such path");
+    }
+    if (endpoint == null) {
+      refuseMethod(exchange, match);
+      return;
+    }
+    exchange.endpoint(endpoint);
+    if (endpoint.isSigned()) {
+      admitSigned(exchange, endpoint, match.parameter(), ip);
+      return;
+    }
+    HttpCall call = new HttpCall(exchange, endpoint, match.parameter(), null, NO_BODY);
+    if (endpoint.isHealth()) {
+      actions.get(endpoint).accept(call);
+    } else {
+      withMemory(
+          exchange,
+          endpoint,
+          ip,
+          null,
+          SHORT_RESPONSE_BYTES,
+          () -> actions.get(endpoint).accept(call));
+    }
+  }
+
+  /**
+   * The path of the request. Every request for a service worker gets the node's own, so that it
+   * replaces any foreign worker that was installed at any path.
+   */
+  public static String path(HttpServerRequest request) {
+    if (request.headers().contains(SERVICE_WORKER)) {
+      return Endpoint.WORKER.template();
+    }
+    String path = request.path();
+    return path == null ? "" : path;
+  }
+
+  private static void refuseMethod(HttpExchange exchange, Routes.Match match) {
+    String allow = match.allow();
+    exchange.response().putHeader(HttpHeaders.ALLOW, allow);
+    if (HttpMethod.OPTIONS.equals(exchange.request().method())) {
+      exchange.end(204, null);
+      return;
+    }
+    throw HttpError.because(ErrorCode.METHOD_NOT_ALLOWED, "this path takes " + allow);
+  }
+
+  private void admitSigned(HttpExchange exchange, Endpoint endpoint, String parameter, Object ip) {
+    HttpServerRequest request = exchange.request();
+    Credentials claimed = Credentials.of(request.headers(), node, clock.millis());
+    if (!claimed.isFresh() && !(endpoint.access() == Access.RECORD && claimed.isLate())) {
+      throw claimed.stale();
+    }
+    if (endpoint.takesBody()) {
+      bodies.requireAcceptable(request);
+      withMemory(
+          exchange,
+          endpoint,
+          ip,
+          claimed.user(),
+          BODY_COPIES * bodies.expectedLength(request)
+              + (endpoint == Endpoint.IDENTITIES ? SHORT_RESPONSE_BYTES : 0),
+          () ->
+              bodies.read(
+                  exchange,
+                  body -> perform(new HttpCall(exchange, endpoint, parameter, claimed, body))));
+    } else if (BodyReader.hasBody(request)) {
+      throw HttpError.invalid("body", "must be empty");
+    } else {
+      HttpCall call = new HttpCall(exchange, endpoint, parameter, claimed, NO_BODY);
+      withMemory(
+          exchange, endpoint, ip, claimed.user(), responseBytes(endpoint), () -> perform(call));
+    }
+  }
+
+  private static long responseBytes(Endpoint endpoint) {
+    return switch (endpoint) {
+      case READ_DIALOG, READ_GROUP, READ_OPS, CONVERSATIONS -> LONG_RESPONSE_BYTES;
+      case IDENTITY, LEAVE, EVENTS -> 0;
+      default -> SHORT_RESPONSE_BYTES;
+    };
+  }
+
+  /**
+   * Runs the next step when there is memory for it.
+   *
+   * @param user the claimed (unverified) user, null for none
+   */
+  private void withMemory(
+      HttpExchange exchange,
+      Endpoint endpoint,
+      Object ip,
+      Address user,
+      long bytes,
+      Runnable next) {
+    boolean body = endpoint.takesBody();
+    MemoryBudget.Lease lease = memory.take(ip, user, bytes, body);
+    if (lease != null) {
+      exchange.memory(lease);
+      next.run();
+      return;
+    }
+    HttpServerRequest request = exchange.request();
+    pause(request);
+    exchange.memory(
+        memory.queue(
+            ip,
+            user,
+            bytes,
+            body,
+            // Run it in a new event loop turn: its response may free memory for many others.
+            () -> context.runOnContext(turn -> granted(exchange, next)),
+            () -> {
+              resume(request);
+              exchange.fail(
+                  HttpError.because(ErrorCode.OVERLOADED, "no memory is free: try again"));
+            }));
+  }
+
+  private static void granted(HttpExchange exchange, Runnable next) {
+    resume(exchange.request());
+    if (exchange.response().closed()) {
+      exchange.abandon();
+    } else {
+      exchange.run(next);
+    }
+  }
+
+  private static void pause(HttpServerRequest request) {
+    request.pause();
+    ConnectionSettings.read(request.connection(), false);
+  }
+
+  private static void resume(HttpServerRequest request) {
+    ConnectionSettings.read(request.connection(), true);
+    request.resume();
+  }
+
+  private void perform(HttpCall call) {
+    HttpExchange exchange = call.exchange();
+    exchange.run(
+        () -> {
+          if (inFlight >= maxInFlight) {
+            throw HttpError.because(
+                ErrorCode.OVERLOADED, "too many requests are in flight: try again");
+          }
+          inFlight++;
+          metrics.inFlight().incrementAndGet();
+          exchange.onEnd(this::release);
+          actions.get(call.endpoint()).accept(call);
+        });
+  }
+
+  private void release() {
+    inFlight--;
+    metrics.inFlight().decrementAndGet();
+  }
+}

@@ -1,0 +1,151 @@
+package dev.parley.http.server;
+
+import dev.parley.netty.Channels;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPipeline;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.util.concurrent.ScheduledFuture;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Limits the time that a request may take to arrive, from its first byte to its last. An idle
+ * timeout does not stop a client that sends one byte a second (Slowloris), and Vert.x reports a
+ * request only when its head is complete. So this class watches the bytes themselves.
+ */
+public final class RequestTimeoutHandler {
+
+  private final long limitNanos;
+  private final Runnable onTimeout;
+  private ChannelHandlerContext bytes;
+  private ScheduledFuture<?> check;
+  private long lastStart = System.nanoTime();
+  private boolean receiving;
+  private int unanswered;
+
+  private RequestTimeoutHandler(long limitNanos, Runnable onTimeout) {
+    this.limitNanos = limitNanos;
+    this.onTimeout = onTimeout;
+  }
+
+  /** Watches a connection. Call this when it is opened. */
+  static RequestTimeoutHandler watch(
+      ChannelPipeline pipeline, long limitNanos, Runnable onTimeout) {
+    RequestTimeoutHandler watch = new RequestTimeoutHandler(limitNanos, onTimeout);
+    pipeline.addFirst(watch.new Bytes());
+    Channels.addBeforeVertx(pipeline, watch.new Messages());
+    return watch;
+  }
+
+  /** Whether no request is arriving or waits for its response. */
+  boolean isIdle() {
+    return !receiving && unanswered == 0;
+  }
+
+  /** When the last request began, or the connection was opened: {@link System#nanoTime}. */
+  long lastStart() {
+    return lastStart;
+  }
+
+  private void started() {
+    receiving = true;
+    lastStart = System.nanoTime();
+    // One timer is shared by all requests in its period; most connections never need a second one.
+    if (check == null) {
+      schedule(limitNanos);
+    }
+  }
+
+  private void schedule(long nanos) {
+    check = bytes.executor().schedule(this::check, nanos, TimeUnit.NANOSECONDS);
+  }
+
+  private void check() {
+    check = null;
+    if (!receiving) {
+      return;
+    }
+    long left = lastStart + limitNanos - System.nanoTime();
+    if (left > 0) {
+      schedule(left);
+      return;
+    }
+    onTimeout.run();
+    bytes
+        .writeAndFlush(Unpooled.wrappedBuffer(response()))
+        .addListener(ChannelFutureListener.CLOSE);
+  }
+
+  private static byte[] response() {
+    HttpError timeout =
+        HttpError.because(ErrorCode.REQUEST_TIMEOUT, "the request took too long to arrive");
+    String body = timeout.toJson().toString();
+    return ("HTTP/1.1 408 Request Timeout\r\nconnection: close\r\nx-request-id: "
+            + RequestId.create()
+            + "\r\n"
+            + "content-type: application/problem+json\r\ncontent-length: "
+            + body.length()
+            + "\r\n\r\n"
+            + body)
+        .getBytes(StandardCharsets.US_ASCII);
+  }
+
+  /** The handler before the decoder; it sees raw bytes. */
+  private final class Bytes extends ChannelInboundHandlerAdapter {
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+      bytes = context;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+      if (!receiving) {
+        started();
+      }
+      context.fireChannelRead(message);
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+      if (check != null) {
+        check.cancel(false);
+      }
+      context.fireChannelInactive();
+    }
+  }
+
+  /** The handler after the decoder; it sees requests and responses. */
+  private final class Messages extends ChannelDuplexHandler {
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+      if (message instanceof LastHttpContent) {
+        receiving = false;
+        unanswered++;
+      }
+      context.fireChannelRead(message);
+    }
+
+    @Override
+    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+      if (message instanceof LastHttpContent && !isContinue(message)) {
+        unanswered--;
+      }
+      context.write(message, promise);
+    }
+
+    /** "100 Continue" is an interim response: the final one follows. */
+    private static boolean isContinue(Object message) {
+      return message instanceof HttpResponse response
+          && response.status().equals(HttpResponseStatus.CONTINUE);
+    }
+  }
+}

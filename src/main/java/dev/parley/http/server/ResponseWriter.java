@@ -1,0 +1,189 @@
+package dev.parley.http.server;
+
+import dev.parley.netty.Channels;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+
+/**
+ * Writes every response of one event loop, with the headers that all of them have. Closes the
+ * connection if a long request body is still arriving.
+ */
+public final class ResponseWriter {
+
+  private static final CharSequence CLOSE = HttpHeaders.createOptimized("close");
+  private static final CharSequence NO_SNIFF_NAME =
+      HttpHeaders.createOptimized("x-content-type-options");
+  private static final CharSequence NO_SNIFF = HttpHeaders.createOptimized("nosniff");
+
+  private static final CharSequence REFERRER_NAME = HttpHeaders.createOptimized("referrer-policy");
+  private static final CharSequence NO_REFERRER = HttpHeaders.createOptimized("no-referrer");
+  private static final CharSequence POLICY_NAME =
+      HttpHeaders.createOptimized("content-security-policy");
+
+  /** The default policy: no response can access the web client's storage, even if run as a page. */
+  private static final CharSequence SANDBOX = HttpHeaders.createOptimized("sandbox");
+
+  /**
+   * Long responses are sent in pieces: the network stack copies what it sends, so a slow client
+   * costs one piece and not the whole response.
+   */
+  private static final int PIECE_BYTES = 64 * 1024;
+
+  /** How long an unwanted body is read and dropped, so that its sender gets to see the response. */
+  private static final long LINGER_MS = 1_000;
+
+  private static final int LINGER_BYTES = 1024 * 1024;
+
+  private final Vertx vertx;
+  private final Cors cors;
+  private final int drainBytes;
+  private final InstantSource clock;
+  private long dateSecond = -1;
+  private CharSequence date;
+
+  /**
+   * @param drainBytes the longest unread body for which a connection is kept
+   */
+  public ResponseWriter(Vertx vertx, Cors cors, int drainBytes, InstantSource clock) {
+    this.vertx = vertx;
+    this.cors = cors;
+    this.drainBytes = drainBytes;
+    this.clock = clock;
+  }
+
+  /**
+   * Responds to a request.
+   *
+   * @param content null for none
+   * @param memory released when the client has received the response, null for none
+   */
+  void write(HttpServerRequest request, int status, Buffer content, MemoryBudget.Lease memory) {
+    HttpServerResponse response = request.response();
+    if (response.ended() || response.closed()) {
+      release(memory);
+      return;
+    }
+    putHead(request, status);
+    if (mustClose(request)) {
+      response.putHeader(HttpHeaders.CONNECTION, CLOSE);
+      send(request, content, memory);
+      closeLater(request);
+      return;
+    }
+    send(request, content, memory);
+  }
+
+  /** Prepares a response of unknown length. Its first write sends the head. */
+  void begin(HttpServerRequest request, int status) {
+    putHead(request, status);
+    request.response().setChunked(true);
+  }
+
+  private void putHead(HttpServerRequest request, int status) {
+    HttpServerResponse response = request.response();
+    response.setStatusCode(status).putHeader(HttpHeaders.DATE, date());
+    response.putHeader(NO_SNIFF_NAME, NO_SNIFF).putHeader(REFERRER_NAME, NO_REFERRER);
+    if (!response.headers().contains(POLICY_NAME)) {
+      response.putHeader(POLICY_NAME, SANDBOX);
+    }
+    cors.allow(request, response);
+  }
+
+  private static void send(HttpServerRequest request, Buffer content, MemoryBudget.Lease memory) {
+    HttpServerResponse response = request.response();
+    Future<Void> sent;
+    if (content == null) {
+      sent = response.end();
+    } else if (HttpMethod.HEAD.equals(request.method())) {
+      response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(content.length()));
+      sent = response.end();
+    } else {
+      if (memory != null) {
+        memory.resize(content.length());
+        memory.startTransfer(() -> Channels.abort(request.connection()));
+      }
+      if (content.length() > PIECE_BYTES) {
+        response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(content.length()));
+        sendFrom(0, response, content, memory);
+        return;
+      }
+      sent = response.end(content);
+    }
+    if (memory != null) {
+      sent.onComplete(taken -> memory.release());
+    }
+  }
+
+  private static void sendFrom(
+      int start, HttpServerResponse response, Buffer content, MemoryBudget.Lease memory) {
+    int end = start + PIECE_BYTES;
+    if (end >= content.length()) {
+      response.end(content.slice(start, content.length())).onComplete(taken -> release(memory));
+      return;
+    }
+    response
+        .write(content.slice(start, end))
+        .onComplete(
+            taken -> {
+              if (taken.failed()) {
+                release(memory);
+                return;
+              }
+              if (memory != null) {
+                memory.progress();
+              }
+              sendFrom(end, response, content, memory);
+            });
+  }
+
+  private static void release(MemoryBudget.Lease memory) {
+    if (memory != null) {
+      memory.release();
+    }
+  }
+
+  /** Whether the unread rest of the body is too long to drain just to keep the connection. */
+  private boolean mustClose(HttpServerRequest request) {
+    if (request.isEnded()) {
+      return false;
+    }
+    return request.headers().contains(HttpHeaders.TRANSFER_ENCODING)
+        || BodyReader.declaredLength(request) > drainBytes;
+  }
+
+  private void closeLater(HttpServerRequest request) {
+    HttpConnection connection = request.connection();
+    int[] dropped = new int[1];
+    request.handler(
+        chunk -> {
+          dropped[0] += chunk.length();
+          if (dropped[0] > LINGER_BYTES) {
+            connection.close();
+          }
+        });
+    request.exceptionHandler(gone -> {});
+    vertx.setTimer(LINGER_MS, late -> connection.close());
+  }
+
+  private CharSequence date() {
+    long second = clock.millis() / 1_000;
+    if (second != dateSecond) {
+      dateSecond = second;
+      date =
+          HttpHeaders.createOptimized(
+              DateTimeFormatter.RFC_1123_DATE_TIME.format(
+                  Instant.ofEpochSecond(second).atOffset(ZoneOffset.UTC)));
+    }
+    return date;
+  }
+}
