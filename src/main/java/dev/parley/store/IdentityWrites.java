@@ -32,7 +32,7 @@ final class IdentityWrites {
   }
 
   Outcome apply(Identity identity, Source source) throws RocksDBException {
-    batch.settle(identity.key());
+    batch.flushIfTouched(identity.key());
     Identity held = held(identity);
     if (held != null && !clock.isAhead(held.hlc()) && !isPreferred(identity, held, source)) {
       return Outcome.known(identity.key(), held.hlc());

@@ -41,7 +41,7 @@ final class MessageWrites {
   }
 
   Outcome apply(Message message, Source source) throws RocksDBException {
-    batch.settle(message.key());
+    batch.flushIfTouched(message.key());
     byte[] seen = database.get(Column.SEEN_MSG, message.key().view());
     if (seen != null) {
       return applyKnown(message, IndexEntry.of(seen), source);
@@ -59,7 +59,7 @@ final class MessageWrites {
     if (message.kind() == ChatKind.DM) {
       return true;
     }
-    batch.settle(message.chat());
+    batch.flushIfTouched(message.chat());
     return Visibility.isVisible(database, message);
   }
 
@@ -81,7 +81,7 @@ final class MessageWrites {
     if (message.kind() == ChatKind.DM) {
       return null;
     }
-    batch.settle(message.chat());
+    batch.flushIfTouched(message.chat());
     Group group = groups.group(message.chat());
     if (group == null || group.kind() != message.kind()) {
       return Refusal.NOT_MEMBER;

@@ -52,7 +52,7 @@ final class ReadMarkWrites {
   }
 
   Outcome apply(ReadMark mark, Source source) throws RocksDBException {
-    batch.settle(mark.key());
+    batch.flushIfTouched(mark.key());
     byte[] place = Keys.readMark(mark.author(), mark.chat());
     ReadMark held = held(place);
     if (source == Source.LOCAL && !mark.isWithin(clock.nextMs())) {
@@ -124,7 +124,7 @@ final class ReadMarkWrites {
 
   /** Whether the user may read the chat. Unknown ids are dialogs, which need no permission. */
   private boolean mayRead(ReadMark mark) throws RocksDBException {
-    batch.settle(mark.chat());
+    batch.flushIfTouched(mark.chat());
     return groups.group(mark.chat()) == null
         || groups.member(mark.chat(), mark.author()).isMember();
   }

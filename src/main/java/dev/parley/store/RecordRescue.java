@@ -49,11 +49,12 @@ final class RecordRescue implements Rescue {
     this(database, SyncIndex.open(database), new RecentMessagesCache());
   }
 
-  RecordRescue(Database database, SyncIndex index, RecentMessagesCache tails) {
+  RecordRescue(Database database, SyncIndex index, RecentMessagesCache recentMessages) {
     this.trees = index.trees();
     // Nothing expires here. The node deletes old messages itself, when its time is confirmed.
     Retention keepAll = Retention.unlimited(database);
-    writes = new RecordWrites(database, index, tails, new HybridClock(() -> LATEST), keepAll);
+    writes =
+        new RecordWrites(database, index, recentMessages, new HybridClock(() -> LATEST), keepAll);
   }
 
   @Override

@@ -27,7 +27,7 @@ public final class RecordWrites implements AutoCloseable {
   private static final long UNTIL_STAMPED_MS = 1_000;
 
   private final Batch batch;
-  private final RecentMessagesCache tails;
+  private final RecentMessagesCache recentMessages;
   private final HybridClock clock;
   private final Retention retention;
   private final InboxRows inbox;
@@ -39,11 +39,11 @@ public final class RecordWrites implements AutoCloseable {
   RecordWrites(
       Database database,
       SyncIndex index,
-      RecentMessagesCache tails,
+      RecentMessagesCache recentMessages,
       HybridClock clock,
       Retention retention) {
-    this.batch = new Batch(database, index, tails);
-    this.tails = tails;
+    this.batch = new Batch(database, index, recentMessages);
+    this.recentMessages = recentMessages;
     this.clock = clock;
     this.retention = retention;
     inbox = new InboxRows(database, batch);
@@ -112,7 +112,7 @@ public final class RecordWrites implements AutoCloseable {
   public int expire(int limit) throws RocksDBException {
     Retention.Expired expired = retention.expire(batch, inbox, limit);
     batch.write();
-    expired.chats().forEach(tails::forget);
+    expired.chats().forEach(recentMessages::forget);
     retention.storeTime();
     return expired.count();
   }

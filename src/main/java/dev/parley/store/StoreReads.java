@@ -59,7 +59,7 @@ public final class StoreReads {
   StoreReads(
       Database database,
       MerkleTrees trees,
-      RecentMessagesCache tails,
+      RecentMessagesCache recentMessages,
       AtomicInteger queued,
       StoreHealth health) {
     this.database = database;
@@ -70,7 +70,7 @@ public final class StoreReads {
     positions = new ReadPositions(database);
     NodeIdCache origins = new NodeIdCache();
     messages = new MessageReads(database, groups, origins);
-    inbox = new InboxReads(database, groups, origins, tails);
+    inbox = new InboxReads(database, groups, origins, recentMessages);
   }
 
   public Object answer(Query query) {

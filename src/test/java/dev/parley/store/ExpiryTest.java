@@ -93,8 +93,8 @@ class ExpiryTest {
     assertThat(store.inbox(user(1))).hasSize(2);
     store.nowMs = LATER;
     store.writes.expire(EVERYTHING);
-    assertThat(store.tails.ifKnown(Ids.dmChat(user(0), user(1)))).isNull();
-    assertThat(store.tails.ifKnown(Ids.dmChat(user(1), user(2)))).isNotNull();
+    assertThat(store.recentMessages.ifKnown(Ids.dmChat(user(0), user(1)))).isNull();
+    assertThat(store.recentMessages.ifKnown(Ids.dmChat(user(1), user(2)))).isNotNull();
   }
 
   @Test
@@ -112,7 +112,7 @@ class ExpiryTest {
   void the_deletions_of_a_failed_write_are_repeated() throws RocksDBException {
     write(3, 1, OLD, SMALL);
     store.nowMs = LATER;
-    try (Batch lost = new Batch(store.database, store.index, store.tails)) {
+    try (Batch lost = new Batch(store.database, store.index, store.recentMessages)) {
       store.retention.expire(lost, new InboxRows(store.database, lost), 2);
     }
     store.writes.reset();

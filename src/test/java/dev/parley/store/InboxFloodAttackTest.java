@@ -246,7 +246,7 @@ class InboxFloodAttackTest {
   /** What RocksDB counts while the first page is read. */
   private long counted(Address user, int limit, ToLongFunction<PerfContext> counter) {
     RocksDB rocks = store.database.rocks();
-    store.tails.forgetAll();
+    store.recentMessages.forgetAll();
     try {
       rocks.setPerfLevel(PerfLevel.ENABLE_COUNT);
       rocks.getPerfContext().reset();

@@ -44,7 +44,8 @@ public final class RunningStore {
     StoreHealth health = new StoreHealth();
     verticle = new WriterVerticle(options, addresses, store.database, store.writes, queued, health);
     writer = await(vertx.deployVerticle(verticle, worker(addresses.writer())));
-    StoreReads reads = new StoreReads(store.database, store.trees, store.tails, queued, health);
+    StoreReads reads =
+        new StoreReads(store.database, store.trees, store.recentMessages, queued, health);
     ReaderVerticle reader = new ReaderVerticle(addresses, reads, store.sync);
     await(vertx.deployVerticle(reader, worker(addresses.reader())));
     EventVerticle events = new EventVerticle(addresses, store.database);

@@ -52,7 +52,7 @@ public final class TestStore implements AutoCloseable {
   public final MerkleTrees trees;
   public final SyncIndex index;
   final HybridClock clock;
-  final RecentMessagesCache tails = new RecentMessagesCache();
+  final RecentMessagesCache recentMessages = new RecentMessagesCache();
   public final RecordWrites writes;
   public final StoreReads reads;
   final SyncReads sync;
@@ -93,11 +93,15 @@ public final class TestStore implements AutoCloseable {
             Hlc.physicalMs(Keys.newest(database, Domain.MESSAGES, Long.MAX_VALUE)),
             health.warnings());
     retention = new Retention(database, options.retention(), expiryClock);
-    writes = new RecordWrites(database, index, tails, clock, retention);
+    writes = new RecordWrites(database, index, recentMessages, clock, retention);
     sync = new SyncReads(database, index, retention::cutoffMs, clock);
     reads =
         new StoreReads(
-            database, trees, tails, new java.util.concurrent.atomic.AtomicInteger(), health);
+            database,
+            trees,
+            recentMessages,
+            new java.util.concurrent.atomic.AtomicInteger(),
+            health);
   }
 
   /** Sets the wall clock ahead, or back if negative. */

@@ -186,17 +186,16 @@ final class EventFeed {
     Map<Role, List<Subscriber>> told = new HashMap<>();
     for (Subscriber subscriber : candidates) {
       if (reads.concerns(event, arrival, subscriber)) {
-        Role standing = reads.standing(event, subscriber);
-        if (subscriber.isFirstDelivery(event, standing)) {
-          told.computeIfAbsent(standing, absent -> new ArrayList<>()).add(subscriber);
+        Role role = reads.roleOf(event, subscriber);
+        if (subscriber.isFirstDelivery(event, role)) {
+          told.computeIfAbsent(role, absent -> new ArrayList<>()).add(subscriber);
         }
       }
     }
-    told.forEach(
-        (standing, users) -> registry.enqueue(EventReads.withStanding(event, standing), users));
+    told.forEach((role, users) -> registry.enqueue(EventReads.withRole(event, role), users));
     if (event.record() instanceof MemberOp op) {
       for (Subscriber subscriber : List.copyOf(registry.find(arrival.tag()))) {
-        registry.member(subscriber, op.chat(), reads.standing(event, subscriber) != null);
+        registry.member(subscriber, op.chat(), reads.roleOf(event, subscriber) != null);
       }
     } else if (event.record() instanceof ReadMark mark && event.kind() != ChatKind.DM) {
       // The author is a member. If strangers sent many requests, this group may have been left out.

@@ -69,8 +69,8 @@ final class EventReads {
     if (event == null || !concerns(event, arrival, subscriber)) {
       return null;
     }
-    Role standing = standing(event, subscriber);
-    return subscriber.isFirstDelivery(event, standing) ? withStanding(event, standing) : null;
+    Role role = roleOf(event, subscriber);
+    return subscriber.isFirstDelivery(event, role) ? withRole(event, role) : null;
   }
 
   /** Whether the event really concerns a subscriber who was found by a tag of the arrival. */
@@ -95,14 +95,14 @@ final class EventReads {
   }
 
   /** The user's current role in the group of an op; null for non-members and for other events. */
-  Role standing(Event event, Subscriber subscriber) {
+  Role roleOf(Event event, Subscriber subscriber) {
     return event.record() instanceof MemberOp op ? groups.role(op.chat(), subscriber.user()) : null;
   }
 
-  static Event withStanding(Event event, Role standing) {
-    return standing == null
+  static Event withRole(Event event, Role role) {
+    return role == null
         ? event
-        : new Event(event.cursor(), event.record(), event.kind(), event.peer(), standing);
+        : new Event(event.cursor(), event.record(), event.kind(), event.peer(), role);
   }
 
   private Event message(Arrival arrival, IndexEntry entry) {

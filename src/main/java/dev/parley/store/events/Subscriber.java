@@ -19,7 +19,7 @@ final class Subscriber {
   private final Set<Hash> groups;
   private final List<Stream> streams = new ArrayList<>();
   private Hash lastOp;
-  private Role lastStanding;
+  private Role lastRole;
 
   /**
    * @param groups the groups of which the user is a member
@@ -42,13 +42,13 @@ final class Subscriber {
   }
 
   /** Filters duplicates: false if the user has just received the same op with the same role. */
-  boolean isFirstDelivery(Event event, Role standing) {
+  boolean isFirstDelivery(Event event, Role role) {
     if (!(event.record() instanceof MemberOp op)) {
       return true;
     }
-    boolean duplicate = op.key().equals(lastOp) && standing == lastStanding;
+    boolean duplicate = op.key().equals(lastOp) && role == lastRole;
     lastOp = op.key();
-    lastStanding = standing;
+    lastRole = role;
     return !duplicate;
   }
 }

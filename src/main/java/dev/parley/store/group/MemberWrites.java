@@ -99,14 +99,14 @@ public final class MemberWrites {
   }
 
   public Outcome apply(MemberOp op, Source source) throws RocksDBException {
-    batch.settle(op.key());
+    batch.flushIfTouched(op.key());
     byte[] seen = database.get(Column.SEEN_MEMBER, op.key().view());
     if (seen != null) {
       return source == Source.REPLICA
           ? applyKnown(op, IndexEntry.of(seen))
           : ifApplied(op, Outcome.known(op.key(), IndexEntry.of(seen).hlc()));
     }
-    batch.settle(op.chat());
+    batch.flushIfTouched(op.chat());
     MemberOp stamped = op;
     if (source != Source.REPLICA) {
       stamped = op.stamped(clock.tick());
@@ -132,7 +132,7 @@ public final class MemberWrites {
   /** The outcome for a client's op that is stored: {@code success} only if it has taken effect. */
   private Outcome ifApplied(MemberOp op, Outcome success) throws RocksDBException {
     Hash chat = op.chat();
-    batch.settle(chat);
+    batch.flushIfTouched(chat);
     OpPlace place = groups.place(chat, op.key());
     if (place != null && place.listed() && !halfWritten.contains(chat)) {
       return leavesTargetIn(op, place) ? Outcome.refused(op.key(), Refusal.STALE_PREV) : success;
@@ -168,7 +168,7 @@ public final class MemberWrites {
   }
 
   public boolean isStored(MemberOp op) throws RocksDBException {
-    batch.settle(op.key());
+    batch.flushIfTouched(op.key());
     return database.get(Column.SEEN_MEMBER, op.key().view()) != null;
   }
 

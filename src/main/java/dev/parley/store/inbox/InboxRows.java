@@ -45,7 +45,7 @@ public final class InboxRows {
   }
 
   private void accept(Address user, Hash chat, boolean maybeGroup) throws RocksDBException {
-    batch.settle(subject(user, chat));
+    batch.flushIfTouched(subject(user, chat));
     accepted.add(user, chat);
     // The id may belong to a dialog, even if the user signed another kind of chat.
     long latest = dialogs.latest(chat);

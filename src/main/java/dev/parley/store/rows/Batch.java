@@ -16,7 +16,7 @@ import org.rocksdb.WriteBatch;
  * Collects an atomic write: rows, changes of Merkle trees and digests, and records to announce.
  *
  * <p>Reads don't see the rows of the batch. So before a record is applied that depends on an
- * earlier one of the same batch, {@link #settle} writes the batch.
+ * earlier one of the same batch, {@link #flushIfTouched} writes the batch.
  */
 public final class Batch implements AutoCloseable {
 
@@ -27,7 +27,7 @@ public final class Batch implements AutoCloseable {
 
   private final Database database;
   private final SyncIndex index;
-  private final RecentMessagesCache tails;
+  private final RecentMessagesCache recentMessages;
   private final ArrivalLog arrivals;
   private final WriteBatch rows = new WriteBatch();
   private final Set<Bytes> touched = new HashSet<>();
@@ -36,10 +36,10 @@ public final class Batch implements AutoCloseable {
   private List<SignedRecord> committing = new ArrayList<>();
   private List<SignedRecord> committed = new ArrayList<>();
 
-  public Batch(Database database, SyncIndex index, RecentMessagesCache tails) {
+  public Batch(Database database, SyncIndex index, RecentMessagesCache recentMessages) {
     this.database = database;
     this.index = index;
-    this.tails = tails;
+    this.recentMessages = recentMessages;
     this.arrivals = new ArrivalLog(database);
   }
 
@@ -49,7 +49,7 @@ public final class Batch implements AutoCloseable {
   }
 
   /** Writes the batch if it changes {@code subject}, so that reads see the changes. */
-  public void settle(Bytes subject) throws RocksDBException {
+  public void flushIfTouched(Bytes subject) throws RocksDBException {
     if (touched.contains(subject)) {
       write();
     }
@@ -121,7 +121,7 @@ public final class Batch implements AutoCloseable {
       completion.complete();
       if (rows.count() > 0) {
         index.write(rows, changes);
-        tails.forget(committing);
+        recentMessages.forget(committing);
         committed.addAll(committing);
       }
     } finally {
@@ -139,7 +139,7 @@ public final class Batch implements AutoCloseable {
 
   /** Invalidates the cached recent messages of a chat, because their visibility has changed. */
   public void forgetMessages(Hash chat) {
-    tails.forget(chat);
+    recentMessages.forget(chat);
   }
 
   /** The records written since the last call. */

@@ -66,7 +66,7 @@ public final class RangeDigests {
   }
 
   /** Notes that the saved rows reflect all changes. */
-  void markSaved() {
+  private void markSaved() {
     changed = new ConcurrentSkipListSet<>();
   }
 
