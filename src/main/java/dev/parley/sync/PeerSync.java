@@ -107,9 +107,11 @@ final class PeerSync {
     return last(domain).waits() == WAITS_BEFORE_PUSH;
   }
 
-  /** Whether sessions must use version 1. */
-  boolean needsTrees() {
-    return needsTrees;
+  /** The versions of the protocol to offer, the preferred one first. */
+  String[] versions() {
+    return needsTrees
+        ? new String[] {SyncProtocol.TREES}
+        : new String[] {SyncProtocol.RANGES, SyncProtocol.TREES};
   }
 
   /** Whether this node chose the peer. Anybody can make a node a peer by dialling it. */

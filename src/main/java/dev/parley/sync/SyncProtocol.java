@@ -136,14 +136,9 @@ final class SyncProtocol {
             .anyMatch(protocol -> RANGES.equals(protocol) || TREES.equals(protocol));
   }
 
-  /** Opens a stream in the highest version that both nodes support. */
-  Future<StreamChannel> open(PeerId peer) {
-    return host.open(peer, RANGES, TREES).map(stream -> new StreamChannel(stream, host.loop()));
-  }
-
-  /** Opens a stream in version 1. */
-  Future<StreamChannel> openTrees(PeerId peer) {
-    return host.open(peer, TREES).map(stream -> new StreamChannel(stream, host.loop()));
+  /** Opens a stream in the first of these versions that the peer supports. */
+  Future<StreamChannel> open(PeerId peer, String... versions) {
+    return host.open(peer, versions).map(stream -> new StreamChannel(stream, host.loop()));
   }
 
   /** Prepares the comparison of a domain, in the version of the stream. */

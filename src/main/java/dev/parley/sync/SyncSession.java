@@ -100,7 +100,7 @@ final class SyncSession implements SessionStats.Listener {
     if (channel != null) {
       return Future.succeededFuture(channel);
     }
-    return peer.needsTrees() ? protocol.openTrees(peer.peer()) : protocol.open(peer.peer());
+    return protocol.open(peer.peer(), peer.versions());
   }
 
   private Future<Void> compare(SyncProtocol protocol, StreamChannel opened, Domain domain) {

@@ -23,6 +23,7 @@ import dev.parley.protocol.Role;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.store.inbox.InboxKeys;
 import dev.parley.store.rows.Column;
+import dev.parley.store.rows.RecentMessagesCache;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -246,11 +247,11 @@ class InboxFloodAttackTest {
   /** What RocksDB counts while the first page is read. */
   private long counted(Address user, int limit, ToLongFunction<PerfContext> counter) {
     RocksDB rocks = store.database.rocks();
-    store.recentMessages.forgetAll();
+    StoreReads uncached = store.readsWith(new RecentMessagesCache());
     try {
       rocks.setPerfLevel(PerfLevel.ENABLE_COUNT);
       rocks.getPerfContext().reset();
-      page(user, InboxFilter.ALL, limit, null);
+      uncached.answer(new Query.Conversations(user, InboxFilter.ALL, limit, null));
       return counter.applyAsLong(rocks.getPerfContext());
     } finally {
       rocks.setPerfLevel(PerfLevel.DISABLE);

@@ -41,6 +41,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
@@ -95,13 +96,11 @@ public final class TestStore implements AutoCloseable {
     retention = new Retention(database, options.retention(), expiryClock);
     writes = new RecordWrites(database, index, recentMessages, clock, retention);
     sync = new SyncReads(database, index, retention::cutoffMs, clock);
-    reads =
-        new StoreReads(
-            database,
-            trees,
-            recentMessages,
-            new java.util.concurrent.atomic.AtomicInteger(),
-            health);
+    reads = readsWith(recentMessages);
+  }
+
+  StoreReads readsWith(RecentMessagesCache cache) {
+    return new StoreReads(database, trees, cache, new AtomicInteger(), health);
   }
 
   /** Sets the wall clock ahead, or back if negative. */

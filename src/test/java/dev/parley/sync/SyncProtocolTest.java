@@ -179,7 +179,7 @@ class SyncProtocolTest {
 
   private Future<SyncReport> compare() {
     return annSync
-        .open(bobHost.peerId())
+        .open(bobHost.peerId(), SyncProtocol.RANGES, SyncProtocol.TREES)
         .compose(
             channel ->
                 annSync

@@ -54,10 +54,6 @@ public final class RecentMessagesCache {
     cache.invalidate(chat);
   }
 
-  public void forgetAll() {
-    cache.invalidateAll();
-  }
-
   private static int weight(Preview last) {
     return ENTRY_BYTES + (last == null ? 0 : last.contentBytes());
   }
