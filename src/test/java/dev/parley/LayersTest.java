@@ -133,11 +133,23 @@ class LayersTest {
   }
 
   @Test
-  void base_and_protocol_need_only_the_jdk() {
+  void base_needs_only_the_jdk() {
     noClasses()
-        .that(resideInAnyPackage(BASE, inside("protocol")))
+        .that(resideInAPackage(BASE))
         .should()
-        .dependOnClassesThat(notIn("java..", BASE, inside("protocol")))
+        .dependOnClassesThat(notIn("java..", BASE))
+        .check(classes);
+  }
+
+  /** Not databind: loading it would slow down the start of every command. */
+  @Test
+  void protocol_needs_only_the_jdk_and_the_streaming_api_of_jackson() {
+    String core = "com.fasterxml.jackson.core..";
+    String cbor = "com.fasterxml.jackson.dataformat.cbor";
+    noClasses()
+        .that(resideInAPackage(inside("protocol")))
+        .should()
+        .dependOnClassesThat(notIn("java..", BASE, inside("protocol"), core, cbor))
         .check(classes);
   }
 

@@ -2,14 +2,14 @@ package dev.parley.gossip;
 
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.CborInput;
+import dev.parley.protocol.CborOutput;
 import dev.parley.protocol.CborReader;
-import dev.parley.protocol.CborWriter;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,10 +27,6 @@ final class GossipCodec {
    */
   static final int MAX_RECORDS = 4_096;
 
-  private static final int MAX_VARIANT = 64;
-  private static final byte[][] QUERY = names("id", "domain", "keys");
-  private static final byte[][] RESPONSE = names("id", "domain", "records");
-
   private GossipCodec() {}
 
   /** Encodes one record. */
@@ -43,156 +39,136 @@ final class GossipCodec {
           case READS -> "ReadProgress";
         };
     byte[] encoded = RecordCodec.encode(record);
-    return new CborWriter(encoded.length + 32).map(1).text(variant).raw(encoded).toArray();
+    return new CborOutput(encoded.length + 32).map(1).key(variant).toArray(List.of(encoded));
   }
 
   /** Encodes a batch of encoded records; only messages and membership operations have batches. */
   static byte[] encodeBatch(Domain domain, List<byte[]> records) {
     String variant = domain == Domain.MESSAGES ? "PutMessageBatch" : "MembershipOpBatch";
     int size = records.stream().mapToInt(record -> record.length).sum();
-    return raw(new CborWriter(size + 32).map(1).text(variant), records).toArray();
+    return new CborOutput(size + 32).map(1).key(variant).array(records.size()).toArray(records);
   }
 
   static byte[] encode(GossipMessage.Query query) {
-    CborWriter out = new CborWriter(64 + query.keys().size() * 34).map(1).text("Query").map(3);
-    out.text(QUERY[0]).bytes(query.id());
-    out.text(QUERY[1]).uint(query.domain().ordinal());
-    out.text(QUERY[2]).array(query.keys().size());
-    query.keys().forEach(out::bytes);
-    return out.toArray();
+    CborOutput out = new CborOutput(64 + query.keys().size() * 34).map(1).key("Query").map(3);
+    out.key("id").bytes(query.id()).key("domain").uint(query.domain().ordinal());
+    return out.key("keys").array(query.keys(), out::bytes).toArray();
   }
 
   static byte[] encodeResponse(Bytes id, Domain domain, List<byte[]> records) {
-    CborWriter out = new CborWriter(1024).map(1).text("QueryResponse").map(3);
-    out.text(RESPONSE[0]).bytes(id).text(RESPONSE[1]).uint(domain.ordinal());
-    out.text(RESPONSE[2]).array(records.size());
-    records.forEach(out::bytes);
-    return out.toArray();
-  }
-
-  private static CborWriter raw(CborWriter out, List<byte[]> records) {
-    out.array(records.size());
-    records.forEach(out::raw);
-    return out;
+    CborOutput out = new CborOutput(1024).map(1).key("QueryResponse").map(3);
+    out.key("id").bytes(id).key("domain").uint(domain.ordinal());
+    return out.key("records").array(records, out::bytes).toArray();
   }
 
   /** Reads a message. */
   static GossipMessage decode(byte[] encoded) {
-    CborReader in = new CborReader(encoded);
-    if (in.map() != 1) {
-      throw new Malformed("gossip", "is not a map of one entry");
+    try (CborInput in = new CborInput(encoded)) {
+      if (in.map() != 1) {
+        throw new Malformed("gossip", "is not a map of one entry");
+      }
+      GossipMessage message = read(in.key(), in);
+      in.end();
+      return message;
     }
-    String variant = in.text(MAX_VARIANT);
-    GossipMessage message =
-        switch (variant) {
-          case "PutMessage" -> one(Domain.MESSAGES, in);
-          case "PutMessageBatch" -> batch(Domain.MESSAGES, in);
-          case "MembershipOp" -> one(Domain.MEMBERS, in);
-          case "MembershipOpBatch" -> batch(Domain.MEMBERS, in);
-          case "PutIdentity" -> one(Domain.IDENTITY, in);
-          case "ReadProgress" -> one(Domain.READS, in);
-          case "Query" -> query(in);
-          case "QueryResponse" -> response(in);
-          default -> {
-            in.skip();
-            yield new GossipMessage.Ignored(variant);
-          }
-        };
-    in.end();
-    return message;
+  }
+
+  private static GossipMessage read(String variant, CborInput in) {
+    return switch (variant) {
+      case "PutMessage" -> one(Domain.MESSAGES, in.rest());
+      case "PutMessageBatch" -> batch(Domain.MESSAGES, in);
+      case "MembershipOp" -> one(Domain.MEMBERS, in.rest());
+      case "MembershipOpBatch" -> batch(Domain.MEMBERS, in);
+      case "PutIdentity" -> one(Domain.IDENTITY, in.rest());
+      case "ReadProgress" -> one(Domain.READS, in.rest());
+      case "Query" -> query(Lookup.read(in, "keys", Hash.LENGTH));
+      case "QueryResponse" -> response(Lookup.read(in, "records", Limits.RECORD_BYTES));
+      default -> {
+        in.rest().skip();
+        yield new GossipMessage.Ignored(variant);
+      }
+    };
   }
 
   private static GossipMessage one(Domain domain, CborReader in) {
     return new GossipMessage.Records(domain, List.of(RecordCodec.read(domain, in)));
   }
 
-  private static GossipMessage batch(Domain domain, CborReader in) {
-    int count = count(in, MAX_RECORDS);
+  private static GossipMessage batch(Domain domain, CborInput in) {
+    int count = in.array();
+    require(count > 0 && count <= MAX_RECORDS);
     List<SignedRecord> records = new ArrayList<>(Math.min(count, 64));
+    CborReader rest = in.rest();
     for (int i = 0; i < count; i++) {
-      records.add(RecordCodec.read(domain, in));
+      records.add(RecordCodec.read(domain, rest));
     }
     return new GossipMessage.Records(domain, records);
   }
 
-  private static GossipMessage query(CborReader in) {
-    byte[] id = null;
-    Domain domain = null;
-    List<Hash> keys = null;
-    int entries = in.map();
-    for (int i = 0; i < entries; i++) {
-      switch (in.key(QUERY, i)) {
-        case 0 -> id = id(in);
-        case 1 -> domain = domain(in);
-        case 2 -> {
-          int count = count(in, MAX_KEYS);
-          keys = new ArrayList<>(count);
-          for (int k = 0; k < count; k++) {
-            keys.add(Hash.of(in.bytes(Hash.LENGTH)));
-          }
+  private static GossipMessage query(Lookup query) {
+    require(!query.items.isEmpty());
+    List<Hash> keys = query.items.stream().map(Hash::of).toList();
+    return new GossipMessage.Query(query.id, Domain.of(query.domain), keys);
+  }
+
+  private static GossipMessage response(Lookup response) {
+    Domain domain = Domain.of(response.domain);
+    List<SignedRecord> records =
+        response.items.stream().map(record -> RecordCodec.decode(domain, record)).toList();
+    return new GossipMessage.QueryResponse(response.id, domain, records);
+  }
+
+  /**
+   * The fields of a query or of its response.
+   *
+   * @param items the keys or the records
+   */
+  private record Lookup(Bytes id, int domain, List<byte[]> items) {
+
+    static Lookup read(CborInput in, String itemsKey, int maxItemBytes) {
+      byte[] id = null;
+      int domain = -1;
+      List<byte[]> items = null;
+      for (int entries = in.map(); entries > 0; entries--) {
+        String key = in.key();
+        if (key.equals("id")) {
+          requireFirst(id == null, key);
+          id = in.bytes(GossipMessage.Query.ID_LENGTH);
+        } else if (key.equals("domain")) {
+          requireFirst(domain < 0, key);
+          domain = in.uint(255);
+        } else if (key.equals(itemsKey)) {
+          requireFirst(items == null, key);
+          items = items(in, maxItemBytes);
+        } else {
+          in.skip();
         }
-        default -> in.skip();
+      }
+      require(id != null && id.length == GossipMessage.Query.ID_LENGTH);
+      require(domain >= 0 && items != null);
+      return new Lookup(Bytes.of(id), domain, items);
+    }
+
+    private static List<byte[]> items(CborInput in, int maxItemBytes) {
+      int count = in.array();
+      require(count <= MAX_KEYS);
+      List<byte[]> items = new ArrayList<>(count);
+      for (int i = 0; i < count; i++) {
+        items.add(in.bytes(maxItemBytes));
+      }
+      return items;
+    }
+
+    private static void requireFirst(boolean isFirst, String key) {
+      if (!isFirst) {
+        throw new Malformed(key, "is there twice");
       }
     }
-    require(id != null && domain != null && keys != null);
-    return new GossipMessage.Query(Bytes.of(id), domain, keys);
-  }
-
-  private static GossipMessage response(CborReader in) {
-    byte[] id = null;
-    Domain domain = null;
-    List<byte[]> encoded = null;
-    int entries = in.map();
-    for (int i = 0; i < entries; i++) {
-      switch (in.key(RESPONSE, i)) {
-        case 0 -> id = id(in);
-        case 1 -> domain = domain(in);
-        case 2 -> {
-          int count = Math.min(in.array(), MAX_KEYS + 1);
-          require(count <= MAX_KEYS);
-          encoded = new ArrayList<>(Math.min(count, 64));
-          for (int r = 0; r < count; r++) {
-            encoded.add(in.bytes(Limits.RECORD_BYTES));
-          }
-        }
-        default -> in.skip();
-      }
-    }
-    require(id != null && domain != null && encoded != null);
-    List<SignedRecord> records = new ArrayList<>(encoded.size());
-    for (byte[] record : encoded) {
-      records.add(RecordCodec.decode(domain, record));
-    }
-    return new GossipMessage.QueryResponse(Bytes.of(id), domain, records);
-  }
-
-  private static byte[] id(CborReader in) {
-    byte[] id = in.bytes(GossipMessage.Query.ID_LENGTH);
-    require(id.length == GossipMessage.Query.ID_LENGTH);
-    return id;
-  }
-
-  private static Domain domain(CborReader in) {
-    return Domain.values()[in.uint(Domain.values().length - 1)];
-  }
-
-  private static int count(CborReader in, int max) {
-    int count = in.array();
-    require(count > 0 && count <= max);
-    return count;
   }
 
   private static void require(boolean condition) {
     if (!condition) {
       throw new Malformed("gossip", "has fields that are missing or out of bounds");
     }
-  }
-
-  private static byte[][] names(String... names) {
-    byte[][] encoded = new byte[names.length][];
-    for (int i = 0; i < names.length; i++) {
-      encoded[i] = names[i].getBytes(StandardCharsets.US_ASCII);
-    }
-    return encoded;
   }
 }

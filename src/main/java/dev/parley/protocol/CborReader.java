@@ -4,9 +4,13 @@ import dev.parley.base.Malformed;
 import java.util.Arrays;
 
 /**
- * Reads the CBOR subset of the protocol: unsigned integers, byte and text strings, arrays, maps,
- * booleans and null, all of definite length and shortest form. A declared length is compared with
- * the remaining bytes before memory is allocated for it.
+ * Reads signed records: unsigned integers, byte and text strings, arrays, maps, booleans and null,
+ * all of definite length and shortest form. A declared length is compared with the remaining bytes
+ * before memory is allocated for it.
+ *
+ * <p>Jackson cannot do this job. Digests and fingerprints are computed over bytes, but Jackson
+ * accepts many encodings of one value, and decodes texts into Strings without refusing all invalid
+ * UTF-8. For everything else there is {@link CborInput}.
  */
 public final class CborReader {
 
@@ -133,13 +137,10 @@ public final class CborReader {
   }
 
   private void skip(int depth) {
-    if (at >= end) {
-      throw malformed("is truncated");
-    }
-    switch ((in[at] & 0xff) >>> 5) {
+    switch (major()) {
       case UINT -> uint();
-      case BYTES -> skipString(BYTES);
-      case TEXT -> skipString(TEXT);
+      case BYTES -> skipString(BYTES, Integer.MAX_VALUE);
+      case TEXT -> skipString(TEXT, Integer.MAX_VALUE);
       case ARRAY -> skipItems(array(), depth);
       case MAP -> skipItems(2 * map(), depth);
       default -> {
@@ -150,10 +151,42 @@ public final class CborReader {
     }
   }
 
-  private void skipString(int major) {
+  /**
+   * Checks the next item without copying anything, and moves past it; past a map or an array only
+   * to its first entry.
+   *
+   * @param maxLength the longest string
+   */
+  void skipHead(int maxLength) {
+    switch (major()) {
+      case BYTES -> skipString(BYTES, maxLength);
+      case TEXT -> {
+        int length = skipString(TEXT, maxLength);
+        Utf8.check(in, at - length, length, "cbor");
+      }
+      case ARRAY -> array();
+      case MAP -> map();
+      default -> skip();
+    }
+  }
+
+  /** Whether the next item is a text. */
+  boolean isText() {
+    return major() == TEXT;
+  }
+
+  private int major() {
+    if (at >= end) {
+      throw malformed("is truncated");
+    }
+    return (in[at] & 0xff) >>> 5;
+  }
+
+  private int skipString(int major, int maxLength) {
     // Not written with +=, which would read the position before head() moves it.
-    int length = length(major, Integer.MAX_VALUE);
+    int length = length(major, maxLength);
     at += length;
+    return length;
   }
 
   private void skipItems(int items, int depth) {

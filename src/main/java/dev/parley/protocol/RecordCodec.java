@@ -1,47 +1,49 @@
 package dev.parley.protocol;
 
+import com.fasterxml.jackson.core.io.SerializedString;
 import dev.parley.base.Malformed;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Locale;
 
 /** Encodes and decodes records as CBOR, for gossip, sync and the fingerprint. */
 public final class RecordCodec {
 
-  private static final int AUTHOR = 0;
-  private static final int TS = 1;
-  private static final int ORIGIN = 2;
-  private static final int SV = 3;
-  private static final int SIG = 4;
-  private static final int HLC = 5;
-  private static final String[] SIGNED = {"author", "ts", "origin", "sv", "sig", "hlc"};
-
-  private static final byte[][] MESSAGE =
-      names("msg_id", "chat_id", "kind", "peer", "msg_type", "text", "control");
-  private static final byte[][] MEMBER =
-      names("chat_id", "target", "op_type", "role", "kind", "nonce", "title", "prev");
-  private static final byte[][] IDENTITY = names("blob");
-  private static final byte[][] READ = names("chat_id", "position");
+  private static final Layout MESSAGE =
+      new Layout(
+          Field.MSG_ID,
+          Field.CHAT_ID,
+          Field.KIND,
+          Field.PEER,
+          Field.MSG_TYPE,
+          Field.TEXT,
+          Field.CONTROL);
+  private static final Layout MEMBER =
+      new Layout(
+          Field.CHAT_ID,
+          Field.TARGET,
+          Field.OP_TYPE,
+          Field.ROLE,
+          Field.KIND,
+          Field.NONCE,
+          Field.TITLE,
+          Field.PREV);
+  private static final Layout IDENTITY = new Layout(Field.BLOB);
+  private static final Layout READ = new Layout(Field.CHAT_ID, Field.POSITION);
 
   private RecordCodec() {}
 
   /** The canonical encoding. */
   public static byte[] encode(SignedRecord record) {
-    if (record instanceof Message message) {
-      return encodeMessage(message);
-    } else if (record instanceof MemberOp op) {
-      return encodeMember(op);
-    } else if (record instanceof Identity identity) {
-      CborWriter out = new CborWriter(256).map(7);
-      return signed(out.text(IDENTITY[0]).bytes(identity.blob()), IDENTITY, identity.signed());
-    } else {
-      ReadMark mark = (ReadMark) record;
-      CborWriter out = new CborWriter(288).map(8);
-      out.text(READ[0]).bytes(mark.chat()).text(READ[1]).uint(mark.position());
-      return signed(out, READ, mark.signed());
-    }
+    return switch (record.domain()) {
+      case MESSAGES -> encodeMessage((Message) record);
+      case MEMBERS -> encodeMember((MemberOp) record);
+      case IDENTITY -> encodeIdentity((Identity) record);
+      case READS -> encodeReadMark((ReadMark) record);
+    };
   }
 
   private static byte[] encodeMessage(Message message) {
@@ -67,17 +69,19 @@ public final class RecordCodec {
       Bytes control,
       Signed signed) {
     int entries = 11 + (peer == null ? 0 : 1) + (control.isEmpty() ? 0 : 1);
-    CborWriter out = new CborWriter(448 + textUtf8.length + control.length()).map(entries);
-    out.text(MESSAGE[0]).bytes(id).text(MESSAGE[1]).bytes(chat);
-    out.text(MESSAGE[2]).uint(kind.ordinal());
+    CborOutput out = new CborOutput(448 + textUtf8.length + control.length()).map(entries);
+    out.key(Field.MSG_ID.key).bytes(id);
+    out.key(Field.CHAT_ID.key).bytes(chat);
+    out.key(Field.KIND.key).uint(kind.ordinal());
     if (peer != null) {
-      out.text(MESSAGE[3]).bytes(peer);
+      out.key(Field.PEER.key).bytes(peer);
     }
-    out.text(MESSAGE[4]).uint(type).text(MESSAGE[5]).text(textUtf8);
+    out.key(Field.MSG_TYPE.key).uint(type);
+    out.key(Field.TEXT.key).text(textUtf8);
     if (!control.isEmpty()) {
-      out.text(MESSAGE[6]).bytes(control);
+      out.key(Field.CONTROL.key).bytes(control);
     }
-    return signed(out, MESSAGE, signed);
+    return signed(out, signed);
   }
 
   private static byte[] encodeMember(MemberOp op) {
@@ -85,31 +89,45 @@ public final class RecordCodec {
     entries += (op.nonce().isEmpty() ? 0 : 1) + (op.title().isEmpty() ? 0 : 1);
     entries += op.prev().isEmpty() ? 0 : 1;
     int strings = 3 * op.title().length() + (Hash.LENGTH + 2) * op.prev().size();
-    CborWriter out = new CborWriter(352 + strings).map(entries);
-    out.text(MEMBER[0]).bytes(op.chat()).text(MEMBER[1]).bytes(op.target());
-    out.text(MEMBER[2]).uint(op.type().ordinal()).text(MEMBER[3]).uint(op.role().ordinal());
-    out.text(MEMBER[4]).uint(op.kind().ordinal());
+    CborOutput out = new CborOutput(352 + strings).map(entries);
+    out.key(Field.CHAT_ID.key).bytes(op.chat());
+    out.key(Field.TARGET.key).bytes(op.target());
+    out.key(Field.OP_TYPE.key).uint(op.type().ordinal());
+    out.key(Field.ROLE.key).uint(op.role().ordinal());
+    out.key(Field.KIND.key).uint(op.kind().ordinal());
     if (!op.nonce().isEmpty()) {
-      out.text(MEMBER[5]).bytes(op.nonce());
+      out.key(Field.NONCE.key).bytes(op.nonce());
     }
     if (!op.title().isEmpty()) {
-      out.text(MEMBER[6]).text(op.title());
+      out.key(Field.TITLE.key).text(op.title());
     }
     if (!op.prev().isEmpty()) {
-      out.text(MEMBER[7]).array(op.prev().size());
-      op.prev().forEach(out::bytes);
+      out.key(Field.PREV.key).array(op.prev(), out::bytes);
     }
-    return signed(out, MEMBER, op.signed());
+    return signed(out, op.signed());
   }
 
-  private static byte[] signed(CborWriter out, byte[][] names, Signed signed) {
-    int base = names.length - SIGNED.length;
-    out.text(names[base + AUTHOR]).bytes(signed.author());
-    out.text(names[base + TS]).uint(signed.originTs());
-    out.text(names[base + ORIGIN]).bytes(signed.origin());
-    out.text(names[base + SV]).uint(signed.version());
-    out.text(names[base + SIG]).bytes(signed.signature());
-    return out.text(names[base + HLC]).uint(signed.hlc()).toArray();
+  private static byte[] encodeIdentity(Identity identity) {
+    CborOutput out = new CborOutput(384).map(7);
+    out.key(Field.BLOB.key).bytes(identity.blob());
+    return signed(out, identity.signed());
+  }
+
+  private static byte[] encodeReadMark(ReadMark mark) {
+    CborOutput out = new CborOutput(288).map(8);
+    out.key(Field.CHAT_ID.key).bytes(mark.chat());
+    out.key(Field.POSITION.key).uint(mark.position());
+    return signed(out, mark.signed());
+  }
+
+  /** Writes the six fields with which every record ends. */
+  private static byte[] signed(CborOutput out, Signed signed) {
+    out.key(Field.AUTHOR.key).bytes(signed.author());
+    out.key(Field.TS.key).uint(signed.originTs());
+    out.key(Field.ORIGIN.key).bytes(signed.origin());
+    out.key(Field.SV.key).uint(signed.version());
+    out.key(Field.SIG.key).bytes(signed.signature());
+    return out.key(Field.HLC.key).uint(signed.hlc()).toArray();
   }
 
   /** Reads a record; throws if the encoding isn't canonical. */
@@ -126,152 +144,199 @@ public final class RecordCodec {
   /** Reads a record from gossip: fields may have any order, unknown ones are skipped. */
   public static SignedRecord read(Domain domain, CborReader in) {
     return switch (domain) {
-      case MESSAGES -> readMessage(new Fields(in, MESSAGE, Limits.TEXT_BYTES));
-      case MEMBERS -> readMember(new Fields(in, MEMBER, Limits.TITLE_BYTES));
-      case IDENTITY -> {
-        Fields fields = new Fields(in, IDENTITY, 0);
-        yield Identity.of(fields.bytes(0), fields.signed());
-      }
-      case READS -> {
-        Fields fields = new Fields(in, READ, 0);
-        yield ReadMark.of(Hash.of(fields.array(0)), fields.uint(1), fields.signed());
-      }
+      case MESSAGES -> readMessage(new Values(in, MESSAGE));
+      case MEMBERS -> readMember(new Values(in, MEMBER));
+      case IDENTITY -> readIdentity(new Values(in, IDENTITY));
+      case READS -> readReadMark(new Values(in, READ));
     };
   }
 
-  private static Message readMessage(Fields fields) {
+  private static Message readMessage(Values values) {
     Message message =
         Message.checked(
-            Hash.of(fields.array(1)),
-            ChatKind.of(fields.small(2)),
-            fields.has(3) ? Address.of(fields.array(3)) : null,
-            fields.small(4),
-            fields.array(5),
-            fields.optional(6),
-            fields.signed());
-    if (!Arrays.equals(fields.array(0), message.key().view())) {
+            Hash.of(values.array(Field.CHAT_ID)),
+            ChatKind.of(values.small(Field.KIND)),
+            values.has(Field.PEER) ? Address.of(values.array(Field.PEER)) : null,
+            values.small(Field.MSG_TYPE),
+            values.array(Field.TEXT),
+            values.optional(Field.CONTROL),
+            values.signed());
+    if (!Arrays.equals(values.array(Field.MSG_ID), message.key().view())) {
       throw new Malformed("msg_id", "does not belong to the message");
     }
     return message;
   }
 
-  private static MemberOp readMember(Fields fields) {
+  private static MemberOp readMember(Values values) {
     return MemberOp.of(
-        Hash.of(fields.array(0)),
-        Address.of(fields.array(1)),
-        OpType.of(fields.small(2)),
-        Role.of(fields.small(3)),
-        ChatKind.of(fields.small(4)),
-        fields.optional(5),
-        fields.has(6) ? new String(fields.array(6), StandardCharsets.UTF_8) : "",
-        fields.hashes,
-        fields.signed());
+        Hash.of(values.array(Field.CHAT_ID)),
+        Address.of(values.array(Field.TARGET)),
+        OpType.of(values.small(Field.OP_TYPE)),
+        Role.of(values.small(Field.ROLE)),
+        ChatKind.of(values.small(Field.KIND)),
+        values.optional(Field.NONCE),
+        new String(values.optional(Field.TITLE).view(), StandardCharsets.UTF_8),
+        values.hashes(Field.PREV),
+        values.signed());
   }
 
-  private static byte[][] names(String... own) {
-    return Stream.concat(Stream.of(own), Stream.of(SIGNED))
-        .map(name -> name.getBytes(StandardCharsets.US_ASCII))
-        .toArray(byte[][]::new);
+  private static Identity readIdentity(Values values) {
+    return Identity.of(Bytes.of(values.array(Field.BLOB)), values.signed());
   }
 
-  /** The fields of a map, by the index of their names. */
-  private static final class Fields {
+  private static ReadMark readReadMark(Values values) {
+    return ReadMark.of(
+        Hash.of(values.array(Field.CHAT_ID)), values.uint(Field.POSITION), values.signed());
+  }
 
-    private final byte[][] names;
-    private final byte[][] strings;
-    private final long[] numbers;
-    private List<Hash> hashes = List.of();
-    private int present;
+  private enum Type {
+    /** A number up to 255. */
+    SMALL,
+    UINT,
+    BYTES,
+    TEXT,
+    OP_IDS
+  }
 
-    Fields(CborReader in, byte[][] names, int maxText) {
-      this.names = names;
-      strings = new byte[names.length][];
-      numbers = new long[names.length];
+  /** The fields of all records. The key of a field is its name in lower case. */
+  private enum Field {
+    MSG_ID(Type.BYTES),
+    CHAT_ID(Type.BYTES),
+    KIND(Type.SMALL),
+    PEER(Type.BYTES),
+    MSG_TYPE(Type.SMALL),
+    TEXT(Type.TEXT, Limits.TEXT_BYTES),
+    CONTROL(Type.BYTES, Limits.CONTROL_BYTES),
+    TARGET(Type.BYTES),
+    OP_TYPE(Type.SMALL),
+    ROLE(Type.SMALL),
+    NONCE(Type.BYTES),
+    TITLE(Type.TEXT, Limits.TITLE_BYTES),
+    PREV(Type.OP_IDS),
+    BLOB(Type.BYTES),
+    POSITION(Type.UINT),
+    AUTHOR(Type.BYTES),
+    TS(Type.UINT),
+    ORIGIN(Type.BYTES),
+    SV(Type.SMALL),
+    SIG(Type.BYTES),
+    HLC(Type.UINT);
+
+    private static final int COUNT = values().length;
+
+    private final SerializedString key = new SerializedString(name().toLowerCase(Locale.ROOT));
+    private final Type type;
+    private final int maxBytes;
+
+    /** The record checks the exact length of a short string. */
+    Field(Type type) {
+      this(type, Limits.BLOB_BYTES);
+    }
+
+    Field(Type type, int maxBytes) {
+      this.type = type;
+      this.maxBytes = maxBytes;
+    }
+  }
+
+  /** The fields of one kind of record, in canonical order. */
+  private static final class Layout {
+
+    private final Field[] fields;
+    private final byte[][] keys;
+
+    Layout(Field... own) {
+      List<Field> all = new ArrayList<>(List.of(own));
+      all.addAll(EnumSet.range(Field.AUTHOR, Field.HLC));
+      fields = all.toArray(new Field[0]);
+      keys = new byte[fields.length][];
+      for (int i = 0; i < fields.length; i++) {
+        keys[i] = fields[i].key.asUnquotedUTF8();
+      }
+    }
+  }
+
+  /** The values of a record's fields. */
+  private static final class Values {
+
+    private final Object[] values = new Object[Field.COUNT];
+
+    Values(CborReader in, Layout layout) {
       int entries = in.map();
       int hint = 0;
       for (int i = 0; i < entries; i++) {
-        int index = in.key(names, hint);
+        int index = in.key(layout.keys, hint);
         if (index < 0) {
           in.skip();
           continue;
         }
-        if (has(index)) {
-          throw new Malformed(name(index), "is there twice");
+        Field field = layout.fields[index];
+        if (has(field)) {
+          throw new Malformed(field.key.getValue(), "is there twice");
         }
-        present |= 1 << index;
         hint = index + 1;
-        readValue(in, index, maxText);
+        values[field.ordinal()] =
+            switch (field.type) {
+              case SMALL -> (long) in.uint(255);
+              case UINT -> in.uint();
+              case BYTES -> in.bytes(field.maxBytes);
+              case TEXT -> in.textUtf8(field.maxBytes);
+              case OP_IDS -> readOpIds(in);
+            };
       }
     }
 
-    private void readValue(CborReader in, int index, int maxText) {
-      switch (name(index)) {
-        case "kind", "msg_type", "op_type", "role", "sv" -> numbers[index] = in.uint(255);
-        case "ts", "hlc", "position" -> numbers[index] = in.uint();
-        case "text", "title" -> strings[index] = in.textUtf8(maxText);
-        case "prev" -> hashes = readHashes(in);
-        case "control" -> strings[index] = in.bytes(Limits.CONTROL_BYTES);
-        default -> strings[index] = in.bytes(Limits.BLOB_BYTES);
-      }
-    }
-
-    private static List<Hash> readHashes(CborReader in) {
+    private static Hash[] readOpIds(CborReader in) {
       int count = in.array();
       if (count == 0 || count > Limits.PREV_OPS) {
         throw new Malformed("prev", "must have 1 to " + Limits.PREV_OPS + " op ids");
       }
-      List<Hash> hashes = new ArrayList<>(count);
+      Hash[] ids = new Hash[count];
       for (int i = 0; i < count; i++) {
-        hashes.add(Hash.of(in.bytes(Hash.LENGTH)));
+        ids[i] = Hash.of(in.bytes(Hash.LENGTH));
       }
-      return hashes;
+      return ids;
     }
 
-    boolean has(int index) {
-      return (present & 1 << index) != 0;
+    boolean has(Field field) {
+      return values[field.ordinal()] != null;
     }
 
-    byte[] array(int index) {
-      require(index);
-      return strings[index];
+    byte[] array(Field field) {
+      return (byte[]) required(field);
     }
 
-    Bytes bytes(int index) {
-      return Bytes.of(array(index));
+    Bytes optional(Field field) {
+      return has(field) ? Bytes.of(array(field)) : Bytes.EMPTY;
     }
 
-    Bytes optional(int index) {
-      return has(index) ? bytes(index) : Bytes.EMPTY;
+    List<Hash> hashes(Field field) {
+      return has(field) ? List.of((Hash[]) required(field)) : List.of();
     }
 
-    long uint(int index) {
-      require(index);
-      return numbers[index];
+    long uint(Field field) {
+      return (Long) required(field);
     }
 
-    int small(int index) {
-      return (int) uint(index);
+    int small(Field field) {
+      return (int) uint(field);
     }
 
     Signed signed() {
-      int base = names.length - SIGNED.length;
       return new Signed(
-          Address.of(array(base + AUTHOR)),
-          uint(base + TS),
-          NodeId.of(array(base + ORIGIN)),
-          small(base + SV),
-          Signature.of(array(base + SIG)),
-          uint(base + HLC));
+          Address.of(array(Field.AUTHOR)),
+          uint(Field.TS),
+          NodeId.of(array(Field.ORIGIN)),
+          small(Field.SV),
+          Signature.of(array(Field.SIG)),
+          uint(Field.HLC));
     }
 
-    private void require(int index) {
-      if (!has(index)) {
-        throw new Malformed(name(index), "is missing");
+    private Object required(Field field) {
+      if (!has(field)) {
+        throw new Malformed(field.key.getValue(), "is missing");
       }
-    }
-
-    private String name(int index) {
-      return new String(names[index], StandardCharsets.US_ASCII);
+      return values[field.ordinal()];
     }
   }
 }

@@ -2,7 +2,7 @@ package dev.parley.sync;
 
 import dev.parley.base.Malformed;
 import dev.parley.bus.SyncAnswer;
-import dev.parley.protocol.CborWriter;
+import dev.parley.protocol.CborOutput;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Range;
 import dev.parley.sync.sketch.Symbols;
@@ -43,30 +43,31 @@ final class SyncCodec {
   }
 
   static byte[] encode(SyncRequest<?> request) {
-    CborWriter out = new CborWriter(256).map(1).text(name(request));
+    CborOutput out = new CborOutput(256).map(1).key(name(request));
     if (request instanceof SyncRequest.Level1 level1) {
       domain(out.map(1), level1.domain());
     } else if (request instanceof SyncRequest.Leaves leaves) {
-      domain(out.map(2), leaves.domain()).text("parents").bytes(leaves.parents());
+      domain(out.map(2), leaves.domain()).key("parents").bytes(leaves.parents());
     } else if (request instanceof SyncRequest.Items items) {
-      numbers(domain(out.map(2), items.domain()).text("buckets"), items.buckets());
+      domain(out.map(2), items.domain())
+          .key("buckets")
+          .array(items.buckets(), bucket -> out.uint(bucket));
     } else if (request instanceof SyncRequest.Records records) {
-      domain(out.map(2), records.domain()).text("keys").array(records.keys().size());
-      records.keys().forEach(out::bytes);
+      domain(out.map(2), records.domain()).key("keys").array(records.keys(), out::bytes);
     } else if (request instanceof SyncRequest.Push push) {
-      strings(domain(out.map(2), push.domain()).text("records"), push.records());
+      domain(out.map(2), push.domain()).key("records").array(push.records(), out::bytes);
     } else if (request instanceof SyncRequest.Hello hello) {
-      out.map(2).text("nonce").bytes(hello.nonce()).text("cutoff").uint(hello.cutoffMs());
+      out.map(2).key("nonce").bytes(hello.nonce()).key("cutoff").uint(hello.cutoffMs());
     } else if (request instanceof SyncRequest.Digests digests) {
       ranges(domain(out.map(2), digests.domain()), digests.ranges());
     } else if (request instanceof SyncRequest.Sketch sketch) {
       ranges(domain(out.map(4), sketch.domain()), sketch.ranges());
-      out.text("from").uint(sketch.from()).text("count").uint(sketch.count());
+      out.key("from").uint(sketch.from()).key("count").uint(sketch.count());
     } else if (request instanceof SyncRequest.Fetch fetch) {
       ranges(domain(out.map(3), fetch.domain()), fetch.ranges());
-      out.text("short").bytes(fetch.shortKeys());
+      out.key("short").bytes(fetch.shortKeys());
     } else if (request instanceof SyncRequest.Scan scan) {
-      range(domain(out.map(2), scan.domain()).text("range"), scan.range());
+      range(domain(out.map(2), scan.domain()).key("range"), scan.range());
     } else {
       out.map(0);
     }
@@ -78,30 +79,29 @@ final class SyncCodec {
     if (answer instanceof SyncAnswer.Error error) {
       return encode(error);
     }
-    CborWriter out = new CborWriter(expectedSize(answer)).map(1).text(name(request));
+    CborOutput out = new CborOutput(expectedSize(answer)).map(1).key(name(request));
     if (answer instanceof SyncAnswer.Roots roots) {
-      out.map(3).text("roots").array(roots.roots().size());
-      roots.roots().forEach(out::bytes);
-      out.text("counts").array(roots.counts().size());
-      roots.counts().forEach(out::uint);
-      out.text("cutoff").uint(roots.cutoffMs());
+      out.map(3).key("roots").array(roots.roots(), out::bytes);
+      out.key("counts").array(roots.counts(), out::uint);
+      out.key("cutoff").uint(roots.cutoffMs());
     } else if (answer instanceof SyncAnswer.Hashes hashes) {
-      out.map(1).text("hashes").bytes(hashes.hashes());
+      out.map(1).key("hashes").bytes(hashes.hashes());
     } else if (answer instanceof SyncAnswer.Items items) {
-      strings(out.map(2).text("items"), items.items()).text("more").bool(items.more());
+      out.map(2).key("items").array(items.items(), out::bytes).key("more").bool(items.more());
     } else if (answer instanceof SyncAnswer.Records records) {
-      strings(out.map(2).text("records"), records.records()).text("more").bool(records.more());
+      out.map(2).key("records").array(records.records(), out::bytes);
+      out.key("more").bool(records.more());
     } else if (answer instanceof SyncAnswer.Push push) {
-      out.map(3).text("stored").uint(push.stored()).text("known").uint(push.known());
-      out.text("refused").uint(push.refused());
+      out.map(3).key("stored").uint(push.stored()).key("known").uint(push.known());
+      out.key("refused").uint(push.refused());
     } else if (answer instanceof SyncAnswer.Hello hello) {
-      out.map(3).text("nonce").bytes(hello.nonce()).text("cutoff").uint(hello.cutoffMs());
-      out.text("edge").uint(hello.edgeMs());
+      out.map(3).key("nonce").bytes(hello.nonce()).key("cutoff").uint(hello.cutoffMs());
+      out.key("edge").uint(hello.edgeMs());
     } else if (answer instanceof SyncAnswer.Digests digests) {
-      out.map(1).text("digests").array(digests.digests().size());
-      digests.digests().forEach(one -> out.array(2).uint(one.count()).bytes(one.hash()));
+      out.map(1).key("digests");
+      out.array(digests.digests(), one -> out.array(2).uint(one.count()).bytes(one.hash()).end());
     } else if (answer instanceof SyncAnswer.Sketch sketch) {
-      out.map(1).text("symbols").bytes(sketch.symbols());
+      out.map(1).key("symbols").bytes(sketch.symbols());
     } else {
       throw new IllegalArgumentException("not an answer for peers: " + answer);
     }
@@ -116,22 +116,24 @@ final class SyncCodec {
   }
 
   static byte[] encode(SyncAnswer.Error error) {
-    CborWriter out = new CborWriter(64).map(1).text("Error");
-    return out.map(2)
-        .text("code")
-        .text(error.code())
-        .text("message")
-        .text(error.message())
-        .toArray();
+    CborOutput out = new CborOutput(64).map(1).key("Error");
+    return out.map(2).key("code").text(error.code()).key("message").text(error.message()).toArray();
   }
 
   /** The name of a request, without reading its fields. */
   static String requestName(byte[] encoded) {
-    return new SyncFields(encoded).name();
+    try (SyncFields in = new SyncFields(encoded)) {
+      return in.name();
+    }
   }
 
   static SyncRequest<?> decodeRequest(byte[] encoded) {
-    SyncFields in = new SyncFields(encoded);
+    try (SyncFields in = new SyncFields(encoded)) {
+      return readRequest(in);
+    }
+  }
+
+  private static SyncRequest<?> readRequest(SyncFields in) {
     String name = in.name();
     SyncRequest<?> request =
         switch (name) {
@@ -175,7 +177,12 @@ final class SyncCodec {
 
   /** Decodes the answer to a request: of the type that belongs to it, or an error. */
   static SyncAnswer decodeAnswer(SyncRequest<?> request, byte[] encoded) {
-    SyncFields in = new SyncFields(encoded);
+    try (SyncFields in = new SyncFields(encoded)) {
+      return readAnswer(request, in);
+    }
+  }
+
+  private static SyncAnswer readAnswer(SyncRequest<?> request, SyncFields in) {
     String name = in.name();
     SyncAnswer answer;
     if (name.equals("Error")) {
@@ -189,28 +196,15 @@ final class SyncCodec {
     return answer;
   }
 
-  private static CborWriter domain(CborWriter out, Domain domain) {
-    return out.text("domain").uint(domain.ordinal());
+  private static CborOutput domain(CborOutput out, Domain domain) {
+    return out.key("domain").uint(domain.ordinal());
   }
 
-  private static void ranges(CborWriter out, List<Range> ranges) {
-    out.text("ranges").array(ranges.size());
-    ranges.forEach(range -> range(out, range));
+  private static void ranges(CborOutput out, List<Range> ranges) {
+    out.key("ranges").array(ranges, range -> range(out, range));
   }
 
-  private static void range(CborWriter out, Range range) {
-    out.array(2).bytes(Range.encodeBound(range.from())).bytes(Range.encodeBound(range.to()));
-  }
-
-  private static CborWriter numbers(CborWriter out, List<Integer> numbers) {
-    out.array(numbers.size());
-    numbers.forEach(out::uint);
-    return out;
-  }
-
-  private static CborWriter strings(CborWriter out, List<byte[]> strings) {
-    out.array(strings.size());
-    strings.forEach(out::bytes);
-    return out;
+  private static void range(CborOutput out, Range range) {
+    out.array(2).bytes(Range.encodeBound(range.from())).bytes(Range.encodeBound(range.to())).end();
   }
 }

@@ -3,7 +3,7 @@ package dev.parley.sync;
 import dev.parley.base.Malformed;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.CborReader;
+import dev.parley.protocol.CborInput;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Fingerprint;
 import dev.parley.protocol.Hash;
@@ -18,22 +18,22 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /** Reads the fields of one message in their order, each within its limits. */
-final class SyncFields {
+final class SyncFields implements AutoCloseable {
 
   private static final int DIGEST = 32;
   private static final int HASHES = 256 * DIGEST;
   private static final int MAX_TEXT = 256;
   private static final int MAX_SYMBOL_BYTES = Symbols.MAX * Symbols.MAX_BYTES;
 
-  private final CborReader in;
+  private final CborInput in;
 
   SyncFields(byte[] encoded) {
-    in = new CborReader(encoded);
+    in = new CborInput(encoded);
   }
 
   String name() {
     require(in.map() == 1);
-    return in.text(MAX_TEXT);
+    return in.key();
   }
 
   <T> T fields(int count, Supplier<T> read) {
@@ -43,6 +43,11 @@ final class SyncFields {
 
   void end() {
     in.end();
+  }
+
+  @Override
+  public void close() {
+    in.close();
   }
 
   SyncAnswer answer(String name) {
@@ -200,7 +205,7 @@ final class SyncFields {
   }
 
   private void field(String name) {
-    require(in.text(MAX_TEXT).equals(name));
+    require(in.key().equals(name));
   }
 
   private static void require(boolean condition) {

@@ -3,6 +3,7 @@ package dev.parley.crypto;
 import dev.parley.base.secp256k1.BouncySecp256k1;
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.protocol.Signature;
+import java.math.BigInteger;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -14,6 +15,9 @@ import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
+import org.web3j.crypto.ECDSASignature;
+import org.web3j.crypto.ECKeyPair;
+import org.web3j.crypto.Sign;
 
 /** Recovering a signer: what every write and every read costs before anything else. */
 @State(Scope.Thread)
@@ -31,11 +35,13 @@ public class RecoverBenchmark {
   private final byte[][] hashes = new byte[SIGNATURES][Secp256k1.HASH_LENGTH];
   private final Signature[] signatures = new Signature[SIGNATURES];
   private final byte[] key = new byte[Secp256k1.PRIVATE_KEY_LENGTH];
+  private final ECKeyPair keyPair;
   private int next;
 
   public RecoverBenchmark() {
     SplittableRandom random = new SplittableRandom(1);
     random.nextBytes(key);
+    keyPair = ECKeyPair.create(key);
     for (int i = 0; i < SIGNATURES; i++) {
       random.nextBytes(hashes[i]);
       signatures[i] = Signature.of(fastest.signRecoverable(hashes[i], key));
@@ -56,6 +62,22 @@ public class RecoverBenchmark {
   public byte[] sign() {
     next = (next + 1) % SIGNATURES;
     return fastest.signRecoverable(hashes[next], key);
+  }
+
+  @Benchmark
+  public Sign.SignatureData signWithWeb3j() {
+    next = (next + 1) % SIGNATURES;
+    return Sign.signMessage(hashes[next], keyPair, false);
+  }
+
+  @Benchmark
+  public BigInteger recoverWithWeb3j() {
+    next = (next + 1) % SIGNATURES;
+    byte[] signature = signatures[next].view();
+    ECDSASignature parts =
+        new ECDSASignature(
+            new BigInteger(1, signature, 0, 32), new BigInteger(1, signature, 32, 32));
+    return Sign.recoverFromSignature(signatures[next].recoveryId(), parts, hashes[next]);
   }
 
   private byte[] recover(Secp256k1 curve) {

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.Fuzz;
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.CborWriter;
 import dev.parley.protocol.DecoderFuzzTest;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.RandomRecords;
+import dev.parley.protocol.RawCbor;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
 import java.util.ArrayList;
@@ -67,14 +67,55 @@ class GossipCodecTest {
   void unknown_variants_are_skipped() {
     for (String variant : List.of("Ack", "ReadProgressAck", "InboxFanout", "SomethingNew")) {
       byte[] sent =
-          new CborWriter(64).map(1).text(variant).map(1).text("a").array(1).uint(1).toArray();
+          new RawCbor(64).map(1).text(variant).map(1).text("a").array(1).uint(1).toArray();
       assertThat(GossipCodec.decode(sent)).isEqualTo(new GossipMessage.Ignored(variant));
     }
   }
 
   @Test
+  void messages_have_the_bytes_that_the_specification_gives() {
+    SignedRecord mark = records.readMark();
+    byte[] record = RecordCodec.encode(mark);
+    assertThat(GossipCodec.encode(mark)).isEqualTo(variant("ReadProgress").raw(record).toArray());
+
+    RawCbor batch = variant("PutMessageBatch").array(GossipCodec.MAX_RECORDS);
+    List<byte[]> full = Collections.nCopies(GossipCodec.MAX_RECORDS, record);
+    full.forEach(batch::raw);
+    assertThat(GossipCodec.encodeBatch(Domain.MESSAGES, full)).isEqualTo(batch.toArray());
+
+    RawCbor query = variant("Query").map(3).text("id").bytes(ID).text("domain").uint(3);
+    assertThat(GossipCodec.encode(new GossipMessage.Query(ID, Domain.READS, List.of(mark.key()))))
+        .isEqualTo(query.text("keys").array(1).bytes(mark.key()).toArray());
+
+    RawCbor response = variant("QueryResponse").map(3).text("id").bytes(ID).text("domain").uint(3);
+    assertThat(GossipCodec.encodeResponse(ID, Domain.READS, List.of(record)))
+        .isEqualTo(response.text("records").array(1).bytes(record).toArray());
+  }
+
+  @Test
+  void a_query_may_have_unknown_fields_and_any_order() {
+    Hash key = records.hash();
+    RawCbor query = variant("Query").map(5).text("keys").array(1).bytes(key);
+    query.text("later").array(2).map(1).uint(7).array(0).map(0).text("domain").uint(3);
+    query.text("more").text("a text").text("id").bytes(ID);
+    assertThat(GossipCodec.decode(query.toArray()))
+        .isEqualTo(new GossipMessage.Query(ID, Domain.READS, List.of(key)));
+  }
+
+  @Test
+  void a_query_with_a_repeated_field_is_refused() {
+    RawCbor query = variant("Query").map(4).text("id").bytes(ID).text("id").bytes(ID);
+    query.text("domain").uint(3).text("keys").array(1).bytes(records.hash());
+    assertThatThrownBy(() -> GossipCodec.decode(query.toArray())).hasMessageContaining("twice");
+  }
+
+  private static RawCbor variant(String name) {
+    return new RawCbor(64).map(1).text(name);
+  }
+
+  @Test
   void more_than_one_variant_is_refused() {
-    byte[] two = new CborWriter(64).map(2).text("Ack").nil().text("Ack").nil().toArray();
+    byte[] two = new RawCbor(64).map(2).text("Ack").nil().text("Ack").nil().toArray();
     assertThatThrownBy(() -> GossipCodec.decode(two)).isInstanceOf(Malformed.class);
   }
 

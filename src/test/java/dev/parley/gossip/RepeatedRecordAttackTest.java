@@ -2,8 +2,8 @@ package dev.parley.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.protocol.CborWriter;
 import dev.parley.protocol.Message;
+import dev.parley.protocol.RawCbor;
 import dev.parley.protocol.RecordCodec;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -81,7 +81,7 @@ class RepeatedRecordAttackTest {
     byte[] canonical = RecordCodec.encode(message);
     // One more entry than the twelve of the canonical map, at its end.
     canonical[0]++;
-    byte[] field = new CborWriter(16).text("x").uint(number).toArray();
-    return new CborWriter(1_024).map(1).text("PutMessage").raw(canonical).raw(field).toArray();
+    byte[] field = new RawCbor(16).text("x").uint(number).toArray();
+    return new RawCbor(1_024).map(1).text("PutMessage").raw(canonical).raw(field).toArray();
   }
 }

@@ -41,7 +41,7 @@ class CborTest {
     "9223372036854775807, 1b7fffffffffffffff"
   })
   void unsigned_integers_are_encoded_and_decoded(long value, String hex) {
-    assertThat(new CborWriter(1).uint(value).toArray()).isEqualTo(HEX.parseHex(hex));
+    assertThat(new CborOutput(1).uint(value).toArray()).isEqualTo(HEX.parseHex(hex));
     assertThat(all(hex).uint()).isEqualTo(value);
   }
 
@@ -56,7 +56,7 @@ class CborTest {
     "𐅑, 64f0908591"
   })
   void text_strings_are_encoded_and_decoded(String text, String hex) {
-    assertThat(new CborWriter(1).text(text).toArray()).isEqualTo(HEX.parseHex(hex));
+    assertThat(new CborOutput(1).text(text).toArray()).isEqualTo(HEX.parseHex(hex));
     assertThat(all(hex).text(10)).isEqualTo(text);
     assertThat(all(hex).textUtf8(10)).isEqualTo(text.getBytes(StandardCharsets.UTF_8));
   }
@@ -66,13 +66,13 @@ class CborTest {
   void byte_strings_are_encoded_and_decoded(String content, String hex) {
     byte[] bytes = HEX.parseHex(content);
 
-    assertThat(new CborWriter(1).bytes(bytes).toArray()).isEqualTo(HEX.parseHex(hex));
+    assertThat(new CborOutput(1).bytes(bytes).toArray()).isEqualTo(HEX.parseHex(hex));
     assertThat(all(hex).bytes(10)).isEqualTo(bytes);
   }
 
   @Test
   void booleans_and_null_are_encoded_and_decoded() {
-    assertThat(new CborWriter(1).bool(false).bool(true).nil().toArray())
+    assertThat(new CborOutput(1).bool(false).bool(true).nil().toArray())
         .isEqualTo(HEX.parseHex("f4f5f6"));
     CborReader in = all("f4f5f6");
     assertThat(in.nil()).isFalse();
@@ -281,7 +281,7 @@ class CborTest {
     for (int i = 0; i < 10_000; i++) {
       long number = random.nextLong() >>> 1 + random.nextInt(63);
       byte[] bytes = new byte[random.nextInt(300)];
-      CborReader in = new CborReader(new CborWriter(0).uint(number).bytes(bytes).toArray());
+      CborReader in = new CborReader(new CborOutput(0).uint(number).bytes(bytes).toArray());
       assertThat(in.uint()).isEqualTo(number);
       assertThat(in.bytes(300)).isEqualTo(bytes);
       in.end();

@@ -7,8 +7,8 @@ import dev.parley.libp2p.PubSub;
 import dev.parley.libp2p.Topic;
 import dev.parley.libp2p.pubsub.GossipOptions;
 import dev.parley.libp2p.pubsub.GossipSub;
-import dev.parley.protocol.CborWriter;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.RawCbor;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.replica.RecordVerifier;
@@ -95,6 +95,6 @@ final class Hostility {
           case IDENTITY -> "PutIdentity";
           case READS -> "ReadProgress";
         };
-    return new CborWriter(record.length + 32).map(1).text(variant).raw(record).toArray();
+    return new RawCbor(record.length + 32).map(1).text(variant).raw(record).toArray();
   }
 }

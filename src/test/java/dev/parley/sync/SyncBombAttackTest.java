@@ -9,7 +9,7 @@ import dev.parley.libp2p.FramedStream;
 import dev.parley.libp2p.FramedStream.Prefix;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Stream;
-import dev.parley.protocol.CborWriter;
+import dev.parley.protocol.RawCbor;
 import io.vertx.core.buffer.Buffer;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -69,7 +69,7 @@ class SyncBombAttackTest {
   void deep_nesting_is_refused_before_the_stack_overflows(String name) {
     byte[] nested = new byte[SyncCodec.MAX_FRAME - 64];
     Arrays.fill(nested, ARRAY_OF_ONE);
-    byte[] bomb = new CborWriter(SyncCodec.MAX_FRAME).map(1).text(name).raw(nested).toArray();
+    byte[] bomb = new RawCbor(SyncCodec.MAX_FRAME).map(1).text(name).raw(nested).toArray();
     refusedAsRequest(bomb);
     refusedAsAnswer(bomb);
   }
@@ -79,10 +79,25 @@ class SyncBombAttackTest {
   void a_declared_length_beyond_the_input_is_refused_at_once(String name) {
     for (int major : new int[] {0x40, 0x60, 0x80, 0xa0}) {
       byte[] length = {(byte) (major | 27), 0x7f, -1, -1, -1, -1, -1, -1, -1};
-      byte[] bomb = new CborWriter(64).map(1).text(name).raw(length).toArray();
+      byte[] bomb = new RawCbor(64).map(1).text(name).raw(length).toArray();
       assertThat(allocatedBy(() -> refusedAsRequest(bomb))).isLessThan(1 << 20);
       assertThat(allocatedBy(() -> refusedAsAnswer(bomb))).isLessThan(1 << 20);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0xc2, 0x5f, 0x7f, 0x9f})
+  void a_chain_of_tags_or_chunks_is_refused_at_once(int head) {
+    byte[] chain = new byte[1 << 20];
+    Arrays.fill(chain, (byte) head);
+    byte[] bomb = answer("Hello", 2).text("nonce").raw(chain).toArray();
+    assertThat(allocatedBy(() -> refusedAsRequest(bomb))).isLessThan(64 << 10);
+  }
+
+  @Test
+  void an_oversized_string_is_refused_before_it_is_copied() {
+    byte[] bomb = answer("Hello", 2).text("nonce").bytes(new byte[1 << 20]).toArray();
+    assertThat(allocatedBy(() -> refusedAsRequest(bomb))).isLessThan(64 << 10);
   }
 
   @Test
@@ -123,20 +138,20 @@ class SyncBombAttackTest {
         .await(stranger.open(attack.victim.host().peerId(), SyncProtocol.RANGES));
   }
 
-  private static CborWriter request(String name, int entries) {
+  private static RawCbor request(String name, int entries) {
     return answer(name, entries).text("domain").uint(0);
   }
 
-  private static CborWriter answer(String name, int entries) {
-    return new CborWriter(SyncCodec.MAX_FRAME).map(1).text(name).map(entries);
+  private static RawCbor answer(String name, int entries) {
+    return new RawCbor(SyncCodec.MAX_FRAME).map(1).text(name).map(entries);
   }
 
   /** As many of one byte as fit into a frame. */
-  private static byte[] array(CborWriter out, String field, byte nothing) {
+  private static byte[] array(RawCbor out, String field, byte nothing) {
     return array(out, field, nothing, SyncCodec.MAX_FRAME - 64);
   }
 
-  private static byte[] array(CborWriter out, String field, byte nothing, int length) {
+  private static byte[] array(RawCbor out, String field, byte nothing, int length) {
     byte[] nothings = new byte[length];
     Arrays.fill(nothings, nothing);
     return out.text(field).array(nothings.length).raw(nothings).toArray();

@@ -7,12 +7,13 @@ import dev.parley.Fuzz;
 import dev.parley.base.Malformed;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.CborWriter;
 import dev.parley.protocol.DecoderFuzzTest;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Limits;
 import dev.parley.protocol.Range;
 import dev.parley.protocol.RangeDigest;
+import dev.parley.protocol.RawCbor;
 import dev.parley.sync.sketch.Symbols;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -72,7 +73,7 @@ class SyncCodecTest {
 
   /** Decodes an answer as that to the request that it names. */
   static SyncAnswer decodeAnswer(byte[] encoded) {
-    String name = new SyncFields(encoded).name();
+    String name = SyncCodec.requestName(encoded);
     SyncRequest<?> named =
         requests().stream()
             .filter(request -> request.getClass().getSimpleName().equals(name))
@@ -99,22 +100,32 @@ class SyncCodecTest {
 
   @Test
   void a_request_is_written_as_the_specification_says() {
-    byte[] expected =
-        new CborWriter(64).map(1).text("Level1").map(1).text("domain").uint(2).toArray();
+    byte[] expected = new RawCbor(64).map(1).text("Level1").map(1).text("domain").uint(2).toArray();
     assertThat(SyncCodec.encode(new SyncRequest.Level1(Domain.IDENTITY))).isEqualTo(expected);
     assertThat(SyncCodec.encode(new SyncRequest.Roots()))
-        .isEqualTo(new CborWriter(64).map(1).text("Roots").map(0).toArray());
+        .isEqualTo(new RawCbor(64).map(1).text("Roots").map(0).toArray());
+  }
+
+  @Test
+  void the_largest_push_is_written_as_the_specification_says() {
+    List<byte[]> records = new ArrayList<>(Collections.nCopies(SyncCodec.MAX_RECORDS, RECORD));
+    records.set(1, new byte[Limits.RECORD_BYTES]);
+    RawCbor expected = new RawCbor(64).map(1).text("Push").map(2).text("domain").uint(0);
+    expected.text("records").array(records.size());
+    records.forEach(expected::bytes);
+    assertThat(SyncCodec.encode(new SyncRequest.Push(Domain.MESSAGES, records)))
+        .isEqualTo(expected.toArray());
   }
 
   @Test
   void other_names_fields_and_orders_are_refused() {
     List<byte[]> wrong =
         List.of(
-            new CborWriter(64).map(1).text("Nothing").map(0).toArray(),
-            new CborWriter(64).map(1).text("Level1").map(0).toArray(),
-            new CborWriter(64).map(1).text("Level1").map(1).text("domain").uint(4).toArray(),
-            new CborWriter(64).map(1).text("Level1").map(1).text("day").uint(1).toArray(),
-            new CborWriter(64).map(2).text("Roots").map(0).text("Roots").map(0).toArray());
+            new RawCbor(64).map(1).text("Nothing").map(0).toArray(),
+            new RawCbor(64).map(1).text("Level1").map(0).toArray(),
+            new RawCbor(64).map(1).text("Level1").map(1).text("domain").uint(4).toArray(),
+            new RawCbor(64).map(1).text("Level1").map(1).text("day").uint(1).toArray(),
+            new RawCbor(64).map(2).text("Roots").map(0).text("Roots").map(0).toArray());
     for (byte[] encoded : wrong) {
       assertThatThrownBy(() -> SyncCodec.decodeRequest(encoded)).isInstanceOf(Malformed.class);
     }

@@ -8,10 +8,10 @@ import dev.parley.libp2p.Topic;
 import dev.parley.node.Author;
 import dev.parley.node.PeerNetwork;
 import dev.parley.node.PeerNetwork.Peer;
-import dev.parley.protocol.CborWriter;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.Message;
+import dev.parley.protocol.RawCbor;
 import dev.parley.protocol.RecordCodec;
 import io.vertx.core.buffer.Buffer;
 import java.nio.file.Path;
@@ -152,6 +152,6 @@ class SyncTest {
 
   private static Buffer put(Message message) {
     byte[] encoded = RecordCodec.encode(message);
-    return Buffer.buffer(new CborWriter(1_024).map(1).text("PutMessage").raw(encoded).toArray());
+    return Buffer.buffer(new RawCbor(1_024).map(1).text("PutMessage").raw(encoded).toArray());
   }
 }

@@ -5,8 +5,8 @@ import dev.parley.base.SecretFile;
 import dev.parley.client.GroupClient.History;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.CborOutput;
 import dev.parley.protocol.CborReader;
-import dev.parley.protocol.CborWriter;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
@@ -116,10 +116,9 @@ public final class GroupCache {
   }
 
   private static byte[] encode(History history) {
-    CborWriter out = new CborWriter(512 * history.ops().size());
+    CborOutput out = new CborOutput(512 * history.ops().size());
     out.text(history.cursor()).array(history.ops().size());
-    history.ops().forEach(op -> out.raw(RecordCodec.encode(op)));
-    return out.toArray();
+    return out.toArray(history.ops().stream().map(RecordCodec::encode).toList());
   }
 
   private static History decode(byte[] content) {

@@ -6,8 +6,8 @@ import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.history.SealedLog.Batch;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.CborOutput;
 import dev.parley.protocol.CborReader;
-import dev.parley.protocol.CborWriter;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
@@ -40,8 +40,8 @@ final class MessageBatch {
   /** Encodes messages, grouped by chat. */
   static List<Batch> encode(List<ReadMessage> messages) {
     List<Batch> batches = new ArrayList<>();
-    CborWriter summary = new CborWriter(256);
-    CborWriter body = new CborWriter(512);
+    CborOutput summary = new CborOutput(256);
+    CborOutput body = new CborOutput(512);
     Hash chat = null;
     List<ReadMessage> byChat =
         messages.stream().sorted(Comparator.comparing(read -> read.message().chat())).toList();
@@ -57,8 +57,8 @@ final class MessageBatch {
       write(body, read);
       if (summary.size() >= BYTES || body.size() >= BYTES) {
         batches.add(new Batch(summary.toArray(), body.toArray()));
-        summary = new CborWriter(BYTES);
-        body = new CborWriter(BYTES);
+        summary = new CborOutput(BYTES);
+        body = new CborOutput(BYTES);
         chat = null;
       }
     }
@@ -115,7 +115,7 @@ final class MessageBatch {
     return messages;
   }
 
-  private static void write(CborWriter out, ReadMessage read) {
+  private static void write(CborOutput out, ReadMessage read) {
     Message message = read.message();
     Signed signed = message.signed();
     out.bytes(message.key()).uint(message.kind().ordinal());
@@ -157,9 +157,8 @@ final class MessageBatch {
     return new ReadMessage(message, message, protection);
   }
 
-  private static void write(CborWriter out, Set<Address> addresses) {
-    out.array(addresses.size());
-    addresses.forEach(out::bytes);
+  private static void write(CborOutput out, Set<Address> addresses) {
+    out.array(addresses, out::bytes);
   }
 
   private static Set<Address> addresses(CborReader in) {

@@ -7,8 +7,8 @@ import dev.parley.client.e2ee.Attachment;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.CborOutput;
 import dev.parley.protocol.CborReader;
-import dev.parley.protocol.CborWriter;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
@@ -92,7 +92,7 @@ final class StoredChats {
 
   /** Encodes the conversations; returns {@code stored} itself if unchanged, to skip the write. */
   private static Bytes changed(Bytes stored, Map<Hash, Conversation> all) {
-    CborWriter out = new CborWriter(512);
+    CborOutput out = new CborOutput(512);
     latestFirst(all.values()).stream().limit(MAX_CHATS).forEach(one -> write(out, one));
     Bytes encoded = Bytes.of(out.toArray());
     return encoded.equals(stored) ? stored : encoded;
@@ -108,7 +108,7 @@ final class StoredChats {
     return all;
   }
 
-  private static void write(CborWriter out, Conversation one) {
+  private static void write(CborOutput out, Conversation one) {
     out.array(11).bytes(one.chat()).uint(one.kind().ordinal());
     out.bytes(one.peer() == null ? Bytes.EMPTY : one.peer()).text(one.title());
     out.bool(one.accepted()).uint(one.lastHlc());
@@ -121,8 +121,9 @@ final class StoredChats {
     if (one.peerRead() == null) {
       out.nil();
     } else {
-      out.array(2).uint(one.peerRead().position()).uint(one.peerRead().ts());
+      out.array(2).uint(one.peerRead().position()).uint(one.peerRead().ts()).end();
     }
+    out.end();
   }
 
   private static Conversation read(CborReader in) {
@@ -149,9 +150,9 @@ final class StoredChats {
     return new ReadPosition(in.uint(), in.uint());
   }
 
-  private static void write(CborWriter out, Preview last) {
+  private static void write(CborOutput out, Preview last) {
     out.array(6).bytes(last.id()).bytes(last.author()).uint(last.ts()).uint(last.hlc());
-    out.uint(last.type()).text(last.text());
+    out.uint(last.type()).text(last.text()).end();
   }
 
   private static Preview preview(CborReader in) {

@@ -2,8 +2,8 @@ package dev.parley.store.rows;
 
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.CborOutput;
 import dev.parley.protocol.CborReader;
-import dev.parley.protocol.CborWriter;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;
@@ -31,8 +31,8 @@ public final class MessageValue {
 
   public static byte[] encode(Message message) {
     Signed signed = message.signed();
-    CborWriter out =
-        new CborWriter(192 + message.textUtf8().length + message.control().length())
+    CborOutput out =
+        new CborOutput(192 + message.textUtf8().length + message.control().length())
             .array(ITEMS)
             .bytes(signed.author())
             .uint(message.type())

@@ -3,8 +3,8 @@ package dev.parley.protocol;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Writes canonical CBOR (definite lengths, shortest integers) into one growing array. */
-public final class CborWriter {
+/** Writes CBOR byte by byte, without Jackson: the expected bytes of tests, and malformed input. */
+public final class RawCbor {
 
   private static final int UINT = 0;
   private static final int BYTES = 2 << 5;
@@ -18,60 +18,60 @@ public final class CborWriter {
   private byte[] out;
   private int size;
 
-  public CborWriter(int expectedSize) {
+  public RawCbor(int expectedSize) {
     out = new byte[expectedSize];
   }
 
-  public CborWriter map(int entries) {
+  public RawCbor map(int entries) {
     return head(MAP, entries);
   }
 
-  public CborWriter array(int items) {
+  public RawCbor array(int items) {
     return head(ARRAY, items);
   }
 
-  public CborWriter uint(long value) {
+  public RawCbor uint(long value) {
     if (value < 0) {
       throw new IllegalArgumentException("negative: " + value);
     }
     return head(UINT, value);
   }
 
-  public CborWriter bytes(Bytes value) {
+  public RawCbor bytes(Bytes value) {
     return bytes(value.view());
   }
 
-  public CborWriter bytes(byte[] value) {
+  public RawCbor bytes(byte[] value) {
     head(BYTES, value.length);
     return raw(value);
   }
 
-  public CborWriter text(String value) {
+  public RawCbor text(String value) {
     return text(value.getBytes(StandardCharsets.UTF_8));
   }
 
   /** A text string that is UTF-8 already. */
-  public CborWriter text(byte[] utf8) {
+  public RawCbor text(byte[] utf8) {
     head(TEXT, utf8.length);
     return raw(utf8);
   }
 
-  public CborWriter bool(boolean value) {
+  public RawCbor bool(boolean value) {
     return simple(value ? TRUE : FALSE);
   }
 
-  public CborWriter nil() {
+  public RawCbor nil() {
     return simple(NULL);
   }
 
-  private CborWriter simple(int item) {
+  private RawCbor simple(int item) {
     reserve(1);
     out[size++] = (byte) item;
     return this;
   }
 
   /** Appends bytes that are CBOR already. */
-  public CborWriter raw(byte[] encoded) {
+  public RawCbor raw(byte[] encoded) {
     reserve(encoded.length);
     System.arraycopy(encoded, 0, out, size, encoded.length);
     size += encoded.length;
@@ -87,7 +87,7 @@ public final class CborWriter {
     return size == out.length ? out : Arrays.copyOf(out, size);
   }
 
-  private CborWriter head(int major, long value) {
+  private RawCbor head(int major, long value) {
     reserve(9);
     if (value < 24) {
       out[size++] = (byte) (major | (int) value);
