@@ -6,6 +6,8 @@ import dev.parley.client.ClientOptions;
 import dev.parley.crypto.SigningKey;
 import dev.parley.demos.client.DemosOptions;
 import dev.parley.demos.mail.MailOptions;
+import dev.parley.demos.server.l2ps.L2psServerOptions;
+import dev.parley.demos.server.signaling.SignalingServerOptions;
 import dev.parley.direct.DirectOptions;
 import dev.parley.libp2p.HostOptions;
 import dev.parley.libp2p.KeyType;
@@ -18,6 +20,7 @@ import dev.parley.libp2p.mdns.MdnsOptions;
 import dev.parley.libp2p.peers.RememberOptions;
 import dev.parley.libp2p.pubsub.GossipOptions;
 import dev.parley.libp2p.yamux.YamuxOptions;
+import dev.parley.node.DemosServerOptions;
 import dev.parley.node.ParleyOptions;
 import dev.parley.store.db.StoreOptions;
 import dev.parley.sync.SyncOptions;
@@ -49,6 +52,9 @@ class OptionsTest {
     Map<Class<?>, Record> found = new LinkedHashMap<>();
     Stream.of(
             ParleyOptions.at(path),
+            DemosServerOptions.NONE
+                .withSignaling(SignalingServerOptions.DEFAULT)
+                .withL2ps(L2psServerOptions.DEFAULT),
             MailOptions.at(path, StoreOptions.at(path), null),
             ClientOptions.of(URI.create("http://localhost:1"), SigningKey.random()),
             DemosOptions.of(URI.create("ws://localhost:1")),

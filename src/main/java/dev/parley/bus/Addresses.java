@@ -6,6 +6,7 @@ import dev.parley.protocol.NodeId;
  * The event bus addresses of one node. Its peer id is part of them, so several nodes share one
  * Vert.x, and the verticles of one node find each other in a cluster.
  *
+ * @param prefix the beginning of all addresses, also of those that an extension adds
  * @param writer takes {@link Submission}s, answers {@link Outcomes}
  * @param reader takes any {@link Query}, answers the page that belongs to it
  * @param committed where the writer publishes {@link Committed}
@@ -17,10 +18,10 @@ import dev.parley.protocol.NodeId;
  * @param peers takes {@link PeerCommand}s
  * @param mesh answers {@link MeshQuery}
  * @param health reports problems to operators; local
- * @param mail takes {@link MailChange.Batch}, answers {@link MailChange.Done}; local
- * @param mailReader answers any {@link MailQuery}; local
+ * @param extensions answers {@link ExtensionWarnings}; local
  */
 public record Addresses(
+    String prefix,
     String writer,
     String reader,
     String committed,
@@ -32,12 +33,12 @@ public record Addresses(
     String peers,
     String mesh,
     String health,
-    String mail,
-    String mailReader) {
+    String extensions) {
 
   public static Addresses of(NodeId node) {
     String base = "parley." + node + ".";
     return new Addresses(
+        base,
         base + "writer",
         base + "reader",
         base + "committed",
@@ -49,7 +50,6 @@ public record Addresses(
         base + "peers",
         base + "mesh",
         base + "health",
-        base + "mail",
-        base + "mail-reader");
+        base + "extensions");
   }
 }

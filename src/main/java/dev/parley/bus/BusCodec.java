@@ -43,16 +43,7 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
           NetworkState.class,
           PeerCommand.class,
           PeerDifferences.class,
-          MailChange.Batch.class,
-          MailChange.Done.class,
-          MailQuery.Queue.class,
-          MailQuery.History.class,
-          MailQuery.ValueOf.class,
-          MailQuery.Stats.class,
-          MailQuery.Letters.class,
-          MailQuery.NameValue.class,
-          LetterPage.class,
-          MailStats.class);
+          ExtensionWarnings.class);
 
   private final Class<T> type;
 
@@ -67,7 +58,8 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
     MESSAGES.forEach(type -> register(bus, type));
   }
 
-  private static <T> void register(EventBus bus, Class<T> type) {
+  /** Registers the codec of one message, or of all records of a sealed interface. */
+  public static <T> void register(EventBus bus, Class<T> type) {
     if (type.isSealed()) {
       Stream.of(type.getPermittedSubclasses()).forEach(permitted -> register(bus, permitted));
       return;

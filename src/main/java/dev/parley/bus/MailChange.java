@@ -1,18 +1,9 @@
 package dev.parley.bus;
 
-import com.fasterxml.jackson.annotation.JsonSubTypes;
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.parley.protocol.Bytes;
 import java.util.List;
 
 /** A change for the mail's writer, which applies them in order. */
-@JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
-@JsonSubTypes({
-  @JsonSubTypes.Type(MailChange.Post.class),
-  @JsonSubTypes.Type(MailChange.Enqueue.class),
-  @JsonSubTypes.Type(MailChange.Delivered.class),
-  @JsonSubTypes.Type(MailChange.SetValue.class)
-})
 public sealed interface MailChange {
 
   /** The approximate memory of the waiting change. */

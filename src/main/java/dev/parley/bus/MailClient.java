@@ -148,7 +148,7 @@ public final class MailClient {
     promises = new ArrayList<>();
     vertx
         .eventBus()
-        .<Done>request(addresses.mail(), batch, HERE)
+        .<Done>request(MailBus.writer(addresses), batch, HERE)
         .map(Message::body)
         .onComplete(
             answer -> {
@@ -170,7 +170,7 @@ public final class MailClient {
     inFlight++;
     return vertx
         .eventBus()
-        .<T>request(addresses.mailReader(), query, HERE)
+        .<T>request(MailBus.reader(addresses), query, HERE)
         .map(Message::body)
         .onComplete(answer -> inFlight--);
   }

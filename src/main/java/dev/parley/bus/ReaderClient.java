@@ -15,8 +15,9 @@ import java.util.List;
 /** Client for queries to the store. For use on one context only. */
 public final class ReaderClient {
 
-  /** A short timeout, so that a busy mail store does not delay the statistics of the store. */
-  private static final DeliveryOptions SOON = new DeliveryOptions().setSendTimeout(400);
+  /** A short timeout, so that an extension does not delay the statistics of the store. */
+  private static final DeliveryOptions SOON =
+      new DeliveryOptions().setSendTimeout(400).setLocalOnly(true);
 
   /** Larger than any record. */
   private static final int RECORD_BYTES = 1024 * 1024;
@@ -24,7 +25,7 @@ public final class ReaderClient {
   private final Vertx vertx;
   private final DeliveryOptions timeout;
   private final String address;
-  private final String mailAddress;
+  private final String extensionsAddress;
   private final int maxInFlight;
   private int inFlight;
 
@@ -36,7 +37,7 @@ public final class ReaderClient {
     this.vertx = vertx;
     this.timeout = StoreTimeout.of(vertx);
     this.address = addresses.reader();
-    this.mailAddress = addresses.mailReader();
+    this.extensionsAddress = addresses.extensions();
     this.maxInFlight = maxInFlight;
   }
 
@@ -78,16 +79,16 @@ public final class ReaderClient {
             found -> found.records().stream().map(one -> RecordCodec.decode(domain, one)).toList());
   }
 
-  /** Statistics of the store, with the warnings of the Demos servers' mail if there is one. */
+  /** Statistics of the store, with the warnings of the extensions in this process. */
   public Future<StoreStats> stats() {
-    Future<List<Warning>> mail =
+    Future<List<Warning>> others =
         vertx
             .eventBus()
-            .<MailStats>request(mailAddress, new MailQuery.Stats(), SOON)
+            .<ExtensionWarnings>request(extensionsAddress, null, SOON)
             .map(answer -> answer.body().warnings())
             .otherwise(List.of());
     return this.<StoreStats>ask(new Query.Stats())
-        .compose(stats -> mail.map(warnings -> stats.and(warnings)));
+        .compose(stats -> others.map(warnings -> stats.and(warnings)));
   }
 
   /** The condition of the store; fails if it does not answer. */

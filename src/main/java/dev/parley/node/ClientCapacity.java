@@ -1,10 +1,7 @@
 package dev.parley.node;
 
-import dev.parley.demos.server.SocketLimits;
-import dev.parley.demos.server.SocketOptions;
 import dev.parley.http.server.HttpLimits;
 import dev.parley.store.db.OpenFiles;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -24,9 +21,6 @@ final class ClientCapacity {
 
   /** The heap that a node needs without clients, with peers and a busy writer. */
   private static final long NODE_BYTES = 64 << 20;
-
-  /** The heap that an idle client of a Demos server takes. */
-  private static final int SOCKET_BYTES = 10 * 1024;
 
   private final long files;
   private final long heap;
@@ -64,10 +58,7 @@ final class ClientCapacity {
       HttpLimits http = options.http().limits();
       needed += http.memoryBytes() + (long) http.connections() * HttpLimits.CONNECTION_BYTES;
     }
-    for (SocketLimits demos : demos(options)) {
-      needed += demos.arrivingBytes() + demos.unsentBytes();
-      needed += (long) demos.sockets() * SOCKET_BYTES;
-    }
+    needed += options.extensions().stream().mapToLong(Extension::heapBytes).sum();
     if (needed > heap) {
       warning.accept(
           ("the heap of %d MiB is too small for as many clients as the settings allow:"
@@ -76,20 +67,9 @@ final class ClientCapacity {
     }
   }
 
-  private static List<SocketLimits> demos(ParleyOptions options) {
-    List<SocketLimits> served = new ArrayList<>();
-    if (options.roles().contains(NodeRole.DEMOS_SIGNALING)) {
-      served.add(options.demos().signaling().sockets().limits());
-    }
-    if (options.roles().contains(NodeRole.DEMOS_L2PS)) {
-      served.add(options.demos().l2ps().sockets().limits());
-    }
-    return served;
-  }
-
   private static long wanted(ParleyOptions options) {
     long http = options.roles().contains(NodeRole.HTTP) ? options.http().limits().connections() : 0;
-    return http + demos(options).stream().mapToLong(SocketLimits::sockets).sum();
+    return http + options.extensions().stream().mapToLong(Extension::connections).sum();
   }
 
   /** The files needed besides client connections, if the process may open {@code limit} files. */
@@ -98,8 +78,8 @@ final class ClientCapacity {
     if (options.roles().contains(NodeRole.STORE)) {
       reserved += OpenFiles.ofDatabase(limit);
     }
-    if (!demos(options).isEmpty()) {
-      reserved += OpenFiles.ofDatabase(limit);
+    for (Extension extension : options.extensions()) {
+      reserved += extension.reservedFiles(limit);
     }
     if (options.roles().contains(NodeRole.P2P)) {
       reserved += options.network().limits().highWater() + CHANGING_PEERS;
@@ -111,20 +91,11 @@ final class ClientCapacity {
     HttpLimits http = options.http().limits();
     HttpLimits fewer =
         http.withConnections(part(http.connections(), share), http.connectionsPerIp());
-    DemosServerOptions demos = options.demos();
-    return options
-        .withHttp(options.http().withLimits(fewer))
-        .withDemos(
-            demos
-                .withSignaling(
-                    demos.signaling().withSockets(fewer(demos.signaling().sockets(), share)))
-                .withL2ps(demos.l2ps().withSockets(fewer(demos.l2ps().sockets(), share))));
-  }
-
-  private static SocketOptions fewer(SocketOptions socket, double share) {
-    SocketLimits limits = socket.limits();
-    return socket.withLimits(
-        limits.withSockets(part(limits.sockets(), share), limits.socketsPerIp()));
+    List<Extension> extensions =
+        options.extensions().stream()
+            .map(one -> one.withConnections(clients -> part(clients, share)))
+            .toList();
+    return options.withHttp(options.http().withLimits(fewer)).withExtensions(extensions);
   }
 
   private static int part(int clients, double share) {

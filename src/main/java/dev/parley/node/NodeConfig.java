@@ -191,24 +191,20 @@ public record NodeConfig(
 
   private static ParleyOptions options(Settings settings) {
     Path data = settings.path("data", Path.of("./data"));
-    ParleyOptions options =
-        new ParleyOptions(
-            data,
-            keyFile(settings, data),
-            roles(settings),
-            http(settings),
-            store(settings, data),
-            NetworkSettings.read(settings),
-            DemosSettings.read(settings),
-            settings.list("operators", List.of(), Address::parse, "addresses of users"),
-            null,
-            InstantSource.system(),
-            null);
-    if (options.roles().contains(NodeRole.DEMOS_L2PS)
-        && options.demos().l2ps().networks().isEmpty()) {
-      throw settings.wrong("demos.l2ps.networks", "must name a network for the role demos-l2ps");
-    }
-    return options;
+    List<ExtensionProvider> providers = ExtensionProvider.all();
+    List<String> roles = roleNames(settings, providers);
+    return new ParleyOptions(
+        data,
+        keyFile(settings, data),
+        ownRoles(roles),
+        http(settings),
+        store(settings, data),
+        NetworkSettings.read(settings),
+        providers.stream().flatMap(one -> one.read(settings, roles).stream()).toList(),
+        settings.list("operators", List.of(), Address::parse, "addresses of users"),
+        null,
+        InstantSource.system(),
+        null);
   }
 
   private static Path keyFile(Settings settings, Path data) {
@@ -216,15 +212,22 @@ public record NodeConfig(
     return own ? data.resolve("node.key") : settings.path("node.key_file", null);
   }
 
-  private static Set<NodeRole> roles(Settings settings) {
-    EnumSet<NodeRole> roles = EnumSet.noneOf(NodeRole.class);
-    for (String role : settings.list("roles", List.of("store", "http", "p2p"))) {
-      roles.add(settings.choice("roles", role, NodeRole.class));
+  private static List<String> roleNames(Settings settings, List<ExtensionProvider> providers) {
+    List<String> known = NodeRole.names(providers);
+    List<String> roles = settings.list("roles", List.of("store", "http", "p2p"));
+    if (!known.containsAll(roles)) {
+      throw settings.wrong("roles", "must be one of " + String.join(", ", known));
     }
     if (roles.isEmpty()) {
-      throw settings.wrong(
-          "roles", "must name at least one of store, http, p2p, demos-signaling, demos-l2ps");
+      throw settings.wrong("roles", "must name at least one of " + String.join(", ", known));
     }
+    return roles;
+  }
+
+  /** The roles that are not those of an extension. */
+  private static Set<NodeRole> ownRoles(List<String> names) {
+    Set<NodeRole> roles = EnumSet.allOf(NodeRole.class);
+    roles.removeIf(role -> !names.contains(role.wireName()));
     return roles;
   }
 

@@ -1,5 +1,7 @@
 package dev.parley.node;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
@@ -10,27 +12,27 @@ public enum NodeRole {
   /** Serves clients over HTTP. */
   HTTP,
   /** Exchanges records with peers. */
-  P2P,
-  /** Serves clients of the Demos signaling protocol. */
-  DEMOS_SIGNALING,
-  /** Serves clients of the Demos L2PS messaging protocol. */
-  DEMOS_L2PS;
+  P2P;
 
   public static final Set<NodeRole> DEFAULT = Set.of(STORE, HTTP, P2P);
 
-  /** The servers for Demos clients, which share the mail. */
-  static final Set<NodeRole> DEMOS = Set.of(DEMOS_SIGNALING, DEMOS_L2PS);
+  /** The names that the setting {@code roles} accepts: these, and those of the extensions. */
+  public static List<String> names(List<ExtensionProvider> extensions) {
+    List<String> names = new ArrayList<>();
+    for (NodeRole role : values()) {
+      names.add(role.wireName());
+    }
+    extensions.forEach(extension -> names.addAll(extension.roles()));
+    return names;
+  }
 
-  /**
-   * Whether a process with these roles works without a cluster: the servers for Demos clients need
-   * no store.
-   */
+  /** Whether a process with these roles works without a cluster. Extensions need no store. */
   static boolean standAlone(Set<NodeRole> roles) {
-    return roles.contains(STORE) || DEMOS.containsAll(roles);
+    return roles.contains(STORE) || roles.isEmpty();
   }
 
   /** Its name in the settings. */
   public String wireName() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return name().toLowerCase(Locale.ROOT);
   }
 }

@@ -44,7 +44,7 @@ final class NodeVerticle extends VerticleBase {
   private volatile Store store;
   private volatile P2pVerticle p2p;
   private volatile String p2pDeployment;
-  private volatile DemosServers demos;
+  private volatile RunningExtensions extensions;
   private volatile HttpService http;
 
   NodeVerticle(ParleyOptions options) {
@@ -64,12 +64,15 @@ final class NodeVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
+    if (options.roles().isEmpty() && !hasExtensions()) {
+      return Future.failedFuture(new InvalidSetting("roles must name at least one role"));
+    }
     return vertx
         .executeBlocking(this::loadKey)
         .onSuccess(loaded -> OpenFilesWatch.start(vertx, OpenFiles::limit, OpenFiles::open))
         .compose(loaded -> has(NodeRole.STORE) ? deployStore() : Future.succeededFuture())
         .compose(stored -> has(NodeRole.P2P) ? deployP2p() : Future.succeededFuture())
-        .compose(met -> hasDemosRole() ? deployDemos() : Future.succeededFuture())
+        .compose(met -> hasExtensions() ? deployExtensions() : Future.succeededFuture())
         .compose(served -> has(NodeRole.HTTP) ? deployHttp() : Future.succeededFuture())
         .recover(failure -> shutDown().transform(closed -> Future.failedFuture(failure)));
   }
@@ -93,7 +96,7 @@ final class NodeVerticle extends VerticleBase {
     Promise<Void> done = Promise.promise();
     if (shutDown.compareAndSet(null, done.future())) {
       stopHttp()
-          .eventually(this::stopDemos)
+          .eventually(this::stopExtensions)
           .eventually(this::stopP2p)
           .eventually(this::stopStore)
           .onComplete(done);
@@ -106,7 +109,7 @@ final class NodeVerticle extends VerticleBase {
   }
 
   private Void loadKey() {
-    if (has(NodeRole.STORE) || has(NodeRole.P2P) || hasDemosRole()) {
+    if (has(NodeRole.STORE) || has(NodeRole.P2P) || hasExtensions()) {
       NodeFiles.requireDirectory(options.data());
     }
     hasLostRecords = has(NodeRole.STORE) && NodeFiles.hasLostRecords(options);
@@ -169,19 +172,23 @@ final class NodeVerticle extends VerticleBase {
     return String.join(", ", addresses.stream().map(Multiaddr::toString).toList());
   }
 
-  private boolean hasDemosRole() {
-    return options.roles().stream().anyMatch(NodeRole.DEMOS::contains);
+  private boolean hasExtensions() {
+    return !options.extensions().isEmpty();
   }
 
-  private Future<Void> deployDemos() {
-    demos = new DemosServers(vertx, options, key, peerId, meters);
-    return demos.open();
+  private Future<Void> deployExtensions() {
+    extensions =
+        new RunningExtensions(
+            options.extensions().stream()
+                .map(one -> one.create(vertx, options, key, meters))
+                .toList());
+    return extensions.open(vertx, Addresses.of(peerId));
   }
 
-  /** The ports for Demos clients, by role. */
-  Map<String, Integer> demosPorts() {
-    DemosServers servers = demos;
-    return servers == null || shutDown.get() != null ? Map.of() : servers.ports();
+  /** Where the servers of the extensions listen, by role. */
+  Map<String, Extension.Listener> listeners() {
+    RunningExtensions running = extensions;
+    return running == null || shutDown.get() != null ? Map.of() : running.listeners();
   }
 
   /** The one-time code for the first operator; null if there is an operator, or no HTTP server. */
@@ -194,7 +201,8 @@ final class NodeVerticle extends VerticleBase {
     return HttpService.open(
             vertx,
             options.http().withPush(options.http().push().withDirectory(options.data())),
-            new NodeDescription(peerId, Parley.version(), demosPorts()),
+            new NodeDescription(
+                peerId, Parley.version(), extensions == null ? Map.of() : extensions.ports()),
             new OperatorOptions(
                 options.operators(), operatorFile(), OperatorKey.of(key).address(), options.log()),
             options.clock(),
@@ -245,8 +253,8 @@ final class NodeVerticle extends VerticleBase {
         : http.close().recover(NodeVerticle::unlessUndeployed);
   }
 
-  private Future<Void> stopDemos() {
-    return demos == null ? Future.succeededFuture() : demos.close();
+  private Future<Void> stopExtensions() {
+    return extensions == null ? Future.succeededFuture() : extensions.close();
   }
 
   private Future<Void> stopP2p() {
@@ -272,7 +280,7 @@ final class NodeVerticle extends VerticleBase {
   }
 
   /** Vert.x undeploys the children first, so an unknown deployment is not a failure. */
-  static Future<Void> unlessUndeployed(Throwable failure) {
+  private static Future<Void> unlessUndeployed(Throwable failure) {
     return failure instanceof IllegalStateException
         ? Future.succeededFuture()
         : Future.failedFuture(failure);

@@ -66,9 +66,9 @@ public final class Parley {
     return node.operatorCode();
   }
 
-  /** The ports for Demos clients by the name of the role; empty after closing. */
-  public Map<String, Integer> demosPorts() {
-    return node.demosPorts();
+  /** Where the servers of the extensions listen, by the name of the role; empty after closing. */
+  public Map<String, Extension.Listener> listeners() {
+    return node.listeners();
   }
 
   /** The addresses for peers, such as {@code /ip4/…/tcp/…/p2p/…}; empty without that role. */

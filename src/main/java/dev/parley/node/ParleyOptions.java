@@ -17,11 +17,11 @@ import java.util.function.Consumer;
  *
  * @param data the data directory
  * @param keyFile the file of the node's key, created on the first start
- * @param roles the parts of the node that this process runs
+ * @param roles the parts of the node that this process runs; may be empty if it has an extension
  * @param http options of the HTTP server
  * @param store options of the store
  * @param network options of the peer-to-peer part
- * @param demos options of the servers for Demos clients
+ * @param extensions optional servers that run with the node
  * @param operators the users who may operate the node over HTTP; if there are none, the first one
  *     who enters {@link Parley#operatorCode()} becomes the operator
  * @param log changes the log level for operators; null if they cannot
@@ -36,7 +36,7 @@ public record ParleyOptions(
     HttpOptions http,
     StoreOptions store,
     NetworkOptions network,
-    DemosServerOptions demos,
+    List<Extension> extensions,
     List<Address> operators,
     LogControl log,
     InstantSource clock,
@@ -45,9 +45,7 @@ public record ParleyOptions(
   public ParleyOptions {
     roles = Set.copyOf(roles);
     operators = List.copyOf(operators);
-    if (roles.isEmpty()) {
-      throw new InvalidSetting("roles must name at least one role");
-    }
+    extensions = List.copyOf(extensions);
   }
 
   /** The defaults, with all files below {@code data}. */
@@ -59,7 +57,7 @@ public record ParleyOptions(
         HttpOptions.defaults(),
         StoreOptions.at(database(data)),
         NetworkOptions.DEFAULT,
-        DemosServerOptions.DEFAULT,
+        List.of(),
         List.of(),
         null,
         InstantSource.system(),
@@ -83,47 +81,47 @@ public record ParleyOptions(
 
   public ParleyOptions withHttp(HttpOptions http) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, demos, operators, log, clock, routes);
+        data, keyFile, roles, http, store, network, extensions, operators, log, clock, routes);
   }
 
   public ParleyOptions withStore(StoreOptions store) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, demos, operators, log, clock, routes);
+        data, keyFile, roles, http, store, network, extensions, operators, log, clock, routes);
   }
 
   public ParleyOptions withNetwork(NetworkOptions network) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, demos, operators, log, clock, routes);
+        data, keyFile, roles, http, store, network, extensions, operators, log, clock, routes);
   }
 
-  public ParleyOptions withDemos(DemosServerOptions demos) {
+  public ParleyOptions withExtensions(List<Extension> extensions) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, demos, operators, log, clock, routes);
+        data, keyFile, roles, http, store, network, extensions, operators, log, clock, routes);
   }
 
   public ParleyOptions withOperators(List<Address> operators) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, demos, operators, log, clock, routes);
+        data, keyFile, roles, http, store, network, extensions, operators, log, clock, routes);
   }
 
   public ParleyOptions withLog(LogControl log) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, demos, operators, log, clock, routes);
+        data, keyFile, roles, http, store, network, extensions, operators, log, clock, routes);
   }
 
   public ParleyOptions withKeyFile(Path keyFile) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, demos, operators, log, clock, routes);
+        data, keyFile, roles, http, store, network, extensions, operators, log, clock, routes);
   }
 
   public ParleyOptions withRoles(Set<NodeRole> roles) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, demos, operators, log, clock, routes);
+        data, keyFile, roles, http, store, network, extensions, operators, log, clock, routes);
   }
 
   public ParleyOptions withClock(InstantSource clock) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, demos, operators, log, clock, routes);
+        data, keyFile, roles, http, store, network, extensions, operators, log, clock, routes);
   }
 
   /**
@@ -132,6 +130,6 @@ public record ParleyOptions(
    */
   public ParleyOptions withRoutes(Consumer<Router> routes) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, demos, operators, log, clock, routes);
+        data, keyFile, roles, http, store, network, extensions, operators, log, clock, routes);
   }
 }

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * Settings by name, as text. Later sources replace earlier ones. Each read validates the value, and
  * its error says the name, the source and what would be valid.
  */
-final class Settings {
+public final class Settings {
 
   private record Entry(String value, String source) {}
 
@@ -31,17 +31,19 @@ final class Settings {
   private final Map<String, Entry> entries = new LinkedHashMap<>();
   private final Set<String> known = new TreeSet<>();
 
+  Settings() {}
+
   void put(String name, String value, String source) {
     entries.put(name, new Entry(value, source));
   }
 
-  String text(String name, String otherwise) {
+  public String text(String name, String otherwise) {
     known.add(name);
     Entry entry = entries.get(name);
     return entry == null ? otherwise : entry.value();
   }
 
-  long number(String name, long otherwise, long min, long max) {
+  public long number(String name, long otherwise, long min, long max) {
     String text = text(name, null);
     if (text == null) {
       return otherwise;
@@ -57,11 +59,11 @@ final class Settings {
     throw wrong(name, "must be a whole number from %d to %d".formatted(min, max));
   }
 
-  int integer(String name, int otherwise, int min, int max) {
+  public int integer(String name, int otherwise, int min, int max) {
     return (int) number(name, otherwise, min, max);
   }
 
-  boolean flag(String name, boolean otherwise) {
+  public boolean flag(String name, boolean otherwise) {
     String text = text(name, String.valueOf(otherwise));
     return switch (text) {
       case "true" -> true;
@@ -70,7 +72,7 @@ final class Settings {
     };
   }
 
-  Duration duration(String name, Duration otherwise, Duration max) {
+  public Duration duration(String name, Duration otherwise, Duration max) {
     String text = text(name, null);
     if (text == null) {
       return otherwise;
@@ -96,7 +98,7 @@ final class Settings {
         "must be a time such as \"100ms\", \"30s\" or \"5m\", at most " + max.toSeconds() + "s");
   }
 
-  int size(String name, int otherwise, int max) {
+  public int size(String name, int otherwise, int max) {
     String text = text(name, null);
     if (text == null) {
       return otherwise;
@@ -118,7 +120,7 @@ final class Settings {
     throw wrong(name, "must be a size such as \"256KiB\" or \"1MiB\", at most " + max + "B");
   }
 
-  Path path(String name, Path otherwise) {
+  public Path path(String name, Path otherwise) {
     String text = text(name, null);
     if (text == null) {
       return otherwise;
@@ -135,7 +137,7 @@ final class Settings {
     throw wrong(name, "must be the name of a file or directory");
   }
 
-  List<String> list(String name, List<String> otherwise) {
+  public List<String> list(String name, List<String> otherwise) {
     String text = text(name, null);
     if (text == null) {
       return otherwise;
@@ -148,7 +150,7 @@ final class Settings {
    *
    * @param kind the kind of the items for the error, in the plural
    */
-  <T> List<T> list(String name, List<T> otherwise, Function<String, T> parse, String kind) {
+  public <T> List<T> list(String name, List<T> otherwise, Function<String, T> parse, String kind) {
     List<String> texts = list(name, null);
     if (texts == null) {
       return otherwise;
@@ -160,12 +162,11 @@ final class Settings {
     }
   }
 
-  <E extends Enum<E>> E choice(String name, E otherwise, Class<E> type) {
+  public <E extends Enum<E>> E choice(String name, E otherwise, Class<E> type) {
     String text = text(name, null);
-    return text == null ? otherwise : choice(name, text, type);
-  }
-
-  <E extends Enum<E>> E choice(String name, String text, Class<E> type) {
+    if (text == null) {
+      return otherwise;
+    }
     for (E constant : type.getEnumConstants()) {
       if (named(constant).equals(text)) {
         return constant;
@@ -180,7 +181,7 @@ final class Settings {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  InvalidSetting wrong(String name, String what) {
+  public InvalidSetting wrong(String name, String what) {
     Entry entry = entries.get(name);
     return new InvalidSetting(
         entry == null

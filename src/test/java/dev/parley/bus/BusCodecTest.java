@@ -39,8 +39,6 @@ class BusCodecTest {
     Outcome known = Outcome.known(random.hash(), random.number());
     Outcome refused = Outcome.refused(random.hash(), Refusal.NOT_ADMIN);
     Bytes cursor = random.hash();
-    Letter letter = new Letter("l2ps:one", "ann", "bob", "h1", Bytes.of(new byte[] {1, 2}));
-    PostResult posted = new PostResult(PostResult.Kind.KEPT, "id", 7, 8, true);
     return Stream.of(
         new Submission(records, Source.LOCAL, true),
         new Submission(List.of(), Source.REPLICA, false),
@@ -134,32 +132,7 @@ class BusCodecTest {
             3,
             true,
             List.of(new Warning(Warning.Code.CLOCK_UNCONFIRMED, "set the clock"))),
-        new MailChange.Batch(
-            List.of(
-                new MailChange.Post(letter, true, 100),
-                new MailChange.Enqueue(letter, posted),
-                new MailChange.Delivered("l2ps:one", "bob", List.of(1L, 1L << 40)),
-                new MailChange.SetValue("signaling", "bob", letter.content()))),
-        new MailChange.Done(List.of(posted, MailChange.Done.NOTHING)),
-        new MailQuery.Queue("signaling", "bob", 7, 50),
-        new MailQuery.History("l2ps:one", "ann", "bob", Long.MAX_VALUE, null, 50),
-        new MailQuery.ValueOf("signaling", "bob"),
-        new MailQuery.Stats(),
-        new MailQuery.Letters(List.of(new WaitingLetter(7, 8, "id", "ann", "", letter.content()))),
-        new MailQuery.NameValue(null),
-        new LetterPage(
-            List.of(
-                new LetterPage.Kept(
-                    "id",
-                    8,
-                    "ann",
-                    "bob",
-                    "h1",
-                    letter.content(),
-                    letter.content(),
-                    LetterPage.Status.SENT)),
-            true),
-        new MailStats(1, 2, 3, 4, 5, false, List.of()));
+        new ExtensionWarnings(List.of(new Warning(Warning.Code.TABLE_DAMAGED, "repair it"))));
   }
 
   @ParameterizedTest

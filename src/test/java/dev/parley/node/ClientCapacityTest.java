@@ -2,12 +2,11 @@ package dev.parley.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.demos.server.signaling.SignalingServerOptions;
 import dev.parley.http.server.HttpLimits;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ClientCapacityTest {
@@ -48,18 +47,25 @@ class ClientCapacityTest {
 
   @Test
   void servers_of_one_process_share_what_is_left() {
-    EnumSet<NodeRole> roles = EnumSet.copyOf(NodeRole.DEFAULT);
-    roles.add(NodeRole.DEMOS_SIGNALING);
-    ParleyOptions fitted = fit(4_096, LARGE_HEAP, options(10_000).withRoles(Set.copyOf(roles)));
+    Extension demos = DemosServerOptions.NONE.withSignaling(SignalingServerOptions.DEFAULT);
+    ParleyOptions fitted = fit(4_096, LARGE_HEAP, options(10_000).withExtensions(List.of(demos)));
 
     int http = fitted.http().limits().connections();
-    assertThat(http).isEqualTo(fitted.demos().signaling().sockets().limits().sockets());
+    assertThat(http).isEqualTo(fitted.extensions().get(0).connections());
     assertThat(2 * http).isBetween(2_000, 4_096 - 2 * 512 - 300);
   }
 
   @Test
   void a_heap_that_is_too_small_for_the_settings_is_named() {
     fit(65_536, 160 << 20, options(20_000));
+
+    assertThat(warnings).singleElement().asString().contains("160 MiB", "-Xmx");
+  }
+
+  @Test
+  void the_heap_of_an_extension_is_counted() {
+    Extension demos = DemosServerOptions.NONE.withSignaling(SignalingServerOptions.DEFAULT);
+    fit(65_536, 160 << 20, options(16).withExtensions(List.of(demos)));
 
     assertThat(warnings).singleElement().asString().contains("160 MiB", "-Xmx");
   }

@@ -1,8 +1,16 @@
 package dev.parley.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.FreePort;
+import dev.parley.bus.ReaderClient;
+import dev.parley.bus.StoreStats;
+import dev.parley.bus.Warning;
+import dev.parley.cli.Shell;
+import dev.parley.cli.Shell.Result;
+import dev.parley.demos.mail.MailOptions;
+import dev.parley.demos.server.SocketLimits;
 import dev.parley.demos.server.SocketOptions;
 import dev.parley.demos.server.TestSocket;
 import dev.parley.demos.server.l2ps.L2psServerOptions;
@@ -17,8 +25,8 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -30,6 +38,11 @@ import org.junit.jupiter.api.io.TempDir;
 class DemosServersTest {
 
   private static final String DISCOVER = "{\"type\":\"discover\",\"payload\":{}}";
+
+  private static final SocketOptions ANY_PORT =
+      new SocketOptions("127.0.0.1", 0, false, SocketLimits.DEFAULT);
+  private static final DemosServerOptions SIGNALING =
+      DemosServerOptions.NONE.withSignaling(SignalingServerOptions.DEFAULT.withSockets(ANY_PORT));
 
   @TempDir private Path directory;
 
@@ -49,19 +62,16 @@ class DemosServersTest {
   }
 
   private ParleyOptions options(String name, Set<NodeRole> roles) {
-    SignalingServerOptions signaling = SignalingServerOptions.DEFAULT;
     return ParleyOptions.at(directory.resolve(name))
         .withRoles(roles)
         .withHttp(HttpOptions.defaults().listenOn("127.0.0.1", 0).withInstances(1))
         .withNetwork(
             NetworkOptions.DEFAULT.withListen(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0"))))
-        .withDemos(
-            DemosServerOptions.DEFAULT.withSignaling(
-                signaling.withSockets(signaling.sockets().listenOn("127.0.0.1", 0))));
+        .withExtensions(List.of(SIGNALING));
   }
 
   private static int signaling(Parley node) {
-    return node.demosPorts().get("demos-signaling");
+    return node.listeners().get("demos-signaling").port();
   }
 
   private static String get(int port, String path) throws IOException, InterruptedException {
@@ -73,10 +83,8 @@ class DemosServersTest {
 
   @Test
   void a_node_reports_the_addresses_and_counts_of_its_demos_servers() throws Exception {
-    Set<NodeRole> roles = new HashSet<>(NodeRole.DEFAULT);
-    roles.add(NodeRole.DEMOS_SIGNALING);
     OperationsListener metrics = new OperationsListener("127.0.0.1", FreePort.next());
-    ParleyOptions options = options("a", roles);
+    ParleyOptions options = options("a", NodeRole.DEFAULT);
     Parley node =
         Parley.create(vertx, options.withHttp(options.http().withOperations(metrics))).await();
 
@@ -90,13 +98,13 @@ class DemosServersTest {
           .contains("parley_demos_received_total{server=\"signaling\"} 1.0");
     }
     node.close().await();
-    assertThat(node.demosPorts()).isEmpty();
+    assertThat(node.listeners()).isEmpty();
   }
 
   @Test
   void demos_servers_need_neither_records_nor_peers() {
-    Parley node = Parley.create(vertx, options("a", Set.of(NodeRole.DEMOS_SIGNALING))).await();
-    Parley other = Parley.create(vertx, options("b", Set.of(NodeRole.DEMOS_SIGNALING))).await();
+    Parley node = Parley.create(vertx, options("a", Set.of())).await();
+    Parley other = Parley.create(vertx, options("b", Set.of())).await();
 
     assertThat(node.httpPort()).isEqualTo(-1);
     assertThat(signaling(node)).isNotEqualTo(signaling(other));
@@ -111,22 +119,16 @@ class DemosServersTest {
 
   @Test
   void both_servers_share_one_mail_store() {
-    SocketOptions anywhere = L2psServerOptions.DEFAULT.sockets().listenOn("127.0.0.1", 0);
-    ParleyOptions options = options("a", Set.of(NodeRole.DEMOS_SIGNALING, NodeRole.DEMOS_L2PS));
-    Parley node =
-        Parley.create(
-                vertx,
-                options.withDemos(
-                    options
-                        .demos()
-                        .withL2ps(
-                            L2psServerOptions.DEFAULT
-                                .withSockets(anywhere)
-                                .withNetworks(List.of(new Network("one", Set.of()))))))
-            .await();
+    L2psServerOptions l2ps =
+        L2psServerOptions.DEFAULT
+            .withSockets(ANY_PORT)
+            .withNetworks(List.of(new Network("one", Set.of())));
+    ParleyOptions options =
+        options("a", Set.of()).withExtensions(List.of(SIGNALING.withL2ps(l2ps)));
+    Parley node = Parley.create(vertx, options).await();
 
-    assertThat(node.demosPorts()).containsOnlyKeys("demos-signaling", "demos-l2ps");
-    try (TestSocket client = TestSocket.connect(node.demosPorts().get("demos-l2ps"))) {
+    assertThat(node.listeners().keySet()).containsExactly("demos-signaling", "demos-l2ps");
+    try (TestSocket client = TestSocket.connect(node.listeners().get("demos-l2ps").port())) {
       client.send(DISCOVER);
       assertThat(client.read()).contains("Register before discovering peers");
     }
@@ -134,10 +136,61 @@ class DemosServersTest {
   }
 
   @Test
-  void a_node_without_the_demos_role_opens_no_demos_port() {
-    Parley node = Parley.create(vertx, options("a", Set.of(NodeRole.STORE))).await();
+  void a_loss_of_mail_is_a_warning_of_the_node_until_the_operator_accepts_it() throws IOException {
+    ParleyOptions options = options("a", Set.of(NodeRole.STORE));
+    assertThat(warningsAtStart(options)).isEmpty();
 
-    assertThat(node.demosPorts()).isEmpty();
+    Files.writeString(MailOptions.directory(options.data()).resolve("DAMAGE"), "missing 3\n");
+    assertThat(warningsAtStart(options)).containsExactly(Warning.Code.RECORDS_MISSING);
+
+    new Shell().run("repair", "--accept-loss", "--data", options.data().toString());
+    assertThat(warningsAtStart(options)).isEmpty();
+  }
+
+  private List<Warning.Code> warningsAtStart(ParleyOptions options) {
+    Parley node = Parley.create(vertx, options).await();
+    StoreStats stats = new ReaderClient(vertx, node.addresses(), 1).stats().await();
+    node.close().await();
+    return stats.warnings().stream().map(Warning::code).toList();
+  }
+
+  @Test
+  void the_repair_command_rebuilds_the_mail_too() {
+    ParleyOptions options = options("a", Set.of(NodeRole.STORE));
+    Parley.create(vertx, options).compose(Parley::close).await();
+
+    Result result = new Shell().run("repair", "--rebuild", "--data", options.data().toString());
+
+    assertThat(result.code()).as(result.err()).isZero();
+    assertThat(result.out()).contains(MailOptions.directory(options.data()).toString());
+  }
+
+  @Test
+  void a_failed_start_closes_the_mail() {
+    SocketOptions foreign = ANY_PORT.listenOn("192.0.2.1", 0);
+    Extension failing = SIGNALING.withSignaling(SIGNALING.signaling().withSockets(foreign));
+    ParleyOptions options = options("a", Set.of());
+
+    assertThatThrownBy(() -> Parley.create(vertx, options.withExtensions(List.of(failing))).await())
+        .isInstanceOf(CannotStart.class)
+        .hasMessageStartingWith("cannot listen for demos-signaling: ");
+    Parley.create(vertx, options).compose(Parley::close).await();
+  }
+
+  @Test
+  void a_node_needs_a_role_or_an_extension() {
+    ParleyOptions nothing = options("a", Set.of()).withExtensions(List.of());
+
+    assertThatThrownBy(() -> Parley.create(vertx, nothing).await())
+        .hasMessage("roles must name at least one role");
+  }
+
+  @Test
+  void a_node_without_the_extension_opens_no_demos_port() {
+    ParleyOptions options = options("a", Set.of(NodeRole.STORE)).withExtensions(List.of());
+    Parley node = Parley.create(vertx, options).await();
+
+    assertThat(node.listeners()).isEmpty();
     node.close().await();
   }
 }

@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.parley.crypto.HexSecretFile;
-import dev.parley.demos.server.SocketLimits;
-import dev.parley.demos.server.SocketOptions;
-import dev.parley.demos.server.signaling.SignalingServerOptions;
 import dev.parley.http.HttpOptions.OperationsListener;
 import dev.parley.http.server.RateLimit;
 import dev.parley.libp2p.ConnectionLimits;
@@ -155,22 +152,6 @@ class NodeConfigTest {
             deny_peers = ["%1$s"]
             shared_networks = ["192.0.2.0/24"]
             sync_interval = "24s"
-            [demos.signaling]
-            host = "::1"
-            port = 30
-            trust_forwarded_for = true
-            register_mode = "strict"
-            offline_keys = false
-            offline_limit = 32
-            bridge = true
-            message_limit = "33KiB"
-            connections = 34
-            connections_per_ip = 35
-            arriving_limit = "36KiB"
-            unsent_limit = "37KiB"
-            connection_rate = 38
-            ip_rate = 39
-            ping_after = "40s"
             [store]
             durability = "always"
             flush_interval = "13ms"
@@ -222,7 +203,6 @@ class NodeConfigTest {
     assertThat(options.http().perAddress()).isEqualTo(new RateLimit(9, 10));
     assertThat(options.http().perIp()).isEqualTo(new RateLimit(11, 12));
     assertThat(options.network()).isEqualTo(everyNetworkSetting());
-    assertThat(options.demos().signaling()).isEqualTo(everySignalingSetting());
     assertThat(options.store().directory()).isEqualTo(Path.of("/d/db"));
     assertThat(options.store().durability()).isEqualTo(Durability.ALWAYS);
     assertThat(options.store().flushInterval()).isEqualTo(Duration.ofMillis(13));
@@ -232,34 +212,6 @@ class NodeConfigTest {
     assertThat(options.store().writeBufferBytes()).isEqualTo(17L << 20);
     assertThat(options.store().minFreeDiskBytes()).isEqualTo(18L << 20);
     assertThat(options.store().retention()).isEqualTo(Duration.ofDays(19));
-  }
-
-  private static SignalingServerOptions everySignalingSetting() {
-    SocketLimits limits =
-        SocketLimits.DEFAULT
-            .withMessageBytes(33 << 10)
-            .withSockets(34, 35)
-            .withBytes(36 << 10, 37 << 10, 37 << 10)
-            .withRates(38, 39)
-            .withTimes(
-                Duration.ofSeconds(40),
-                SocketLimits.DEFAULT.pongTimeout(),
-                SocketLimits.DEFAULT.arrival());
-    return new SignalingServerOptions(
-        new SocketOptions("::1", 30, true, limits),
-        SignalingServerOptions.RegisterMode.STRICT,
-        false,
-        32,
-        true);
-  }
-
-  @Test
-  void demos_servers_need_no_records() {
-    assertThat(load("roles = [\"demos-signaling\"]").options().roles())
-        .isEqualTo(Set.of(NodeRole.DEMOS_SIGNALING));
-    assertThat(refusal("roles = [\"demos-l2ps\"]")).contains("demos.l2ps.networks");
-    assertThat(refusal("roles = [\"demos-signaling\", \"http\"]")).contains("must contain store");
-    assertThat(refusal("roles = [\"cook\"]")).contains("demos-signaling");
   }
 
   private static NetworkOptions everyNetworkSetting() {
@@ -315,18 +267,6 @@ class NodeConfigTest {
         "HTTP_LIMITS_IP_RATE|1.5",
         "HTTP_LIMITS_IP_BURST|0",
         "HTTP_LIMITS_IP_CONNECTIONS|0",
-        "DEMOS_SIGNALING_HOST|``",
-        "DEMOS_SIGNALING_PORT|65535",
-        "DEMOS_SIGNALING_REGISTER_MODE|some",
-        "DEMOS_SIGNALING_MESSAGE_LIMIT|17MiB",
-        "DEMOS_SIGNALING_CONNECTIONS|0",
-        "DEMOS_SIGNALING_PING_AFTER|2h",
-        "DEMOS_L2PS_PORT|65535",
-        "DEMOS_L2PS_NETWORKS|a network",
-        "DEMOS_L2PS_MEMBERS|nowhere:00",
-        "DEMOS_L2PS_REGISTRATIONS_PER_MINUTE|-1",
-        "DEMOS_MAIL_KEEP_DAYS|0",
-        "DEMOS_MAIL_RECIPIENT_LIMIT|0",
         "P2P_LISTEN|4001",
         "P2P_LISTEN|/ip4/0.0.0.0",
         "P2P_LISTEN|/ip4/0.0.0.0/udp/4001",

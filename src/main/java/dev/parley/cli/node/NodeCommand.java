@@ -1,7 +1,7 @@
 package dev.parley.cli.node;
 
 import dev.parley.base.secp256k1.Secp256k1;
-import dev.parley.node.DemosServerOptions;
+import dev.parley.node.ExtensionProvider;
 import dev.parley.node.HostPort;
 import dev.parley.node.NodeConfig;
 import dev.parley.node.NodeRole;
@@ -66,7 +66,8 @@ public final class NodeCommand extends Command implements Callable<Integer> {
           "--roles",
           "ROLE,…",
           String.class,
-          "The services of this process: store, http, p2p, demos-signaling, demos-l2ps.");
+          "The services of this process: %s."
+              .formatted(String.join(", ", NodeRole.names(ExtensionProvider.all()))));
 
   private volatile boolean started;
 
@@ -185,18 +186,9 @@ public final class NodeCommand extends Command implements Callable<Integer> {
   private static String addresses(NodeConfig settings, Parley node) {
     String listening = node.httpPort() < 0 ? "" : " http=" + url(settings, node);
     String met = node.peerAddresses().isEmpty() ? "" : " p2p=" + node.peerAddresses().get(0);
-    return listening + met + demos(settings, node) + " node=" + node.peerId();
-  }
-
-  private static String demos(NodeConfig settings, Parley node) {
-    DemosServerOptions demos = settings.options().demos();
-    return demos(node, NodeRole.DEMOS_SIGNALING, demos.signaling().sockets().host())
-        + demos(node, NodeRole.DEMOS_L2PS, demos.l2ps().sockets().host());
-  }
-
-  private static String demos(Parley node, NodeRole role, String host) {
-    Integer port = node.demosPorts().get(role.wireName());
-    return port == null ? "" : " " + role.wireName() + "=ws://" + HostPort.inUrl(host) + ":" + port;
+    StringBuilder others = new StringBuilder();
+    node.listeners().forEach((role, at) -> others.append(" " + role + "=" + at.url()));
+    return listening + met + others + " node=" + node.peerId();
   }
 
   /** Shutdown hook: stops the node. The exit code is 0 after a clean stop, whatever the signal. */

@@ -1,7 +1,6 @@
 package dev.parley.cli.node;
 
-import dev.parley.demos.mail.Mail;
-import dev.parley.demos.mail.MailOptions;
+import dev.parley.node.ExtensionProvider;
 import dev.parley.node.ParleyOptions;
 import dev.parley.shell.Argument;
 import dev.parley.shell.Command;
@@ -9,6 +8,7 @@ import dev.parley.store.Store;
 import dev.parley.store.db.Repair;
 import dev.parley.store.db.StoreOptions;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
@@ -32,13 +32,10 @@ public final class RepairCommand extends Command implements Callable<Integer> {
   @Override
   public Integer call() {
     Path records = ParleyOptions.database(data.get());
-    Path mail = MailOptions.directory(data.get());
-    boolean hasMail = Repair.isPossible(mail);
+    List<ExtensionProvider> extensions = ExtensionProvider.all();
     if (acceptLoss.get()) {
       Repair.acceptLoss(records);
-      if (hasMail) {
-        Repair.acceptLoss(mail);
-      }
+      extensions.forEach(extension -> extension.acceptLoss(data.get()));
       return 0;
     }
     Consumer<String> lines =
@@ -47,9 +44,7 @@ public final class RepairCommand extends Command implements Callable<Integer> {
           out().flush();
         };
     Store.repair(StoreOptions.at(records), rebuild.get(), lines);
-    if (hasMail) {
-      Mail.repair(StoreOptions.at(mail), rebuild.get(), lines);
-    }
+    extensions.forEach(extension -> extension.repair(data.get(), rebuild.get(), lines));
     return 0;
   }
 }

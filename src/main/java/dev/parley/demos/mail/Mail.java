@@ -1,7 +1,9 @@
 package dev.parley.demos.mail;
 
 import dev.parley.bus.Addresses;
+import dev.parley.bus.MailBus;
 import dev.parley.bus.PeerClocks;
+import dev.parley.bus.Warning;
 import dev.parley.store.ExpiryClock;
 import dev.parley.store.IntegrityVerticle;
 import dev.parley.store.Store;
@@ -95,26 +97,32 @@ public final class Mail implements AutoCloseable {
 
   /** Deploys the writer and the readers, which are reachable only in this process. */
   public Future<Void> deploy(Vertx vertx, Addresses addresses) {
+    MailBus.registerCodecs(vertx.eventBus());
     MailVerticle writer =
         new MailVerticle(options.store(), addresses, database, writes, queued, logged, health);
     clocks = expiryClock.listen(vertx, addresses);
     MailReads reads = new MailReads(database, queued, logged, health);
     return vertx
-        .deployVerticle(writer, Workers.options(addresses.mail(), 1))
+        .deployVerticle(writer, Workers.options(MailBus.writer(addresses), 1))
         .onSuccess(deployments::add)
         .compose(
             id ->
                 vertx.deployVerticle(
                     () -> new MailVerticle.Reader(addresses, reads),
-                    Workers.options(addresses.mailReader(), options.store().readers())))
+                    Workers.options(MailBus.reader(addresses), options.store().readers())))
         .onSuccess(deployments::add)
         .compose(
             id ->
                 vertx.deployVerticle(
                     new IntegrityVerticle(database, null, 0, IntegrityVerticle.FIRST_ROUND_MS),
-                    Workers.options(addresses.mailReader() + ".integrity", 1)))
+                    Workers.options(MailBus.reader(addresses) + ".integrity", 1)))
         .onSuccess(deployments::add)
         .mapEmpty();
+  }
+
+  /** Problems for the operator. Does not block. */
+  public List<Warning> warnings() {
+    return health.warnings().with(database.damage());
   }
 
   /** Undeploys the verticles, after the writer has finished accepted changes. */

@@ -1,6 +1,7 @@
 package dev.parley.demos.mail;
 
 import dev.parley.bus.Addresses;
+import dev.parley.bus.MailBus;
 import dev.parley.bus.MailChange;
 import dev.parley.bus.MailChange.Done;
 import dev.parley.bus.MailQuery;
@@ -72,7 +73,10 @@ final class MailVerticle extends VerticleBase {
     vertx.setTimer(EXPIRY_SOON_MS, timer -> expire());
     queue = new WriteQueue<>(context, bounds(), queued, disk, health, this::commit);
     consumer =
-        vertx.eventBus().<MailChange.Batch>localConsumer(addresses.mail()).handler(queue::add);
+        vertx
+            .eventBus()
+            .<MailChange.Batch>localConsumer(MailBus.writer(addresses))
+            .handler(queue::add);
     return consumer.completion();
   }
 
@@ -165,7 +169,7 @@ final class MailVerticle extends VerticleBase {
     public Future<?> start() {
       return vertx
           .eventBus()
-          .<MailQuery>localConsumer(addresses.mailReader())
+          .<MailQuery>localConsumer(MailBus.reader(addresses))
           .handler(this::answer)
           .completion();
     }

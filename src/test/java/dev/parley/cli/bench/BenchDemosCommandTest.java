@@ -8,7 +8,6 @@ import dev.parley.demos.server.SocketLimits;
 import dev.parley.demos.server.SocketOptions;
 import dev.parley.demos.server.signaling.SignalingServerOptions;
 import dev.parley.node.DemosServerOptions;
-import dev.parley.node.NodeRole;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
 import dev.parley.shell.Await;
@@ -16,6 +15,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,10 +35,10 @@ class BenchDemosCommandTest {
             new SocketOptions("127.0.0.1", 0, false, SocketLimits.DEFAULT));
     ParleyOptions options =
         ParleyOptions.at(data)
-            .withRoles(Set.of(NodeRole.DEMOS_SIGNALING))
-            .withDemos(DemosServerOptions.DEFAULT.withSignaling(signaling));
+            .withRoles(Set.of())
+            .withExtensions(List.of(DemosServerOptions.NONE.withSignaling(signaling)));
     Parley node = Await.await(Parley.create(vertx, options));
-    String server = "ws://127.0.0.1:" + node.demosPorts().get("demos-signaling");
+    String server = node.listeners().get("demos-signaling").url();
 
     Result result =
         new Shell()

@@ -9,7 +9,6 @@ import dev.parley.demos.server.SocketLimits;
 import dev.parley.demos.server.SocketOptions;
 import dev.parley.demos.server.signaling.SignalingServerOptions;
 import dev.parley.node.DemosServerOptions;
-import dev.parley.node.NodeRole;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
 import dev.parley.shell.Await;
@@ -50,10 +49,10 @@ class DemosCommandTest {
             new SocketOptions("127.0.0.1", 0, false, SocketLimits.DEFAULT));
     ParleyOptions options =
         ParleyOptions.at(directory.resolve("node"))
-            .withRoles(Set.of(NodeRole.DEMOS_SIGNALING))
-            .withDemos(DemosServerOptions.DEFAULT.withSignaling(signaling));
+            .withRoles(Set.of())
+            .withExtensions(List.of(DemosServerOptions.NONE.withSignaling(signaling)));
     node = Await.await(Parley.create(vertx, options));
-    server = "ws://127.0.0.1:" + node.demosPorts().get("demos-signaling");
+    server = node.listeners().get("demos-signaling").url();
     for (String name : List.of("alice", "bob", "eve")) {
       new Shell().run("demos", "keys", "new", "--keys", seed(name));
     }

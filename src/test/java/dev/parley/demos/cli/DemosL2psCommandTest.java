@@ -9,7 +9,6 @@ import dev.parley.demos.server.SocketLimits;
 import dev.parley.demos.server.SocketOptions;
 import dev.parley.demos.server.l2ps.L2psServerOptions;
 import dev.parley.node.DemosServerOptions;
-import dev.parley.node.NodeRole;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
 import dev.parley.shell.Await;
@@ -42,10 +41,10 @@ class DemosL2psCommandTest {
             .withNetworks(List.of(new L2psServerOptions.Network("net", Set.of())));
     ParleyOptions options =
         ParleyOptions.at(directory.resolve("node"))
-            .withRoles(Set.of(NodeRole.DEMOS_L2PS))
-            .withDemos(DemosServerOptions.DEFAULT.withL2ps(l2ps));
+            .withRoles(Set.of())
+            .withExtensions(List.of(DemosServerOptions.NONE.withL2ps(l2ps)));
     node = Await.await(Parley.create(vertx, options));
-    server = "ws://127.0.0.1:" + node.demosPorts().get("demos-l2ps");
+    server = node.listeners().get("demos-l2ps").url();
     HexSecretFile.create(directory.resolve("key"), new byte[32]);
     HexSecretFile.create(directory.resolve("other"), "0123456789abcdef".repeat(2).getBytes());
   }

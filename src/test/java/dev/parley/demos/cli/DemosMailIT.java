@@ -16,7 +16,6 @@ import dev.parley.demos.server.SocketOptions;
 import dev.parley.demos.server.l2ps.L2psServerOptions;
 import dev.parley.demos.server.signaling.SignalingServerOptions;
 import dev.parley.node.DemosServerOptions;
-import dev.parley.node.NodeRole;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
 import dev.parley.shell.Await;
@@ -89,18 +88,19 @@ class DemosMailIT {
             .withNetworks(List.of(new L2psServerOptions.Network("net", Set.of())));
     ParleyOptions options =
         ParleyOptions.at(directory.resolve("node"))
-            .withRoles(Set.of(NodeRole.DEMOS_SIGNALING, NodeRole.DEMOS_L2PS))
-            .withDemos(
-                DemosServerOptions.DEFAULT
-                    .withSignaling(SignalingServerOptions.DEFAULT.withSockets(sockets))
-                    .withL2ps(l2ps));
+            .withRoles(Set.of())
+            .withExtensions(
+                List.of(
+                    DemosServerOptions.NONE
+                        .withSignaling(SignalingServerOptions.DEFAULT.withSockets(sockets))
+                        .withL2ps(l2ps)));
     return Await.await(Parley.create(vertx, options));
   }
 
   @Test
   void no_queued_message_is_lost_on_the_signaling_server_of_this_node() throws IOException {
     Parley node = node();
-    signaling("ws://127.0.0.1:" + node.demosPorts().get("demos-signaling"));
+    signaling(node.listeners().get("demos-signaling").url());
     Await.await(node.close());
   }
 
@@ -114,7 +114,7 @@ class DemosMailIT {
   @Test
   void no_queued_message_is_lost_on_the_l2ps_server_of_this_node() throws IOException {
     Parley node = node();
-    l2ps("ws://127.0.0.1:" + node.demosPorts().get("demos-l2ps"));
+    l2ps(node.listeners().get("demos-l2ps").url());
     Await.await(node.close());
   }
 

@@ -3,7 +3,7 @@ package dev.parley.demos.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Addresses;
-import dev.parley.bus.BusCodec;
+import dev.parley.bus.MailBus;
 import dev.parley.bus.MailChange;
 import dev.parley.bus.MailClient;
 import dev.parley.bus.MailQuery;
@@ -47,12 +47,12 @@ class QueueDeliveryTest {
 
   @Test
   void a_received_message_is_not_sent_again_to_a_client_that_reconnects_at_once() throws Exception {
-    BusCodec.registerAll(vertx.eventBus());
+    MailBus.registerCodecs(vertx.eventBus());
     vertx
         .eventBus()
         .<MailQuery.Queue>consumer(
-            addresses.mailReader(), query -> query.reply(letters(query.body().afterSequence())));
-    vertx.eventBus().<MailChange.Batch>consumer(addresses.mail(), removals::add);
+            MailBus.reader(addresses), query -> query.reply(letters(query.body().afterSequence())));
+    vertx.eventBus().<MailChange.Batch>consumer(MailBus.writer(addresses), removals::add);
 
     BlockingQueue<WaitingLetter> first = connect();
     assertThat(first.poll(10, TimeUnit.SECONDS)).isEqualTo(LETTER);

@@ -58,14 +58,16 @@ class DialogBridgeTest {
 
   private ParleyOptions options(boolean bridge) {
     return ParleyOptions.at(data)
-        .withRoles(Set.of(NodeRole.STORE, NodeRole.HTTP, NodeRole.DEMOS_SIGNALING))
+        .withRoles(Set.of(NodeRole.STORE, NodeRole.HTTP))
         .withHttp(HttpOptions.defaults().listenOn("127.0.0.1", 0).withInstances(1))
-        .withDemos(
-            DemosServerOptions.DEFAULT.withSignaling(RunningSignaling.OPTIONS.withBridge(bridge)));
+        .withExtensions(
+            List.of(
+                DemosServerOptions.NONE.withSignaling(
+                    RunningSignaling.OPTIONS.withBridge(bridge))));
   }
 
   private TestClient connect() {
-    return new TestClient(TestSocket.connect(node.demosPorts().get("demos-signaling")));
+    return new TestClient(TestSocket.connect(node.listeners().get("demos-signaling").port()));
   }
 
   private JsonObject agreement(ProofKey key, SigningKey user, String address, long timeMs) {
