@@ -48,7 +48,7 @@ class LayersTest {
           Map.entry("shell", "protocol crypto store http client node"),
           Map.entry(
               "node", "protocol crypto bus store libp2p replica gossip sync http client demos"),
-          Map.entry("load", "protocol crypto client demos"),
+          Map.entry("load", "protocol crypto client"),
           Map.entry("rxjava3", "protocol bus client node"),
           Map.entry(
               "cli",

@@ -48,23 +48,23 @@ public final class SpawnedNode implements AutoCloseable {
    * @param settings {@code PARLEY_…} variables of its environment
    */
   public static SpawnedNode start(List<String> jvmFlags, List<String> settings) throws IOException {
-    return start(jvmFlags, settings, List.of(), "http");
+    return start(jar(), jvmFlags, settings, List.of(), "http");
   }
 
-  /** Starts a node with a single role; {@link #url} is the address of that role. */
-  public static SpawnedNode start(List<String> jvmFlags, List<String> settings, String role)
-      throws IOException {
-    return start(jvmFlags, settings, List.of("--roles", role), role);
+  /** Starts a jar as a node with a single role; {@link #url} is the address of that role. */
+  public static SpawnedNode start(
+      Path jar, List<String> jvmFlags, List<String> settings, String role) throws IOException {
+    return start(jar, jvmFlags, settings, List.of("--roles", role), role);
   }
 
   private static SpawnedNode start(
-      List<String> jvmFlags, List<String> settings, List<String> nodeFlags, String role)
+      Path jar, List<String> jvmFlags, List<String> settings, List<String> nodeFlags, String role)
       throws IOException {
     Path directory = Files.createTempDirectory("parley-bench");
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(jvmFlags);
-    command.addAll(List.of("-jar", jar().toString(), "node"));
+    command.addAll(List.of("-jar", jar.toString(), "node"));
     command.addAll(List.of("--data", directory.resolve("data").toString()));
     command.addAll(List.of("--http", "127.0.0.1:0"));
     command.addAll(nodeFlags);

@@ -8,6 +8,5 @@ public final class BenchCommand extends Command {
   public BenchCommand() {
     super("Measure a node.");
     subcommand("http", BenchHttpCommand::new);
-    subcommand("demos", BenchDemosCommand::new);
   }
 }

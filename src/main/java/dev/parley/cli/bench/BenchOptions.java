@@ -5,6 +5,7 @@ import dev.parley.shell.Command;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** The options that all benchmarks share: their duration, and the process that they measure. */
 final class BenchOptions {
@@ -84,7 +85,7 @@ final class BenchOptions {
 
   /** The command line that started the benchmark. */
   String ownCommand() {
-    return "parley "
-        + String.join(" ", command.spec().root().commandLine().getParseResult().originalArgs());
+    CommandSpec root = command.spec().root();
+    return root.name() + " " + String.join(" ", root.commandLine().getParseResult().originalArgs());
   }
 }

@@ -7,16 +7,29 @@ import dev.parley.load.DemosRun;
 import dev.parley.load.SpawnedNode;
 import dev.parley.shell.Argument;
 import dev.parley.shell.Command;
+import dev.parley.shell.Terminal;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
 
-/** {@code parley bench demos}: load on a Demos server by many clients. */
-final class BenchDemosCommand extends Command implements Callable<Integer> {
+/**
+ * Measures a Demos server with many clients that write to each other. {@code --spawn} starts {@code
+ * target/parley.jar}, so build that first.
+ *
+ * <pre>
+ * mvn -q test-compile exec:exec -Dbench.main=dev.parley.cli.bench.DemosBenchmark -Dbench=--spawn
+ * </pre>
+ */
+public final class DemosBenchmark extends Command implements Callable<Integer> {
+
+  private static final Path JAR = Path.of("target", "parley.jar");
 
   /** Raised limits for the spawned node, since all clients have the same IP address. */
   private static final List<String> LIMITS =
@@ -47,9 +60,22 @@ final class BenchDemosCommand extends Command implements Callable<Integer> {
       option("--network", "UID", String.class, "The network's name, for l2ps.").byDefault("bench");
   private final BenchOptions bench = new BenchOptions(this);
 
-  BenchDemosCommand() {
+  private DemosBenchmark() {
     super("Measure a Demos messaging server with clients that write to each other.");
+    spec().name("DemosBenchmark");
+    flag(OptionSpec.builder("--help").usageHelp(true).description("Show this help and exit."));
     exactlyOneOf(url, spawn);
+  }
+
+  public static void main(String[] args) {
+    System.exit(commandLine().execute(args));
+  }
+
+  static CommandLine commandLine() {
+    DemosBenchmark benchmark = new DemosBenchmark();
+    CommandLine line = new CommandLine(benchmark.spec());
+    benchmark.build(Terminal.system(), name -> true);
+    return line.setCaseInsensitiveEnumValuesAllowed(true);
   }
 
   @Override
@@ -60,7 +86,7 @@ final class BenchDemosCommand extends Command implements Callable<Integer> {
       return 0;
     }
     String role = "demos-" + protocol.get().name().toLowerCase(Locale.ROOT);
-    try (SpawnedNode node = SpawnedNode.start(bench.jvmFlags(), nodeSettings(), role)) {
+    try (SpawnedNode node = SpawnedNode.start(JAR, bench.jvmFlags(), nodeSettings(), role)) {
       load(plan, node.url(), OptionalLong.of(node.pid()), node.command());
     }
     return 0;
