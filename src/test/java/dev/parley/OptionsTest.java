@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.crypto.SigningKey;
+import dev.parley.demos.DemosServerOptions;
 import dev.parley.demos.client.DemosOptions;
 import dev.parley.demos.mail.MailOptions;
 import dev.parley.demos.server.l2ps.L2psServerOptions;
@@ -20,7 +21,6 @@ import dev.parley.libp2p.mdns.MdnsOptions;
 import dev.parley.libp2p.peers.RememberOptions;
 import dev.parley.libp2p.pubsub.GossipOptions;
 import dev.parley.libp2p.yamux.YamuxOptions;
-import dev.parley.node.DemosServerOptions;
 import dev.parley.node.ParleyOptions;
 import dev.parley.store.db.StoreOptions;
 import dev.parley.sync.SyncOptions;

@@ -5,9 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The machine on which a benchmark ran. */
-record BenchMachine(int cores, String model, String jdk, String system) {
+public record BenchMachine(int cores, String model, String jdk, String system) {
 
-  static BenchMachine here() {
+  public static BenchMachine here() {
     Runtime.Version version = Runtime.version();
     return new BenchMachine(
         Runtime.getRuntime().availableProcessors(),

@@ -6,7 +6,7 @@ import java.util.Optional;
  * Measures CPU time per request, between the first and the last sample. Both numbers are sampled at
  * the same moments, so work outside of the window doesn't count.
  */
-final class CpuWindow {
+public final class CpuWindow {
 
   private final Optional<ProcessUsage> usage;
   private long firstMicros = -1;
@@ -17,7 +17,7 @@ final class CpuWindow {
   /**
    * @param usage empty if the process cannot be seen
    */
-  CpuWindow(Optional<ProcessUsage> usage) {
+  public CpuWindow(Optional<ProcessUsage> usage) {
     this.usage = usage;
   }
 
@@ -25,7 +25,7 @@ final class CpuWindow {
     return usage;
   }
 
-  void sample(long requests) {
+  public void sample(long requests) {
     Optional<Long> micros = usage.flatMap(ProcessUsage::cpuMicros);
     if (requests == 0 || micros.isEmpty()) {
       return;

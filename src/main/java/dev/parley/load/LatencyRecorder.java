@@ -5,7 +5,7 @@ import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 
 /** Counts responses and records latencies, measured from the time at which each request was due. */
-final class LatencyRecorder {
+public final class LatencyRecorder {
 
   private static final long LONGEST_MICROS = 120_000_000;
   private static final int DIGITS = 3;
@@ -23,12 +23,12 @@ final class LatencyRecorder {
   private long bytes;
 
   /** Measures only between two times of {@link System#nanoTime}. */
-  void measure(long fromNanos, long toNanos) {
+  public void measure(long fromNanos, long toNanos) {
     from = fromNanos;
     to = toNanos;
   }
 
-  void answered(long due, long now, int status, long bodyBytes) {
+  public void answered(long due, long now, int status, long bodyBytes) {
     boolean success = status >= 200 && status < 300;
     allSuccesses += success ? 1 : 0;
     if (now >= from && now < to) {
@@ -45,14 +45,14 @@ final class LatencyRecorder {
     }
   }
 
-  void unanswered(long due) {
+  public void unanswered(long due) {
     if (due >= from && due < to) {
       unanswered++;
     }
   }
 
   /** Requests answered within the window, with any status. */
-  long inWindow() {
+  public long inWindow() {
     return inWindow;
   }
 

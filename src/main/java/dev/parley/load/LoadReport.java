@@ -50,14 +50,14 @@ public record LoadReport(
   /** Latencies in microseconds, by percentile. */
   public record Latency(long p50, long p90, long p99, long p999, long max) {
 
-    void print(PrintWriter out) {
+    public void print(PrintWriter out) {
       out.printf(
           "latency ms   p50 %.2f  p90 %.2f  p99 %.2f  p99.9 %.2f  max %.2f%n",
           p50 / 1e3, p90 / 1e3, p99 / 1e3, p999 / 1e3, max / 1e3);
     }
   }
 
-  static LoadReport of(
+  public static LoadReport of(
       LatencyRecorder recorder, double seconds, CpuWindow node, CpuWindow self, boolean early) {
     Latency latency =
         new Latency(
@@ -85,14 +85,14 @@ public record LoadReport(
    *
    * @param unit what CPU time is divided by: a request or a message
    */
-  void printUsage(PrintWriter out, String unit) {
+  public void printUsage(PrintWriter out, String unit) {
     out.println("node CPU     " + micros(nodeMicros) + " a " + unit);
     out.println("own CPU      " + micros(ownMicros) + " a " + unit);
     out.println(
         "node memory  " + mebibytes(residentKib) + " resident, " + mebibytes(peakKib) + " at most");
   }
 
-  static String mebibytes(Optional<Long> kib) {
+  public static String mebibytes(Optional<Long> kib) {
     return kib.map(value -> String.format("%.0f MiB", value / MIB)).orElse("unknown");
   }
 
@@ -101,7 +101,7 @@ public record LoadReport(
   }
 
   /** Adds time, latency and usage to a report for scripts. */
-  void addTo(JsonObject json, String unit) {
+  public void addTo(JsonObject json, String unit) {
     json.put("seconds", seconds)
         .put(
             "latency_us",

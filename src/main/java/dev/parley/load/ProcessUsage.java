@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** CPU and memory usage of a process. Works only on systems with {@code /proc}. */
-final class ProcessUsage {
+public final class ProcessUsage {
 
   private static final long MICROS_PER_TICK = 10_000;
   private static final int UTIME = 11;
@@ -14,7 +14,7 @@ final class ProcessUsage {
 
   private final Path directory;
 
-  ProcessUsage(long pid) {
+  public ProcessUsage(long pid) {
     directory = Path.of("/proc", Long.toString(pid));
   }
 
@@ -32,7 +32,7 @@ final class ProcessUsage {
   }
 
   /** The current resident memory, in KiB. */
-  Optional<Long> residentKib() {
+  public Optional<Long> residentKib() {
     return status("VmRSS:");
   }
 

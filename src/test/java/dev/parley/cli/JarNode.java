@@ -17,7 +17,7 @@ import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.TerminalFailureException;
 
 /** A node that runs from the jar. */
-final class JarNode implements AutoCloseable {
+public final class JarNode implements AutoCloseable {
 
   /** A node for tests that send more than one user would. */
   static final Map<String, String> UNLIMITED =
@@ -45,7 +45,7 @@ final class JarNode implements AutoCloseable {
   }
 
   /** A node on {@code data} and a free port, once it is ready. */
-  static JarNode start(Path data, Map<String, String> environment) throws IOException {
+  public static JarNode start(Path data, Map<String, String> environment) throws IOException {
     return in(data.toAbsolutePath().getParent(), environment, "--data", data.toString());
   }
 
@@ -67,7 +67,7 @@ final class JarNode implements AutoCloseable {
   }
 
   /** The same, with other flags than {@code --http}. */
-  static JarNode in(Path workingDirectory, Map<String, String> environment, String... flags)
+  public static JarNode in(Path workingDirectory, Map<String, String> environment, String... flags)
       throws IOException {
     String[] words = new String[flags.length + 3];
     words[0] = "node";
@@ -103,7 +103,7 @@ final class JarNode implements AutoCloseable {
   }
 
   /** All of its standard output. */
-  String output() throws IOException {
+  public String output() throws IOException {
     return Files.readString(out);
   }
 
@@ -142,12 +142,12 @@ final class JarNode implements AutoCloseable {
   }
 
   /** Ends it as {@code kill -9} does. */
-  void kill() throws InterruptedException {
+  public void kill() throws InterruptedException {
     process.destroyForcibly().waitFor();
   }
 
   /** Asks it to end, as {@code kill} does; its exit code. */
-  int terminate() throws InterruptedException {
+  public int terminate() throws InterruptedException {
     process.destroy();
     if (!process.waitFor(60, TimeUnit.SECONDS)) {
       throw new AssertionError("it did not end");

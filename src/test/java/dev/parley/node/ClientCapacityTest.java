@@ -2,6 +2,7 @@ package dev.parley.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.demos.DemosServerOptions;
 import dev.parley.demos.server.signaling.SignalingServerOptions;
 import dev.parley.http.server.HttpLimits;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The options that all benchmarks share: their duration, and the process that they measure. */
-final class BenchOptions {
+public final class BenchOptions {
 
   private final Command command;
   private final Argument<Integer> seconds;
@@ -18,7 +18,7 @@ final class BenchOptions {
   private final Argument<Long> pid;
   private final Argument<Boolean> json;
 
-  BenchOptions(Command command) {
+  public BenchOptions(Command command) {
     this.command = command;
     command.spec().usageMessage().showDefaultValues(true).sortOptions(false);
     seconds = command.option("--seconds", "N", int.class, "Seconds to measure.").byDefault("10");
@@ -51,30 +51,30 @@ final class BenchOptions {
     json = command.flag("--json", "Print the result as one JSON object.");
   }
 
-  int seconds() {
+  public int seconds() {
     return seconds.get();
   }
 
-  int warmup() {
+  public int warmup() {
     return warmup.get();
   }
 
-  boolean json() {
+  public boolean json() {
     return json.get();
   }
 
-  OptionalLong process() {
+  public OptionalLong process() {
     return pid.get() == null ? OptionalLong.empty() : OptionalLong.of(pid.get());
   }
 
-  List<String> jvmFlags() {
+  public List<String> jvmFlags() {
     return jvm.get() == null || jvm.get().isBlank()
         ? List.of()
         : List.of(jvm.get().strip().split("\\s+"));
   }
 
   /** Passes on each setting of the spawned node. */
-  void addSettings(Consumer<String> environment) {
+  public void addSettings(Consumer<String> environment) {
     for (String setting : settings.get()) {
       if (!setting.startsWith("PARLEY_") || setting.indexOf('=') < 0) {
         throw command.wrongUsage("--set takes PARLEY_NAME=VALUE, not " + setting);
@@ -84,7 +84,7 @@ final class BenchOptions {
   }
 
   /** The command line that started the benchmark. */
-  String ownCommand() {
+  public String ownCommand() {
     CommandSpec root = command.spec().root();
     return root.name() + " " + String.join(" ", root.commandLine().getParseResult().originalArgs());
   }

@@ -3,7 +3,7 @@ package dev.parley.demos.mail;
 import static dev.parley.demos.mail.MailColumn.CHECKPOINTS;
 import static dev.parley.demos.mail.MailColumn.LOG_START;
 
-import dev.parley.bus.Letter;
+import dev.parley.demos.bus.Letter;
 import dev.parley.demos.mail.SignedCheckpoint.Kind;
 import dev.parley.demos.mail.SignedCheckpoint.Signer;
 import dev.parley.store.db.Database;

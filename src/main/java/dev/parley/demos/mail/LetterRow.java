@@ -1,6 +1,6 @@
 package dev.parley.demos.mail;
 
-import dev.parley.bus.Letter;
+import dev.parley.demos.bus.Letter;
 import dev.parley.protocol.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

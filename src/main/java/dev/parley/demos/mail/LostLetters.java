@@ -1,6 +1,6 @@
 package dev.parley.demos.mail;
 
-import dev.parley.bus.MailChange;
+import dev.parley.demos.bus.MailChange;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.DatabaseLayout.Family;
 import dev.parley.store.db.LogBatch;

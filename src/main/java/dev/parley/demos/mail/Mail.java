@@ -1,9 +1,9 @@
 package dev.parley.demos.mail;
 
 import dev.parley.bus.Addresses;
-import dev.parley.bus.MailBus;
 import dev.parley.bus.PeerClocks;
 import dev.parley.bus.Warning;
+import dev.parley.demos.bus.MailBus;
 import dev.parley.store.ExpiryClock;
 import dev.parley.store.IntegrityVerticle;
 import dev.parley.store.Store;

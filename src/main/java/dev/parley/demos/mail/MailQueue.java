@@ -3,8 +3,8 @@ package dev.parley.demos.mail;
 import static dev.parley.demos.mail.MailColumn.LETTERS;
 import static dev.parley.demos.mail.MailColumn.QUEUE;
 
-import dev.parley.bus.Letter;
-import dev.parley.bus.PostResult;
+import dev.parley.demos.bus.Letter;
+import dev.parley.demos.bus.PostResult;
 import dev.parley.demos.mail.MailBatch.Counted;
 import dev.parley.demos.mail.MailBatch.Counter;
 import java.util.Arrays;

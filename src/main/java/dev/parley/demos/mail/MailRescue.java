@@ -10,7 +10,7 @@ import static dev.parley.demos.mail.MailColumn.REPEATS;
 import static dev.parley.demos.mail.MailColumn.VALUES;
 import static dev.parley.demos.mail.MailColumn.VALUES_BY_AGE;
 
-import dev.parley.bus.Letter;
+import dev.parley.demos.bus.Letter;
 import dev.parley.demos.mail.MailBatch.Counted;
 import dev.parley.demos.mail.MailBatch.Counter;
 import dev.parley.store.db.Database;

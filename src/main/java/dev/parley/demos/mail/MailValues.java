@@ -3,7 +3,7 @@ package dev.parley.demos.mail;
 import static dev.parley.demos.mail.MailColumn.VALUES;
 import static dev.parley.demos.mail.MailColumn.VALUES_BY_AGE;
 
-import dev.parley.bus.MailChange;
+import dev.parley.demos.bus.MailChange;
 import dev.parley.demos.mail.MailBatch.Counted;
 import dev.parley.demos.mail.MailBatch.Counter;
 import dev.parley.store.rows.Keys;

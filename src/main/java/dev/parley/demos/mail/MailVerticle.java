@@ -1,12 +1,12 @@
 package dev.parley.demos.mail;
 
 import dev.parley.bus.Addresses;
-import dev.parley.bus.MailBus;
-import dev.parley.bus.MailChange;
-import dev.parley.bus.MailChange.Done;
-import dev.parley.bus.MailQuery;
-import dev.parley.bus.PostResult;
 import dev.parley.bus.Refusal;
+import dev.parley.demos.bus.MailBus;
+import dev.parley.demos.bus.MailChange;
+import dev.parley.demos.bus.MailChange.Done;
+import dev.parley.demos.bus.MailQuery;
+import dev.parley.demos.bus.PostResult;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.DiskGuard;
 import dev.parley.store.db.StoreHealth;

@@ -4,10 +4,10 @@ import static dev.parley.demos.mail.MailColumn.CONVERSATIONS;
 import static dev.parley.demos.mail.MailColumn.LETTERS;
 import static dev.parley.demos.mail.MailColumn.REPEATS;
 
-import dev.parley.bus.Letter;
-import dev.parley.bus.MailChange;
-import dev.parley.bus.PostResult;
-import dev.parley.bus.PostResult.Kind;
+import dev.parley.demos.bus.Letter;
+import dev.parley.demos.bus.MailChange;
+import dev.parley.demos.bus.PostResult;
+import dev.parley.demos.bus.PostResult.Kind;
 import dev.parley.demos.mail.MailBatch.Counted;
 import dev.parley.demos.mail.MailBatch.Counter;
 import dev.parley.protocol.Hlc;

@@ -1,7 +1,7 @@
 package dev.parley.demos.server;
 
 import dev.parley.bus.Addresses;
-import dev.parley.bus.MailClient;
+import dev.parley.demos.bus.MailClient;
 import dev.parley.demos.server.SocketServer.PlainAnswer;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;

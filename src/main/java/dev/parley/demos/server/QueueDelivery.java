@@ -1,7 +1,7 @@
 package dev.parley.demos.server;
 
-import dev.parley.bus.MailClient;
-import dev.parley.bus.WaitingLetter;
+import dev.parley.demos.bus.MailClient;
+import dev.parley.demos.bus.WaitingLetter;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.parley.cli.Shell;
 import dev.parley.cli.Shell.Result;
+import dev.parley.demos.DemosServerOptions;
 import dev.parley.demos.server.SocketLimits;
 import dev.parley.demos.server.SocketOptions;
 import dev.parley.demos.server.signaling.SignalingServerOptions;
-import dev.parley.node.DemosServerOptions;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
 import dev.parley.shell.Await;

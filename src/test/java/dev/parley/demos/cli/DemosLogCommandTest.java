@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
-import dev.parley.bus.Letter;
-import dev.parley.bus.MailClient;
 import dev.parley.cli.Shell;
 import dev.parley.cli.Shell.Result;
+import dev.parley.demos.bus.Letter;
+import dev.parley.demos.bus.MailClient;
 import dev.parley.demos.mail.Mail;
 import dev.parley.demos.mail.MailOptions;
 import dev.parley.demos.mail.SignedCheckpoint.Signer;

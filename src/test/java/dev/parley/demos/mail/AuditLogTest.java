@@ -4,9 +4,9 @@ import static dev.parley.demos.mail.TestMail.letter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.bus.Letter;
-import dev.parley.bus.LetterPage;
-import dev.parley.bus.PostResult;
+import dev.parley.demos.bus.Letter;
+import dev.parley.demos.bus.LetterPage;
+import dev.parley.demos.bus.PostResult;
 import dev.parley.protocol.Bytes;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.StoreException;

@@ -2,9 +2,9 @@ package dev.parley.demos.mail;
 
 import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
-import dev.parley.bus.Letter;
-import dev.parley.bus.MailClient;
-import dev.parley.bus.PostResult;
+import dev.parley.demos.bus.Letter;
+import dev.parley.demos.bus.MailClient;
+import dev.parley.demos.bus.PostResult;
 import dev.parley.demos.mail.SignedCheckpoint.Signer;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;

@@ -4,11 +4,11 @@ import static dev.parley.demos.mail.TestMail.REALM;
 import static dev.parley.demos.mail.TestMail.letter;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bus.Letter;
-import dev.parley.bus.MailStats;
-import dev.parley.bus.PostResult;
-import dev.parley.bus.WaitingLetter;
 import dev.parley.bus.Warning;
+import dev.parley.demos.bus.Letter;
+import dev.parley.demos.bus.MailStats;
+import dev.parley.demos.bus.PostResult;
+import dev.parley.demos.bus.WaitingLetter;
 import dev.parley.store.DamagedFiles;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;

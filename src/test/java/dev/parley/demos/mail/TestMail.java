@@ -2,10 +2,10 @@ package dev.parley.demos.mail;
 
 import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
-import dev.parley.bus.Letter;
-import dev.parley.bus.MailClient;
 import dev.parley.bus.PeerClocks;
-import dev.parley.bus.PostResult;
+import dev.parley.demos.bus.Letter;
+import dev.parley.demos.bus.MailClient;
+import dev.parley.demos.bus.PostResult;
 import dev.parley.demos.mail.SignedCheckpoint.Signer;
 import dev.parley.protocol.Bytes;
 import dev.parley.store.ExpiryClock;

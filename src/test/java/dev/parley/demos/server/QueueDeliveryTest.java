@@ -3,11 +3,11 @@ package dev.parley.demos.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Addresses;
-import dev.parley.bus.MailBus;
-import dev.parley.bus.MailChange;
-import dev.parley.bus.MailClient;
-import dev.parley.bus.MailQuery;
-import dev.parley.bus.WaitingLetter;
+import dev.parley.demos.bus.MailBus;
+import dev.parley.demos.bus.MailChange;
+import dev.parley.demos.bus.MailClient;
+import dev.parley.demos.bus.MailQuery;
+import dev.parley.demos.bus.WaitingLetter;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.NodeId;
 import io.vertx.core.Context;

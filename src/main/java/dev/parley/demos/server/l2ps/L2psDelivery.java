@@ -9,10 +9,10 @@ import static dev.parley.demos.server.l2ps.L2psError.Code.QUEUE_FULL;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.parley.base.Malformed;
-import dev.parley.bus.Letter;
-import dev.parley.bus.MailClient;
-import dev.parley.bus.PostResult;
 import dev.parley.bus.Refusal;
+import dev.parley.demos.bus.Letter;
+import dev.parley.demos.bus.MailClient;
+import dev.parley.demos.bus.PostResult;
 import dev.parley.demos.server.Json;
 import dev.parley.demos.server.OrderedReplies;
 import dev.parley.demos.server.SocketHandler.Handled;

@@ -1,7 +1,7 @@
 package dev.parley.demos.server.l2ps;
 
-import dev.parley.bus.LetterPage;
-import dev.parley.bus.LetterPage.Kept;
+import dev.parley.demos.bus.LetterPage;
+import dev.parley.demos.bus.LetterPage.Kept;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.JsonWriter;
 import java.time.InstantSource;

@@ -2,7 +2,7 @@ package dev.parley.demos.server.l2ps;
 
 import static dev.parley.demos.server.l2ps.L2psError.Code.INVALID_MESSAGE;
 
-import dev.parley.bus.MailClient;
+import dev.parley.demos.bus.MailClient;
 import dev.parley.demos.server.Json;
 import dev.parley.demos.server.Socket;
 import dev.parley.demos.server.SocketHandler;

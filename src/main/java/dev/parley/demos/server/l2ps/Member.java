@@ -1,7 +1,7 @@
 package dev.parley.demos.server.l2ps;
 
-import dev.parley.bus.Letter;
-import dev.parley.bus.WaitingLetter;
+import dev.parley.demos.bus.Letter;
+import dev.parley.demos.bus.WaitingLetter;
 import dev.parley.demos.server.QueueDelivery;
 import io.vertx.core.Future;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.parley.demos.server.l2ps;
 
 import static dev.parley.demos.server.l2ps.L2psError.Code.INVALID_PROOF;
 
-import dev.parley.bus.MailClient;
+import dev.parley.demos.bus.MailClient;
 import dev.parley.demos.proof.ProofAlgorithm;
 import dev.parley.protocol.Bytes;
 import io.vertx.core.Future;

@@ -1,6 +1,6 @@
 package dev.parley.demos.server.l2ps;
 
-import dev.parley.bus.MailClient;
+import dev.parley.demos.bus.MailClient;
 import dev.parley.demos.server.DeliveryOrder;
 import dev.parley.demos.server.QueueDelivery;
 import dev.parley.demos.server.l2ps.L2psServerOptions.Network;

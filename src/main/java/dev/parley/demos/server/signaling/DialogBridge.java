@@ -6,12 +6,12 @@ import static dev.parley.demos.server.signaling.ErrorType.INVALID_PROOF;
 import static dev.parley.demos.server.signaling.ErrorType.REGISTRATION_REQUIRED;
 
 import dev.parley.base.Malformed;
-import dev.parley.bus.Letter;
-import dev.parley.bus.MailClient;
 import dev.parley.bus.Outcome;
-import dev.parley.bus.PostResult;
 import dev.parley.bus.WriterClient;
 import dev.parley.crypto.Signatures;
+import dev.parley.demos.bus.Letter;
+import dev.parley.demos.bus.MailClient;
+import dev.parley.demos.bus.PostResult;
 import dev.parley.demos.server.Json;
 import dev.parley.demos.server.signaling.RegisteredClients.Client;
 import dev.parley.protocol.Address;

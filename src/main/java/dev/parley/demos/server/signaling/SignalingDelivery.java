@@ -6,10 +6,10 @@ import static dev.parley.demos.server.signaling.ErrorType.PEER_NOT_FOUND;
 import static dev.parley.demos.server.signaling.ErrorType.REGISTRATION_REQUIRED;
 
 import dev.parley.base.Malformed;
-import dev.parley.bus.Letter;
-import dev.parley.bus.MailClient;
-import dev.parley.bus.PostResult;
-import dev.parley.bus.WaitingLetter;
+import dev.parley.demos.bus.Letter;
+import dev.parley.demos.bus.MailClient;
+import dev.parley.demos.bus.PostResult;
+import dev.parley.demos.bus.WaitingLetter;
 import dev.parley.demos.server.DeliveryOrder;
 import dev.parley.demos.server.Json;
 import dev.parley.demos.server.OrderedReplies;

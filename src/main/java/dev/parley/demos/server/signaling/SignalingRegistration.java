@@ -6,8 +6,8 @@ import static dev.parley.demos.server.signaling.ErrorType.INVALID_MESSAGE;
 import static dev.parley.demos.server.signaling.ErrorType.INVALID_PROOF;
 import static dev.parley.demos.server.signaling.ErrorType.INVALID_PUBLIC_KEY;
 
-import dev.parley.bus.Letter;
-import dev.parley.bus.MailClient;
+import dev.parley.demos.bus.Letter;
+import dev.parley.demos.bus.MailClient;
 import dev.parley.demos.proof.ProofAlgorithm;
 import dev.parley.demos.server.DeliveryReceipts;
 import dev.parley.demos.server.Json;

@@ -6,10 +6,10 @@ import static dev.parley.demos.server.signaling.ErrorType.PEER_NOT_FOUND;
 import static dev.parley.demos.server.signaling.ErrorType.REGISTRATION_REQUIRED;
 
 import dev.parley.base.secp256k1.Secp256k1;
-import dev.parley.bus.MailClient;
 import dev.parley.bus.Submission;
 import dev.parley.bus.WriterClient;
 import dev.parley.crypto.Signatures;
+import dev.parley.demos.bus.MailClient;
 import dev.parley.demos.server.InvalidJson;
 import dev.parley.demos.server.Json;
 import dev.parley.demos.server.Socket;

@@ -1,6 +1,6 @@
 package dev.parley.demos.server.signaling;
 
-import dev.parley.bus.WaitingLetter;
+import dev.parley.demos.bus.WaitingLetter;
 import dev.parley.demos.server.DeliveryReceipts;
 import dev.parley.demos.server.OrderedReplies;
 import dev.parley.demos.server.PushQueue;

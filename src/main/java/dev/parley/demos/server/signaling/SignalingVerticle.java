@@ -1,6 +1,6 @@
 package dev.parley.demos.server.signaling;
 
-import dev.parley.bus.MailClient;
+import dev.parley.demos.bus.MailClient;
 import dev.parley.demos.server.DemosVerticle;
 import dev.parley.demos.server.SocketHandler;
 import dev.parley.demos.server.SocketServer.PlainAnswer;

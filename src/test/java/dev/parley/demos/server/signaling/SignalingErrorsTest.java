@@ -2,7 +2,7 @@ package dev.parley.demos.server.signaling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bus.Letter;
+import dev.parley.demos.bus.Letter;
 import dev.parley.demos.proof.ProofKey;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

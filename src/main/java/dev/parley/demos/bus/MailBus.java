@@ -1,5 +1,7 @@
-package dev.parley.bus;
+package dev.parley.demos.bus;
 
+import dev.parley.bus.Addresses;
+import dev.parley.bus.BusCodec;
 import io.vertx.core.eventbus.EventBus;
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package dev.parley.load;
+package dev.parley.demos.bench;
 
 /**
  * A load on a Demos messaging server.

@@ -1,4 +1,4 @@
-package dev.parley.node;
+package dev.parley.demos;
 
 import dev.parley.demos.mail.MailOptions;
 import dev.parley.demos.server.SocketLimits;
@@ -6,6 +6,8 @@ import dev.parley.demos.server.SocketOptions;
 import dev.parley.demos.server.l2ps.L2psServerOptions;
 import dev.parley.demos.server.signaling.SignalingServerOptions;
 import dev.parley.libp2p.PrivateKey;
+import dev.parley.node.Extension;
+import dev.parley.node.ParleyOptions;
 import dev.parley.store.db.OpenFiles;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Vertx;

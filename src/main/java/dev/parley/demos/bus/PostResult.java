@@ -1,4 +1,4 @@
-package dev.parley.bus;
+package dev.parley.demos.bus;
 
 /**
  * The result of posting a message to the mail.

@@ -1,8 +1,10 @@
-package dev.parley.cli;
+package dev.parley.demos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.TestSize;
+import dev.parley.cli.JarNode;
+import dev.parley.cli.Shell;
 import dev.parley.cli.Shell.Result;
 import dev.parley.demos.proof.ProofAlgorithm;
 import dev.parley.demos.proof.ProofKeys;

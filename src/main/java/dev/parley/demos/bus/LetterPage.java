@@ -1,4 +1,4 @@
-package dev.parley.bus;
+package dev.parley.demos.bus;
 
 import dev.parley.protocol.Bytes;
 import java.util.List;

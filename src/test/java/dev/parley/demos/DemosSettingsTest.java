@@ -1,4 +1,4 @@
-package dev.parley.node;
+package dev.parley.demos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,6 +8,10 @@ import dev.parley.demos.server.SocketOptions;
 import dev.parley.demos.server.l2ps.L2psServerOptions;
 import dev.parley.demos.server.l2ps.L2psServerOptions.Network;
 import dev.parley.demos.server.signaling.SignalingServerOptions;
+import dev.parley.node.InvalidSetting;
+import dev.parley.node.NodeConfig;
+import dev.parley.node.NodeRole;
+import dev.parley.node.ParleyOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

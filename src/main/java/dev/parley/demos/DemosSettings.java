@@ -1,11 +1,12 @@
-package dev.parley.node;
+package dev.parley.demos;
 
+import dev.parley.demos.DemosServerOptions.MailRetention;
 import dev.parley.demos.server.SocketLimits;
 import dev.parley.demos.server.SocketOptions;
 import dev.parley.demos.server.l2ps.L2psServerOptions;
 import dev.parley.demos.server.l2ps.L2psServerOptions.Network;
 import dev.parley.demos.server.signaling.SignalingServerOptions;
-import dev.parley.node.DemosServerOptions.MailRetention;
+import dev.parley.node.Settings;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,9 +1,9 @@
-package dev.parley.cli;
+package dev.parley.demos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.TestSize;
-import dev.parley.npm.OriginalDemosClient;
+import dev.parley.cli.JarNode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

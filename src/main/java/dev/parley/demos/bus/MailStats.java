@@ -1,5 +1,6 @@
-package dev.parley.bus;
+package dev.parley.demos.bus;
 
+import dev.parley.bus.Warning;
 import java.util.List;
 
 /**

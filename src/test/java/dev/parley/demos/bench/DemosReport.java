@@ -1,5 +1,7 @@
-package dev.parley.load;
+package dev.parley.demos.bench;
 
+import dev.parley.load.BenchMachine;
+import dev.parley.load.LoadReport;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.Locale;

@@ -1,7 +1,9 @@
-package dev.parley.bus;
+package dev.parley.demos.bus;
 
 import dev.parley.base.Malformed;
-import dev.parley.bus.MailChange.Done;
+import dev.parley.bus.Addresses;
+import dev.parley.bus.Refusal;
+import dev.parley.demos.bus.MailChange.Done;
 import dev.parley.protocol.Bytes;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

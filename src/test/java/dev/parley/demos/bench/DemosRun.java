@@ -1,5 +1,9 @@
-package dev.parley.load;
+package dev.parley.demos.bench;
 
+import dev.parley.load.CpuWindow;
+import dev.parley.load.LatencyRecorder;
+import dev.parley.load.LoadReport;
+import dev.parley.load.ProcessUsage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;

@@ -1,7 +1,10 @@
-package dev.parley.node;
+package dev.parley.demos;
 
 import dev.parley.demos.mail.Mail;
 import dev.parley.demos.mail.MailOptions;
+import dev.parley.node.Extension;
+import dev.parley.node.ExtensionProvider;
+import dev.parley.node.Settings;
 import dev.parley.store.db.Repair;
 import dev.parley.store.db.StoreOptions;
 import java.nio.file.Path;

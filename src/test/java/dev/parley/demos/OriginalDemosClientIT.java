@@ -1,7 +1,8 @@
-package dev.parley.cli;
+package dev.parley.demos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.cli.JarNode;
 import dev.parley.demos.client.DemosOptions;
 import dev.parley.demos.client.KnownKeys;
 import dev.parley.demos.client.SendResult;
@@ -10,7 +11,6 @@ import dev.parley.demos.client.SignalingListener;
 import dev.parley.demos.client.SignalingOptions;
 import dev.parley.demos.proof.ProofAlgorithm;
 import dev.parley.demos.proof.ProofKeys;
-import dev.parley.npm.OriginalDemosClient;
 import dev.parley.shell.Await;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

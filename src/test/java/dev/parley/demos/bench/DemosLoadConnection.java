@@ -1,4 +1,4 @@
-package dev.parley.load;
+package dev.parley.demos.bench;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,7 +1,8 @@
-package dev.parley.npm;
+package dev.parley.demos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.npm.NodePrograms;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedWriter;
 import java.io.IOException;

@@ -1,9 +1,7 @@
-package dev.parley.cli.bench;
+package dev.parley.demos.bench;
 
-import dev.parley.load.DemosPlan;
-import dev.parley.load.DemosPlan.Protocol;
-import dev.parley.load.DemosReport;
-import dev.parley.load.DemosRun;
+import dev.parley.cli.bench.BenchOptions;
+import dev.parley.demos.bench.DemosPlan.Protocol;
 import dev.parley.load.SpawnedNode;
 import dev.parley.shell.Argument;
 import dev.parley.shell.Command;
@@ -24,7 +22,7 @@ import picocli.CommandLine.Model.OptionSpec;
  * target/parley.jar}, so build that first.
  *
  * <pre>
- * mvn -q test-compile exec:exec -Dbench.main=dev.parley.cli.bench.DemosBenchmark -Dbench=--spawn
+ * mvn -q test-compile exec:exec -Dbench.main=dev.parley.demos.bench.DemosBenchmark -Dbench=--spawn
  * </pre>
  */
 public final class DemosBenchmark extends Command implements Callable<Integer> {

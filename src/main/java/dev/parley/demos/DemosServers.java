@@ -1,4 +1,4 @@
-package dev.parley.node;
+package dev.parley.demos;
 
 import dev.parley.bus.Addresses;
 import dev.parley.bus.Warning;
@@ -15,7 +15,10 @@ import dev.parley.demos.server.signaling.Dialogs;
 import dev.parley.demos.server.signaling.SignalingServices;
 import dev.parley.demos.server.signaling.SignalingVerticle;
 import dev.parley.libp2p.PrivateKey;
+import dev.parley.node.CannotStart;
+import dev.parley.node.Extension;
 import dev.parley.node.Extension.Listener;
+import dev.parley.node.ParleyOptions;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.NodeId;

@@ -1,12 +1,12 @@
-package dev.parley.cli.bench;
+package dev.parley.demos.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell.Result;
+import dev.parley.demos.DemosServerOptions;
 import dev.parley.demos.server.SocketLimits;
 import dev.parley.demos.server.SocketOptions;
 import dev.parley.demos.server.signaling.SignalingServerOptions;
-import dev.parley.node.DemosServerOptions;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
 import dev.parley.shell.Await;

@@ -1,7 +1,7 @@
-package dev.parley.load;
+package dev.parley.demos.bench;
 
+import dev.parley.demos.bench.DemosPlan.Protocol;
 import dev.parley.demos.proof.ProofKey;
-import dev.parley.load.DemosPlan.Protocol;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

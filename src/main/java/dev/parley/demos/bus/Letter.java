@@ -1,4 +1,4 @@
-package dev.parley.bus;
+package dev.parley.demos.bus;
 
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Bytes;

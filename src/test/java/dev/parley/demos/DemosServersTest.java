@@ -1,4 +1,4 @@
-package dev.parley.node;
+package dev.parley.demos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -19,6 +19,13 @@ import dev.parley.demos.server.signaling.SignalingServerOptions;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.HttpOptions.OperationsListener;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.node.BlockedLoops;
+import dev.parley.node.CannotStart;
+import dev.parley.node.Extension;
+import dev.parley.node.NetworkOptions;
+import dev.parley.node.NodeRole;
+import dev.parley.node.Parley;
+import dev.parley.node.ParleyOptions;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.URI;
