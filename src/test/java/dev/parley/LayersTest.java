@@ -3,6 +3,7 @@ package dev.parley;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -46,8 +47,7 @@ class LayersTest {
           Map.entry("client", "protocol crypto"),
           Map.entry("demos", "protocol crypto bus store libp2p client shell node"),
           Map.entry("shell", "protocol crypto store http client node"),
-          Map.entry(
-              "node", "protocol crypto bus store libp2p replica gossip sync http client demos"),
+          Map.entry("node", "protocol crypto bus store libp2p replica gossip sync http"),
           Map.entry("load", "protocol crypto client"),
           Map.entry("rxjava3", "protocol bus client node"),
           Map.entry(
@@ -62,6 +62,7 @@ class LayersTest {
       Map.ofEntries(
           Map.entry("store", "db rows inbox group events"),
           Map.entry("http", "server monitor api events push operator pages"),
+          Map.entry("demos", "proof bus mail server client cli"),
           Map.entry("cli", "key chat node direct bench"));
 
   /** Not static: it is large, and would slow down the garbage collection of all later tests. */
@@ -107,6 +108,22 @@ class LayersTest {
               resideInAPackage(inside(parent)).and(notIn(allowed.toArray(String[]::new))))
           .check(classes);
     }
+  }
+
+  @Test
+  void top_level_packages_have_no_cycle() {
+    slices().matching(ROOT + "(*)..").should().beFreeOfCycles().check(classes);
+  }
+
+  @Test
+  void only_the_list_of_commands_names_demos() {
+    noClasses()
+        .that(notIn(inside("demos")))
+        .and()
+        .doNotHaveSimpleName("RootCommand")
+        .should()
+        .dependOnClassesThat(resideInAPackage(inside("demos")))
+        .check(classes);
   }
 
   @Test

@@ -15,9 +15,6 @@
  *   <li><b>retention cutoff</b>: the time before which messages are deleted, on all nodes alike
  *   <li><b>fingerprint</b>: 8 bytes of a record's hash, by which nodes find differences
  *   <li><b>inbox</b>: the list of a user's chats
- *   <li><b>mail</b>: the part of the store that keeps the messages of the Demos servers; in the
- *       code, such a message is a letter
- *   <li><b>realm</b>: a namespace of user names in the mail
  * </ul>
  */
 package dev.parley.protocol;

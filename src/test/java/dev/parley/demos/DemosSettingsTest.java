@@ -12,6 +12,8 @@ import dev.parley.node.InvalidSetting;
 import dev.parley.node.NodeConfig;
 import dev.parley.node.NodeRole;
 import dev.parley.node.ParleyOptions;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,6 +98,20 @@ class DemosSettingsTest {
                 .withSignaling(SignalingServerOptions.DEFAULT)
                 .withL2ps(
                     L2psServerOptions.DEFAULT.withNetworks(List.of(new Network("one", Set.of())))));
+  }
+
+  @Test
+  void json_has_the_same_roles_and_settings() throws IOException {
+    JsonObject json =
+        JsonObject.of(
+            "roles",
+            JsonArray.of("demos-signaling"),
+            "demos",
+            JsonObject.of("signaling", JsonObject.of("port", 30)));
+
+    assertThat(ParleyOptions.fromJson(json).extensions())
+        .isNotEmpty()
+        .isEqualTo(load("roles = ['demos-signaling']\ndemos.signaling.port = 30").extensions());
   }
 
   @Test
