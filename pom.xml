@@ -50,27 +50,19 @@
 
   <dependencyManagement>
     <dependencies>
-      <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>4.2.18.Final</version><type>pom</type><scope>import</scope></dependency>
-      <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>2.22.4</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-bom</artifactId><version>1.17.2</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>5.13.4</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.20</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>1.86</version></dependency>
+      <!-- Netty and Jackson in the versions that Vert.x brings, so that a program without a BOM gets no mix. -->
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-dependencies</artifactId><version>${vertx.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-stack-depchain</artifactId><version>${vertx.version}</version><type>pom</type><scope>import</scope></dependency>
     </dependencies>
   </dependencyManagement>
 
   <dependencies>
+    <!-- Every program that depends on Parley inherits these: what the client needs, and small libraries of the node. -->
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
-    <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId></dependency>
-    <dependency><groupId>io.vertx</groupId><artifactId>vertx-rx-java3</artifactId></dependency>
-    <!-- Optional: it registers itself as the cluster manager of a program that embeds a node. -->
-    <dependency><groupId>io.vertx</groupId><artifactId>vertx-hazelcast</artifactId><optional>true</optional></dependency>
-    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
-    <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId></dependency>
-    <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-x86_64</classifier></dependency>
-    <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-aarch_64</classifier></dependency>
-    <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>11.8.1</version></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-cbor</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-toml</artifactId></dependency>
@@ -88,25 +80,39 @@
     <dependency><groupId>fr.acinq.secp256k1</groupId><artifactId>secp256k1-kmp-jvm</artifactId><version>${secp256k1.version}</version></dependency>
     <dependency><groupId>fr.acinq.secp256k1</groupId><artifactId>secp256k1-kmp-jni-jvm-linux</artifactId><version>${secp256k1.version}</version></dependency>
     <dependency><groupId>fr.acinq.secp256k1</groupId><artifactId>secp256k1-kmp-jni-jvm-mingw</artifactId><version>${secp256k1.version}</version></dependency>
-    <dependency><groupId>org.conscrypt</groupId><artifactId>conscrypt-openjdk-uber</artifactId><version>2.9.0</version></dependency>
-    <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>3.3.1</version></dependency>
-    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version></dependency>
-    <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId><version>${jline.version}</version></dependency>
-    <dependency>
-      <groupId>org.jline</groupId><artifactId>jline-terminal</artifactId><version>${jline.version}</version>
-      <!-- It loads a C library through JNI; the terminal is set up with stty instead. -->
-      <exclusions><exclusion><groupId>org.jline</groupId><artifactId>jline-native</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>2.2.2</version></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
-    <!-- Optional: a program that embeds a node chooses its own logging library. -->
-    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.6.6</version><optional>true</optional></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>${commonmark.version}</version></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><version>${commonmark.version}</version></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-heading-anchor</artifactId><version>${commonmark.version}</version></dependency>
+
+    <!-- A program that embeds a node adds these itself; NodeLibraries tells it so. Micrometer brings HdrHistogram. -->
+    <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>11.8.1</version><optional>true</optional></dependency>
+    <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>2.2.2</version><optional>true</optional></dependency>
+    <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>3.3.1</version><optional>true</optional></dependency>
+
+    <!-- A program adds these if it wants the RxJava API, a cluster, or faster connections. -->
+    <dependency><groupId>io.vertx</groupId><artifactId>vertx-rx-java3</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>io.vertx</groupId><artifactId>vertx-hazelcast</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>org.conscrypt</groupId><artifactId>conscrypt-openjdk-uber</artifactId><version>2.9.0</version><optional>true</optional></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-x86_64</classifier><optional>true</optional></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-aarch_64</classifier><optional>true</optional></dependency>
+
+    <!-- Only the command line needs these. -->
+    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version><optional>true</optional></dependency>
+    <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId><version>${jline.version}</version><optional>true</optional></dependency>
     <dependency>
-      <!-- Only for its one script, served at /api; the Spring classes inside are left out of the fat jar. -->
-      <groupId>com.scalar.maven</groupId><artifactId>scalar</artifactId><version>0.4.4</version>
+      <groupId>org.jline</groupId><artifactId>jline-terminal</artifactId><version>${jline.version}</version><optional>true</optional>
+      <!-- It loads a C library through JNI; the terminal is set up with stty instead. -->
+      <exclusions><exclusion><groupId>org.jline</groupId><artifactId>jline-native</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.6.6</version><optional>true</optional></dependency>
+
+    <dependency>
+      <!-- The build copies its one script, for the page /api. The rest of it would configure a Spring application. -->
+      <groupId>com.scalar.maven</groupId><artifactId>scalar</artifactId><version>0.4.4</version><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
 
@@ -273,6 +279,12 @@
         </configuration>
         <executions>
           <execution>
+            <id>default-jar</id>
+            <configuration>
+              <archive><manifestEntries><Automatic-Module-Name>dev.parley</Automatic-Module-Name></manifestEntries></archive>
+            </configuration>
+          </execution>
+          <execution>
             <id>libp2p</id>
             <goals><goal>jar</goal></goals>
             <configuration>
@@ -328,12 +340,6 @@
                   </excludes>
                 </filter>
                 <filter>
-                  <artifact>com.scalar.maven:scalar</artifact>
-                  <includes>
-                    <include>META-INF/resources/webjars/scalar/**</include>
-                  </includes>
-                </filter>
-                <filter>
                   <!-- Only Ethereum's blob transactions need this file. -->
                   <artifact>org.web3j:crypto</artifact>
                   <excludes><exclude>trusted_setup.txt</exclude></excludes>
@@ -357,6 +363,19 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.1.0</version>
         <executions>
+          <execution>
+            <id>scalar</id>
+            <phase>process-resources</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <unzip src="${com.scalar.maven:scalar:jar}" dest="${project.build.outputDirectory}/dev/parley/web">
+                  <patternset includes="**/scalar.js"/>
+                  <flattenmapper/>
+                </unzip>
+              </target>
+            </configuration>
+          </execution>
           <execution>
             <id>client</id>
             <phase>process-resources</phase>

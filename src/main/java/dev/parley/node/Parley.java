@@ -33,6 +33,10 @@ public final class Parley {
    * its Vert.x.
    */
   public static Future<Parley> create(Vertx vertx, ParleyOptions options) {
+    return NodeLibraries.check().compose(present -> deploy(vertx, options));
+  }
+
+  private static Future<Parley> deploy(Vertx vertx, ParleyOptions options) {
     BusCodec.registerAll(vertx.eventBus());
     NodeVerticle node = new NodeVerticle(options);
     return vertx.deployVerticle(node).map(deployment -> new Parley(vertx, node, deployment));

@@ -14,7 +14,6 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class Pages {
 
   private static final String SCRIPT_PATH = "/api/scalar.js";
-  private static final String SCRIPT_FILE = "/META-INF/resources/webjars/scalar/scalar.js";
 
   /**
    * The reference has inline styles, and calls this node only. Its script is large and not ours:
@@ -104,7 +103,7 @@ public final class Pages {
   }
 
   private static Page readScript() {
-    return Page.file(Page.SCRIPT, Resources.fromClassPath(SCRIPT_FILE));
+    return Page.file(Page.SCRIPT, Resources.bytes("/web/scalar.js"));
   }
 
   private Map<String, Page> renderArticles() {

@@ -16,12 +16,7 @@ public final class Resources {
 
   /** The bytes of a file. Throws if the jar lacks it. */
   public static byte[] bytes(String path) {
-    return fromClassPath(OWN + path);
-  }
-
-  /** The bytes of any file on the class path, also of a library. Throws if there is none. */
-  static byte[] fromClassPath(String path) {
-    return read(path).orElseThrow(() -> new IllegalStateException("this jar lacks " + path));
+    return find(path).orElseThrow(() -> new IllegalStateException("this jar lacks " + OWN + path));
   }
 
   public static String text(String path) {
@@ -30,11 +25,7 @@ public final class Resources {
 
   /** The bytes of a file that may be missing. */
   static Optional<byte[]> find(String path) {
-    return read(OWN + path);
-  }
-
-  private static Optional<byte[]> read(String path) {
-    try (InputStream in = Resources.class.getResourceAsStream(path)) {
+    try (InputStream in = Resources.class.getResourceAsStream(OWN + path)) {
       return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
