@@ -49,7 +49,7 @@ class LayersTest {
           Map.entry("shell", "protocol crypto store http client node"),
           Map.entry("node", "protocol crypto bus store libp2p replica gossip sync http"),
           Map.entry("load", "protocol crypto client"),
-          Map.entry("rxjava3", "protocol bus client node"),
+          Map.entry("rxjava3", "protocol crypto bus client node"),
           Map.entry(
               "cli",
               "protocol crypto bus store libp2p sync http direct client node shell load demos"));

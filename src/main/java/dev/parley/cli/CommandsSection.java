@@ -1,7 +1,6 @@
 package dev.parley.cli;
 
 import dev.parley.http.pages.GeneratedSection;
-import dev.parley.shell.Terminal;
 
 /**
  * The {@link CommandReference} in the documentation. Embedded nodes load this class too, so it must

@@ -1,19 +1,25 @@
 package dev.parley.rxjava3;
 
+import static dev.parley.rxjava3.Adapters.completable;
+import static dev.parley.rxjava3.Adapters.flowable;
+
 import dev.parley.bus.Committed;
 import dev.parley.node.ParleyOptions;
 import dev.parley.protocol.NodeId;
+import dev.parley.protocol.SignedRecord;
 import io.reactivex.rxjava3.core.Completable;
 import io.reactivex.rxjava3.core.Flowable;
 import io.reactivex.rxjava3.core.Single;
-import io.vertx.core.eventbus.Message;
-import io.vertx.rxjava3.CompletableHelper;
-import io.vertx.rxjava3.FlowableHelper;
-import io.vertx.rxjava3.SingleHelper;
+import io.reactivex.rxjava3.core.SingleEmitter;
+import io.vertx.core.eventbus.EventBus;
 import io.vertx.rxjava3.core.Vertx;
+import java.util.List;
 
-/** {@link dev.parley.node.Parley} for programs that use RxJava 3. */
+/** {@link dev.parley.node.Parley} for RxJava 3: a running node. */
 public final class Parley {
+
+  /** How many commits wait for a subscriber that is slow. */
+  private static final int WAITING_COMMITS = 1024;
 
   private final Vertx vertx;
   private final dev.parley.node.Parley delegate;
@@ -23,46 +29,67 @@ public final class Parley {
     this.delegate = delegate;
   }
 
-  /** Starts a node when subscribed to. */
+  /** Wraps a node that runs in this Vert.x, such as that of a {@code ParleyVerticle}. */
+  public static Parley newInstance(Vertx vertx, dev.parley.node.Parley delegate) {
+    return new Parley(vertx, delegate);
+  }
+
+  /** Starts a node. If the subscription is disposed during the start, the node is closed again. */
   public static Single<Parley> create(Vertx vertx, ParleyOptions options) {
-    return Single.defer(
-            () ->
-                SingleHelper.<dev.parley.node.Parley>toSingle(
-                    done ->
-                        dev.parley.node.Parley.create(vertx.getDelegate(), options)
-                            .onComplete(done)))
-        .map(node -> new Parley(vertx, node));
+    return Single.create(
+        emitter ->
+            dev.parley.node.Parley.create(vertx.getDelegate(), options)
+                .onSuccess(node -> emitOrClose(new Parley(vertx, node), emitter))
+                .onFailure(emitter::tryOnError));
   }
 
-  /** The records that the node commits from now on. */
-  public Flowable<Committed> committed() {
-    return Flowable.defer(
-            () ->
-                FlowableHelper.toFlowable(
-                    vertx
-                        .getDelegate()
-                        .eventBus()
-                        .<Committed>consumer(delegate.addresses().committed())))
-        .map(Message::body);
+  private static void emitOrClose(Parley node, SingleEmitter<Parley> emitter) {
+    if (emitter.isDisposed()) {
+      node.delegate.close();
+    } else {
+      emitter.onSuccess(node);
+    }
   }
 
-  public NodeId peerId() {
-    return delegate.peerId();
-  }
-
-  /** The HTTP port; -1 without that role. */
-  public int httpPort() {
-    return delegate.httpPort();
-  }
-
-  /** The wrapped node. */
+  /** The same node in the API with futures. */
   public dev.parley.node.Parley getDelegate() {
     return delegate;
   }
 
-  /** Stops the node when subscribed to. */
+  /**
+   * The records of all users that the node stores, from the subscription until its disposal. The
+   * node does not wait for a subscriber: one that is too slow gets a {@code
+   * MissingBackpressureException}.
+   */
+  public Flowable<SignedRecord> committed() {
+    EventBus bus = vertx.getDelegate().eventBus();
+    return flowable(() -> bus.<Committed>consumer(delegate.addresses().committed()))
+        .onBackpressureBuffer(WAITING_COMMITS)
+        .concatMapIterable(message -> message.body().records());
+  }
+
+  /** The id of this node, which clients sign for. */
+  public NodeId peerId() {
+    return delegate.peerId();
+  }
+
+  /** The HTTP port; -1 without that role and after closing. */
+  public int httpPort() {
+    return delegate.httpPort();
+  }
+
+  /** The one-time code that makes a user the operator; null if there is an operator. */
+  public String operatorCode() {
+    return delegate.operatorCode();
+  }
+
+  /** The addresses for peers; empty without that role. */
+  public List<String> peerAddresses() {
+    return delegate.peerAddresses();
+  }
+
+  /** Stops the servers, waits for the writer and closes the database. The Vert.x stays open. */
   public Completable close() {
-    return Completable.defer(
-        () -> CompletableHelper.toCompletable(done -> delegate.close().onComplete(done)));
+    return completable(delegate::close);
   }
 }

@@ -1,23 +1,41 @@
 package dev.parley.rxjava3;
 
+import static dev.parley.rxjava3.Adapters.completable;
+import static dev.parley.rxjava3.Adapters.flowable;
+import static dev.parley.rxjava3.Adapters.maybe;
+import static dev.parley.rxjava3.Adapters.paged;
+import static dev.parley.rxjava3.Adapters.single;
+
 import dev.parley.client.ClientOptions;
+import dev.parley.client.ConversationPage;
+import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.MessagePage;
+import dev.parley.client.NodeInfo;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Identity;
+import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.Message;
 import io.reactivex.rxjava3.core.Completable;
 import io.reactivex.rxjava3.core.Flowable;
+import io.reactivex.rxjava3.core.Maybe;
 import io.reactivex.rxjava3.core.Single;
-import io.vertx.rxjava3.CompletableHelper;
-import io.vertx.rxjava3.FlowableHelper;
-import io.vertx.rxjava3.SingleHelper;
+import io.vertx.core.json.JsonObject;
 import io.vertx.rxjava3.core.Vertx;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
 
 /**
- * Live events and messages of a {@link dev.parley.client.ParleyClient} for programs that use RxJava
- * 3. {@link #getDelegate} does the rest.
+ * {@link dev.parley.client.ParleyClient} for RxJava 3: calls a node for one user, without
+ * encryption.
  */
 public final class ParleyClient {
 
@@ -27,43 +45,152 @@ public final class ParleyClient {
     this.delegate = delegate;
   }
 
+  /** Wraps an object of the API with futures. */
+  public static ParleyClient newInstance(dev.parley.client.ParleyClient delegate) {
+    return new ParleyClient(delegate);
+  }
+
   /** Creates a client. It connects with the first request. */
   public static ParleyClient create(Vertx vertx, ClientOptions options) {
     return new ParleyClient(dev.parley.client.ParleyClient.create(vertx.getDelegate(), options));
   }
 
-  public Address address() {
-    return delegate.address();
-  }
-
-  /** The events that concern the user, starting at the time of subscription. */
-  public Flowable<LiveEvent> events() {
-    return Flowable.defer(() -> FlowableHelper.toFlowable(delegate.events()));
-  }
-
-  /**
-   * The events that concern the user.
-   *
-   * @param after the cursor of the last event that the program has handled
-   */
-  public Flowable<LiveEvent> events(String after) {
-    return Flowable.defer(() -> FlowableHelper.toFlowable(delegate.events(after)));
-  }
-
-  /** Sends a message when subscribed to. */
-  public Single<Receipt> send(Recipient to, Draft draft, WriteConcern concern) {
-    return Single.defer(
-        () -> SingleHelper.toSingle(done -> delegate.send(to, draft, concern).onComplete(done)));
-  }
-
-  /** The wrapped client. */
+  /** The same object in the API with futures. */
   public dev.parley.client.ParleyClient getDelegate() {
     return delegate;
   }
 
-  /** Closes the client's connections when subscribed to. */
+  /** The user's address. */
+  public Address address() {
+    return delegate.address();
+  }
+
+  /** The time that this client signs, in Unix milliseconds. */
+  public long nowMs() {
+    return delegate.nowMs();
+  }
+
+  /** The node's description, cached after the first call. */
+  public Single<NodeInfo> node() {
+    return single(() -> delegate.node());
+  }
+
+  /** The current state of the node and its network, as in {@code GET /node}. */
+  public Single<JsonObject> status() {
+    return single(() -> delegate.status());
+  }
+
+  /** Like {@link #status}, but signed: an operator of the node also sees the ids of its peers. */
+  public Single<JsonObject> signedStatus() {
+    return single(() -> delegate.signedStatus());
+  }
+
+  /** The state of the node with its problems and their remedies, for an operator of the node. */
+  public Single<JsonObject> overview() {
+    return single(() -> delegate.overview());
+  }
+
+  /** Sends a message. Each subscription sends a new one. */
+  public Single<Receipt> send(Recipient to, Draft draft, WriteConcern concern) {
+    return single(() -> delegate.send(to, draft, concern));
+  }
+
+  /** Whether the node has stored a message or op of this user. */
+  public Single<Boolean> isStored(Hash id) {
+    return single(() -> delegate.isStored(id));
+  }
+
+  /** A page of verified messages of a chat. */
+  public Single<MessagePage> messages(Recipient with, MessageFilter filter) {
+    return single(() -> delegate.messages(with, filter));
+  }
+
+  /** The verified messages of that page and of all pages after it. */
+  public Flowable<Message> allMessages(Recipient with, MessageFilter filter) {
+    return paged(
+        filter.after(),
+        after -> messages(with, filter.next(after)),
+        MessagePage::next,
+        MessagePage::messages);
+  }
+
+  /** A page of the parts of files in a chat, which {@link #messages} leaves out. */
+  public Single<MessagePage> parts(Recipient with, MessageFilter filter) {
+    return single(() -> delegate.parts(with, filter));
+  }
+
+  /** A page of the user's conversations; {@code after} is null for the first. */
+  public Single<ConversationPage> conversations(int limit, String after) {
+    return single(() -> delegate.conversations(limit, after));
+  }
+
+  /** A page of only accepted conversations, or only requests. */
+  public Single<ConversationPage> conversations(InboxFilter only, int limit, String after) {
+    return single(() -> delegate.conversations(only, limit, after));
+  }
+
+  /** The conversations of all pages, latest activity first. */
+  public Flowable<Conversation> allConversations(InboxFilter only, int pageSize) {
+    return paged(
+        null,
+        after -> conversations(only, pageSize, after),
+        ConversationPage::next,
+        ConversationPage::conversations);
+  }
+
+  /** Marks all messages up to {@code hlc} as read. */
+  public Single<Receipt> markRead(Recipient with, long hlc) {
+    return single(() -> delegate.markRead(with, hlc));
+  }
+
+  /** The groups and channels of the user. */
+  public GroupClient groups() {
+    return GroupClient.newInstance(delegate.groups());
+  }
+
+  /** Recreates a group without some members, and posts the new id in the old group. */
+  public Single<Receipt> renewGroup(Hash chat, Set<Address> without) {
+    return single(() -> delegate.renewGroup(chat, without));
+  }
+
+  /** Publishes the user's identity, at most 128 bytes. */
+  public Single<Receipt> putIdentity(Bytes blob) {
+    return single(() -> delegate.putIdentity(blob));
+  }
+
+  /** Publishes the user's identity in place of the one that was signed at {@code replacedTs}. */
+  public Single<Receipt> putIdentity(Bytes blob, long replacedTs) {
+    return single(() -> delegate.putIdentity(blob, replacedTs));
+  }
+
+  /** A user's verified identity; empty if there is none. */
+  public Maybe<Identity> identity(Address user) {
+    return maybe(() -> delegate.identity(user));
+  }
+
+  /** The verified identities of the users who have one. */
+  public Single<Map<Address, Identity>> identities(Collection<Address> users) {
+    return single(() -> delegate.identities(users));
+  }
+
+  /** The same, but the node may leave out those whose signed times the caller knows. */
+  public Single<Map<Address, Identity>> identities(
+      Collection<Address> users, Map<Address, Long> knownTs) {
+    return single(() -> delegate.identities(users, knownTs));
+  }
+
+  /** The events that concern the user, from the subscription on. Disposing disconnects. */
+  public Flowable<LiveEvent> events() {
+    return flowable(() -> delegate.events());
+  }
+
+  /** The events after the one with this {@link LiveEvent#cursor}. */
+  public Flowable<LiveEvent> events(String after) {
+    return flowable(() -> delegate.events(after));
+  }
+
+  /** Closes the client's connections, which completes its events. */
   public Completable close() {
-    return Completable.defer(
-        () -> CompletableHelper.toCompletable(done -> delegate.close().onComplete(done)));
+    return completable(() -> delegate.close());
   }
 }

@@ -1,2 +1,2 @@
-/** A node and its client for programs that use RxJava 3. */
+/** The node and its clients for RxJava 3: nothing happens until a subscription makes the call. */
 package dev.parley.rxjava3;

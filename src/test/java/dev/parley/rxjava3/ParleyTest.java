@@ -1,28 +1,35 @@
 package dev.parley.rxjava3;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.parley.FreePort;
 import dev.parley.bus.Committed;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent;
-import dev.parley.client.LiveEvent.NewMessage;
-import dev.parley.client.LiveEvent.Ready;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.crypto.SigningKey;
 import dev.parley.http.HttpOptions;
+import dev.parley.http.HttpOptions.OperationsListener;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.node.BlockedLoops;
 import dev.parley.node.NetworkOptions;
 import dev.parley.node.ParleyOptions;
 import dev.parley.protocol.Message;
+import dev.parley.protocol.SignedRecord;
 import io.reactivex.rxjava3.core.Completable;
 import io.reactivex.rxjava3.core.Single;
+import io.reactivex.rxjava3.exceptions.MissingBackpressureException;
 import io.reactivex.rxjava3.subscribers.TestSubscriber;
 import io.vertx.rxjava3.core.Vertx;
+import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -68,37 +75,31 @@ class ParleyTest {
     return client(node).send(SOMEBODY, Draft.text(text), WriteConcern.COMMITTED);
   }
 
-  @Test
-  void a_subscriber_gets_as_many_events_as_it_asks_for() {
-    Parley node = Parley.create(vertx, options).blockingGet();
-    ParleyClient alice = client(node);
-    Recipient toAlice = new Recipient.Peer(alice.address());
-    TestSubscriber<LiveEvent> events = alice.events().test(1);
-    events.awaitCount(1).assertValue(Ready.class::isInstance);
-
-    ParleyClient bob = client(node);
-    for (String text : List.of("one", "two", "three")) {
-      bob.send(toAlice, Draft.text(text), WriteConcern.ACCEPTED).blockingGet();
+  private static String metrics(int port) throws IOException {
+    URI url = URI.create("http://127.0.0.1:" + port + "/metrics");
+    try (InputStream in = url.toURL().openStream()) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
-    events.request(2);
-    events.awaitCount(3).cancel();
-    events.assertValueAt(2, event -> ((NewMessage) event).message().text().equals("two"));
+  }
 
-    String cursor = events.values().get(2).cursor();
-    assertThat(((NewMessage) alice.events(cursor).blockingFirst()).message().text())
-        .isEqualTo("three");
-    Completable.mergeArray(alice.close(), bob.close()).blockingAwait();
+  @Test
+  void disposing_the_events_of_a_client_closes_its_stream_at_the_node() throws IOException {
+    int port = FreePort.next();
+    HttpOptions http = options.http().withOperations(new OperationsListener("127.0.0.1", port));
+    Parley node = Parley.create(vertx, options.withHttp(http)).blockingGet();
+    TestSubscriber<LiveEvent> events = client(node).events().test().awaitCount(1);
+    assertThat(metrics(port)).contains("\nparley_http_streams 1.0");
+
+    events.cancel();
+
+    await().until(() -> metrics(port).contains("\nparley_http_streams 0.0"));
   }
 
   @Test
   void sent_messages_appear_in_the_stream() {
     Parley node = Parley.create(vertx, options).blockingGet();
     TestSubscriber<String> texts =
-        node.committed()
-            .flatMapIterable(Committed::records)
-            .map(record -> ((Message) record).text())
-            .take(3)
-            .test();
+        node.committed().map(record -> ((Message) record).text()).take(3).test();
 
     Completable.concatArray(
             send(node, "one").ignoreElement(),
@@ -122,6 +123,29 @@ class ParleyTest {
     end.blockingAwait();
     end.blockingAwait();
     assertThat(node.httpPort()).isEqualTo(-1);
+  }
+
+  @Test
+  void a_node_whose_start_is_disposed_is_closed_again() {
+    Parley.create(vertx, options).subscribe().dispose();
+    await().until(() -> Files.exists(ParleyOptions.database(options.data())));
+
+    await().until(() -> vertx.deploymentIDs().isEmpty());
+  }
+
+  @Test
+  void a_subscriber_that_is_too_slow_gets_an_error_instead_of_a_gap() {
+    Parley node = Parley.create(vertx, options).blockingGet();
+    TestSubscriber<SignedRecord> stalled = node.committed().test(0);
+    TestSubscriber<SignedRecord> first = node.committed().take(1).test();
+    send(node, "one").blockingGet();
+    Committed commit = new Committed(first.awaitCount(1).values());
+
+    for (int i = 0; i < 2000; i++) {
+      vertx.getDelegate().eventBus().publish(node.getDelegate().addresses().committed(), commit);
+    }
+
+    stalled.awaitDone(30, TimeUnit.SECONDS).assertError(MissingBackpressureException.class);
   }
 
   @Test

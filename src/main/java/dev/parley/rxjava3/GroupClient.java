@@ -1,0 +1,103 @@
+package dev.parley.rxjava3;
+
+import static dev.parley.rxjava3.Adapters.paged;
+import static dev.parley.rxjava3.Adapters.single;
+
+import dev.parley.client.GroupClient.Undo;
+import dev.parley.client.MemberPage;
+import dev.parley.client.MemberPage.Member;
+import dev.parley.client.Receipt;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Role;
+import io.reactivex.rxjava3.core.Flowable;
+import io.reactivex.rxjava3.core.Single;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * {@link dev.parley.client.GroupClient} for RxJava 3: creates, changes and reads groups and
+ * channels.
+ */
+public final class GroupClient {
+
+  private final dev.parley.client.GroupClient delegate;
+
+  private GroupClient(dev.parley.client.GroupClient delegate) {
+    this.delegate = delegate;
+  }
+
+  /** Wraps an object of the API with futures. */
+  public static GroupClient newInstance(dev.parley.client.GroupClient delegate) {
+    return new GroupClient(delegate);
+  }
+
+  /** The same object in the API with futures. */
+  public dev.parley.client.GroupClient getDelegate() {
+    return delegate;
+  }
+
+  /** Creates a group or channel, with the user as its admin. The receipt has its chat id. */
+  public Single<Receipt> create(ChatKind kind, String title) {
+    return single(() -> delegate.create(kind, title));
+  }
+
+  /** Creates a group or channel with initial members. */
+  public Single<Receipt> create(ChatKind kind, String title, Map<Address, Role> members) {
+    return single(() -> delegate.create(kind, title, members));
+  }
+
+  /** Adds a member, or gives one another role. */
+  public Single<Receipt> add(Hash chat, Address target, Role role) {
+    return single(() -> delegate.add(chat, target, role));
+  }
+
+  /** Removes a member. */
+  public Single<Receipt> remove(Hash chat, Address target) {
+    return single(() -> delegate.remove(chat, target));
+  }
+
+  /** Changes the title. */
+  public Single<Receipt> setTitle(Hash chat, String title) {
+    return single(() -> delegate.setTitle(chat, title));
+  }
+
+  /** Removes the user from the group. */
+  public Single<Receipt> leave(Hash chat) {
+    return single(() -> delegate.leave(chat));
+  }
+
+  /** A page of members, as reported by the node; {@code after} is null for the first. */
+  public Single<MemberPage> members(Hash chat, int limit, String after) {
+    return single(() -> delegate.members(chat, limit, after));
+  }
+
+  /** The members of all pages, as reported by the node. */
+  public Flowable<Member> allMembers(Hash chat, int pageSize) {
+    return paged(
+        null, after -> members(chat, pageSize, after), MemberPage::next, MemberPage::members);
+  }
+
+  /** All ops that decide who is in a group, each verified. */
+  public Single<List<MemberOp>> ops(Hash chat) {
+    return single(() -> delegate.ops(chat));
+  }
+
+  /** Prepares to remove an admin and revert all of the admin's changes. */
+  public Single<Undo> prepareUndo(Hash chat, Address admin) {
+    return single(() -> delegate.prepareUndo(chat, admin));
+  }
+
+  /** Sends a prepared undo. */
+  public Single<Receipt> send(Undo undo) {
+    return single(() -> delegate.send(undo));
+  }
+
+  /** Recreates a group without some members, and with this user as its creator. */
+  public Single<Receipt> renew(Hash chat, Set<Address> without) {
+    return single(() -> delegate.renew(chat, without));
+  }
+}
