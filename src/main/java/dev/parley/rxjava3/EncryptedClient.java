@@ -4,6 +4,7 @@ import static dev.parley.rxjava3.Adapters.completable;
 import static dev.parley.rxjava3.Adapters.paged;
 import static dev.parley.rxjava3.Adapters.single;
 
+import dev.parley.client.Attachment;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Draft;
@@ -12,7 +13,6 @@ import dev.parley.client.MemberPage;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.e2ee.Attachment;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.EncryptedClient.Sent;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
+import dev.parley.client.Attachment;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Draft;
@@ -16,7 +17,6 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.TestNode;
-import dev.parley.client.e2ee.Attachment;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.FileUpload;

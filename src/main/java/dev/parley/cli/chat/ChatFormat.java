@@ -1,11 +1,11 @@
 package dev.parley.cli.chat;
 
+import dev.parley.client.Attachment;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ConversationPage.Preview;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Receipt;
-import dev.parley.client.e2ee.Attachment;
 import dev.parley.client.e2ee.KeyRequest;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;

@@ -1,12 +1,12 @@
 package dev.parley.cli.chat;
 
+import dev.parley.client.Attachment;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ConversationPage.Preview;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Receipt;
 import dev.parley.client.RecordJson;
-import dev.parley.client.e2ee.Attachment;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.e2ee.ReadPage;
 import dev.parley.protocol.ReadPosition;

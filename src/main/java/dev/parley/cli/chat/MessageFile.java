@@ -1,8 +1,8 @@
 package dev.parley.cli.chat;
 
+import dev.parley.client.Attachment;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
-import dev.parley.client.e2ee.Attachment;
 import dev.parley.client.e2ee.ReadPage;
 import dev.parley.protocol.Message;
 import dev.parley.shell.BlockingClient;

@@ -1,6 +1,7 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.base.Malformed;
+import dev.parley.client.Attachment;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent;

@@ -1,6 +1,7 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.base.Malformed;
+import dev.parley.client.Attachment;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import java.nio.ByteBuffer;
@@ -15,8 +16,7 @@ import java.util.Optional;
  */
 record FilePart(int index, byte[] content) {
 
-  /** Keeps the record below 60 000 bytes, a size that all libp2p implementations accept. */
-  static final int BYTES = 56 * 1024;
+  static final int BYTES = Attachment.PART_BYTES;
 
   private static final int STEP = 1024;
   private static final byte[] BEGINNING = {(byte) 0xe2, (byte) 0xe1, 1, 4};

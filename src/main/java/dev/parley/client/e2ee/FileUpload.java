@@ -1,6 +1,7 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.base.Malformed;
+import dev.parley.client.Attachment;
 import dev.parley.client.media.Picture;
 import dev.parley.client.media.PictureMetadata;
 import dev.parley.crypto.SharedRandom;

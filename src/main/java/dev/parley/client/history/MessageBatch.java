@@ -1,6 +1,6 @@
 package dev.parley.client.history;
 
-import dev.parley.client.e2ee.Attachment;
+import dev.parley.client.Attachment;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.history.SealedLog.Batch;

@@ -1,9 +1,9 @@
 package dev.parley.client.history;
 
+import dev.parley.client.Attachment;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ConversationPage.Preview;
 import dev.parley.client.Recipient;
-import dev.parley.client.e2ee.Attachment;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.parley.client.Attachment;
 import dev.parley.client.media.Picture;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;

@@ -1,9 +1,9 @@
 package dev.parley.cli.chat.screen;
 
 import dev.parley.base.BoundedMap;
+import dev.parley.client.Attachment;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
-import dev.parley.client.e2ee.Attachment;
 import dev.parley.client.e2ee.KeyRequest;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.protocol.Address;

@@ -1,6 +1,6 @@
 package dev.parley.cli.chat.screen;
 
-import dev.parley.client.e2ee.Attachment;
+import dev.parley.client.Attachment;
 import dev.parley.client.e2ee.KeyRequest;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;

@@ -1,7 +1,7 @@
 package dev.parley.cli.chat.screen;
 
 import dev.parley.base.Malformed;
-import dev.parley.client.e2ee.Attachment;
+import dev.parley.client.Attachment;
 import dev.parley.client.e2ee.FileUpload;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,12 +2,12 @@ package dev.parley.cli.chat.screen;
 
 import dev.parley.cli.chat.screen.ChatModel.Connection;
 import dev.parley.client.ApiException;
+import dev.parley.client.Attachment;
 import dev.parley.client.Draft;
 import dev.parley.client.Recipient;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.UnreachableException;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.e2ee.Attachment;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.EncryptedClient.Sent;

@@ -1,4 +1,4 @@
-package dev.parley.client.e2ee;
+package dev.parley.client;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.VisibleCharacters;
@@ -35,6 +35,10 @@ public record Attachment(
   /** The largest file, in bytes. Every node keeps every file for 30 days. */
   public static final int MAX_BYTES = 2 * 1024 * 1024;
 
+  /** Keeps the record of a part below 60 000 bytes, which all libp2p implementations accept. */
+  public static final int PART_BYTES = 56 * 1024;
+
+  private static final int KEY_BYTES = 32;
   private static final int ITEM = 2;
   private static final int FIXED = 80;
   private static final int MAX_NAME = 255 - FIXED;
@@ -65,7 +69,7 @@ public record Attachment(
       return Optional.empty();
     }
     ByteBuffer in = ByteBuffer.wrap(value.view());
-    byte[] key = new byte[MessageKey.BYTES];
+    byte[] key = new byte[KEY_BYTES];
     byte[] hash = new byte[Hash.LENGTH];
     in.get(key).get(hash);
     long size = Integer.toUnsignedLong(in.getInt());
@@ -86,7 +90,7 @@ public record Attachment(
   }
 
   /** Encodes this attachment as an item for the control of a message. */
-  Bytes toControl() {
+  public Bytes toControl() {
     byte[] end = shortened(name).getBytes(StandardCharsets.UTF_8);
     ByteBuffer value = ByteBuffer.allocate(FIXED + end.length);
     value.put(key.view()).put(sha256.view()).putInt(size).putLong(since);
@@ -105,7 +109,7 @@ public record Attachment(
   }
 
   /** Sanitizes a name, so that it is safe to display and to use as a file name. */
-  static String clean(String name) {
+  public static String clean(String name) {
     StringBuilder safe = new StringBuilder();
     name.codePoints()
         .map(
@@ -115,8 +119,9 @@ public record Attachment(
     return OUTSIDE.matcher(SPACES.matcher(safe).replaceAll(" ")).replaceAll("");
   }
 
-  int parts() {
-    return (size + FilePart.BYTES - 1) / FilePart.BYTES;
+  /** The number of parts in which the file travels. */
+  public int parts() {
+    return (size + PART_BYTES - 1) / PART_BYTES;
   }
 
   /** The name and the size, for people: "[harbour.png, 213 KB]". */
