@@ -6,7 +6,6 @@ import dev.parley.client.IdentityBlob.Item;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Message;
 import dev.parley.protocol.Utf8;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -50,11 +49,6 @@ public record Attachment(
   private static final Pattern SPACES = Pattern.compile("[\\s\\p{Z}]+");
   private static final Pattern OUTSIDE = Pattern.compile("^[. ]+|[. ]+$");
   private static final int MAX_COPIES = 1_000;
-
-  /** The attachment of a decrypted message; empty if there is none. */
-  public static Optional<Attachment> of(Message message) {
-    return message.type() == 0 ? in(message.control()) : Optional.empty();
-  }
 
   /** The file in the control of a message with text. */
   public static Optional<Attachment> in(Bytes control) {
@@ -130,11 +124,6 @@ public record Attachment(
     return size < 999_500
         ? "[%s, %d KB]".formatted(shown, (size + 999) / 1_000)
         : "[%s, %d.%d MB]".formatted(shown, size / 1_000_000, size / 100_000 % 10);
-  }
-
-  /** The summary of a message for a list: its text, or the file's label if it has no text. */
-  public static String summary(String text, Bytes control) {
-    return text.isEmpty() ? in(control).map(Attachment::label).orElse("") : text;
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadPosition;
 import java.util.List;
@@ -45,6 +46,11 @@ public record ConversationPage(List<Conversation> conversations, String next) {
     /** The recipient for a reply. */
     public Recipient recipient() {
       return peer == null ? new Recipient.Group(chat) : new Recipient.Peer(peer);
+    }
+
+    /** The time of the newest message in Unix milliseconds, 0 if there is none. */
+    public long activityMs() {
+      return last == null ? Hlc.physicalMs(lastHlc) : last.ts();
     }
 
     /** A copy with another preview. */
@@ -96,6 +102,11 @@ public record ConversationPage(List<Conversation> conversations, String next) {
           message.type(),
           message.text(),
           message.control());
+    }
+
+    /** What the message says. Keys and requests for keys are {@link Content.Unknown} here. */
+    public Content content() {
+      return Content.of(new Draft(text, type, control), false);
     }
 
     /** A copy with other content, such as the decrypted one. */

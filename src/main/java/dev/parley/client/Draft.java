@@ -1,10 +1,10 @@
 package dev.parley.client;
 
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Hash;
+import dev.parley.protocol.Message;
 
 /**
- * The content of a message to send.
+ * The type, text and control of a message. {@link Content} says what they mean.
  *
  * @param text may be empty if there is control
  * @param type 0 for a regular message
@@ -14,12 +14,12 @@ public record Draft(String text, int type, Bytes control) {
 
   /** A regular message. */
   public static Draft text(String text) {
-    return new Draft(text, 0, Bytes.EMPTY);
+    return new Draft(text, Content.Type.TEXT.number(), Bytes.EMPTY);
   }
 
-  /** A message that tells a group which new group replaces it. */
-  public static Draft moved(Hash chat) {
-    return new Draft("This group goes on as " + chat, GroupClient.MOVED, chat);
+  /** The fields of a message. */
+  public static Draft of(Message message) {
+    return new Draft(message.text(), message.type(), message.control());
   }
 
   /** A message of {@code type} without text. */

@@ -10,7 +10,6 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.Message;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Signed;
@@ -24,7 +23,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -35,9 +33,6 @@ import java.util.stream.Collectors;
  * the node knows; if the heads change in the meantime, the op is signed again.
  */
 public final class GroupClient {
-
-  /** The type of a message that announces a group's replacement; its control is the new chat id. */
-  public static final int MOVED = 10;
 
   private static final int CACHED = 4_096;
   private static final int ATTEMPTS = 3;
@@ -348,12 +343,6 @@ public final class GroupClient {
                       .collect(Collectors.toMap(Map.Entry::getKey, user -> user.getValue().role()));
               return create(state.group().kind(), state.group().title(), members);
             });
-  }
-
-  /** The id of the new group that a {@link #MOVED} message announces; empty for other messages. */
-  public static Optional<Hash> movedTo(Message message) {
-    boolean moved = message.type() == MOVED && message.control().length() == Hash.LENGTH;
-    return moved ? Optional.of(Hash.of(message.control().toArray())) : Optional.empty();
   }
 
   /** Whether a chat is a group or a channel. */

@@ -216,7 +216,10 @@ public final class ParleyClient {
         .renew(chat, without)
         .compose(
             made ->
-                send(new Recipient.Group(chat), Draft.moved(made.chat()), WriteConcern.COMMITTED)
+                send(
+                        new Recipient.Group(chat),
+                        new Content.Moved(made.chat()).toDraft(),
+                        WriteConcern.COMMITTED)
                     .map(made));
   }
 

@@ -7,6 +7,7 @@ import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.Attachment;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent;
@@ -191,7 +192,7 @@ class ClientsTest {
         .blockingGet();
 
     ReadMessage read = reader.allMessages(toAlice, MessageFilter.latest(5)).blockingSingle();
-    Attachment file = Attachment.of(read.message()).orElseThrow();
+    Attachment file = ((Content.Text) read.content()).file();
 
     assertThat(read.protection()).isInstanceOf(Protection.Encrypted.class);
     assertThat(

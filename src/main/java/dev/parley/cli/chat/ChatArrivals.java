@@ -1,7 +1,7 @@
 package dev.parley.cli.chat;
 
 import dev.parley.base.BoundedMap;
-import dev.parley.client.GroupClient;
+import dev.parley.client.Content;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.GroupChange;
 import dev.parley.client.LiveEvent.Interrupted;
@@ -119,8 +119,9 @@ final class ChatArrivals {
       waiting.add(arrived);
     }
     screen.accept(title(arrived.chat()) + format.timed(read));
-    GroupClient.movedTo(read.message())
-        .ifPresent(chat -> screen.accept("Do you want to follow? Then type /to " + chat));
+    if (read.content() instanceof Content.Moved moved) {
+      screen.accept("Do you want to follow? Then type /to " + moved.chat());
+    }
   }
 
   private String title(Recipient chat) {

@@ -107,7 +107,7 @@ final class ChatFormat {
     }
     Message message = read.message();
     String text = Printable.of(message.text());
-    Optional<Attachment> file = Attachment.of(message);
+    Optional<Attachment> file = MessageFile.in(read);
     if (file.isPresent()) {
       return (text + ' ' + Printable.of(file.get().label()) + ' ' + MessageFile.id(message))
           .strip();
@@ -191,7 +191,7 @@ final class ChatFormat {
       // The name of a dialog's peer is the title.
       Map<Address, String> shown = line.peer() == null ? names : Map.of();
       text.append("  ").append(name(line.last().author(), shown)).append("> ");
-      String said = Attachment.summary(line.last().text(), line.last().control());
+      String said = line.last().content().summary();
       String instead = line.last().type() == 0 ? "[encrypted]" : "[no text]";
       text.append(said.isEmpty() ? instead : Printable.of(said));
     }

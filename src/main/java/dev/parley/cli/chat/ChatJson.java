@@ -33,7 +33,7 @@ final class ChatJson {
   /** A message with its decrypted content, and how it was encrypted. */
   static JsonObject message(ReadMessage read) {
     JsonObject json = RecordJson.message(read.message());
-    Attachment.of(read.message()).ifPresent(file -> json.put("file", file(file)));
+    MessageFile.in(read).ifPresent(file -> json.put("file", file(file)));
     return EncryptionFormat.put(json, read.protection());
   }
 

@@ -1,8 +1,10 @@
 package dev.parley.cli.chat;
 
 import dev.parley.client.Attachment;
+import dev.parley.client.Content;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
+import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.e2ee.ReadPage;
 import dev.parley.protocol.Message;
 import dev.parley.shell.BlockingClient;
@@ -11,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** A message with its attachment. */
 record MessageFile(Message message, Attachment file) {
@@ -18,6 +21,12 @@ record MessageFile(Message message, Attachment file) {
   private static final int PAGE = 500;
 
   private static final int SHOWN_DIGITS = 8;
+
+  static Optional<Attachment> in(ReadMessage read) {
+    return read.content() instanceof Content.Text text
+        ? Optional.ofNullable(text.file())
+        : Optional.empty();
+  }
 
   /** The prefix of a message's id, which users type to select its file. */
   static String id(Message message) {
@@ -36,11 +45,7 @@ record MessageFile(Message message, Attachment file) {
       List<MessageFile> found =
           page.messages().stream()
               .filter(read -> read.message().key().toHex().startsWith(id))
-              .flatMap(
-                  read ->
-                      Attachment.of(read.message())
-                          .map(file -> new MessageFile(read.message(), file))
-                          .stream())
+              .flatMap(read -> in(read).map(file -> new MessageFile(read.message(), file)).stream())
               .toList();
       if (found.size() > 1 && !id.isEmpty()) {
         throw new Failure("several files begin with " + id + ": write more of the id");

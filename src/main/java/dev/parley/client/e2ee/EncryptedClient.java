@@ -162,7 +162,18 @@ public final class EncryptedClient {
    */
   public Future<Sent> send(
       Recipient to, FileUpload file, String text, WriteConcern concern, Fallback fallback) {
-    return keys.status().compose(status -> files.send(to, file, text, concern, fallback));
+    return send(to, file, text, null, concern, fallback);
+  }
+
+  /** The same as a reply to the message with the id {@code replyTo}, unless that is null. */
+  public Future<Sent> send(
+      Recipient to,
+      FileUpload file,
+      String text,
+      Hash replyTo,
+      WriteConcern concern,
+      Fallback fallback) {
+    return keys.status().compose(status -> files.send(to, file, text, replyTo, concern, fallback));
   }
 
   /**
@@ -170,7 +181,7 @@ public final class EncryptedClient {
    *
    * @param author of the message
    * @param sentMs the signed time of the message
-   * @param file see {@link Attachment#of}
+   * @param file see {@link Content.Text#file}
    * @return fails with {@link IncompleteFileException} if the node lacks some parts, and with
    *     {@link dev.parley.base.Malformed} if its hash differs from the one in the message
    */

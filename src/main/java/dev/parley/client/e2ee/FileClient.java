@@ -2,7 +2,7 @@ package dev.parley.client.e2ee;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.Attachment;
-import dev.parley.client.Draft;
+import dev.parley.client.Content;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
@@ -40,16 +40,26 @@ final class FileClient {
    * upload again resumes it. An {@link UnconfirmedException} refers to the message, not to a part.
    *
    * @param text may be empty
+   * @param replyTo null if it is not a reply
    */
   Future<Sent> send(
-      Recipient to, FileUpload upload, String text, WriteConcern concern, Fallback fallback) {
+      Recipient to,
+      FileUpload upload,
+      String text,
+      Hash replyTo,
+      WriteConcern concern,
+      Fallback fallback) {
     upload.begin(client.nowMs(), MAX_AGE_MS);
     return sender
         .check(to, fallback)
         .compose(allowed -> sendParts(to, upload))
         .compose(
             done ->
-                sender.send(to, new Draft(text, 0, upload.file().toControl()), concern, fallback));
+                sender.send(
+                    to,
+                    new Content.Text(text, replyTo, upload.file()).toDraft(),
+                    concern,
+                    fallback));
   }
 
   private Future<Void> sendParts(Recipient to, FileUpload upload) {
@@ -58,7 +68,7 @@ final class FileClient {
     }
     MessageContext context = new MessageContext(to.chat(client.address()), client.address(), false);
     return client
-        .compute(() -> Draft.control(Message.PART, upload.next(context)))
+        .compute(() -> new Content.FilePart(upload.next(context)).toDraft())
         .compose(part -> client.send(to, part, WriteConcern.ACCEPTED))
         .recover(FileClient::unconfirmed)
         .compose(

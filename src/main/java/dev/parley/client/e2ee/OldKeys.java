@@ -1,5 +1,6 @@
 package dev.parley.client.e2ee;
 
+import dev.parley.client.Content;
 import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
@@ -79,7 +80,9 @@ final class OldKeys {
   }
 
   private static Void texts(List<ReadMessage> messages, Consumer<ReadMessage> text) {
-    messages.stream().filter(read -> read.record().type() == 0).forEach(text);
+    messages.stream()
+        .filter(read -> read.record().type() == Content.Type.TEXT.number())
+        .forEach(text);
     return null;
   }
 
@@ -122,7 +125,7 @@ final class OldKeys {
       ByteArrayOutputStream secrets = new ByteArrayOutputStream();
       keys.subList(from, Math.min(keys.size(), from + KEYS_A_MESSAGE))
           .forEach(key -> secrets.writeBytes(key.bytes()));
-      Draft draft = Draft.control(Opener.KEYS, Bytes.of(secrets.toByteArray()));
+      Draft draft = new Content.GivesKeys(Bytes.of(secrets.toByteArray())).toDraft();
       given = given.compose(before -> sender.sendTo(offer.chat(), offer.receiver(), draft));
     }
     return given;

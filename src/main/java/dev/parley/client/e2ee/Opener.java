@@ -2,6 +2,7 @@ package dev.parley.client.e2ee;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
+import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ConversationPage.Preview;
 import dev.parley.client.Draft;
@@ -25,9 +26,6 @@ import java.util.TreeSet;
 
 /** Decrypts messages for one user, and caches their keys in memory. */
 final class Opener {
-
-  /** The type of a message that gives keys of older ones. */
-  static final int KEYS = 2;
 
   private static final int MAX_KEYS = 8_192;
   private static final long DAY_MS = Duration.ofDays(1).toMillis();
@@ -159,8 +157,8 @@ final class Opener {
   }
 
   private void learnKeys(Message message, Draft content) {
-    if (content.type() == KEYS) {
-      List<MessageKey> keys = MessageKey.all(content.control());
+    if (Content.of(content, true) instanceof Content.GivesKeys given) {
+      List<MessageKey> keys = MessageKey.all(given.keys());
       long ts = message.signed().originTs();
       device.update(state -> state.withGivenKeys(message.chat(), keys, ts));
     }
@@ -182,12 +180,15 @@ final class Opener {
       Message message, Draft content, SealedControl sealed, VerifiedGroup group) {
     Set<Address> outsiders = new TreeSet<>();
     Set<Address> excluded = new TreeSet<>();
-    if (sealed.source() instanceof Slots slots && content.type() != KEYS && group != null) {
+    Content.Type type = Content.Type.of(content.type());
+    if (sealed.source() instanceof Slots slots
+        && type != Content.Type.GIVES_KEYS
+        && group != null) {
       Set<Address> members = group.membersAt(message.hlc());
       outsiders.addAll(slots.readers());
       outsiders.removeAll(members);
       // A request for keys is meant for one member only.
-      if (content.type() != KeyRequest.TYPE) {
+      if (type != Content.Type.ASKS_FOR_KEYS) {
         excluded.addAll(members);
         excluded.removeAll(slots.readers());
       }

@@ -1,5 +1,7 @@
 package dev.parley.client.e2ee;
 
+import dev.parley.client.Content;
+import dev.parley.client.Draft;
 import dev.parley.protocol.Message;
 
 /**
@@ -10,21 +12,26 @@ import dev.parley.protocol.Message;
  */
 public record ReadMessage(Message message, Message record, Protection protection) {
 
-  private static final int FIRST_SILENT = 1;
-  private static final int LAST_SILENT = 9;
+  /** What the message says. */
+  public Content content() {
+    return protection instanceof Protection.Unreadable && !record.isPart()
+        ? new Content.Unreadable()
+        : Content.of(Draft.of(message), protection instanceof Protection.Encrypted);
+  }
 
   /**
    * Whether to hide the message from the user: it is a control message between clients, a part of a
    * file, or a non-text message for other readers.
    */
   public boolean isSilent() {
-    boolean isForOthers = isUnreadable(Protection.Reason.NO_KEY) && message.type() != 0;
-    return isForOthers
-        || record.isPart()
-        || protection instanceof Protection.Encrypted
-            && message.type() >= FIRST_SILENT
-            && message.type() <= LAST_SILENT
-            && KeyRequest.of(this).isEmpty();
+    Content.Type type = content().type();
+    boolean isForOthers =
+        isUnreadable(Protection.Reason.NO_KEY) && message.type() != Content.Type.TEXT.number();
+    boolean isReserved =
+        type == Content.Type.UNKNOWN
+            && protection instanceof Protection.Encrypted
+            && Content.Type.isReserved(message.type());
+    return !type.isShown() || isForOthers || isReserved;
   }
 
   /** Whether the message can be decrypted once its key arrives. */
@@ -34,7 +41,7 @@ public record ReadMessage(Message message, Message record, Protection protection
 
   /** Whether the message gives this user the keys of earlier messages. */
   public boolean givesKeys() {
-    return protection instanceof Protection.Encrypted && message.type() == Opener.KEYS;
+    return content() instanceof Content.GivesKeys;
   }
 
   boolean isUnreadable(Protection.Reason reason) {

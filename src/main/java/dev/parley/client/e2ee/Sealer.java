@@ -1,5 +1,6 @@
 package dev.parley.client.e2ee;
 
+import dev.parley.client.Content;
 import dev.parley.client.Draft;
 import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Address;
@@ -13,9 +14,6 @@ import java.util.TreeMap;
 
 /** Encrypts messages of one user. */
 final class Sealer {
-
-  /** The record type of encrypted non-text messages. Texts keep type 0, to count as unread. */
-  private static final int OTHER_TYPE = 3;
 
   private final Address self;
 
@@ -96,7 +94,7 @@ final class Sealer {
   }
 
   private static Draft record(Draft content, Bytes control) {
-    return new Draft("", content.type() == 0 ? 0 : OTHER_TYPE, control);
+    return new Draft("", Content.Type.sealed(content.type()), control);
   }
 
   /** The key that the user's identity announces, or the first one if it was not published yet. */

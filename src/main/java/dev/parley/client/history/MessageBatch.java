@@ -1,6 +1,5 @@
 package dev.parley.client.history;
 
-import dev.parley.client.Attachment;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.history.SealedLog.Batch;
@@ -53,7 +52,7 @@ final class MessageBatch {
         summary.bytes(message.chat());
       }
       chat = message.chat();
-      summary.text(SearchWords.fold(words(message)));
+      summary.text(SearchWords.fold(read.content().searchText()));
       write(body, read);
       if (summary.size() >= BYTES || body.size() >= BYTES) {
         batches.add(new Batch(summary.toArray(), body.toArray()));
@@ -66,13 +65,6 @@ final class MessageBatch {
       batches.add(new Batch(summary.toArray(), body.toArray()));
     }
     return batches;
-  }
-
-  /** The searchable text of a message: its text and the name of its attachment. */
-  private static String words(Message message) {
-    return Attachment.of(message)
-        .map(file -> message.text() + ' ' + file.name())
-        .orElseGet(message::text);
   }
 
   /** Whether a file needs compaction: many small batches, one per live message, slow down reads. */

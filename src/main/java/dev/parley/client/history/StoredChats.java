@@ -1,6 +1,5 @@
 package dev.parley.client.history;
 
-import dev.parley.client.Attachment;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ConversationPage.Preview;
 import dev.parley.client.Recipient;
@@ -87,7 +86,7 @@ final class StoredChats {
 
   /** A preview without its control, which may be long and is never shown. */
   private static Preview summary(Preview last) {
-    return last.with(last.type(), Attachment.summary(last.text(), last.control()), Bytes.EMPTY);
+    return last.with(last.type(), last.content().summary(), Bytes.EMPTY);
   }
 
   /** Encodes the conversations; returns {@code stored} itself if unchanged, to skip the write. */

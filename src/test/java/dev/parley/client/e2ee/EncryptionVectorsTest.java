@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.base.Malformed;
+import dev.parley.client.Content;
 import dev.parley.client.Draft;
 import dev.parley.client.IdentityBlob;
 import dev.parley.crypto.Mnemonic;
@@ -206,7 +207,9 @@ class EncryptionVectorsTest {
   }
 
   private static Optional<KeyRequest> request(JsonNode control) {
-    return KeyRequest.of(address("alice"), hex(control));
+    return Content.of(Draft.control(3, hex(control)), true) instanceof Content.AsksForKeys asks
+        ? Optional.of(new KeyRequest(address("alice"), asks.fromMs(), asks.toMs()))
+        : Optional.empty();
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.Attachment;
+import dev.parley.client.Content;
 import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
@@ -21,6 +22,7 @@ import dev.parley.protocol.Role;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -69,7 +71,7 @@ class FileClientTest {
   }
 
   private static byte[] fetch(TestDevice reader, Recipient chat, Message message) {
-    Attachment file = Attachment.of(message).orElseThrow();
+    Attachment file = fileOf(message).orElseThrow();
     long sentMs = message.signed().originTs();
     return await(reader.client().file(chat, message.author(), sentMs, file));
   }
@@ -90,7 +92,7 @@ class FileClientTest {
     send(alice, bob.recipient(), FileUpload.of("../tide.txt", content), "the tide table");
 
     assertThat(bob.texts(alice.recipient())).containsExactly("the tide table");
-    Attachment file = Attachment.of(bob.read(alice.recipient()).get(0).message()).orElseThrow();
+    Attachment file = fileOf(bob.read(alice.recipient()).get(0).message()).orElseThrow();
     assertThat(file.label()).isEqualTo("[tide.txt, 130 KB]");
     assertThat(fetch(bob, alice.recipient())).isEqualTo(content);
     assertThat(fetch(alice, bob.recipient())).isEqualTo(content);
@@ -114,12 +116,12 @@ class FileClientTest {
     Recipient chat = new Recipient.Group(group);
     send(alice, chat, FileUpload.of("a", content), "");
     await(alice.client().plain().groups().add(group, bob.address(), Role.MEMBER));
-    assertThat(Attachment.of(bob.read(chat).get(0).message())).isEmpty();
+    assertThat(fileOf(bob.read(chat).get(0).message())).isEmpty();
 
     await(alice.client().send(await(alice.client().offerKeys(chat, bob.address()))));
     ReadMessage read =
         bob.read(chat).stream()
-            .filter(message -> Attachment.of(message.message()).isPresent())
+            .filter(message -> fileOf(message.message()).isPresent())
             .findFirst()
             .orElseThrow();
     assertThat(fetch(bob, chat, read.message())).isEqualTo(content);
@@ -177,5 +179,11 @@ class FileClientTest {
     Attachment text = FileUpload.of("a.tar.gz", content).file();
     text.save(directory, content);
     assertThat(text.save(directory, content)).isEqualTo(directory.resolve("a.tar (2).gz"));
+  }
+
+  private static Optional<Attachment> fileOf(Message message) {
+    return Content.of(Draft.of(message), true) instanceof Content.Text text
+        ? Optional.ofNullable(text.file())
+        : Optional.empty();
   }
 }

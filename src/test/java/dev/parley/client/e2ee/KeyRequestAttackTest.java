@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.base.Malformed;
+import dev.parley.client.Content;
 import dev.parley.client.Draft;
 import dev.parley.client.Recipient;
 import dev.parley.client.TestNode;
@@ -85,7 +86,7 @@ class KeyRequestAttackTest {
   }
 
   private void asks(Bytes control) {
-    Draft draft = Draft.control(KeyRequest.TYPE, control);
+    Draft draft = Draft.control(Content.Type.ASKS_FOR_KEYS.number(), control);
     await(mallory.client().send(alice.recipient(), draft, WriteConcern.COMMITTED, Fallback.NONE));
   }
 

@@ -1,6 +1,7 @@
 package dev.parley.cli.chat.screen;
 
 import dev.parley.client.Attachment;
+import dev.parley.client.Content;
 import dev.parley.client.e2ee.KeyRequest;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
@@ -51,7 +52,7 @@ record Entry(
         message.author(),
         isReadable ? text(read) : "",
         remark(read),
-        Attachment.of(message).orElse(null),
+        read.content() instanceof Content.Text text ? text.file() : null,
         read.lacksKey() ? read.record() : null);
   }
 
