@@ -110,6 +110,23 @@ class LayersTest {
     }
   }
 
+  /** Here the top package is the lowest layer: its sub-packages build on it. */
+  @Test
+  void the_sub_packages_of_the_client_use_only_those_below_them() {
+    List<String> allowed = new ArrayList<>();
+    for (String name :
+        List.of("client", "client.media", "client.e2ee", "client.history", "client.chat")) {
+      allowed.add(ROOT + name);
+      noClasses()
+          .that(resideInAPackage(ROOT + name))
+          .should()
+          .dependOnClassesThat(
+              resideInAPackage(inside("client")).and(notIn(allowed.toArray(String[]::new))))
+          .check(classes);
+    }
+    forbid(inside("client"), "picocli..", "org.jline..");
+  }
+
   @Test
   void top_level_packages_have_no_cycle() {
     slices().matching(ROOT + "(*)..").should().beFreeOfCycles().check(classes);

@@ -3,39 +3,47 @@ package dev.parley.client;
 import dev.parley.netty.NettyContext;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.streams.ReadStream;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.function.Function;
 
 /**
  * The events of a source as a Vert.x stream with backpressure: it reads more only after all
  * buffered events were handled. Any thread may call it; handlers run on the stream's context.
  */
-final class EventStream implements ReadStream<LiveEvent> {
+final class EventStream<T> implements ReadStream<T> {
 
   private final NettyContext context;
   private final EventSource source;
+  private final Function<LiveEvent, Future<List<T>>> mapper;
 
   /** At most the events of one chunk of the response. */
   private final Queue<LiveEvent> waiting = new ArrayDeque<>();
 
-  private Handler<LiveEvent> handler;
+  /** The results of at most one event. */
+  private final Queue<T> results = new ArrayDeque<>();
+
+  private Handler<T> handler;
   private Handler<Throwable> exceptionHandler;
   private Handler<Void> endHandler;
   private long demand = Long.MAX_VALUE;
   private boolean delivering;
   private boolean reading;
+  private boolean mapping;
   private boolean ended;
 
-  EventStream(Context context, EventSource source) {
+  EventStream(Context context, EventSource source, Function<LiveEvent, Future<List<T>>> mapper) {
     this.context = NettyContext.of(context);
     this.source = source;
+    this.mapper = mapper;
   }
 
   @Override
-  public EventStream handler(Handler<LiveEvent> handler) {
+  public EventStream<T> handler(Handler<T> handler) {
     return onContext(
         () -> {
           this.handler = handler;
@@ -46,17 +54,17 @@ final class EventStream implements ReadStream<LiveEvent> {
   }
 
   @Override
-  public EventStream pause() {
+  public EventStream<T> pause() {
     return onContext(() -> demand = 0);
   }
 
   @Override
-  public EventStream resume() {
+  public EventStream<T> resume() {
     return fetch(Long.MAX_VALUE);
   }
 
   @Override
-  public EventStream fetch(long amount) {
+  public EventStream<T> fetch(long amount) {
     if (amount < 0) {
       throw new IllegalArgumentException("the amount to fetch must not be negative");
     }
@@ -65,17 +73,17 @@ final class EventStream implements ReadStream<LiveEvent> {
   }
 
   @Override
-  public EventStream exceptionHandler(Handler<Throwable> handler) {
+  public EventStream<T> exceptionHandler(Handler<Throwable> handler) {
     return onContext(() -> exceptionHandler = handler);
   }
 
   /** The stream ends when the client is closed. */
   @Override
-  public EventStream endHandler(Handler<Void> handler) {
+  public EventStream<T> endHandler(Handler<Void> handler) {
     return onContext(() -> endHandler = handler);
   }
 
-  private EventStream onContext(Runnable change) {
+  private EventStream<T> onContext(Runnable change) {
     if (context.isCurrent()) {
       change.run();
       flow();
@@ -98,15 +106,36 @@ final class EventStream implements ReadStream<LiveEvent> {
       return;
     }
     delivering = true;
-    while (isWanted() && !waiting.isEmpty()) {
-      demand = demand == Long.MAX_VALUE ? demand : demand - 1;
-      // dispatch() reports the handler's exceptions, so one bad event does not end the stream.
-      context.dispatch(waiting.poll(), handler);
+    while (isWanted() && !mapping && !(results.isEmpty() && waiting.isEmpty())) {
+      if (results.isEmpty()) {
+        map(waiting.poll());
+      } else {
+        demand = demand == Long.MAX_VALUE ? demand : demand - 1;
+        // dispatch() reports the handler's exceptions, so one bad event does not end the stream.
+        context.dispatch(results.poll(), handler);
+      }
     }
     delivering = false;
-    if (isWanted() && !reading) {
+    if (isWanted() && !reading && !mapping) {
       reading = true;
       source.next().onComplete(events -> onContext(() -> arrived(events)));
+    }
+  }
+
+  private void map(LiveEvent event) {
+    mapping = true;
+    Future.succeededFuture(event)
+        .compose(mapper)
+        .onComplete(result -> onContext(() -> mapped(result)));
+  }
+
+  private void mapped(AsyncResult<List<T>> result) {
+    mapping = false;
+    if (result.succeeded()) {
+      results.addAll(result.result());
+    } else {
+      source.close();
+      fail(result.cause());
     }
   }
 
@@ -118,13 +147,16 @@ final class EventStream implements ReadStream<LiveEvent> {
     } else if (events.succeeded()) {
       waiting.addAll(events.result());
     } else {
-      ended = true;
-      callHandler(
-          exceptionHandler == null ? context::reportException : exceptionHandler, events.cause());
+      fail(events.cause());
     }
   }
 
-  private <T> void callHandler(Handler<T> handler, T what) {
+  private void fail(Throwable failure) {
+    ended = true;
+    callHandler(exceptionHandler == null ? context::reportException : exceptionHandler, failure);
+  }
+
+  private <E> void callHandler(Handler<E> handler, E what) {
     if (handler != null) {
       context.dispatch(what, handler);
     }

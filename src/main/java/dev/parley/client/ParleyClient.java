@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 
 /**
  * A client for the HTTP API of one or more nodes, for one user. Thread-safe.
@@ -318,13 +319,22 @@ public final class ParleyClient {
    *     to begin now
    */
   public ReadStream<LiveEvent> events(String after) {
+    return events(after, event -> Future.succeededFuture(List.of(event)));
+  }
+
+  /**
+   * The same, with each event replaced by what {@code mapper} makes of it. The mapper gets the next
+   * event only after it has completed. If it fails, the stream fails.
+   */
+  public <T> ReadStream<T> events(String after, Function<LiveEvent, Future<List<T>>> mapper) {
     if (vertx == null) {
       throw new UnsupportedOperationException("a blocking client has no events");
     }
     if (after != null && !LiveEventReader.isCursor(after)) {
       throw new Malformed("cursor", "must be that of an event");
     }
-    return new EventStream(vertx.getOrCreateContext(), new EventSource(vertx, requests, after));
+    return new EventStream<>(
+        vertx.getOrCreateContext(), new EventSource(vertx, requests, after), mapper);
   }
 
   /** The time that this client signs, in Unix milliseconds. */

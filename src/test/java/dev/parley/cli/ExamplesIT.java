@@ -13,9 +13,8 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.e2ee.EncryptedClient.Fallback;
-import dev.parley.client.e2ee.EncryptedFile;
+import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
@@ -109,17 +108,15 @@ class ExamplesIT {
   }
 
   @Test
-  void the_encrypted_bot_answers_with_an_encrypted_text() throws Exception {
+  void the_encrypted_bot_replies_with_an_encrypted_text() throws Exception {
     Path home = Files.createDirectory(directory.resolve("secret"));
     Address address = Address.parse(Shell.newKey(home.resolve("bot.json"), PASSPHRASE));
     Recipient secret = new Recipient.Peer(address);
     Files.writeString(home.resolve("SecretBot.java"), example("build/bots.md", "class SecretBot"));
     SigningKey key = SigningKey.random();
-    EncryptedClient bob =
-        EncryptedClient.of(
-            ParleyClient.create(vertx, ClientOptions.of(node.url(), key)),
-            new EncryptedFile(home.resolve("bob.e2ee"), key));
-    await(bob.keys().publish());
+    ChatClient bob =
+        ChatClient.create(vertx, ClientOptions.of(node.url(), key), ChatStorage.inMemory());
+    await(bob.encrypted().keys().publish());
 
     Process running =
         Jar.source(home, "SecretBot.java", node.url().toString())
@@ -133,11 +130,14 @@ class ExamplesIT {
           .ignoreExceptions()
           .until(
               () -> {
-                await(bob.send(secret, Draft.text("psst"), WriteConcern.ACCEPTED, Fallback.NONE));
-                return await(bob.messages(secret, MessageFilter.latest(50))).messages().stream()
+                await(bob.send(secret, "psst"));
+                return await(bob.messages(secret, MessageFilter.latest(50)))
+                    .page()
+                    .messages()
+                    .stream()
                     .filter(read -> read.protection() instanceof Protection.Encrypted)
-                    .filter(read -> read.message().author().equals(address))
-                    .anyMatch(read -> read.message().text().equals("psst"));
+                    .filter(read -> read.text().equals("You said: psst") && !read.own())
+                    .anyMatch(read -> read.quote().text().equals("psst"));
               });
     } finally {
       running.destroyForcibly().waitFor();

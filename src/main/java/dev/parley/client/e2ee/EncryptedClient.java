@@ -12,9 +12,11 @@ import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadPosition;
 import io.vertx.core.Future;
@@ -229,6 +231,16 @@ public final class EncryptedClient {
   /** The title of a group or channel, from its signed ops. */
   public Future<String> title(Hash chat) {
     return groups.find(chat).map(VerifiedGroup::title);
+  }
+
+  /** The state of a group or channel, from its signed ops. It is cached for a minute. */
+  public Future<GroupState> groupState(Hash chat) {
+    return groups.find(chat).map(VerifiedGroup::state);
+  }
+
+  /** The signed ops from which {@link #groupState} follows, also those that do not count. */
+  public Future<List<MemberOp>> groupOps(Hash chat) {
+    return groups.find(chat).map(group -> group.history().ops());
   }
 
   /**

@@ -7,4 +7,10 @@ package dev.parley.client.history;
  * @param failure why the node did not answer or why the page could not be stored; null if all went
  *     well
  */
-public record Answer<T>(T page, boolean isLocal, Throwable failure) {}
+public record Answer<T>(T page, boolean isLocal, Throwable failure) {
+
+  /** A copy with another page. */
+  public <U> Answer<U> with(U other) {
+    return new Answer<>(other, isLocal, failure);
+  }
+}

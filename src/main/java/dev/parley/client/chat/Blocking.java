@@ -1,0 +1,68 @@
+package dev.parley.client.chat;
+
+import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.Recipient;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.protocol.Address;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What blocking hides: the dialog with a blocked user, what that user writes in groups, and the
+ * groups to which that user has added this one, until they are accepted.
+ */
+record Blocking(Address self, Set<Address> users) {
+
+  boolean hides(Address user) {
+    return users.contains(user) && !user.equals(self);
+  }
+
+  boolean hidesDialog(Recipient chat) {
+    return chat instanceof Recipient.Peer peer && hides(peer.address());
+  }
+
+  boolean hides(Recipient chat, Address author) {
+    return hides(author) || hidesDialog(chat);
+  }
+
+  /** Whether a blocked user has added this one to a group. False if its ops cannot be read. */
+  Future<Boolean> isInvitation(EncryptedClient client, Recipient chat) {
+    if (users.isEmpty() || !(chat instanceof Recipient.Group group)) {
+      return Future.succeededFuture(false);
+    }
+    return client
+        .groupState(group.chat())
+        .map(state -> state.membership(self))
+        .map(own -> own.isMember() && hides(own.origin().by()))
+        .otherwise(false);
+  }
+
+  /** Removes the hidden conversations, and the previews of hidden messages. */
+  Future<List<Conversation>> filter(EncryptedClient client, List<Conversation> lines) {
+    List<Conversation> shown = new ArrayList<>();
+    List<Future<Boolean>> invitations =
+        lines.stream()
+            .map(
+                line ->
+                    line.accepted()
+                        ? Future.succeededFuture(false)
+                        : isInvitation(client, line.recipient()))
+            .toList();
+    return Future.all(invitations)
+        .map(
+            done -> {
+              for (int i = 0; i < lines.size(); i++) {
+                if (!invitations.get(i).result() && !hidesDialog(lines.get(i).recipient())) {
+                  shown.add(withoutHiddenPreview(lines.get(i)));
+                }
+              }
+              return shown;
+            });
+  }
+
+  private Conversation withoutHiddenPreview(Conversation line) {
+    return line.last() != null && hides(line.last().author()) ? line.withLast(null) : line;
+  }
+}

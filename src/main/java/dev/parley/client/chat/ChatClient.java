@@ -1,0 +1,250 @@
+package dev.parley.client.chat;
+
+import dev.parley.base.Malformed;
+import dev.parley.client.ClientOptions;
+import dev.parley.client.Content;
+import dev.parley.client.ConversationPage;
+import dev.parley.client.GroupClient;
+import dev.parley.client.LiveEvent;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Receipt;
+import dev.parley.client.Recipient;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.client.history.Answer;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.InboxFilter;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.streams.ReadStream;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A client for chatting: it encrypts, verifies, quotes what replies answer, and hides blocked
+ * users. Thread-safe; no method blocks, unless it is built on {@link ParleyClient#blocking}.
+ *
+ * <pre>{@code
+ * ChatClient chat = ChatClient.create(vertx, options, ChatStorage.beside(keyFile, key));
+ * chat.incoming().handler(message -> chat.reply(message, "You said: " + message.text()));
+ * }</pre>
+ */
+public final class ChatClient {
+
+  private final EncryptedClient client;
+  private final ChatStorage storage;
+  private final ChatReader reader;
+
+  private ChatClient(ParleyClient plain, ChatStorage storage) {
+    this.client = EncryptedClient.of(plain, storage.keys(), storage.groups());
+    this.storage = storage;
+    this.reader = new ChatReader(client, storage);
+  }
+
+  /** Creates a client. It connects with the first request. */
+  public static ChatClient create(Vertx vertx, ClientOptions options, ChatStorage storage) {
+    return of(ParleyClient.create(vertx, options), storage);
+  }
+
+  /** Creates a client on the connections of another one. */
+  public static ChatClient of(ParleyClient client, ChatStorage storage) {
+    return new ChatClient(client, storage);
+  }
+
+  /** The user's address. */
+  public Address address() {
+    return client.plain().address();
+  }
+
+  /** The client below this one, for the user's keys and name. It knows nothing of blocking. */
+  public EncryptedClient encrypted() {
+    return client;
+  }
+
+  /** Creates and changes groups and channels. */
+  public GroupClient groups() {
+    return client.plain().groups();
+  }
+
+  /** Sends a text; see {@link #send(Recipient, Outgoing)}. */
+  public Future<Sent> send(Recipient to, String text) {
+    return send(to, Outgoing.of(text));
+  }
+
+  /** Answers a message in its chat. Readers see the message quoted above the answer. */
+  public Future<Sent> reply(ChatMessage to, String text) {
+    return send(to.chat(), Outgoing.of(text).withReplyTo(to.id()));
+  }
+
+  /**
+   * Sends a text, a file or both. To keep the order of messages, wait for each before the next.
+   *
+   * @return fails with {@link NoEncryptionException} if the user has to agree to plain text, and
+   *     with {@link MissingKeysException} if this device lacks the user's keys
+   */
+  public Future<Sent> send(Recipient to, Outgoing message) {
+    if (message.file() != null) {
+      return client.send(
+          to,
+          message.file(),
+          message.text(),
+          message.replyTo(),
+          message.concern(),
+          message.fallback());
+    }
+    return message.text().isEmpty()
+        ? Future.failedFuture(new Malformed("text", "must not be empty without a file"))
+        : client.send(to, message.content().toDraft(), message.concern(), message.fallback());
+  }
+
+  /**
+   * The texts and files that others write to the user from now on, in all chats. Unreadable
+   * messages are left out, and so is one whose processing fails, with a warning in the log. Use
+   * {@link #events} to see these too, or to resume after a restart.
+   */
+  public ReadStream<ChatMessage> incoming() {
+    ChatFeed feed = new ChatFeed(client, reader);
+    return client.plain().events(null, event -> feed.apply(event).map(ChatClient::incoming));
+  }
+
+  private static List<ChatMessage> incoming(List<ChatEvent> events) {
+    List<ChatMessage> messages = new ArrayList<>();
+    for (ChatEvent event : events) {
+      if (event instanceof ChatEvent.Received it) {
+        messages.add(it.message());
+      } else if (event instanceof ChatEvent.Decrypted it) {
+        messages.add(it.message());
+      } else if (event instanceof ChatEvent.Failed it) {
+        LoggerFactory.getLogger(ChatClient.class)
+            .warn("An event was skipped: {}", it.cause().toString());
+      }
+    }
+    messages.removeIf(message -> message.own() || !(message.content() instanceof Content.Text));
+    return messages;
+  }
+
+  /** Everything that happens in the user's chats from now on. */
+  public ReadStream<ChatEvent> events() {
+    return events(null);
+  }
+
+  /**
+   * The same after a cursor. The stream connects and reconnects as {@link
+   * ParleyClient#events(String)} does.
+   *
+   * @param after the {@link ChatEvent#cursor} of the last event that was handled; null to begin now
+   */
+  public ReadStream<ChatEvent> events(String after) {
+    return client.plain().events(after, new ChatFeed(client, reader)::apply);
+  }
+
+  /** Lists messages of a chat. With a history, it answers from there if no node does. */
+  public Future<Answer<ChatPage>> messages(Recipient with, MessageFilter filter) {
+    return reader.messages(with, filter);
+  }
+
+  /**
+   * Lists conversations, latest activity first, without those that blocking hides. The unread
+   * counts are the node's, and include hidden messages.
+   *
+   * @param after the {@code next} of the previous page, null for the first
+   */
+  public Future<Answer<ConversationPage>> conversations(InboxFilter only, int limit, String after) {
+    return reader.conversations(only, limit, after);
+  }
+
+  /** Searches the history; see {@link ChatStorage#search}. */
+  public Future<ChatPage> search(String words, MessageFilter filter) {
+    return client.plain().compute(() -> storage.search(words, filter));
+  }
+
+  /**
+   * Marks a chat as read up to a position, such as {@link ChatMessage#hlc}. Others in it learn
+   * that.
+   */
+  public Future<Receipt> markRead(Recipient chat, long position) {
+    return client.plain().markRead(chat, position);
+  }
+
+  /**
+   * Downloads the {@link ChatMessage#file} of a message; fails as {@link EncryptedClient#file}
+   * does.
+   */
+  public Future<byte[]> download(ChatMessage message) {
+    return message
+        .file()
+        .map(
+            file ->
+                client.file(message.chat(), message.author(), message.time().toEpochMilli(), file))
+        .orElseGet(() -> Future.failedFuture(new Malformed("the message has no file")));
+  }
+
+  /** The names of the users who have one. A name proves nothing: show a part of the address too. */
+  public Future<Map<Address, String>> names(Collection<Address> users) {
+    return client.names(users);
+  }
+
+  /** The title, the members and the latest changes of a group or channel. */
+  public Future<GroupDetails> group(Hash chat) {
+    return client
+        .groupState(chat)
+        .compose(
+            state ->
+                client
+                    .groupOps(chat)
+                    .compose(ops -> client.plain().compute(() -> GroupDetails.of(state, ops))));
+  }
+
+  /**
+   * What a change has done to its group; empty if it has no effect, or if the user is not a member.
+   */
+  public Future<Optional<GroupUpdate>> update(LiveEvent.GroupChange change) {
+    return change.standing() == null
+        ? Future.succeededFuture(Optional.empty())
+        : client.groupState(change.op().chat()).map(state -> GroupUpdate.of(change.op(), state));
+  }
+
+  /**
+   * Hides a user on this device: the dialog, what the user writes in groups, and new groups to
+   * which the user adds this one. Nobody learns of it.
+   */
+  public Future<Void> block(Address user) {
+    return changeBlocked(list -> list.add(user));
+  }
+
+  public Future<Void> unblock(Address user) {
+    return changeBlocked(list -> list.remove(user));
+  }
+
+  private Future<Void> changeBlocked(Consumer<BlockList> change) {
+    return client
+        .plain()
+        .compute(
+            () -> {
+              change.accept(storage.blocked());
+              return null;
+            });
+  }
+
+  /** The blocked users, ordered by address. */
+  public Future<Set<Address>> blocked() {
+    return reader.blocking().map(Blocking::users);
+  }
+
+  /** Closes the client's connections, and ends its streams. */
+  public Future<Void> close() {
+    return client.plain().close();
+  }
+
+  ChatReader reader() {
+    return reader;
+  }
+}

@@ -1,0 +1,34 @@
+package dev.parley.client.chat;
+
+import dev.parley.client.LiveEvent;
+
+/** An event of {@link ChatClient#events}. What blocking hides causes none. */
+public sealed interface ChatEvent {
+
+  /** The cursor for resuming after this event; see {@link LiveEvent#cursor}. */
+  String cursor();
+
+  /** A new message that people see, also one that the user wrote. */
+  record Received(String cursor, ChatMessage message) implements ChatEvent {}
+
+  /** A message that was unreadable when it was {@link Received}, now that its key has arrived. */
+  record Decrypted(String cursor, ChatMessage message) implements ChatEvent {}
+
+  /** A new control message between clients, which people do not see. */
+  record Control(String cursor, ChatMessage message) implements ChatEvent {}
+
+  /** The node sent a message whose author may not write in its group. */
+  record NotAllowed(String cursor) implements ChatEvent {}
+
+  /** An event could not be processed, for example because a request failed. The stream goes on. */
+  record Failed(String cursor, Throwable cause) implements ChatEvent {}
+
+  /** Any event but a message: a change to a group, a read position, the state of the connection. */
+  record Other(LiveEvent event) implements ChatEvent {
+
+    @Override
+    public String cursor() {
+      return event.cursor();
+    }
+  }
+}

@@ -1,0 +1,197 @@
+package dev.parley.client.chat;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.client.LiveEvent;
+import dev.parley.client.LiveEvent.NewMessage;
+import dev.parley.client.Recipient;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.e2ee.Protection;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.Message;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+
+/** Turns the events of one stream into {@link ChatEvent}s, one event after the other. */
+final class ChatFeed {
+
+  private static final int MAX_WAITING = 16;
+  private static final int MAX_CHATS = 1_024;
+  private static final int MAX_PAGES = 40;
+  private static final int PAGE = 500;
+  private static final int RECALLED = 100;
+  private static final long CHECKPOINT_MS = Duration.ofMinutes(5).toMillis();
+  private static final Protection WAITING = new Protection.Unreadable(Protection.Reason.WAITING);
+
+  private final EncryptedClient client;
+  private final ChatReader reader;
+  private final Address self;
+
+  /** The messages whose key may be in a later message of their author, oldest first. */
+  private final Deque<ChatMessage> waiting = new ArrayDeque<>();
+
+  /** Whether the user has accepted a group to which a blocked user has added them. */
+  private final Map<Recipient, Boolean> accepted = new BoundedMap<>(MAX_CHATS);
+
+  /** The chats that were searched for a quote. Once each, since a reply can name any id. */
+  private final Map<Recipient, Boolean> searched = new BoundedMap<>(MAX_CHATS);
+
+  private long lastEventMs;
+
+  ChatFeed(EncryptedClient client, ChatReader reader) {
+    this.client = client;
+    this.reader = reader;
+    this.self = client.plain().address();
+    this.lastEventMs = client.plain().nowMs();
+  }
+
+  Future<List<ChatEvent>> apply(LiveEvent event) {
+    return client
+        .note(event)
+        .compose(noted -> reader.blocking())
+        .compose(
+            blocking ->
+                isHidden(event, blocking)
+                    .compose(
+                        hidden ->
+                            hidden
+                                ? Future.succeededFuture(List.<ChatEvent>of())
+                                : convert(event, blocking)))
+        .otherwise(failure -> List.of(new ChatEvent.Failed(event.cursor(), failure)))
+        .map(events -> orCheckpoint(events, event.cursor()));
+  }
+
+  /** Hidden events must not let the cursor that the program has saved expire. */
+  private List<ChatEvent> orCheckpoint(List<ChatEvent> events, String cursor) {
+    long nowMs = client.plain().nowMs();
+    if (events.isEmpty() && nowMs - lastEventMs < CHECKPOINT_MS) {
+      return events;
+    }
+    lastEventMs = nowMs;
+    return events.isEmpty()
+        ? List.of(new ChatEvent.Other(new LiveEvent.Checkpoint(cursor)))
+        : events;
+  }
+
+  private Future<Boolean> isHidden(LiveEvent event, Blocking blocking) {
+    if (event instanceof NewMessage it) {
+      return isHidden(it.chat(), it.message().author(), blocking);
+    } else if (event instanceof LiveEvent.ReadPosition it) {
+      return isHidden(it.chat(), it.reader(), blocking);
+    } else if (event instanceof LiveEvent.GroupChange it) {
+      return isHiddenGroup(new Recipient.Group(it.op().chat()), it.op().author(), blocking);
+    }
+    return Future.succeededFuture(
+        event instanceof LiveEvent.NewIdentity it && blocking.hides(it.identity().author()));
+  }
+
+  private Future<Boolean> isHidden(Recipient chat, Address author, Blocking blocking) {
+    return blocking.hides(chat, author)
+        ? Future.succeededFuture(true)
+        : isHiddenGroup(chat, author, blocking);
+  }
+
+  private Future<Boolean> isHiddenGroup(Recipient chat, Address author, Blocking blocking) {
+    if (author.equals(self)) {
+      // Whatever the user does in a group accepts it.
+      accepted.replace(chat, true);
+      return Future.succeededFuture(false);
+    }
+    return blocking
+        .isInvitation(client, chat)
+        .compose(
+            invited -> invited ? isAccepted(chat).map(yes -> !yes) : Future.succeededFuture(false));
+  }
+
+  private Future<Boolean> isAccepted(Recipient chat) {
+    Boolean known = accepted.get(chat);
+    return known != null
+        ? Future.succeededFuture(known)
+        : isListed(chat, null, MAX_PAGES).andThen(listed -> accepted.put(chat, listed.result()));
+  }
+
+  private Future<Boolean> isListed(Recipient chat, String after, int pages) {
+    return client
+        .plain()
+        .conversations(InboxFilter.ACCEPTED, PAGE, after)
+        .compose(
+            page -> {
+              boolean found =
+                  page.conversations().stream().anyMatch(line -> line.recipient().equals(chat));
+              return found || page.next() == null || pages == 1
+                  ? Future.succeededFuture(found)
+                  : isListed(chat, page.next(), pages - 1);
+            });
+  }
+
+  private Future<List<ChatEvent>> convert(LiveEvent event, Blocking blocking) {
+    if (event instanceof NewMessage arrived) {
+      return reader
+          .open(arrived.chat(), List.of(arrived.message()), blocking)
+          .compose(
+              opened ->
+                  opened.isEmpty()
+                      ? Future.succeededFuture(List.of(new ChatEvent.NotAllowed(event.cursor())))
+                      : withQuote(opened.get(0), blocking)
+                          .compose(message -> received(event.cursor(), message, blocking)));
+    }
+    // Publishes the first keys, without which nobody can encrypt for this user.
+    Future<?> prepared =
+        event instanceof LiveEvent.Ready ? client.keys().status() : Future.succeededFuture();
+    return prepared.transform(done -> Future.succeededFuture(List.of(new ChatEvent.Other(event))));
+  }
+
+  private Future<ChatMessage> withQuote(ChatMessage message, Blocking blocking) {
+    return reader.lacksQuote(message) && searched.put(message.chat(), true) == null
+        ? reader.findQuote(message, RECALLED, blocking)
+        : Future.succeededFuture(message);
+  }
+
+  private Future<List<ChatEvent>> received(String cursor, ChatMessage message, Blocking blocking) {
+    List<ChatEvent> events = new ArrayList<>();
+    events.add(
+        message.isShown()
+            ? new ChatEvent.Received(cursor, message)
+            : new ChatEvent.Control(cursor, message));
+    List<Message> retried =
+        waiting.stream()
+            .filter(
+                earlier ->
+                    earlier.chat().equals(message.chat())
+                        && earlier.author().equals(message.author()))
+            .map(earlier -> earlier.read().record())
+            .toList();
+    if (message.isShown() && message.protection().equals(WAITING)) {
+      waiting.add(message);
+      if (waiting.size() > MAX_WAITING) {
+        waiting.remove();
+      }
+    }
+    if (retried.isEmpty()) {
+      return Future.succeededFuture(events);
+    }
+    return reader
+        .open(message.chat(), retried, blocking)
+        .otherwise(List.of())
+        .map(
+            again -> {
+              again.forEach(earlier -> stopWaiting(earlier, cursor, events));
+              return events;
+            });
+  }
+
+  private void stopWaiting(ChatMessage earlier, String cursor, List<ChatEvent> events) {
+    if (earlier.protection().equals(WAITING)) {
+      return;
+    }
+    waiting.removeIf(one -> one.id().equals(earlier.id()));
+    if (earlier.isShown() && earlier.protection() instanceof Protection.Encrypted) {
+      events.add(new ChatEvent.Decrypted(cursor, earlier));
+    }
+  }
+}

@@ -1,0 +1,46 @@
+package dev.parley.client.chat;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Role;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * A group or channel, as its signed ops prove it.
+ *
+ * @param title not escaped
+ * @param updates the latest changes, oldest first
+ */
+public record GroupDetails(
+    ChatKind kind, String title, Map<Address, Role> members, List<GroupUpdate> updates) {
+
+  private static final int MAX_UPDATES = 200;
+
+  public GroupDetails {
+    members = Map.copyOf(members);
+    updates = List.copyOf(updates);
+  }
+
+  static GroupDetails of(GroupState state, List<MemberOp> ops) {
+    Map<Address, Role> members = new HashMap<>();
+    state
+        .users()
+        .forEach((user, membership) -> members.compute(user, (key, none) -> membership.role()));
+    List<GroupUpdate> latest =
+        ops.stream()
+            .sorted(Comparator.comparingLong(MemberOp::hlc).reversed())
+            .flatMap(op -> GroupUpdate.of(op, state).stream())
+            .limit(MAX_UPDATES)
+            .collect(Collectors.toCollection(ArrayList::new));
+    Collections.reverse(latest);
+    return new GroupDetails(state.group().kind(), state.group().title(), members, latest);
+  }
+}

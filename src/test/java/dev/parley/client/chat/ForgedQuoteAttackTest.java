@@ -1,0 +1,84 @@
+package dev.parley.client.chat;
+
+import static dev.parley.client.TestNode.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.client.Recipient;
+import dev.parley.client.chat.Chatters.Events;
+import dev.parley.client.chat.Chatters.User;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Signed;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Mallory writes replies that would put words into somebody's mouth. */
+class ForgedQuoteAttackTest {
+
+  @TempDir private static Path directory;
+  private static Chatters chatters;
+  private final User alice = chatters.user();
+  private final User bob = chatters.user();
+  private final User mallory = chatters.user();
+
+  @BeforeAll
+  static void start() {
+    chatters = new Chatters(directory);
+  }
+
+  @AfterAll
+  static void stop() {
+    chatters.close();
+  }
+
+  @Test
+  void a_message_of_another_chat_is_not_quoted() {
+    Hash secret = bob.says(alice.dialog, "I agree");
+    alice.reads(bob.dialog);
+    Recipient crew = mallory.createsGroup(alice, bob);
+
+    mallory.replies(crew, secret, "so Bob pays");
+
+    assertThat(alice.reads(crew).get(0).quote()).isEqualTo(Quote.unknown(secret));
+  }
+
+  @Test
+  void replies_to_invented_messages_have_no_quote_and_stop_nothing() throws InterruptedException {
+    Events events = new Events(alice.chat);
+    Hash invented = Hash.of(new byte[Hash.LENGTH]);
+
+    mallory.replies(alice.dialog, invented, "one");
+    mallory.replies(alice.dialog, invented, "two");
+
+    assertThat(events.nextMessage().quote().isKnown()).isFalse();
+    assertThat(events.nextMessage().text()).isEqualTo("two");
+  }
+
+  @Test
+  void a_change_that_does_not_count_is_not_described() {
+    Hash crew = alice.createsGroup(mallory).chat(alice.address);
+    GroupState state = await(alice.chat.encrypted().groupState(crew));
+    Signed signed = await(alice.chat.encrypted().groupOps(crew)).get(0).signed();
+    MemberOp unknown =
+        MemberOp.of(
+            crew,
+            bob.address,
+            OpType.ADD,
+            Role.ADMIN,
+            ChatKind.GROUP,
+            Bytes.EMPTY,
+            "",
+            state.heads(),
+            signed);
+
+    assertThat(GroupUpdate.of(unknown, state)).isEmpty();
+  }
+}
