@@ -1,6 +1,5 @@
 package dev.parley.bus;
 
-import dev.parley.protocol.Message;
 import dev.parley.protocol.SignedRecord;
 import java.util.List;
 
@@ -37,9 +36,7 @@ public record Submission(List<SignedRecord> records, Source source, boolean unti
   public long bytes() {
     long bytes = (long) RECORD_BYTES * records.size();
     for (SignedRecord record : records) {
-      if (record instanceof Message message) {
-        bytes += message.textUtf8().length + message.control().length();
-      }
+      bytes += record.contentBytes();
     }
     return bytes;
   }

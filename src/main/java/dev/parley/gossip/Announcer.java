@@ -36,7 +36,7 @@ final class Announcer {
   private static final long FRESH_MILLIS = 60_000;
 
   private final Loop loop;
-  private final Topic topic;
+  private final Map<String, Topic> topics;
   private final NodeId node;
   private final LongSupplier clock;
   private final GossipCounters counters;
@@ -45,9 +45,17 @@ final class Announcer {
   private long sentAt;
   private boolean scheduled;
 
-  Announcer(Loop loop, Topic topic, NodeId node, LongSupplier clock, GossipCounters counters) {
+  /**
+   * @param topics the topics of all domains, by name
+   */
+  Announcer(
+      Loop loop,
+      Map<String, Topic> topics,
+      NodeId node,
+      LongSupplier clock,
+      GossipCounters counters) {
     this.loop = loop;
-    this.topic = topic;
+    this.topics = topics;
     this.node = node;
     this.clock = clock;
     this.counters = counters;
@@ -68,7 +76,7 @@ final class Announcer {
         counters.dropped++;
         continue;
       }
-      boolean batched = record.domain() == Domain.MESSAGES || record.domain() == Domain.MEMBERS;
+      boolean batched = DomainGossip.of(record.domain()).hasBatches();
       byte[] encoded = batched ? RecordCodec.encode(record) : GossipCodec.encode(record);
       waiting.get(record.domain()).add(encoded);
       waitingRecords++;
@@ -96,15 +104,18 @@ final class Announcer {
   private void send() {
     sentAt = loop.now();
     waitingRecords = 0;
-    sendBatches(Domain.MEMBERS);
-    sendOneByOne(Domain.IDENTITY);
-    sendOneByOne(Domain.READS);
-    sendBatches(Domain.MESSAGES);
+    for (Domain domain : Domain.SENDING_ORDER) {
+      if (DomainGossip.of(domain).hasBatches()) {
+        sendBatches(domain);
+      } else {
+        sendOneByOne(domain);
+      }
+    }
   }
 
   private void sendOneByOne(Domain domain) {
     List<byte[]> messages = waiting.put(domain, new ArrayList<>());
-    messages.forEach(message -> publish(message, 1));
+    messages.forEach(message -> publish(domain, message, 1));
   }
 
   private void sendBatches(Domain domain) {
@@ -126,11 +137,12 @@ final class Announcer {
   }
 
   private void sendBatch(Domain domain, List<byte[]> records) {
-    publish(GossipCodec.encodeBatch(domain, records), records.size());
+    publish(domain, GossipCodec.encodeBatch(domain, records), records.size());
   }
 
-  private void publish(byte[] message, int records) {
-    topic
+  private void publish(Domain domain, byte[] message, int records) {
+    topics
+        .get(DomainGossip.of(domain).topic())
         .publish(Buffer.buffer(message))
         .onSuccess(
             peers -> {

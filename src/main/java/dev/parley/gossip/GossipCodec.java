@@ -31,20 +31,14 @@ final class GossipCodec {
 
   /** Encodes one record. */
   static byte[] encode(SignedRecord record) {
-    String variant =
-        switch (record.domain()) {
-          case MESSAGES -> "PutMessage";
-          case MEMBERS -> "MembershipOp";
-          case IDENTITY -> "PutIdentity";
-          case READS -> "ReadProgress";
-        };
+    String variant = DomainGossip.of(record.domain()).variant();
     byte[] encoded = RecordCodec.encode(record);
     return new CborOutput(encoded.length + 32).map(1).key(variant).toArray(List.of(encoded));
   }
 
-  /** Encodes a batch of encoded records; only messages and membership operations have batches. */
+  /** Encodes a batch of encoded records, of a domain that has batches. */
   static byte[] encodeBatch(Domain domain, List<byte[]> records) {
-    String variant = domain == Domain.MESSAGES ? "PutMessageBatch" : "MembershipOpBatch";
+    String variant = DomainGossip.of(domain).batchVariant();
     int size = records.stream().mapToInt(record -> record.length).sum();
     return new CborOutput(size + 32).map(1).key(variant).array(records.size()).toArray(records);
   }
@@ -74,13 +68,15 @@ final class GossipCodec {
   }
 
   private static GossipMessage read(String variant, CborInput in) {
+    for (Domain domain : Domain.values()) {
+      DomainGossip names = DomainGossip.of(domain);
+      if (variant.equals(names.variant())) {
+        return one(domain, in.rest());
+      } else if (variant.equals(names.batchVariant())) {
+        return batch(domain, in);
+      }
+    }
     return switch (variant) {
-      case "PutMessage" -> one(Domain.MESSAGES, in.rest());
-      case "PutMessageBatch" -> batch(Domain.MESSAGES, in);
-      case "MembershipOp" -> one(Domain.MEMBERS, in.rest());
-      case "MembershipOpBatch" -> batch(Domain.MEMBERS, in);
-      case "PutIdentity" -> one(Domain.IDENTITY, in.rest());
-      case "ReadProgress" -> one(Domain.READS, in.rest());
       case "Query" -> query(Lookup.read(in, "keys", Hash.LENGTH));
       case "QueryResponse" -> response(Lookup.read(in, "records", Limits.RECORD_BYTES));
       default -> {

@@ -16,7 +16,9 @@ import dev.parley.protocol.NodeId;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.replica.RecordVerifier;
 import io.vertx.core.Future;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -35,7 +37,10 @@ public final class RecordGossip {
       TopicOptions.DEFAULT.withMaxMessageSize(GossipCodec.MAX_BYTES);
 
   private final PubSub pubsub;
-  private final Topic commands;
+
+  /** The topics of records, by name. */
+  private final Map<String, Topic> topics = new LinkedHashMap<>();
+
   private final Topic responses;
   private final Announcer announcer;
   private final MeshQueries queries;
@@ -46,10 +51,13 @@ public final class RecordGossip {
     Loop loop = host.loop();
     NodeId node = NodeId.of(host.peerId().bytes());
     this.pubsub = pubsub;
-    commands = pubsub.join(COMMANDS, TOPIC);
+    for (Domain domain : Domain.values()) {
+      topics.computeIfAbsent(DomainGossip.of(domain).topic(), name -> pubsub.join(name, TOPIC));
+    }
+    Topic commands = topics.get(COMMANDS);
     responses = pubsub.join(RESPONSES, TOPIC);
     counters = new GossipCounters(loop);
-    announcer = new Announcer(loop, commands, node, verifier::nowMs, counters);
+    announcer = new Announcer(loop, topics, node, verifier::nowMs, counters);
     queries = new MeshQueries(loop, commands, responses, verifier);
     Audiences audiences = new Audiences(host, commands);
     RecordValidator validator =
@@ -57,8 +65,11 @@ public final class RecordGossip {
             verifier,
             queries,
             counters,
-            message -> commands.alreadySent(message, audiences.of(message.receivedFrom())));
-    commands.validator(validator::command);
+            message ->
+                topics
+                    .get(message.topic())
+                    .alreadySent(message, audiences.of(message.receivedFrom())));
+    topics.values().forEach(topic -> topic.validator(validator::command));
     responses.validator(validator::response);
   }
 
@@ -79,7 +90,7 @@ public final class RecordGossip {
 
   /** The names of the topics in whose mesh a peer is. */
   public List<String> meshesWith(PeerId peer) {
-    return Stream.of(commands, responses)
+    return Stream.concat(topics.values().stream(), Stream.of(responses))
         .filter(topic -> topic.meshPeers().contains(peer))
         .map(Topic::name)
         .toList();

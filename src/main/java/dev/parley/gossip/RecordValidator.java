@@ -89,6 +89,10 @@ final class RecordValidator {
       byte[] data, PubSubMessage received, long arrivedNanos) {
     GossipMessage message = GossipCodec.decode(data);
     if (message instanceof GossipMessage.Records found) {
+      if (!received.topic().equals(DomainGossip.of(found.domain()).topic())) {
+        // Nodes without this domain ignore it here too, and all nodes must pass on the same.
+        return () -> Future.succeededFuture(Validation.IGNORE);
+      }
       List<Verified> verified = verifier.verify(found.records());
       return () -> Future.succeededFuture(store(verified, received, arrivedNanos));
     } else if (message instanceof GossipMessage.Query query) {

@@ -1,13 +1,29 @@
 package dev.parley.protocol;
 
 import dev.parley.base.Malformed;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
 
-/** The four kinds of record; the ordinal is the number of the domain on the wire. */
+/**
+ * The kinds of record. The ordinal is the number of the domain on the wire and on disk, so a new
+ * one goes last. Code that differs by kind is a switch expression, which the compiler checks.
+ */
 public enum Domain {
   MESSAGES("message"),
   MEMBERS("member"),
   IDENTITY("identity"),
   READS("read");
+
+  /** The highest number that a domain can ever have. */
+  public static final int LAST_POSSIBLE_NUMBER = 255;
+
+  /**
+   * The order in which nodes send the domains. Messages come last: they depend on memberships, and
+   * are the most numerous.
+   */
+  public static final List<Domain> SENDING_ORDER =
+      Stream.of(values()).sorted(Comparator.comparing(domain -> domain == MESSAGES)).toList();
 
   private static final Domain[] ALL = values();
 
@@ -22,9 +38,14 @@ public enum Domain {
     return kind;
   }
 
+  /** Whether this version has the domain; a peer of a later version may have more. */
+  public static boolean isKnown(int number) {
+    return number >= 0 && number < ALL.length;
+  }
+
   public static Domain of(int number) {
-    if (number < 0 || number >= ALL.length) {
-      throw new Malformed("domain", "must be 0 to 3");
+    if (!isKnown(number)) {
+      throw new Malformed("domain", "must be 0 to " + (ALL.length - 1));
     }
     return ALL[number];
   }

@@ -35,6 +35,16 @@ public record Identity(Bytes blob, Signed signed, Hash digest, Hash key) impleme
   }
 
   @Override
+  public boolean isAtLeastAsNewAs(SignedRecord other) {
+    return compareVersion((Identity) other) >= 0;
+  }
+
+  @Override
+  public int contentBytes() {
+    return 0;
+  }
+
+  @Override
   public Domain domain() {
     return Domain.IDENTITY;
   }

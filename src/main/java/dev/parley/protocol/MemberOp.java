@@ -115,6 +115,16 @@ public record MemberOp(
   }
 
   @Override
+  public boolean isAtLeastAsNewAs(SignedRecord other) {
+    return true; // The key is a hash of the content.
+  }
+
+  @Override
+  public int contentBytes() {
+    return 0;
+  }
+
+  @Override
   public Domain domain() {
     return Domain.MEMBERS;
   }

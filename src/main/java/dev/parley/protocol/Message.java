@@ -156,6 +156,16 @@ public final class Message implements SignedRecord {
   }
 
   @Override
+  public boolean isAtLeastAsNewAs(SignedRecord other) {
+    return true; // The key is a hash of the content.
+  }
+
+  @Override
+  public int contentBytes() {
+    return textUtf8().length + control().length();
+  }
+
+  @Override
   public Domain domain() {
     return Domain.MESSAGES;
   }

@@ -24,6 +24,16 @@ public record ReadMark(Hash chat, long position, Signed signed, Hash digest, Has
   }
 
   @Override
+  public boolean isAtLeastAsNewAs(SignedRecord other) {
+    return position >= ((ReadMark) other).position;
+  }
+
+  @Override
+  public int contentBytes() {
+    return 0;
+  }
+
+  @Override
   public Domain domain() {
     return Domain.READS;
   }

@@ -1,6 +1,6 @@
 package dev.parley.protocol;
 
-/** A well-formed record of one of the four domains; its signature may be unverified. */
+/** A well-formed record of one of the domains; its signature may be unverified. */
 public sealed interface SignedRecord permits Message, MemberOp, Identity, ReadMark {
 
   Domain domain();
@@ -13,6 +13,16 @@ public sealed interface SignedRecord permits Message, MemberOp, Identity, ReadMa
 
   /** The key in its domain. Newer identities and read marks replace older ones with this key. */
   Hash key();
+
+  /**
+   * Whether a node that has this record has no use for what {@code other} says.
+   *
+   * @param other a record of the same domain with the same key
+   */
+  boolean isAtLeastAsNewAs(SignedRecord other);
+
+  /** The length of the parts that can be long; everything else has about a kilobyte at most. */
+  int contentBytes();
 
   /** A copy with the HLC timestamp that its origin assigns. */
   SignedRecord stamped(long hlc);

@@ -5,10 +5,7 @@ import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.store.db.Database;
 import dev.parley.store.rows.Column;
-import dev.parley.store.rows.GroupKeys;
 import dev.parley.store.rows.IndexEntry;
-import dev.parley.store.rows.MessageKeys;
-import dev.parley.store.rows.MessageValue;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,7 +18,7 @@ final class RecordReader {
   private static final int AT_A_TIME = 64;
 
   private final Database database;
-  private final Domain domain;
+  private final RecordTable table;
   private final int maxBytes;
   private final List<Hash> unread = new ArrayList<>();
   private final List<byte[]> records = new ArrayList<>();
@@ -31,7 +28,7 @@ final class RecordReader {
 
   RecordReader(Database database, Domain domain, int maxBytes) {
     this.database = database;
-    this.domain = domain;
+    this.table = RecordTable.of(domain);
     this.maxBytes = maxBytes;
   }
 
@@ -64,59 +61,22 @@ final class RecordReader {
 
   private void readAll() {
     List<byte[]> keys = unread.stream().map(Hash::view).toList();
-    List<Hash> there = new ArrayList<>();
-    List<IndexEntry> seen = new ArrayList<>();
-    List<byte[]> values = database.getAll(Column.seen(domain.ordinal()), keys);
-    for (int i = 0; i < values.size(); i++) {
-      if (values.get(i) != null) {
-        there.add(unread.get(i));
-        seen.add(IndexEntry.of(values.get(i)));
+    List<byte[]> entries = database.getAll(Column.seen(table.domain()), keys);
+    List<byte[]> rowKeys = new ArrayList<>(entries.size());
+    for (int i = 0; i < entries.size(); i++) {
+      if (entries.get(i) != null) {
+        rowKeys.add(table.rowKey(unread.get(i), IndexEntry.of(entries.get(i))));
       }
     }
-    if (domain == Domain.MESSAGES) {
-      readMessages(there, seen);
-    } else {
-      readEncoded(there, seen);
-    }
-  }
-
-  private void readMessages(List<Hash> keys, List<IndexEntry> seen) {
-    List<byte[]> places = new ArrayList<>(keys.size());
-    for (int i = 0; i < keys.size(); i++) {
-      places.add(MessageKeys.of(keys.get(i), seen.get(i)));
-    }
-    List<byte[]> held = database.getAll(Column.MESSAGES, places);
-    for (int i = 0; i < keys.size() && !cut; i++) {
-      byte[] value = held.get(i);
-      take(value == null ? null : MessageValue.toRecord(places.get(i), value));
-    }
-  }
-
-  private void readEncoded(List<Hash> keys, List<IndexEntry> seen) {
-    List<byte[]> places = new ArrayList<>(keys.size());
-    for (int i = 0; i < keys.size(); i++) {
-      IndexEntry one = seen.get(i);
-      places.add(
-          domain == Domain.MEMBERS ? GroupKeys.op(Hash.of(one.place()), keys.get(i)) : one.place());
-    }
-    Column column =
-        switch (domain) {
-          case MEMBERS -> Column.MEMBERS;
-          case IDENTITY -> Column.IDENTITY;
-          case READS -> Column.READS;
-          case MESSAGES -> throw new IllegalStateException("messages are not stored encoded");
-        };
-    for (byte[] record : database.getAll(column, places)) {
-      if (!cut) {
-        take(record);
+    List<byte[]> values = database.getAll(table.column(), rowKeys);
+    for (int i = 0; i < values.size() && !cut; i++) {
+      if (values.get(i) != null) {
+        take(table.encoded(rowKeys.get(i), values.get(i)));
       }
     }
   }
 
   private void take(byte[] record) {
-    if (record == null) {
-      return;
-    }
     if (!records.isEmpty() && bytes + record.length > maxBytes) {
       cut = true;
       return;

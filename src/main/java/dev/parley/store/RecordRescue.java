@@ -2,22 +2,18 @@ package dev.parley.store;
 
 import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Hash;
 import dev.parley.protocol.HybridClock;
-import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.DatabaseLayout.Family;
 import dev.parley.store.db.Rescue;
 import dev.parley.store.db.StoreException;
 import dev.parley.store.rows.Column;
-import dev.parley.store.rows.GroupKeys;
 import dev.parley.store.rows.MerkleTrees;
-import dev.parley.store.rows.MessageValue;
 import dev.parley.store.rows.RecentMessagesCache;
 import dev.parley.store.rows.SyncIndex;
 import java.time.Instant;
-import java.util.Set;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rocksdb.RocksDBException;
@@ -32,8 +28,10 @@ final class RecordRescue implements Rescue {
 
   private static final Logger LOG = LoggerFactory.getLogger(RecordRescue.class);
 
-  private static final Set<Column> RECORDS =
-      Set.of(Column.MESSAGES, Column.MEMBERS, Column.IDENTITY, Column.READS);
+  private static final Map<Column, RecordTable> TABLES =
+      Stream.of(Domain.values())
+          .map(RecordTable::of)
+          .collect(Collectors.toUnmodifiableMap(RecordTable::column, table -> table));
 
   private static final int AT_ONCE = 1_000;
 
@@ -59,7 +57,7 @@ final class RecordRescue implements Rescue {
 
   @Override
   public boolean needs(Family family) {
-    return RECORDS.contains(family);
+    return TABLES.containsKey(family);
   }
 
   /** Ignores deletions, since records are only deleted when they expire. */
@@ -74,7 +72,7 @@ final class RecordRescue implements Rescue {
   public void row(Family family, byte[] key, byte[] value) {
     SignedRecord record;
     try {
-      record = decode((Column) family, key, value);
+      record = TABLES.get(family).decode(key, value);
     } catch (RuntimeException e) {
       LOG.warn("a row of {} contains no valid record: {}", family.columnName(), e.getMessage());
       return;
@@ -82,17 +80,6 @@ final class RecordRescue implements Rescue {
     if (record != null) {
       apply(record);
     }
-  }
-
-  private static SignedRecord decode(Column column, byte[] key, byte[] value) {
-    return switch (column) {
-      case MESSAGES -> MessageValue.decode(key, value);
-      case MEMBERS ->
-          key[Hash.LENGTH] == GroupKeys.OP ? RecordCodec.decode(Domain.MEMBERS, value) : null;
-      case IDENTITY -> RecordCodec.decode(Domain.IDENTITY, value);
-      case READS -> RecordCodec.decode(Domain.READS, value);
-      default -> throw new IllegalArgumentException("no records are in " + column);
-    };
   }
 
   private void apply(SignedRecord record) {

@@ -4,20 +4,21 @@ import dev.parley.bus.Outcome;
 import dev.parley.bus.Refusal;
 import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.Admission;
+import dev.parley.protocol.Domain;
 import dev.parley.protocol.HybridClock;
-import dev.parley.protocol.Identity;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.Message;
-import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.SignedRecord;
+import dev.parley.store.RecordTable.WriteContext;
 import dev.parley.store.db.Database;
 import dev.parley.store.group.MemberWrites;
 import dev.parley.store.inbox.InboxRows;
 import dev.parley.store.rows.Batch;
 import dev.parley.store.rows.RecentMessagesCache;
 import dev.parley.store.rows.SyncIndex;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import org.rocksdb.RocksDBException;
 
 /** Applies records of all kinds to the store: each is stored, already known, or refused. */
@@ -31,10 +32,9 @@ public final class RecordWrites implements AutoCloseable {
   private final HybridClock clock;
   private final Retention retention;
   private final InboxRows inbox;
-  private final MessageWrites messages;
   private final MemberWrites members;
-  private final IdentityWrites identities;
   private final ReadMarkWrites reads;
+  private final Map<Domain, RecordTable.Writer> writers = new EnumMap<>(Domain.class);
 
   RecordWrites(
       Database database,
@@ -47,10 +47,12 @@ public final class RecordWrites implements AutoCloseable {
     this.clock = clock;
     this.retention = retention;
     inbox = new InboxRows(database, batch);
-    messages = new MessageWrites(database, batch, clock, inbox);
     members = new MemberWrites(database, batch, clock, inbox);
-    identities = new IdentityWrites(database, batch, clock);
     reads = new ReadMarkWrites(database, batch, clock, inbox);
+    WriteContext context = new WriteContext(database, batch, clock, retention, inbox, members);
+    for (Domain domain : Domain.values()) {
+      writers.put(domain, RecordTable.of(domain).writer(context));
+    }
   }
 
   /** Applies a record, which becomes visible with {@link #write}. */
@@ -65,19 +67,7 @@ public final class RecordWrites implements AutoCloseable {
       // Other nodes would refuse the record, and penalize this node for it.
       return Outcome.refused(record.key(), Refusal.STALE);
     }
-    if (record instanceof Message message) {
-      Outcome outcome = messages.apply(message, source);
-      if (outcome.status() == Outcome.Status.STORED) {
-        retention.stored(outcome.hlc());
-      }
-      return outcome;
-    } else if (record instanceof MemberOp op) {
-      return members.apply(op, source);
-    } else if (record instanceof Identity identity) {
-      return identities.apply(identity, source);
-    } else {
-      return reads.apply((ReadMark) record, source);
-    }
+    return writers.get(record.domain()).apply(record, source);
   }
 
   /**

@@ -91,7 +91,7 @@ final class SyncReads {
   private SyncAnswer.Items items(SyncQuery.Items asked) {
     List<byte[]> items = new ArrayList<>();
     long cutoff = asked.domain() == Domain.MESSAGES ? Hlc.of(asked.cutoffMs(), 0) : 0;
-    try (RocksIterator rows = database.within(Column.seen(asked.domain().ordinal()))) {
+    try (RocksIterator rows = database.within(Column.seen(asked.domain()))) {
       for (int bucket : asked.buckets()) {
         byte[] prefix = {(byte) (bucket >>> 8), (byte) bucket};
         for (rows.seek(prefix); rows.isValid(); rows.next()) {

@@ -8,7 +8,6 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.Message;
-import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.HighWaterMark;
@@ -21,15 +20,16 @@ import dev.parley.store.inbox.DialogRows;
 import dev.parley.store.inbox.InboxKeys;
 import dev.parley.store.rows.Arrival;
 import dev.parley.store.rows.Column;
-import dev.parley.store.rows.GroupKeys;
 import dev.parley.store.rows.IndexEntry;
 import dev.parley.store.rows.Keys;
 import dev.parley.store.rows.MessageKeys;
 import dev.parley.store.rows.MessageValue;
 import dev.parley.store.rows.SyncIndex;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
@@ -104,13 +104,10 @@ public final class Verifier {
   }
 
   private Summary run() {
-    each(Column.MESSAGES, new Dialogs()::message);
-    each(Column.IDENTITY, (key, value) -> encoded(Domain.IDENTITY, Column.IDENTITY, key, value));
-    each(Column.READS, (key, value) -> encoded(Domain.READS, Column.READS, key, value));
-    new GroupVerifier(database, this).run();
-    for (Domain domain : Domain.values()) {
-      Column seen = Column.seen(domain.ordinal());
-      each(seen, (key, value) -> seen(domain, key, value));
+    List<RecordTable> tables = Stream.of(Domain.values()).map(RecordTable::of).toList();
+    tables.forEach(table -> table.verify(this));
+    for (RecordTable table : tables) {
+      each(Column.seen(table.domain()), (key, value) -> seen(table, key, value));
     }
     each(Column.TIMELINE, this::timeline);
     each(Column.USER_INBOX, this::inbox);
@@ -157,7 +154,7 @@ public final class Verifier {
   void record(SignedRecord record, Column column, byte[] key, byte[] place) {
     records++;
     long fingerprint = Fingerprint.of(record);
-    byte[] seen = database.get(Column.seen(record.domain().ordinal()), record.key().view());
+    byte[] seen = database.get(Column.seen(record.domain()), record.key().view());
     byte[] wanted = new IndexEntry(place, record.hlc(), fingerprint).encode();
     expect(seen != null, column, key, "has no index entry for its key " + record.key());
     expect(
@@ -190,15 +187,30 @@ public final class Verifier {
     return InboxKeys.row(user, isAccepted(user, chat) ? list : InboxKeys.REQUESTS, hlc, chat);
   }
 
-  private void encoded(Domain domain, Column column, byte[] key, byte[] value) {
-    SignedRecord record = RecordCodec.decode(domain, value);
-    expect(Keys.startsWith(key, record.author().view()), column, key, "is of another user");
-    record(record, column, key, key);
+  void messages() {
+    each(Column.MESSAGES, new Dialogs()::message);
   }
 
-  private void seen(Domain domain, byte[] key, byte[] value) {
+  void groups() {
+    new GroupVerifier(database, this).run();
+  }
+
+  /** Checks a column whose keys begin with the author, and are the places in the index. */
+  void rowsOfAuthors(RecordTable table) {
+    Column column = table.column();
+    each(
+        column,
+        (key, value) -> {
+          SignedRecord record = table.decode(key, value);
+          expect(Keys.startsWith(key, record.author().view()), column, key, "is of another user");
+          record(record, column, key, key);
+        });
+  }
+
+  private void seen(RecordTable table, byte[] key, byte[] value) {
     derivedRows++;
-    Column column = Column.seen(domain.ordinal());
+    Domain domain = table.domain();
+    Column column = Column.seen(domain);
     IndexEntry seen = IndexEntry.of(value);
     Hash id = Hash.of(key);
     expect(
@@ -206,29 +218,18 @@ public final class Verifier {
         column,
         key,
         "is not in the timeline");
-    byte[] held =
-        switch (domain) {
-          case MESSAGES -> database.get(Column.MESSAGES, MessageKeys.of(id, seen));
-          case MEMBERS -> database.get(Column.MEMBERS, GroupKeys.op(Hash.of(seen.place()), id));
-          case IDENTITY -> database.get(Column.IDENTITY, seen.place());
-          case READS -> database.get(Column.READS, seen.place());
-        };
+    byte[] rowKey = table.rowKey(id, seen);
+    byte[] held = database.get(table.column(), rowKey);
     expect(held != null, column, key, "has no record");
     if (held != null) {
-      expect(idOf(domain, id, seen, held).equals(id), column, key, "leads to another record");
+      expect(table.decode(rowKey, held).key().equals(id), column, key, "leads to another record");
     }
-  }
-
-  private Hash idOf(Domain domain, Hash id, IndexEntry seen, byte[] held) {
-    return domain == Domain.MESSAGES
-        ? MessageValue.decode(MessageKeys.of(id, seen), held).key()
-        : RecordCodec.decode(domain, held).key();
   }
 
   private void timeline(byte[] key, byte[] value) {
     derivedRows++;
     byte[] id = Keys.slice(key, 1 + Keys.HLC, Hash.LENGTH);
-    byte[] found = database.get(Column.seen(key[0]), id);
+    byte[] found = database.get(Column.seen(Domain.of(key[0])), id);
     IndexEntry seen = found == null ? null : IndexEntry.of(found);
     expect(
         key.length == Keys.TIMELINE

@@ -11,7 +11,6 @@ import io.vertx.core.Promise;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.List;
 import java.util.function.ObjIntConsumer;
 
 /**
@@ -19,13 +18,6 @@ import java.util.function.ObjIntConsumer;
  * one gets a new stream.
  */
 final class SyncSession implements SessionStats.Listener {
-
-  /**
-   * Memberships before the messages that depend on them; messages last, since they are the most
-   * numerous.
-   */
-  private static final List<Domain> ORDER =
-      List.of(Domain.MEMBERS, Domain.IDENTITY, Domain.READS, Domain.MESSAGES);
 
   /** A session that brings too few new records in this time does not keep others waiting. */
   private static final long STALLED_MILLIS = 5_000;
@@ -79,7 +71,9 @@ final class SyncSession implements SessionStats.Listener {
   /** Fails after all domains were tried, if one of them has failed. */
   Future<Void> run(SyncProtocol protocol) {
     // A domain that failed last time comes last, since it may use up the time of the session.
-    ORDER.stream().sorted(Comparator.comparing(peer::hasFailed)).forEach(domains::add);
+    Domain.SENDING_ORDER.stream()
+        .sorted(Comparator.comparing(peer::hasFailed))
+        .forEach(domains::add);
     Loop.Timer timeout = loop.schedule(MAX_MILLIS, () -> abort("it took too long"));
     compareNext(protocol).onComplete(done -> result.tryComplete(), result::tryFail);
     return result.future().onComplete(done -> timeout.cancel());

@@ -5,7 +5,6 @@ import dev.parley.bus.SyncQuery;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Identity;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.RecordCodec;
@@ -108,13 +107,7 @@ final class Ledger {
 
   /** Of identities and marks a later one may have come. */
   private boolean keeps(SignedRecord promise, SignedRecord held) {
-    if (held == null) {
-      return false;
-    }
-    if (promise instanceof ReadMark mark) {
-      return ((ReadMark) held).position() >= mark.position();
-    }
-    return !(promise instanceof Identity identity) || identity.compareVersion((Identity) held) <= 0;
+    return held != null && held.isAtLeastAsNewAs(promise);
   }
 
   private void broken(String what, Hash key) {

@@ -16,7 +16,7 @@ public final class Buckets {
   /** The buckets that hold records. A query for all 65 536 buckets would seek each of them. */
   public static List<Integer> inUse(InlineStore store, Domain domain) {
     SortedSet<Integer> buckets = new TreeSet<>();
-    try (RocksIterator rows = store.database().scan(Column.seen(domain.ordinal()))) {
+    try (RocksIterator rows = store.database().scan(Column.seen(domain))) {
       for (rows.seekToFirst(); rows.isValid(); rows.next()) {
         buckets.add(Short.toUnsignedInt(ByteBuffer.wrap(rows.key()).getShort()));
       }

@@ -1,5 +1,6 @@
 package dev.parley.cli.node;
 
+import dev.parley.protocol.Domain;
 import dev.parley.shell.Failure;
 import dev.parley.shell.Printable;
 import dev.parley.shell.ShortNumber;
@@ -7,15 +8,18 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Formats a node and its peers for 80 columns. Text from others is made {@link Printable}. */
 final class NetworkView {
 
   private static final int WIDTH = 79;
   private static final String INDENT = "      ";
-  private static final List<String> DOMAINS = List.of("message", "member", "identity", "read");
-  private static final String ROW = "%-7s%-14s%7s%8s %-10s %-10s %-10s %-10s";
+  private static final List<String> DOMAINS = Stream.of(Domain.values()).map(Domain::kind).toList();
+  private static final String ROW = "%-7s%-14s%7s%8s%s";
 
   private final JsonObject node;
   private final JsonObject network;
@@ -118,7 +122,7 @@ final class NetworkView {
       line("");
       return;
     }
-    line(ROW.formatted("[node]", "", "score", "rtt", "message", "member", "identity", "read"));
+    line(ROW.formatted("[node]", "", "score", "rtt", columns(kind -> kind)));
     int hidden = node.getInteger("peers") - peers.size();
     for (int i = 0; i < peers.size(); i++) {
       boolean last = hidden <= 0 && i == peers.size() - 1;
@@ -146,10 +150,7 @@ final class NetworkView {
             ".." + id.substring(Math.max(0, id.length() - 11)),
             ShortNumber.score(peer.getDouble("score")),
             ShortNumber.time(peer.getLong("round_trip_ms")),
-            cell(domains, 0),
-            cell(domains, 1),
-            cell(domains, 2),
-            cell(domains, 3)));
+            columns(kind -> cell(domains, kind))));
     String indent = below + "     ";
     line(indent + peer.getString("address") + "  " + peer.getString("agent"));
     domains.stream()
@@ -165,9 +166,13 @@ final class NetworkView {
     }
   }
 
-  private static String cell(List<JsonObject> domains, int number) {
+  private static String columns(UnaryOperator<String> cell) {
+    return DOMAINS.stream().map(cell).map(" %-10s"::formatted).collect(Collectors.joining());
+  }
+
+  private static String cell(List<JsonObject> domains, String kind) {
     for (JsonObject domain : domains) {
-      if (domain.getString("domain").equals(DOMAINS.get(number))) {
+      if (domain.getString("domain").equals(kind)) {
         return holdsSame(domain)
             ? "=" + ShortNumber.age(domain.getLong("equal_ms_ago"))
             : "-%s +%s"

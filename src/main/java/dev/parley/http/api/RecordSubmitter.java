@@ -6,10 +6,8 @@ import dev.parley.bus.WriterClient;
 import dev.parley.http.server.Authenticator;
 import dev.parley.http.server.HttpCall;
 import dev.parley.http.server.HttpError;
-import dev.parley.protocol.Identity;
 import dev.parley.protocol.JsonWriter;
 import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.SignedRecord;
 import io.vertx.core.Future;
 import java.util.function.BiConsumer;
@@ -74,7 +72,7 @@ public final class RecordSubmitter {
         .record(record.domain(), record.key())
         .compose(
             stored -> {
-              if (stored == null || !replaces(stored, record)) {
+              if (stored == null || !stored.isAtLeastAsNewAs(record)) {
                 return Future.succeededFuture(null);
               }
               // Only the writer knows whether a stored op is applied.
@@ -82,14 +80,6 @@ public final class RecordSubmitter {
                   ? write(record, false)
                   : Future.succeededFuture(Outcome.known(record.key(), stored.hlc()));
             });
-  }
-
-  /** Whether the stored record with the same key is the sent one or a newer one. */
-  private static boolean replaces(SignedRecord stored, SignedRecord sent) {
-    if (sent instanceof ReadMark mark) {
-      return ((ReadMark) stored).position() >= mark.position();
-    }
-    return !(sent instanceof Identity identity) || identity.compareVersion((Identity) stored) <= 0;
   }
 
   /**

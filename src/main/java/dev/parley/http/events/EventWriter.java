@@ -71,20 +71,17 @@ final class EventWriter {
 
   private static JsonWriter json(Event event) {
     SignedRecord record = event.record();
-    if (record instanceof Message message) {
-      int content = message.textUtf8().length + 4 * message.control().length() / 3;
-      JsonWriter json = new JsonWriter(RECORD_BYTES + content);
-      RecordJsonWriter.message(json, message);
-      return json;
-    }
-    JsonWriter json = new JsonWriter(RECORD_BYTES);
-    if (record instanceof MemberOp op) {
-      RecordJsonWriter.op(json, op, event.standing());
-    } else if (record instanceof ReadMark mark) {
-      RecordJsonWriter.read(json, mark, event.kind(), event.peer());
-    } else if (record instanceof Identity identity) {
-      RecordJsonWriter.identity(json, identity);
-    }
+    JsonWriter json = new JsonWriter(RECORD_BYTES + 4 * record.contentBytes() / 3);
+    // An expression, so that the compiler asks for every kind.
+    Runnable write =
+        switch (record.domain()) {
+          case MESSAGES -> () -> RecordJsonWriter.message(json, (Message) record);
+          case MEMBERS -> () -> RecordJsonWriter.op(json, (MemberOp) record, event.standing());
+          case IDENTITY -> () -> RecordJsonWriter.identity(json, (Identity) record);
+          case READS ->
+              () -> RecordJsonWriter.read(json, (ReadMark) record, event.kind(), event.peer());
+        };
+    write.run();
     return json;
   }
 }

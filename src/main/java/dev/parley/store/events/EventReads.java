@@ -47,7 +47,7 @@ final class EventReads {
    * replaced by a later one, or is not visible to members.
    */
   Event event(Arrival arrival) {
-    byte[] seen = database.get(Column.seen(arrival.domain().ordinal()), arrival.key().view());
+    byte[] seen = database.get(Column.seen(arrival.domain()), arrival.key().view());
     if (seen == null) {
       return null;
     }
@@ -77,21 +77,25 @@ final class EventReads {
   boolean concerns(Event event, Arrival arrival, Subscriber subscriber) {
     Address user = subscriber.user();
     SignedRecord record = event.record();
-    if (record instanceof Message message) {
-      return event.kind() == ChatKind.DM
-          ? user.equals(message.author()) || user.equals(message.peer())
-          : subscriber.groups().contains(message.chat());
-    } else if (record instanceof MemberOp op) {
+    return switch (record.domain()) {
+      case MESSAGES -> {
+        Message message = (Message) record;
+        yield event.kind() == ChatKind.DM
+            ? user.equals(message.author()) || user.equals(message.peer())
+            : subscriber.groups().contains(message.chat());
+      }
       // A former member is no longer subscribed to the group, so only the user tag can match.
-      return subscriber.groups().contains(op.chat()) || arrival.tag() == Tag.user(user);
-    } else if (record instanceof ReadMark mark) {
-      return user.equals(mark.author())
-          || (event.peer() == null
-              ? subscriber.groups().contains(mark.chat())
-              : user.equals(event.peer()));
-    }
-    return user.equals(record.author())
-        || chats.isAccepted(user, Ids.dmChat(user, record.author()));
+      case MEMBERS ->
+          subscriber.groups().contains(((MemberOp) record).chat())
+              || arrival.tag() == Tag.user(user);
+      case READS ->
+          user.equals(record.author())
+              || (event.peer() == null
+                  ? subscriber.groups().contains(((ReadMark) record).chat())
+                  : user.equals(event.peer()));
+      case IDENTITY ->
+          user.equals(record.author()) || chats.isAccepted(user, Ids.dmChat(user, record.author()));
+    };
   }
 
   /** The user's current role in the group of an op; null for non-members and for other events. */

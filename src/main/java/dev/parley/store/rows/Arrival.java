@@ -3,7 +3,8 @@ package dev.parley.store.rows;
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Identity;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.SignedRecord;
 import java.nio.ByteBuffer;
@@ -63,7 +64,8 @@ public record Arrival(long number, Domain domain, Hash key, long version, long t
     if (record instanceof ReadMark mark) {
       return mark.position();
     }
-    return record instanceof Identity identity ? Keys.longAt(identity.digest().view(), 0) : 0;
+    boolean isNeverReplaced = record instanceof Message || record instanceof MemberOp;
+    return isNeverReplaced ? 0 : Keys.longAt(record.digest().view(), 0);
   }
 
   /** The cursor that clients get for the position after this arrival. */

@@ -82,7 +82,7 @@ public final class Batch implements AutoCloseable {
   public void index(SignedRecord record, byte[] place, long fingerprint) throws RocksDBException {
     byte[] key = record.key().view();
     put(
-        Column.seen(record.domain().ordinal()),
+        Column.seen(record.domain()),
         key,
         new IndexEntry(place, record.hlc(), fingerprint).encode());
     put(
@@ -105,7 +105,7 @@ public final class Batch implements AutoCloseable {
 
   /** Removes a replaced copy from the indexes of its domain. */
   public void unindex(Domain domain, Hash key, IndexEntry seen) throws RocksDBException {
-    delete(Column.seen(domain.ordinal()), key.view());
+    delete(Column.seen(domain), key.view());
     delete(Column.TIMELINE, Keys.timeline(domain, seen.hlc(), key));
     forget(domain, key.view(), seen.hlc(), seen.fingerprint());
   }

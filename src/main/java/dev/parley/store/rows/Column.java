@@ -1,5 +1,6 @@
 package dev.parley.store.rows;
 
+import dev.parley.protocol.Domain;
 import dev.parley.store.db.DatabaseLayout;
 import dev.parley.store.db.DatabaseLayout.Family;
 import dev.parley.store.inbox.InboxKeys;
@@ -39,8 +40,6 @@ public enum Column implements Family {
   /** The database of the network's records. */
   public static final DatabaseLayout LAYOUT = new DatabaseLayout(7, List.of(values()));
 
-  private static final Column[] SEEN = {SEEN_MSG, SEEN_MEMBER, SEEN_IDENTITY, SEEN_READ};
-
   private final int prefixLength;
 
   Column(int prefixLength) {
@@ -58,7 +57,12 @@ public enum Column implements Family {
   }
 
   /** The column that indexes a domain's records by key. */
-  public static Column seen(int domain) {
-    return SEEN[domain];
+  public static Column seen(Domain domain) {
+    return switch (domain) {
+      case MESSAGES -> SEEN_MSG;
+      case MEMBERS -> SEEN_MEMBER;
+      case IDENTITY -> SEEN_IDENTITY;
+      case READS -> SEEN_READ;
+    };
   }
 }

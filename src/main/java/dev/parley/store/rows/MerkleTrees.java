@@ -27,7 +27,7 @@ public final class MerkleTrees {
   public static MerkleTrees compute(Database database, LongConsumer progress) {
     MerkleTrees trees = new MerkleTrees();
     for (Domain domain : Domain.values()) {
-      try (RocksIterator rows = database.scanOnce(Column.seen(domain.ordinal()))) {
+      try (RocksIterator rows = database.scanOnce(Column.seen(domain))) {
         for (rows.seekToFirst(); rows.isValid(); rows.next()) {
           trees.toggle(domain, rows.key(), IndexEntry.fingerprint(rows.value()), 1);
           progress.accept(1);
