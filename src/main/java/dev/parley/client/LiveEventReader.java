@@ -44,14 +44,13 @@ final class LiveEventReader {
 
   private LiveEvent read(SseParser.Event event) {
     try {
-      JsonObject data = (JsonObject) HttpTransport.JSON.fromString(event.data());
       return switch (event.type()) {
-        case "message" -> message(cursor(event), RecordJson.readMessage(data));
-        case "member" -> groupChange(cursor(event), data);
-        case "read" -> readPosition(cursor(event), data);
-        case "identity" -> new NewIdentity(cursor(event), RecordJson.readIdentity(data));
+        case "message" -> message(cursor(event), RecordJson.readMessage(data(event)));
+        case "member" -> groupChange(cursor(event), data(event));
+        case "read" -> readPosition(cursor(event), data(event));
+        case "identity" -> new NewIdentity(cursor(event), RecordJson.readIdentity(data(event)));
         case "ready" -> new Ready(cursor(event));
-        case "resync" -> new Resync(cursor(event), data.getString("reason", ""));
+        case "resync" -> new Resync(cursor(event), data(event).getString("reason", ""));
         default -> null;
       };
     } catch (Malformed
@@ -61,6 +60,11 @@ final class LiveEventReader {
         | DecodeException e) {
       return new Rejected(cursor(event), event.type(), String.valueOf(e.getMessage()));
     }
+  }
+
+  /** Only known events are parsed: the data of others may be anything. */
+  private static JsonObject data(SseParser.Event event) {
+    return (JsonObject) HttpTransport.JSON.fromString(event.data());
   }
 
   private static String cursor(SseParser.Event event) {

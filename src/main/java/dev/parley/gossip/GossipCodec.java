@@ -103,11 +103,17 @@ final class GossipCodec {
 
   private static GossipMessage query(Lookup query) {
     require(!query.items.isEmpty());
+    if (!Domain.isKnown(query.domain)) {
+      return new GossipMessage.Ignored("Query");
+    }
     List<Hash> keys = query.items.stream().map(Hash::of).toList();
     return new GossipMessage.Query(query.id, Domain.of(query.domain), keys);
   }
 
   private static GossipMessage response(Lookup response) {
+    if (!Domain.isKnown(response.domain)) {
+      return new GossipMessage.Ignored("QueryResponse");
+    }
     Domain domain = Domain.of(response.domain);
     List<SignedRecord> records =
         response.items.stream().map(record -> RecordCodec.decode(domain, record)).toList();
@@ -132,7 +138,7 @@ final class GossipCodec {
           id = in.bytes(GossipMessage.Query.ID_LENGTH);
         } else if (key.equals("domain")) {
           requireFirst(domain < 0, key);
-          domain = in.uint(255);
+          domain = in.uint(Domain.LAST_POSSIBLE_NUMBER);
         } else if (key.equals(itemsKey)) {
           requireFirst(items == null, key);
           items = items(in, maxItemBytes);

@@ -36,6 +36,6 @@ sealed interface GossipMessage {
     }
   }
 
-  /** A variant that this version does not know. */
+  /** A variant, or a query about a domain, that this version does not know. */
   record Ignored(String variant) implements GossipMessage {}
 }

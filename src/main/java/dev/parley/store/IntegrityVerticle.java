@@ -155,7 +155,10 @@ public final class IntegrityVerticle extends VerticleBase {
             });
   }
 
-  /** Whether sync found that a peer has all records from before {@code startedMs}. */
+  /**
+   * Whether sync found that a peer has all records from before {@code startedMs}. A peer with fewer
+   * domains cannot show that.
+   */
   static boolean holdsTheSame(NetworkState.Peer peer, long startedMs) {
     return peer.domains().size() == Domain.values().length
         && peer.domains().stream()

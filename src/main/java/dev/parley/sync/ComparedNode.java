@@ -47,7 +47,12 @@ final class ComparedNode {
   }
 
   <A extends SyncAnswer> Future<A> ask(SyncRequest<A> request) {
-    return channel.ask(request).recover(failure -> Future.failedFuture(named(name, failure)));
+    return channel
+        .ask(request)
+        .recover(
+            failure ->
+                Future.failedFuture(
+                    failure instanceof UnknownDomain ? failure : named(name, failure)));
   }
 
   /** A failure because of an invalid answer. */

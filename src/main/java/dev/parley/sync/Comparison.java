@@ -2,6 +2,8 @@ package dev.parley.sync;
 
 import dev.parley.bus.PeerDifferences.DayCounts;
 import dev.parley.libp2p.Host;
+import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.PeerId;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -14,6 +16,7 @@ import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 
 /**
  * Compares two remote nodes record by record and stores nothing. Ranges with equal digests are
@@ -54,6 +57,7 @@ public final class Comparison {
   /**
    * @param fromMs older messages were not compared, because they may be deleted
    * @param toMs newer records were not compared
+   * @param totals one for each domain that both nodes and this program have
    */
   public record Result(long fromMs, long toMs, List<Total> totals) {
 
@@ -63,6 +67,13 @@ public final class Comparison {
 
     public boolean equal() {
       return complete() && totals.stream().allMatch(total -> total.differences() == 0);
+    }
+
+    /** The domains that one of the nodes does not have. */
+    public List<Domain> skipped() {
+      return Stream.of(Domain.values())
+          .filter(domain -> totals.stream().noneMatch(total -> total.domain() == domain))
+          .toList();
     }
 
     /** Whether all differences were counted. */
@@ -133,7 +144,14 @@ public final class Comparison {
               span = both;
               return domain(0);
             })
-        .map(done -> new Result(span.fromMs(), span.toMs(), totals));
+        .map(done -> result());
+  }
+
+  private Result result() {
+    if (totals.isEmpty()) {
+      throw new Libp2pException(Reason.UNSUPPORTED, "the nodes have no kind of record in common");
+    }
+    return new Result(span.fromMs(), span.toMs(), totals);
   }
 
   private Future<Span> greet(long cutoff) {
@@ -155,10 +173,12 @@ public final class Comparison {
     RangeMerge merge = new RangeMerge(left, right, domain, compared, listener, enough);
     return new DomainComparison(left, right, domain, compared, merge, enough != Integer.MAX_VALUE)
         .run(span.toMs())
-        .compose(
-            total -> {
-              totals.add(total);
-              return domain(number + 1);
-            });
+        .map(totals::add)
+        .recover(
+            failure ->
+                failure instanceof UnknownDomain
+                    ? Future.succeededFuture()
+                    : Future.failedFuture(failure))
+        .compose(done -> domain(number + 1));
   }
 }

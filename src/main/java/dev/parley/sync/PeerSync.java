@@ -6,11 +6,12 @@ import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.PeerId;
 import dev.parley.protocol.Domain;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** What {@link Sync} knows about a connected peer. */
 final class PeerSync {
@@ -41,6 +42,10 @@ final class PeerSync {
 
   private final PeerId peer;
   private final Map<Domain, Compared> domains = new EnumMap<>(Domain.class);
+
+  /** The domains that the peer has, as far as this node knows. */
+  private final Set<Domain> shared = EnumSet.allOf(Domain.class);
+
   private final boolean dialled;
   private final boolean tellsTime;
   private final boolean speaksTrees;
@@ -82,6 +87,7 @@ final class PeerSync {
         speaksTrees
             && failure instanceof Libp2pException error
             && error.reason() == Reason.UNSUPPORTED;
+    shared.add(report.domain());
     Compared before = last(report.domain());
     // A slow line may end each session early, and still bring all records.
     boolean slow = !(failure instanceof Unavailable) && report.fetched().stored() > 0;
@@ -96,6 +102,12 @@ final class PeerSync {
             failure,
             failure == null || slow ? 0 : Math.min(before.failures() + 1, LASTING_FAILURES),
             waiting ? Math.min(before.waits() + 1, WAITS_BEFORE_PUSH) : 0));
+  }
+
+  /** Notes that the peer does not have a domain, so there is nothing to compare in it. */
+  void lacks(Domain domain) {
+    shared.remove(domain);
+    domains.remove(domain);
   }
 
   private Compared last(Domain domain) {
@@ -207,19 +219,18 @@ final class PeerSync {
     return now >= retryAt;
   }
 
-  /** Whether each domain was equal in some session. */
+  /** Whether each domain that both nodes have was equal in some session. */
   boolean wasEqual() {
-    return domains.size() == Domain.values().length
-        && domains.values().stream().allMatch(domain -> domain.equalAt() > 0);
+    return !shared.isEmpty() && shared.stream().allMatch(domain -> last(domain).equalAt() > 0);
   }
 
+  /** The state of each domain that both nodes have; empty until one of them was compared. */
   List<DomainState> states() {
-    List<DomainState> states = new ArrayList<>();
-    domains.forEach(
-        (domain, last) ->
-            states.add(
-                new DomainState(
-                    domain.kind(), last.equalAt(), last.missingHere(), last.missingThere())));
-    return states;
+    return domains.isEmpty() ? List.of() : shared.stream().map(this::state).toList();
+  }
+
+  private DomainState state(Domain domain) {
+    Compared last = last(domain);
+    return new DomainState(domain.kind(), last.equalAt(), last.missingHere(), last.missingThere());
   }
 }

@@ -52,7 +52,7 @@ final class SyncFields implements AutoCloseable {
 
   SyncAnswer answer(String name) {
     return switch (name) {
-      case "Roots" -> fields(3, () -> new SyncAnswer.Roots(roots(), counts(), number("cutoff")));
+      case "Roots" -> fields(3, this::roots);
       case "Level1" -> hashes(HASHES);
       case "Leaves" -> hashes(SyncCodec.MAX_PARENTS * HASHES);
       case "Items" -> fields(2, () -> new SyncAnswer.Items(items(), more()));
@@ -79,7 +79,11 @@ final class SyncFields implements AutoCloseable {
   }
 
   Domain domain() {
-    return Domain.values()[number("domain", Domain.values().length - 1)];
+    int number = number("domain", Domain.LAST_POSSIBLE_NUMBER);
+    if (!Domain.isKnown(number)) {
+      throw new UnknownDomain();
+    }
+    return Domain.of(number);
   }
 
   /** Ranges in ascending order that do not overlap. */
@@ -162,18 +166,16 @@ final class SyncFields implements AutoCloseable {
     return in.bool();
   }
 
-  List<Bytes> roots() {
+  /**
+   * A root and a count for each domain of the peer, which may have more or fewer than this node.
+   */
+  private SyncAnswer.Roots roots() {
     field("roots");
-    List<Bytes> roots = list(Domain.values().length, i -> digest(DIGEST));
-    require(roots.size() == Domain.values().length);
-    return roots;
-  }
-
-  List<Long> counts() {
+    List<Bytes> roots = list(Domain.LAST_POSSIBLE_NUMBER + 1, i -> digest(DIGEST));
     field("counts");
-    List<Long> counts = list(Domain.values().length, i -> in.uint());
-    require(counts.size() == Domain.values().length);
-    return counts;
+    List<Long> counts = list(roots.size(), i -> in.uint());
+    require(!roots.isEmpty() && counts.size() == roots.size());
+    return new SyncAnswer.Roots(roots, counts, number("cutoff"));
   }
 
   private List<RangeDigest> digests() {

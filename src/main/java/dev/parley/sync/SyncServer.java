@@ -114,6 +114,9 @@ final class SyncServer {
   }
 
   private static byte[] error(Throwable failure) {
+    if (failure instanceof UnknownDomain) {
+      return SyncCodec.encode(new SyncAnswer.Error(UnknownDomain.CODE, failure.getMessage()));
+    }
     return SyncCodec.encode(
         failure instanceof Malformed
             ? new SyncAnswer.Error(MALFORMED, failure.getMessage())

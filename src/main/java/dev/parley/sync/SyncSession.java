@@ -114,6 +114,10 @@ final class SyncSession implements SessionStats.Listener {
 
   private void compared(SyncReport report, Throwable cause) {
     counters.compared(report);
+    if (cause instanceof UnknownDomain) {
+      peer.lacks(report.domain());
+      return;
+    }
     peer.compared(report, cause, loop.wallClock());
     equal &= report.equal();
     finished &= report.finished();

@@ -70,6 +70,9 @@ final class TreeSync implements DomainSync {
   private Future<Void> compareRoots(SyncAnswer.Roots own, SyncAnswer.Roots theirs) {
     cutoffMs = Math.max(own.cutoffMs(), theirs.cutoffMs());
     int index = domain.ordinal();
+    if (index >= theirs.roots().size()) {
+      return Future.failedFuture(new UnknownDomain());
+    }
     if (own.roots().get(index).equals(theirs.roots().get(index))) {
       stats.equal(true);
       return Future.succeededFuture();

@@ -27,9 +27,11 @@ final class Unavailable extends RuntimeException {
   /** The failure for an error answer: of this class, unless the peer did not understand. */
   static RuntimeException of(SyncAnswer.Error error) {
     String message = "the peer says: " + error.message().replaceAll("\\p{C}", "?");
-    return error.code().equals(SyncServer.MALFORMED)
-        ? new Libp2pException(Reason.UNSUPPORTED, message)
-        : new Unavailable(message, null);
+    return switch (error.code()) {
+      case SyncServer.MALFORMED -> new Libp2pException(Reason.UNSUPPORTED, message);
+      case UnknownDomain.CODE -> new UnknownDomain();
+      default -> new Unavailable(message, null);
+    };
   }
 
   /** Whether this node's store caused a failure, and not the peer or the connection. */

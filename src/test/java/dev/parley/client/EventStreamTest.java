@@ -75,6 +75,18 @@ class EventStreamTest {
   }
 
   @Test
+  void an_event_of_an_unknown_kind_is_skipped() throws Exception {
+    ReceivedEvents events = events(node.url());
+    Stream stream = node.accept().ready("1");
+    stream.event("2", "reaction", new JsonObject().put("emoji", "x"));
+    stream.raw("id: 3\nevent: reaction\ndata: [1]\n\n");
+    tell(stream, "4", "hi");
+
+    events.next(Ready.class);
+    assertThat(events.next(NewMessage.class).cursor()).isEqualTo("4");
+  }
+
+  @Test
   void a_lost_connection_is_restored_transparently() throws Exception {
     ReceivedEvents events = events(node.url());
     Stream first = node.accept().ready("1");

@@ -123,7 +123,7 @@ class SyncCodecTest {
         List.of(
             new RawCbor(64).map(1).text("Nothing").map(0).toArray(),
             new RawCbor(64).map(1).text("Level1").map(0).toArray(),
-            new RawCbor(64).map(1).text("Level1").map(1).text("domain").uint(4).toArray(),
+            new RawCbor(64).map(1).text("Level1").map(1).text("domain").uint(256).toArray(),
             new RawCbor(64).map(1).text("Level1").map(1).text("day").uint(1).toArray(),
             new RawCbor(64).map(2).text("Roots").map(0).text("Roots").map(0).toArray());
     for (byte[] encoded : wrong) {
@@ -180,7 +180,7 @@ class SyncCodecTest {
           byte[] other = samples.get(random.nextInt(samples.size()));
           try {
             assertThat(decode.apply(DecoderFuzzTest.mutate(one, other, random))).isNotNull();
-          } catch (Malformed refused) {
+          } catch (Malformed | UnknownDomain refused) {
             assertThat(refused.getMessage()).isNotBlank();
           }
         });

@@ -1,5 +1,6 @@
 package dev.parley.cli.node;
 
+import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hlc;
 import dev.parley.sync.Comparison.Copy;
 import dev.parley.sync.Comparison.Difference;
@@ -39,6 +40,10 @@ final class ComparisonFormat {
       out.accept(
           "%-8s records=%d/%d differences=%d"
               .formatted(total.domain().kind(), total.left(), total.right(), total.differences()));
+    }
+    for (Domain domain : result.skipped()) {
+      out.accept(
+          "%-8s not compared: one of the nodes does not have this kind".formatted(domain.kind()));
     }
     out.accept(
         "%s: all records up to %s, messages from %s"

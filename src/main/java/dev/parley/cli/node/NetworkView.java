@@ -102,7 +102,12 @@ final class NetworkView {
 
   private static boolean isEqual(JsonObject peer) {
     List<JsonObject> domains = objects(peer.getJsonArray("sync"));
-    return domains.size() == DOMAINS.size() && domains.stream().allMatch(NetworkView::holdsSame);
+    return !domains.isEmpty() && domains.stream().allMatch(NetworkView::holdsSame);
+  }
+
+  private static boolean wasCompared(JsonObject domain) {
+    return domain.getLong("equal_ms_ago") != null
+        || domain.getLong("missing_here") + domain.getLong("missing_there") > 0;
   }
 
   private static boolean holdsSame(JsonObject domain) {
@@ -154,7 +159,7 @@ final class NetworkView {
     String indent = below + "     ";
     line(indent + peer.getString("address") + "  " + peer.getString("agent"));
     domains.stream()
-        .filter(domain -> !holdsSame(domain))
+        .filter(domain -> wasCompared(domain) && !holdsSame(domain))
         .forEach(domain -> line(indent + words(domain)));
     long silent = peer.getLong("silent_ms");
     if (silent > 0) {
@@ -172,7 +177,7 @@ final class NetworkView {
 
   private static String cell(List<JsonObject> domains, String kind) {
     for (JsonObject domain : domains) {
-      if (domain.getString("domain").equals(kind)) {
+      if (domain.getString("domain").equals(kind) && wasCompared(domain)) {
         return holdsSame(domain)
             ? "=" + ShortNumber.age(domain.getLong("equal_ms_ago"))
             : "-%s +%s"

@@ -2,7 +2,6 @@ package dev.parley.http.monitor;
 
 import dev.parley.bus.NetworkState.DomainState;
 import dev.parley.bus.NetworkState.Peer;
-import dev.parley.protocol.Domain;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
 
@@ -46,11 +45,9 @@ public record PeerView(Peer peer, long lostMs) {
     return equalAt() == 0 ? State.NEW : State.SAME;
   }
 
-  /** When both had the same records in every domain; 0 for never. */
+  /** When both had the same records in every domain that both have; 0 for never. */
   public long equalAt() {
-    return peer.domains().size() < Domain.values().length
-        ? 0
-        : peer.domains().stream().mapToLong(DomainState::equalAt).min().orElse(0);
+    return peer.domains().stream().mapToLong(DomainState::equalAt).min().orElse(0);
   }
 
   public long missingHere() {
