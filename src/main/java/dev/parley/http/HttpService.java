@@ -14,11 +14,9 @@ import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.LocalMap;
-import io.vertx.ext.web.Router;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 
 /** The HTTP server of a node: the API, the pages and monitoring. */
 public final class HttpService {
@@ -29,7 +27,6 @@ public final class HttpService {
   private final HttpOptions options;
   private final String nodeId;
   private final MeterRegistry meters;
-  private final Consumer<Router> routes;
   private final ApiFactory factory;
   private final JvmGcMetrics garbageCollections = new JvmGcMetrics();
   private final List<HttpVerticle> verticles = new CopyOnWriteArrayList<>();
@@ -42,13 +39,11 @@ public final class HttpService {
       HttpOptions options,
       NodeDescription node,
       MeterRegistry meters,
-      Consumer<Router> routes,
       ApiFactory factory) {
     this.vertx = vertx;
     this.options = options;
     this.nodeId = node.id().toString();
     this.meters = meters;
-    this.routes = routes;
     this.factory = factory;
     new JvmMemoryMetrics().bindTo(meters);
     new JvmThreadMetrics().bindTo(meters);
@@ -62,7 +57,6 @@ public final class HttpService {
    *
    * @param clock the clock with which signed times are compared
    * @param meters the metrics that {@code /metrics} serves
-   * @param routes adds the routes of an embedding program, once per event loop; null for none
    */
   public static Future<HttpService> open(
       Vertx vertx,
@@ -70,11 +64,10 @@ public final class HttpService {
       NodeDescription node,
       OperatorOptions operators,
       InstantSource clock,
-      PrometheusMeterRegistry meters,
-      Consumer<Router> routes) {
+      PrometheusMeterRegistry meters) {
     return vertx
         .executeBlocking(() -> new ApiFactory(vertx, options, node, operators, clock, meters))
-        .compose(factory -> new HttpService(vertx, options, node, meters, routes, factory).open());
+        .compose(factory -> new HttpService(vertx, options, node, meters, factory).open());
   }
 
   /** The port of the API. */
@@ -119,8 +112,7 @@ public final class HttpService {
   }
 
   private HttpVerticle verticle() {
-    HttpVerticle verticle =
-        new HttpVerticle(factory, options, meters, routes, verticles.size(), listenOn);
+    HttpVerticle verticle = new HttpVerticle(factory, options, meters, verticles.size(), listenOn);
     verticles.add(verticle);
     return verticle;
   }

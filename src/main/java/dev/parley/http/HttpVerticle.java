@@ -4,21 +4,18 @@ import dev.parley.http.events.EventStreams;
 import dev.parley.http.monitor.LoopDelay;
 import dev.parley.http.server.ClientIp;
 import dev.parley.http.server.ConnectionSettings;
+import dev.parley.http.server.EndpointRouter;
 import dev.parley.http.server.HttpLimits;
 import dev.parley.http.server.OpenConnections;
 import dev.parley.http.server.RequestPipeline;
 import dev.parley.http.server.RequestTimeoutHandler;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
-import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
-import io.vertx.core.http.HttpServerRequest;
-import io.vertx.ext.web.Router;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /**
  * One event loop of the HTTP server. All instances share a port: {@link HttpService} deploys them.
@@ -30,7 +27,6 @@ final class HttpVerticle extends VerticleBase {
 
   private final ApiFactory factory;
   private final MeterRegistry meters;
-  private final Consumer<Router> routes;
   private final HttpOptions options;
   private final int instance;
   private final int listenOn;
@@ -43,15 +39,9 @@ final class HttpVerticle extends VerticleBase {
    *     port
    */
   HttpVerticle(
-      ApiFactory factory,
-      HttpOptions options,
-      MeterRegistry meters,
-      Consumer<Router> routes,
-      int instance,
-      int listenOn) {
+      ApiFactory factory, HttpOptions options, MeterRegistry meters, int instance, int listenOn) {
     this.factory = factory;
     this.meters = meters;
-    this.routes = routes;
     this.instance = instance;
     this.listenOn = listenOn;
     this.options = options;
@@ -67,10 +57,11 @@ final class HttpVerticle extends VerticleBase {
     RequestPipeline pipeline = factory.api(streams);
     server =
         vertx
-            .createHttpServer(serverOptions(options).setStrictThreadMode(isAlone()))
+            .createHttpServer(serverOptions(options))
             .connectionHandler(this::opened)
             .invalidRequestHandler(pipeline::refuseInvalid)
-            .requestHandler(entry(pipeline));
+            .requestHandler(
+                EndpointRouter.forServer(vertx, pipeline.endpoints(), pipeline::handle));
     return streams.start().compose(listening -> server.listen(listenOn, options.host()));
   }
 
@@ -78,31 +69,6 @@ final class HttpVerticle extends VerticleBase {
   public Future<?> stop() {
     streams.stop();
     return Future.succeededFuture();
-  }
-
-  /** Whether there are no routes of an embedding program. */
-  private boolean isAlone() {
-    return routes == null;
-  }
-
-  /** The router, on which the routes of an embedding program come before the node's own. */
-  private Handler<HttpServerRequest> entry(RequestPipeline pipeline) {
-    if (isAlone()) {
-      return pipeline::handle;
-    }
-    Router router = Router.router(vertx);
-    router.route().handler(EmbeddedPages::confine);
-    routes.accept(router);
-    router.route().last().handler(context -> pipeline.handle(EmbeddedPages.release(context)));
-    return request -> {
-      String path = request.path();
-      if (path != null && path.startsWith("/") && !pipeline.mustAnswer(request)) {
-        router.handle(request);
-      } else {
-        // For example the path "*". The router would answer without the node's headers and limits.
-        pipeline.handle(request);
-      }
-    };
   }
 
   int port() {

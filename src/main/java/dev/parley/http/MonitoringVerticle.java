@@ -1,6 +1,7 @@
 package dev.parley.http;
 
 import dev.parley.http.server.ConnectionSettings;
+import dev.parley.http.server.EndpointRouter;
 import dev.parley.http.server.RequestPipeline;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -28,7 +29,8 @@ final class MonitoringVerticle extends VerticleBase {
                 connection ->
                     ConnectionSettings.apply(connection, options.limits(), factory.metrics()))
             .invalidRequestHandler(pipeline::refuseInvalid)
-            .requestHandler(pipeline::handle);
+            .requestHandler(
+                EndpointRouter.forServer(vertx, pipeline.endpoints(), pipeline::handle));
     return server.listen(options.operations().port(), options.operations().host());
   }
 

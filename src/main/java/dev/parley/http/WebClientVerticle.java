@@ -7,6 +7,7 @@ import dev.parley.http.server.ConnectionSettings;
 import dev.parley.http.server.Cors;
 import dev.parley.http.server.Endpoint;
 import dev.parley.http.server.Endpoint.Access;
+import dev.parley.http.server.EndpointRouter;
 import dev.parley.http.server.ErrorCode;
 import dev.parley.http.server.ForeignPages;
 import dev.parley.http.server.HttpCall;
@@ -15,9 +16,8 @@ import dev.parley.http.server.HttpExchange;
 import dev.parley.http.server.HttpMetrics;
 import dev.parley.http.server.MissingStoreLog;
 import dev.parley.http.server.OpenConnections;
-import dev.parley.http.server.RequestPipeline;
 import dev.parley.http.server.ResponseWriter;
-import dev.parley.http.server.Routes;
+import dev.parley.http.server.RoutedRequest;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -26,12 +26,12 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import java.net.URI;
 import java.time.InstantSource;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Serves the web client of this jar to the browsers of this machine, and proxies the API to a
@@ -49,9 +49,6 @@ public final class WebClientVerticle extends VerticleBase {
   private final Cors cors = new Cors(List.of(), true);
   private final HttpMetrics metrics;
   private final Map<Endpoint, Consumer<HttpCall>> pages = new EnumMap<>(Endpoint.class);
-  private final Routes routes =
-      new Routes(Arrays.stream(Endpoint.values()).filter(one -> !one.isOperations()).toList());
-
   private ForeignPages foreignPages;
   private ResponseWriter responses;
   private ApiProxy api;
@@ -75,11 +72,13 @@ public final class WebClientVerticle extends VerticleBase {
         new ResponseWriter(vertx, cors, options.limits().bodyBytes(), InstantSource.system());
     api = new ApiProxy(vertx, node, CONNECTIONS);
     OpenConnections connections = new OpenConnections(CONNECTIONS, CONNECTIONS, metrics);
+    List<Endpoint> served =
+        Stream.of(Endpoint.values()).filter(one -> !one.isOperations()).toList();
     server =
         vertx
             .createHttpServer(HttpVerticle.serverOptions(options))
             .connectionHandler(connection -> opened(connections, connection))
-            .requestHandler(this::handle);
+            .requestHandler(EndpointRouter.forServer(vertx, served, this::handle));
     return vertx
         .executeBlocking(() -> Pages.load(pageCode))
         .compose(
@@ -101,23 +100,24 @@ public final class WebClientVerticle extends VerticleBase {
         ConnectionSettings.apply(connection, options.limits(), metrics));
   }
 
-  private void handle(HttpServerRequest request) {
-    HttpExchange exchange = new HttpExchange(request, responses, metrics, missingStore);
-    exchange.run(() -> answer(exchange));
+  private void handle(RoutedRequest routed) {
+    HttpExchange exchange = new HttpExchange(routed.request(), responses, metrics, missingStore);
+    exchange.run(() -> answer(exchange, routed));
   }
 
-  private void answer(HttpExchange exchange) {
+  private void answer(HttpExchange exchange, RoutedRequest routed) {
     HttpServerRequest request = exchange.request();
-    Routes.Match match = routes.match(RequestPipeline.path(request));
-    Endpoint endpoint = match == null ? null : match.endpoint(request.method());
+    Endpoint endpoint = routed.endpoint();
     foreignPages.refuse(request, endpoint);
     if (Cors.isPreflight(request)) {
       Cors.answerPreflight(exchange.response());
       exchange.end(204, null);
+    } else if (routed.error() != null) {
+      throw routed.error();
     } else if (endpoint == null) {
       throw HttpError.because(ErrorCode.NOT_FOUND, "there is no such path");
     } else if (endpoint.access() == Access.PAGE) {
-      HttpCall call = new HttpCall(exchange, endpoint, match.parameter(), null, NO_BODY);
+      HttpCall call = new HttpCall(exchange, endpoint, routed.parameter(), null, NO_BODY);
       pages.get(endpoint).accept(call);
     } else {
       api.forward(exchange);

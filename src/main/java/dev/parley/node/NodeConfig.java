@@ -203,8 +203,7 @@ public record NodeConfig(
         providers.stream().flatMap(one -> one.read(settings, roles).stream()).toList(),
         settings.list("operators", List.of(), Address::parse, "addresses of users"),
         null,
-        InstantSource.system(),
-        null);
+        InstantSource.system());
   }
 
   private static Path keyFile(Settings settings, Path data) {

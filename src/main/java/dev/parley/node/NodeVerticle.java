@@ -206,8 +206,7 @@ final class NodeVerticle extends VerticleBase {
             new OperatorOptions(
                 options.operators(), operatorFile(), OperatorKey.of(key).address(), options.log()),
             options.clock(),
-            meters,
-            options.routes())
+            meters)
         .onSuccess(service -> http = service)
         .recover(failure -> Future.failedFuture(explain(failure)))
         .compose(service -> vertx.executeBlocking(() -> writeUrl(service.port())));

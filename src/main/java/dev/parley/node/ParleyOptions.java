@@ -5,12 +5,10 @@ import dev.parley.http.operator.LogControl;
 import dev.parley.protocol.Address;
 import dev.parley.store.db.StoreOptions;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.Router;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * Options of a node. Immutable; start from {@link #at} or {@link #fromJson}.
@@ -26,8 +24,6 @@ import java.util.function.Consumer;
  *     who enters {@link Parley#operatorCode()} becomes the operator
  * @param log changes the log level for operators; null if they cannot
  * @param clock the source of time
- * @param routes adds routes of the program that embeds the node to its HTTP server, once for each
- *     HTTP verticle; null for none
  */
 public record ParleyOptions(
     Path data,
@@ -39,8 +35,7 @@ public record ParleyOptions(
     List<Extension> extensions,
     List<Address> operators,
     LogControl log,
-    InstantSource clock,
-    Consumer<Router> routes) {
+    InstantSource clock) {
 
   public ParleyOptions {
     roles = Set.copyOf(roles);
@@ -60,8 +55,7 @@ public record ParleyOptions(
         List.of(),
         List.of(),
         null,
-        InstantSource.system(),
-        null);
+        InstantSource.system());
   }
 
   /**
@@ -81,55 +75,46 @@ public record ParleyOptions(
 
   public ParleyOptions withHttp(HttpOptions http) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, extensions, operators, log, clock, routes);
+        data, keyFile, roles, http, store, network, extensions, operators, log, clock);
   }
 
   public ParleyOptions withStore(StoreOptions store) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, extensions, operators, log, clock, routes);
+        data, keyFile, roles, http, store, network, extensions, operators, log, clock);
   }
 
   public ParleyOptions withNetwork(NetworkOptions network) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, extensions, operators, log, clock, routes);
+        data, keyFile, roles, http, store, network, extensions, operators, log, clock);
   }
 
   public ParleyOptions withExtensions(List<Extension> extensions) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, extensions, operators, log, clock, routes);
+        data, keyFile, roles, http, store, network, extensions, operators, log, clock);
   }
 
   public ParleyOptions withOperators(List<Address> operators) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, extensions, operators, log, clock, routes);
+        data, keyFile, roles, http, store, network, extensions, operators, log, clock);
   }
 
   public ParleyOptions withLog(LogControl log) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, extensions, operators, log, clock, routes);
+        data, keyFile, roles, http, store, network, extensions, operators, log, clock);
   }
 
   public ParleyOptions withKeyFile(Path keyFile) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, extensions, operators, log, clock, routes);
+        data, keyFile, roles, http, store, network, extensions, operators, log, clock);
   }
 
   public ParleyOptions withRoles(Set<NodeRole> roles) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, extensions, operators, log, clock, routes);
+        data, keyFile, roles, http, store, network, extensions, operators, log, clock);
   }
 
   public ParleyOptions withClock(InstantSource clock) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, extensions, operators, log, clock, routes);
-  }
-
-  /**
-   * Adds custom routes, which are tried before the node's own. The node's limits do not apply to
-   * them. A route that has started to read the body must answer the request, not pass it on.
-   */
-  public ParleyOptions withRoutes(Consumer<Router> routes) {
-    return new ParleyOptions(
-        data, keyFile, roles, http, store, network, extensions, operators, log, clock, routes);
+        data, keyFile, roles, http, store, network, extensions, operators, log, clock);
   }
 }

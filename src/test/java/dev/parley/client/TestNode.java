@@ -41,7 +41,7 @@ public final class TestNode implements AutoCloseable {
         HttpOptions.defaults().listenOn("127.0.0.1", 0).withInstances(1).withRates(limit, limit);
     NodeDescription node = new NodeDescription(peerId, "test", Map.of());
     PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    http = await(HttpService.open(vertx, options, node, OperatorOptions.NONE, clock, meters, null));
+    http = await(HttpService.open(vertx, options, node, OperatorOptions.NONE, clock, meters));
   }
 
   public static TestNode start(Path data) {

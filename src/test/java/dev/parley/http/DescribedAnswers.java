@@ -3,21 +3,18 @@ package dev.parley.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.http.server.Endpoint;
-import dev.parley.http.server.Routes;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import io.vertx.json.schema.OutputUnit;
 import java.net.http.HttpResponse;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Checks every response in a test against openapi.json. */
 final class DescribedAnswers {
 
   private static final ApiDescription API = new ApiDescription();
-  private static final Routes ROUTES = new Routes(List.of(Endpoint.values()));
   private static final Map<Endpoint, JsonObject> RESPONSES = responses();
 
   private DescribedAnswers() {}
@@ -55,15 +52,17 @@ final class DescribedAnswers {
     }
   }
 
+  /** The endpoint whose template fits a path; null if there is none. */
+  private static Endpoint endpoint(String method, String path) {
+    return Stream.of(Endpoint.values())
+        .filter(one -> one.method().name().equals(method.equals("HEAD") ? "GET" : method))
+        .filter(one -> path.matches(one.template().replaceAll("\\{\\w+}", "[^/]+")))
+        .findFirst()
+        .orElse(null);
+  }
+
   private static JsonObject described(HttpResponse<String> answer) {
-    Endpoint endpoint;
-    try {
-      Routes.Match match = ROUTES.match(answer.request().uri().getRawPath());
-      HttpMethod method = HttpMethod.valueOf(answer.request().method());
-      endpoint = match == null ? null : match.endpoint(method);
-    } catch (RuntimeException badEscape) {
-      return null;
-    }
+    Endpoint endpoint = endpoint(answer.request().method(), answer.request().uri().getRawPath());
     JsonObject responses = endpoint == null ? null : RESPONSES.get(endpoint);
     if (responses == null) {
       return null;

@@ -86,7 +86,6 @@ class HttpServiceTest {
             new NodeDescription(node, "test", Map.of()),
             OperatorOptions.NONE,
             InstantSource.system(),
-            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
-            null));
+            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT)));
   }
 }

@@ -169,7 +169,7 @@ public final class TestNode implements AutoCloseable {
     return vertx;
   }
 
-  static <T> T await(Future<T> future) {
+  public static <T> T await(Future<T> future) {
     try {
       return future
           .toCompletionStage()
@@ -193,7 +193,7 @@ public final class TestNode implements AutoCloseable {
   private HttpService serve(HttpOptions options, PrometheusMeterRegistry registry) {
     NodeDescription node = new NodeDescription(id, "test", Map.of());
     InstantSource clock = () -> Instant.now().plus(later.get());
-    return await(HttpService.open(vertx, options, node, operators, clock, registry, null));
+    return await(HttpService.open(vertx, options, node, operators, clock, registry));
   }
 
   /** With the first requests, event loops load the classes that they run. */

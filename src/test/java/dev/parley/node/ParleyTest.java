@@ -25,15 +25,10 @@ import io.vertx.core.AbstractVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -42,7 +37,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -55,7 +49,6 @@ class ParleyTest {
 
   private static final NetworkOptions LOCAL =
       NetworkOptions.DEFAULT.withListen(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0")));
-  private static final String POLICY = "content-security-policy";
   private static final SigningKey ALICE = SigningKey.random();
   private static final SigningKey BOB = SigningKey.random();
 
@@ -174,54 +167,6 @@ class ParleyTest {
       assertThat(Thread.getAllStackTraces().keySet())
           .noneMatch(thread -> thread.getName().startsWith(address));
     }
-  }
-
-  @Test
-  void routes_of_the_embedding_program_take_precedence_over_the_api() throws Exception {
-    Parley node =
-        create(
-            options("routes")
-                .withRoutes(
-                    router -> {
-                      router.get("/hello").handler(context -> context.end("hello"));
-                      router.post().handler(RoutingContext::next);
-                    }));
-
-    assertThat(get(node, "/hello").body()).isEqualTo("hello");
-    assertThat(get(node, "/node").body()).contains(node.peerId().toString());
-    send(node, "through the router");
-    assertThat(read(node)).containsExactly("through the router");
-  }
-
-  @Test
-  void pages_of_the_embedding_program_cannot_reach_the_storage_of_the_web_client()
-      throws Exception {
-    Parley node =
-        create(
-            options("pages")
-                .withRoutes(
-                    router ->
-                        router
-                            .get("/hello")
-                            .handler(
-                                context ->
-                                    context
-                                        .response()
-                                        .putHeader(POLICY, "script-src 'self'")
-                                        .end("hello"))));
-
-    assertThat(get(node, "/hello").headers().allValues(POLICY))
-        .contains("script-src 'self'")
-        .anyMatch(policy -> policy.startsWith("sandbox") && !policy.contains("same-origin"));
-    assertThat(get(node, "/").headers().allValues(POLICY))
-        .singleElement(InstanceOfAssertFactories.STRING)
-        .doesNotContain("sandbox");
-  }
-
-  private static HttpResponse<String> get(Parley node, String path) throws Exception {
-    URI uri = URI.create("http://127.0.0.1:" + node.httpPort() + path);
-    HttpRequest request = HttpRequest.newBuilder(uri).build();
-    return HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
   }
 
   @Test

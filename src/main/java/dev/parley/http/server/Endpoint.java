@@ -3,7 +3,10 @@ package dev.parley.http.server;
 import io.vertx.core.http.HttpMethod;
 import java.util.Set;
 
-/** All endpoints: the table for routing, authentication, metrics and tests. */
+/**
+ * All endpoints: the table for routing, authentication, metrics and tests. The router tries their
+ * paths in this order, so the frequent ones come first.
+ */
 public enum Endpoint {
   SEND_TO_DIALOG(HttpMethod.POST, "/dialogs/{peer}/messages", Access.RECORD, "wait"),
   READ_DIALOG(HttpMethod.GET, "/dialogs/{peer}/messages", Access.REQUEST, Range.NAMES),

@@ -47,7 +47,7 @@ public final class ForeignPages {
     }
   }
 
-  boolean admits(HttpServerRequest request, Endpoint endpoint) {
+  private boolean admits(HttpServerRequest request, Endpoint endpoint) {
     if (!isLocal) {
       return true;
     }

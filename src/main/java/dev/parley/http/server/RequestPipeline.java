@@ -11,6 +11,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -30,12 +31,9 @@ public final class RequestPipeline {
   /** A body is in memory three times: as received chunks, as one array, and as a record. */
   private static final int BODY_COPIES = 3;
 
-  private static final CharSequence SERVICE_WORKER = HttpHeaders.createOptimized("service-worker");
-
   private static final byte[] NO_BODY = new byte[0];
 
   private final Context context;
-  private final Routes routes;
   private final Map<Endpoint, Consumer<HttpCall>> actions;
   private final ForeignPages foreignPages;
   private final ResponseWriter responses;
@@ -67,7 +65,6 @@ public final class RequestPipeline {
       HttpMetrics metrics,
       Map<Endpoint, Consumer<HttpCall>> actions) {
     this.context = vertx.getOrCreateContext();
-    this.routes = new Routes(actions.keySet());
     this.actions = actions;
     this.foreignPages = foreignPages;
     this.metrics = metrics;
@@ -83,7 +80,13 @@ public final class RequestPipeline {
     this.clock = clock;
   }
 
-  public void handle(HttpServerRequest request) {
+  /** The endpoints that are served here. */
+  public Set<Endpoint> endpoints() {
+    return actions.keySet();
+  }
+
+  public void handle(RoutedRequest routed) {
+    HttpServerRequest request = routed.request();
     HttpServerResponse response = request.response();
     if (response.writeQueueFull()) {
       // The client sends requests without reading the responses.
@@ -92,12 +95,12 @@ public final class RequestPipeline {
           drained -> {
             response.drainHandler(null);
             resume(request);
-            handle(request);
+            handle(routed);
           });
       return;
     }
     HttpExchange exchange = new HttpExchange(request, responses, metrics, missingStore);
-    exchange.run(() -> admit(exchange));
+    exchange.run(() -> admit(exchange, routed));
   }
 
   /** Answers what the HTTP decoder could not read, and closes the connection. */
@@ -108,17 +111,9 @@ public final class RequestPipeline {
     request.connection().close();
   }
 
-  /**
-   * Whether the node itself must answer a request, bypassing the routes of an embedding program.
-   */
-  public boolean mustAnswer(HttpServerRequest request) {
-    return request.headers().contains(SERVICE_WORKER) || !foreignPages.admits(request, null);
-  }
-
-  private void admit(HttpExchange exchange) {
+  private void admit(HttpExchange exchange, RoutedRequest routed) {
     HttpServerRequest request = exchange.request();
-    Routes.Match match = routes.match(path(request));
-    Endpoint endpoint = match == null ? null : match.endpoint(request.method());
+    Endpoint endpoint = routed.endpoint();
     foreignPages.refuse(request, endpoint);
     if (Cors.isPreflight(request)) {
       Cors.answerPreflight(exchange.response());
@@ -129,19 +124,19 @@ public final class RequestPipeline {
     if (endpoint == null || !endpoint.isOperations()) {
       perIp.charge(ip, 1, "IP address", exchange.response());
     }
-    if (match == null) {
-      throw HttpError.because(ErrorCode.NOT_FOUND, "there is no such path");
+    if (routed.error() != null) {
+      throw routed.error();
     }
     if (endpoint == null) {
-      refuseMethod(exchange, match);
+      refuseMethod(exchange, routed.allow());
       return;
     }
     exchange.endpoint(endpoint);
     if (endpoint.isSigned()) {
-      admitSigned(exchange, endpoint, match.parameter(), ip);
+      admitSigned(exchange, endpoint, routed.parameter(), ip);
       return;
     }
-    HttpCall call = new HttpCall(exchange, endpoint, match.parameter(), null, NO_BODY);
+    HttpCall call = new HttpCall(exchange, endpoint, routed.parameter(), null, NO_BODY);
     if (endpoint.isHealth()) {
       actions.get(endpoint).accept(call);
     } else {
@@ -155,20 +150,7 @@ public final class RequestPipeline {
     }
   }
 
-  /**
-   * The path of the request. Every request for a service worker gets the node's own, so that it
-   * replaces any foreign worker that was installed at any path.
-   */
-  public static String path(HttpServerRequest request) {
-    if (request.headers().contains(SERVICE_WORKER)) {
-      return Endpoint.WORKER.template();
-    }
-    String path = request.path();
-    return path == null ? "" : path;
-  }
-
-  private static void refuseMethod(HttpExchange exchange, Routes.Match match) {
-    String allow = match.allow();
+  private static void refuseMethod(HttpExchange exchange, String allow) {
     exchange.response().putHeader(HttpHeaders.ALLOW, allow);
     if (HttpMethod.OPTIONS.equals(exchange.request().method())) {
       exchange.end(204, null);

@@ -1,0 +1,141 @@
+package dev.parley.http.server;
+
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Builds a vertx-web router from {@link Endpoint}s. The router passes every request to one handler,
+ * also one with a wrong path or method, so that each is rate limited and gets the node's own
+ * errors.
+ */
+public final class EndpointRouter {
+
+  private static final Pattern PARAMETER = Pattern.compile("\\{(\\w+)}");
+  private static final CharSequence SERVICE_WORKER = HttpHeaders.createOptimized("service-worker");
+
+  private final Router router;
+  private final Handler<RoutedRequest> handler;
+  private final boolean hasWorker;
+
+  private EndpointRouter(
+      Vertx vertx, Collection<Endpoint> endpoints, Handler<RoutedRequest> handler) {
+    this.router = Router.router(vertx);
+    this.handler = handler;
+    this.hasWorker = endpoints.contains(Endpoint.WORKER);
+    Map<String, List<Endpoint>> byPath = new LinkedHashMap<>();
+    for (Endpoint endpoint : endpoints) {
+      byPath.computeIfAbsent(endpoint.template(), first -> new ArrayList<>()).add(endpoint);
+    }
+    router.route().handler(this::check);
+    byPath.forEach(this::add);
+    router.route().handler(routing -> refuse(routing, noSuchPath()));
+  }
+
+  /**
+   * The router for a server of the node.
+   *
+   * @param endpoints their paths are tried in this order
+   */
+  public static Router forServer(
+      Vertx vertx, Collection<Endpoint> endpoints, Handler<RoutedRequest> handler) {
+    EndpointRouter routes = new EndpointRouter(vertx, endpoints, handler);
+    // Without this, vertx-web would log each request that it refuses, and answer in plain text.
+    routes.router.route().failureHandler(routes::failed);
+    return routes.router;
+  }
+
+  private void add(String template, List<Endpoint> endpoints) {
+    Matcher parameters = PARAMETER.matcher(template);
+    List<String> names = parameters.results().map(found -> found.group(1)).toList();
+    router
+        .route(parameters.replaceAll(":$1"))
+        .handler(
+            routing ->
+                handler.handle(
+                    new RoutedRequest(routing, endpoints, parameter(routing, names), null)));
+  }
+
+  private static String parameter(RoutingContext routing, List<String> names) {
+    String joined = null;
+    for (String name : names) {
+      String value = routing.pathParam(name);
+      joined = joined == null ? value : joined + '/' + value;
+    }
+    return joined;
+  }
+
+  private void check(RoutingContext routing) {
+    if (routing.request().headers().contains(SERVICE_WORKER)) {
+      sendToWorker(routing);
+      return;
+    }
+    try {
+      requirePlainTarget(routing);
+    } catch (HttpError error) {
+      refuse(routing, error);
+      return;
+    }
+    routing.next();
+  }
+
+  /**
+   * Every request for a service worker gets the node's own, so that it replaces any foreign worker
+   * that was installed at any path.
+   */
+  private void sendToWorker(RoutingContext routing) {
+    if (hasWorker) {
+      handler.handle(new RoutedRequest(routing, List.of(Endpoint.WORKER), null, null));
+    } else {
+      refuse(routing, noSuchPath());
+    }
+  }
+
+  /**
+   * Throws for a path with {@code //}, {@code .}, {@code ..} or a final slash. vertx-web would
+   * remove these, but clients sign the path as they send it, and proxies filter it in that form.
+   * Also throws for invalid escapes, which vertx-web would answer by itself.
+   */
+  private static void requirePlainTarget(RoutingContext routing) {
+    HttpServerRequest request = routing.request();
+    String path = request.path();
+    String decoded = Percent.decode(path, false, "path");
+    if (!decoded.equals(Percent.decode(routing.normalizedPath(), false, "path"))
+        || path.length() > 1 && path.endsWith("/")) {
+      throw noSuchPath();
+    }
+    if (request.query() != null) {
+      Percent.decode(request.query(), false, "query");
+    }
+  }
+
+  /** vertx-web has refused a request before it tried any route. */
+  private void failed(RoutingContext routing) {
+    String path = routing.request().path();
+    if (path == null || !path.startsWith("/")) {
+      refuse(routing, noSuchPath());
+    } else if (routing.statusCode() == 400) {
+      refuse(routing, HttpError.invalid("Host", "must be a host name or address, and a port"));
+    } else {
+      routing.next();
+    }
+  }
+
+  private void refuse(RoutingContext routing, HttpError error) {
+    handler.handle(new RoutedRequest(routing, List.of(), null, error));
+  }
+
+  private static HttpError noSuchPath() {
+    return HttpError.because(ErrorCode.NOT_FOUND, "there is no such path");
+  }
+}
