@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import dev.parley.base.BaseUrl;
 import dev.parley.client.HttpTransport.Answer;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClientResponse;
@@ -39,7 +40,7 @@ final class BlockingHttp implements HttpTransport.Http {
       throws IOException {
     long deadline = System.nanoTime() + options.nodeTimeout().toNanos();
     HttpURLConnection request =
-        (HttpURLConnection) node.resolve(path).toURL().openConnection(Proxy.NO_PROXY);
+        (HttpURLConnection) BaseUrl.resolve(node, path).toURL().openConnection(Proxy.NO_PROXY);
     request.setInstanceFollowRedirects(false);
     request.setConnectTimeout((int) options.connectTimeout().toMillis());
     request.setReadTimeout((int) options.nodeTimeout().toMillis());

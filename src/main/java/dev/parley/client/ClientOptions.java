@@ -88,14 +88,15 @@ public record ClientOptions(
     return requestTimeout.dividedBy(nodes.size());
   }
 
-  /** A base path is refused: a proxy would strip it, and the path is part of what is signed. */
   private static void requireBase(URI url) {
     boolean http = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
-    boolean noPath =
-        url.getRawPath() == null || url.getRawPath().isEmpty() || url.getRawPath().equals("/");
-    if (!http || url.getHost() == null || !noPath || url.getRawQuery() != null) {
+    if (!http
+        || url.getHost() == null
+        || url.getRawQuery() != null
+        || url.getRawFragment() != null
+        || url.getRawPath().contains("//")) {
       throw new IllegalArgumentException(
-          "the node's address must look like http://host:port, not " + url);
+          "the node's address must look like http://host:port or https://host/path, not " + url);
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import dev.parley.base.BaseUrl;
 import dev.parley.client.HttpTransport.Answer;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -77,7 +78,7 @@ final class VertxHttp implements HttpTransport.Http {
         .setSsl(https)
         .setHost(node.getHost())
         .setPort(port >= 0 ? port : https ? 443 : 80)
-        .setURI(path);
+        .setURI(BaseUrl.prefix(node) + path);
   }
 
   private static Future<HttpClientResponse> send(

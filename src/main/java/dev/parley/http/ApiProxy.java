@@ -1,5 +1,6 @@
 package dev.parley.http;
 
+import dev.parley.base.BaseUrl;
 import dev.parley.http.server.BodyReader;
 import dev.parley.http.server.Credentials;
 import dev.parley.http.server.HttpExchange;
@@ -57,9 +58,10 @@ final class ApiProxy {
 
   private final HttpClient http;
   private final RequestOptions node;
+  private final String prefix;
 
   /**
-   * @param node {@code http://host:port} or {@code https://host:port}
+   * @param node the address of the node, which may have a path
    * @param connections the maximum number of concurrent calls
    */
   ApiProxy(Vertx vertx, URI node, int connections) {
@@ -70,6 +72,7 @@ final class ApiProxy {
             .setIdleTimeout(SILENCE_MS)
             .setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
     this.http = vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(connections));
+    this.prefix = BaseUrl.prefix(node);
     this.node =
         new RequestOptions()
             .setSsl(https)
@@ -82,7 +85,9 @@ final class ApiProxy {
     HttpServerRequest request = exchange.request().pause();
     String query = request.query() == null ? "" : "?" + request.query();
     RequestOptions target =
-        new RequestOptions(node).setMethod(request.method()).setURI(request.path() + query);
+        new RequestOptions(node)
+            .setMethod(request.method())
+            .setURI(prefix + request.path() + query);
     http.request(target)
         .compose(call -> send(call, request))
         .onSuccess(answer -> exchange.run(() -> answer(exchange, answer)))

@@ -1,5 +1,6 @@
 package dev.parley.load;
 
+import dev.parley.base.BaseUrl;
 import dev.parley.client.Author;
 import dev.parley.load.LoadPlan.Mode;
 import dev.parley.protocol.NodeId;
@@ -42,7 +43,7 @@ public final class LoadRun {
     int port = url.getPort() < 0 ? 80 : url.getPort();
     target = new InetSocketAddress(url.getHost(), port);
     users = new LoadUsers(plan.users(), plan.seed(), node);
-    requests = new RequestBytes(url.getHost() + ":" + port, plan);
+    requests = new RequestBytes(url.getHost() + ":" + port, BaseUrl.prefix(url), plan);
   }
 
   public LoadReport run() throws IOException, InterruptedException {

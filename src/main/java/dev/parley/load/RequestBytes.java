@@ -28,12 +28,14 @@ final class RequestBytes {
   private static final String BROWSER_ENCODINGS = "gzip, deflate, br, zstd";
 
   private final String host;
+  private final String prefix;
   private final int size;
   private final boolean binary;
   private final boolean plain;
 
-  RequestBytes(String host, LoadPlan plan) {
+  RequestBytes(String host, String prefix, LoadPlan plan) {
     this.host = host;
+    this.prefix = prefix;
     this.size = plan.size();
     this.binary = plan.binary();
     this.plain = plan.plain();
@@ -69,7 +71,12 @@ final class RequestBytes {
 
   private byte[] request(String method, String path, Signed signed, String body) {
     StringBuilder text = new StringBuilder(600 + (body == null ? 0 : body.length()));
-    text.append(method).append(' ').append(path).append(" HTTP/1.1\r\nHost: ").append(host);
+    text.append(method)
+        .append(' ')
+        .append(prefix)
+        .append(path)
+        .append(" HTTP/1.1\r\nHost: ")
+        .append(host);
     text.append("\r\nX-User: ").append(signed.author());
     text.append("\r\nX-Ts: ").append(signed.originTs());
     text.append("\r\nX-Node: ").append(signed.origin());

@@ -1,5 +1,6 @@
 package dev.parley.cli.node;
 
+import dev.parley.base.BaseUrl;
 import dev.parley.client.UnreachableException;
 import dev.parley.http.WebClientVerticle;
 import dev.parley.http.pages.ClientFiles;
@@ -74,7 +75,7 @@ final class ClientComparison {
 
   private boolean run(URI own, String version) {
     List<String> paths = ClientFiles.paths();
-    paths.forEach(path -> compare(path, get(own.resolve(path)), get(node.resolve(path))));
+    paths.forEach(path -> compare(path, get(own.resolve(path)), get(BaseUrl.resolve(node, path))));
     if (json) {
       JsonObject line = new JsonObject().put("files", paths.size());
       line.put("differences", differences).put("version", version);
@@ -124,7 +125,7 @@ final class ClientComparison {
 
   private Answer get(URI file) {
     HttpRequest.Builder request = HttpRequest.newBuilder(file).timeout(TIMEOUT);
-    if (file.getPath().equals(ClientFiles.WORKER)) {
+    if (file.getPath().endsWith(ClientFiles.WORKER)) {
       request.header("Service-Worker", "script");
     }
     try {

@@ -1,5 +1,6 @@
 package dev.parley.cli.node;
 
+import dev.parley.base.BaseUrl;
 import dev.parley.shell.Failure;
 import dev.parley.shell.Printable;
 import io.vertx.core.json.JsonArray;
@@ -45,7 +46,7 @@ final class HealthFormat {
     wrapped("", "%s %s, since %s".formatted(mark, problem.getString("title"), since));
     wrapped(INDENT, problem.getString("reason"));
     wrapped(INDENT, problem.getString("remedy"));
-    lines.add(INDENT + Printable.of(node.resolve(problem.getString("help")).toString()));
+    lines.add(INDENT + Printable.of(BaseUrl.resolve(node, problem.getString("help")).toString()));
   }
 
   private void wrapped(String indent, String text) {

@@ -1,5 +1,6 @@
 package dev.parley.cli.node;
 
+import dev.parley.base.BaseUrl;
 import dev.parley.client.UnreachableException;
 import dev.parley.http.WebClientVerticle;
 import dev.parley.http.pages.ClientFiles;
@@ -66,7 +67,7 @@ public final class WebCommand extends Command implements Callable<Integer> {
   /** A stable port for each node, because a browser's storage is tied to the port. */
   static int usualPort(URI node) {
     String authority = node.getRawAuthority().toLowerCase(Locale.ROOT);
-    return FIRST_PORT + Math.floorMod(authority.hashCode(), PORTS);
+    return FIRST_PORT + Math.floorMod((authority + BaseUrl.prefix(node)).hashCode(), PORTS);
   }
 
   private static URI serve(BlockingClient link, WebClientVerticle client, int port) {
