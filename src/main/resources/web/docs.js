@@ -4,6 +4,8 @@
 
   const own = document.currentScript;
   const main = document.querySelector('main');
+  /** The address of the node, which may have a path. This script is at its top. */
+  const NODE_URL = new URL('.', own.src).href.slice(0, -1);
   const MAX_RESULTS = 30;
   const URL_PLACEHOLDER = 'http://127.0.0.1:3000';
   const ID_PLACEHOLDER = '16Uiu2HAm…';
@@ -243,12 +245,12 @@
 
   async function nameNode() {
     if ('examples' in main.dataset) {
-      replaceInTexts(URL_PLACEHOLDER, location.origin);
+      replaceInTexts(URL_PLACEHOLDER, NODE_URL);
       for (const link of main.querySelectorAll(`a[href^="${URL_PLACEHOLDER}"]`))
-        link.href = link.href.replace(URL_PLACEHOLDER, location.origin);
+        link.href = link.href.replace(URL_PLACEHOLDER, NODE_URL);
     }
     if (!main.textContent.includes(ID_PLACEHOLDER)) return;
-    const response = await fetch('/node', { headers: { 'X-Page-Code': own.dataset.code } });
+    const response = await fetch(`${NODE_URL}/node`, { headers: { 'X-Page-Code': own.dataset.code } });
     const {
       peer_id: id,
       addresses: [address],

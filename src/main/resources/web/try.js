@@ -269,8 +269,21 @@
     ];
   }
 
+  // The node may be served below a prefix, which is not signed. This script is at api/try.js below it.
+  const script = globalThis.document?.currentScript;
+  const prefix = script ? new URL('..', script.src).pathname.slice(0, -1) : '';
+  const pathOf = url => url.pathname.slice(prefix.length);
+
+  // The reference would resolve the relative address in openapi.json against the origin.
+  const reference = script && document.getElementById('api-reference');
+  if (reference)
+    reference.dataset.configuration = JSON.stringify({
+      ...JSON.parse(reference.dataset.configuration),
+      servers: [{ url: new URL(script.src).origin + prefix, description: 'This node' }],
+    });
+
   // The node on this machine answers no sandboxed page but this one, which it knows by the code that it wrote into it.
-  const code = globalThis.document?.currentScript?.dataset.code;
+  const code = script?.dataset.code;
   const original = globalThis.fetch.bind(globalThis);
   const send = (input, options) => {
     const request = new Request(input, options);
@@ -280,15 +293,15 @@
 
   async function signed(request) {
     const url = new URL(request.url);
-    const node = (await (await send(new URL('/node', url))).json()).peer_id;
+    const node = (await (await send(new URL(`${prefix}/node`, url))).json()).peer_id;
     const method = request.method;
-    const parts = url.pathname.split('/').slice(1);
+    const parts = pathOf(url).split('/').slice(1);
     let text = await request.text();
     let record = null;
     // For a group that the node does not show, the typed `prev` stays.
     const group = async (typed = url.searchParams.get('prev')?.split(',')) => {
       const members = await (
-        await send(await signed(new Request(new URL(`/groups/${parts[1]}/members?limit=1`, url))))
+        await send(await signed(new Request(new URL(`${prefix}/groups/${parts[1]}/members?limit=1`, url))))
       ).json();
       return { kind: members.kind ?? 'group', heads: members.heads ?? typed ?? [] };
     };
@@ -305,7 +318,7 @@
               unhex(create.nonce),
             ),
           );
-        url.pathname = parts.join('/');
+        url.pathname = `${prefix}/${parts.join('/')}`;
         const heads = create ? [] : (await group(body.ops[0].prev)).heads;
         text = JSON.stringify({ ops: signOps(node, unhex(parts[1]), heads, body.ops) });
       } else if (parts[2] === 'membership') {
@@ -317,7 +330,7 @@
     }
     const signature = record
       ? sign(node, 'RECORD', ...record)
-      : sign(node, method, url.pathname + url.search, utf8(text));
+      : sign(node, method, pathOf(url) + url.search, utf8(text));
     const headers = {
       'X-User': address,
       'X-Ts': signature.ts,
@@ -370,7 +383,7 @@
 
   // The reference sends a Request, and loads its own files by their addresses.
   globalThis.fetch = async (input, options) => {
-    if (!(input instanceof Request && SIGNED.test(new URL(input.url).pathname))) return send(input, options);
+    if (!(input instanceof Request && SIGNED.test(pathOf(new URL(input.url))))) return send(input, options);
     try {
       const response = await send(await signed(input), options);
       return response.headers.get('Content-Type') === 'text/event-stream' ? await cut(response) : response;

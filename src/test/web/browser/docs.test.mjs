@@ -101,7 +101,7 @@ test('without scripts every page can be reached and read on a phone', async () =
     await page.waitForURL(/docs\/\w+\/[\w-]+$/);
   });
   await visit('', { phone: true }, async page => {
-    const pages = await page.locator('#tree a[href^="/docs/"]').evaluateAll(links => links.map(link => link.href));
+    const pages = await page.locator('#tree a[href*="/docs/"]').evaluateAll(links => links.map(link => link.href));
     assert.ok(pages.length > 20);
     const widths = [980, 500, PHONE.width];
     for (const address of pages) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The pages and files for browsers. */
 class PagesTest {
 
-  private static final Pattern LINK = Pattern.compile("(?:href|src)=\"(/[^\"#]*)");
+  private static final Pattern LINK = Pattern.compile("(?:href|src)=\"([^\"#:]+)[\"#]");
 
   @AutoClose
   private static final TestNode node = TestNode.with(new FaultyStore(), TestNode.options());
@@ -123,8 +123,9 @@ class PagesTest {
       if (page.header("content-type").startsWith("text/html")) {
         Matcher links = LINK.matcher(page.body());
         while (links.find()) {
-          if (!seen.contains(links.group(1))) {
-            seen.add(links.group(1));
+          String path = URI.create(seen.get(i)).resolve(links.group(1)).getPath();
+          if (!seen.contains(path)) {
+            seen.add(path);
           }
         }
       }
@@ -134,11 +135,11 @@ class PagesTest {
 
   @Test
   void every_anchor_of_the_documentation_has_a_target() {
-    Pattern anchor = Pattern.compile("href=\"((?:/docs[^\"#]*)?)#([^\"]+)\"");
+    Pattern anchor = Pattern.compile("href=\"(?:[./]+(/docs[^\"#]*))?#([^\"]+)\"");
     for (Article article : Documentation.load(Target.NODE)) {
       Matcher links = anchor.matcher(article.html());
       while (links.find()) {
-        String target = links.group(1).isEmpty() ? article.html() : get(links.group(1)).body();
+        String target = links.group(1) == null ? article.html() : get(links.group(1)).body();
         assertThat(target).as(links.group()).contains("id=\"" + links.group(2) + "\"");
       }
     }
@@ -167,7 +168,7 @@ class PagesTest {
   @Test
   void documentation_links_to_its_pages_and_not_to_files() {
     assertThat(get("/docs").body())
-        .contains("href=\"/docs/protocol/records\"")
+        .contains("href=\"./docs/protocol/records\"")
         .doesNotContain(".md\"");
     assertThat(get("/docs/protocol/records").body())
         .contains("aria-current=\"page\"")

@@ -168,8 +168,11 @@ final class MarkdownPage {
         link.setDestination(target.page(name, linked) + anchor);
       } else if (link.getDestination().equals(OPENAPI)) {
         link.setDestination(target.file(name, OPENAPI.substring(1)));
-      } else if (link.getDestination().equals(API) && target == Target.FILES) {
-        link.setDestination(target.page(name, "reference/endpoints"));
+      } else if (link.getDestination().equals(API)) {
+        link.setDestination(
+            target == Target.FILES
+                ? target.page(name, "reference/endpoints")
+                : target.file(name, API.substring(1)));
       }
       visitChildren(link);
     }

@@ -90,16 +90,17 @@ final class PageLayout {
   private String header(Article article) {
     String docs = target.page(article.name(), Documentation.INDEX);
     boolean isOnNode = target == Target.NODE;
+    String home = file(article, "");
     return """
         <header><a class="name" href="%s"><img src="%s" alt="" width="20" height="20"><span>Parley</span></a>
         <nav aria-label="Parley">%s<a href="%s" aria-current="page">Documentation</a>%s</nav></header>
         """
         .formatted(
-            isOnNode ? "/" : docs,
+            isOnNode ? home : docs,
             file(article, ICON),
-            isOnNode ? "<a href=\"/\">Chat</a>" : "",
+            isOnNode ? "<a href=\"" + home + "\">Chat</a>" : "",
             docs,
-            isOnNode ? "<a href=\"/#operator\">Operator</a>" : "");
+            isOnNode ? "<a href=\"" + home + "#operator\">Operator</a>" : "");
   }
 
   /**
@@ -124,7 +125,7 @@ final class PageLayout {
       }
     }
     if (target == Target.NODE) {
-      html.append("<li><a href=\"/api\">Try the API</a></li>\n");
+      html.append("<li><a href=\"").append(file(shown, "api")).append("\">Try the API</a></li>\n");
     }
     return html.append("</ul>\n</nav>\n").toString().replace("<ul>\n</ul>\n", "");
   }

@@ -112,7 +112,8 @@ public final class Pages {
     PageLayout layout = new PageLayout(all, Target.NODE, pageCode);
     for (int i = 0; i < all.size(); i++) {
       rendered.put(
-          Target.NODE.page(Documentation.INDEX, all.get(i).name()),
+          // The link from the index is "./docs/…".
+          Target.NODE.page(Documentation.INDEX, all.get(i).name()).substring(1),
           Page.html(PageLayout.POLICY, layout.page(i)));
     }
     rendered.put("/" + SearchIndex.FILE, Page.file(Page.SCRIPT, SearchIndex.of(all, Target.NODE)));

@@ -1,20 +1,25 @@
 package dev.parley.http.pages;
 
-/** Where the documentation is served, which decides the form of its links. */
+/**
+ * Where the documentation is served, which decides the form of its links. All links are relative,
+ * since a node may be served below a prefix.
+ */
 public enum Target {
-  /** On a node, by absolute paths. */
+
+  /** On a node: the index is {@code /docs}, and a page is {@code /docs/chapter/page}. */
   NODE {
     @Override
     String page(String from, String name) {
-      return name.equals(Documentation.INDEX) ? "/docs" : "/docs/" + name;
+      return file(from, name.equals(Documentation.INDEX) ? "docs" : "docs/" + name);
     }
 
     @Override
     String file(String from, String name) {
-      return "/" + name;
+      return (from.contains("/") ? "../../" : "./") + name;
     }
   },
-  /** In files, by relative paths. */
+
+  /** In files. */
   FILES {
     @Override
     String page(String from, String name) {
