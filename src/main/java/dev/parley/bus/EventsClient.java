@@ -5,6 +5,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
+import io.vertx.core.eventbus.MessageConsumer;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 
@@ -18,6 +19,7 @@ public final class EventsClient {
   private final DeliveryOptions timeout;
   private final String feed;
   private final String listener;
+  private MessageConsumer<LiveEvents> consumer;
 
   public EventsClient(Vertx vertx, Addresses addresses) {
     this.vertx = vertx;
@@ -33,11 +35,17 @@ public final class EventsClient {
    * @param events receives live events, and a callback to run when they are written
    */
   public Future<Void> listen(BiConsumer<LiveEvents, Runnable> events) {
-    return vertx
-        .eventBus()
-        .<LiveEvents>consumer(
-            listener, message -> events.accept(message.body(), () -> message.reply(null)))
-        .completion();
+    consumer =
+        vertx
+            .eventBus()
+            .consumer(
+                listener, message -> events.accept(message.body(), () -> message.reply(null)));
+    return consumer.completion();
+  }
+
+  /** Undoes {@link #listen}, for a caller whose verticle goes on. */
+  public void stopListening() {
+    consumer.unregister();
   }
 
   /** See {@link EventQuery.Read}. */

@@ -47,11 +47,13 @@ import dev.parley.http.server.ForeignPages;
 import dev.parley.http.server.HttpCall;
 import dev.parley.http.server.HttpLimits;
 import dev.parley.http.server.HttpMetrics;
+import dev.parley.http.server.LocalMachine;
 import dev.parley.http.server.RateLimiter;
 import dev.parley.http.server.RequestPipeline;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Deployable;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -59,6 +61,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Creates the parts of a node's API and connects them. It keeps the state that all event loops
@@ -82,8 +85,7 @@ final class ApiFactory {
   private final ClientIp clientIp;
   private final RateLimiter perIp;
   private final Authenticator authenticator;
-  private final Cors cors;
-  private final ForeignPages foreignPages;
+  private final String pageCode = UUID.randomUUID().toString();
   private final Operators operators;
   private final OperatorAccess access;
   private final LogLevel logLevel;
@@ -114,9 +116,6 @@ final class ApiFactory {
     RateLimiter perAddress = new RateLimiter("address", options.perAddress(), System::nanoTime);
     authenticator =
         new Authenticator(new Signatures(Secp256k1.load()), perAddress, perIp, clientIp);
-    String pageCode = UUID.randomUUID().toString();
-    cors = new Cors(options.corsOrigins(), options.isLocal());
-    foreignPages = new ForeignPages(options.isLocal(), cors, pageCode);
     operators = Operators.load(operatorOptions);
     access = new OperatorAccess(authenticator, operators, new ReplayGuard(clock.millis()), clock);
     logLevel = new LogLevel(vertx, operatorOptions.log());
@@ -162,8 +161,25 @@ final class ApiFactory {
         user -> push.subscriptions().seen(user, clock.millis()));
   }
 
-  /** Creates the whole API for the caller's event loop. */
+  /** Creates the whole API for the caller's event loop, on the node's own server. */
   RequestPipeline api(EventStreams streams) {
+    boolean isLocal = options.isLocal();
+    boolean redirectsLocalhost = isLocal && !options.host().equals("::1");
+    return pipeline(request -> isLocal, actions(streams, redirectsLocalhost));
+  }
+
+  /**
+   * The same on the server of an application. The node does not know where that listens, so it
+   * looks at the address to which each request came.
+   */
+  RequestPipeline mountedApi(EventStreams streams) {
+    Predicate<HttpServerRequest> isLocal =
+        request -> !options.trustForwardedFor() && LocalMachine.isAddress(request.localAddress());
+    return pipeline(isLocal, actions(streams, false));
+  }
+
+  private Map<Endpoint, Consumer<HttpCall>> actions(
+      EventStreams streams, boolean redirectsLocalhost) {
     // A call has at most one query at a time.
     ReaderClient reader = new ReaderClient(vertx, addresses, 2 * limitsPerLoop.inFlight());
     NetworkClient network = new NetworkClient(vertx, addresses, System::nanoTime);
@@ -184,10 +200,10 @@ final class ApiFactory {
     new AdminApi(vertx, addresses, clock, operators, logLevel, authenticator, access, clientIp)
         .addTo(actions);
     new PeerAdminApi(vertx, addresses, access).addTo(actions);
-    new PagesApi(vertx, pages, options.isLocal() && !options.host().equals("::1")).addTo(actions);
+    new PagesApi(vertx, pages, redirectsLocalhost).addTo(actions);
     new MonitoringApi(vertx, node, scraper, reader, network)
         .addToPublicPort(actions, options.showPeers());
-    return pipeline(foreignPages, actions);
+    return actions;
   }
 
   /** Creates the metrics and the probes for the caller's event loop. */
@@ -196,7 +212,11 @@ final class ApiFactory {
     NetworkClient network = new NetworkClient(vertx, addresses, System::nanoTime);
     Map<Endpoint, Consumer<HttpCall>> actions = new EnumMap<>(Endpoint.class);
     new MonitoringApi(vertx, node, scraper, reader, network).addTo(actions);
-    return pipeline(foreignPages.forMonitoring(!options.exposesMetrics()), actions);
+    Cors cors = new Cors(options.corsOrigins(), request -> options.isLocal());
+    // This server is not behind the API's proxy.
+    ForeignPages foreignPages =
+        new ForeignPages(request -> !options.exposesMetrics(), cors, pageCode);
+    return pipeline(cors, foreignPages, actions);
   }
 
   /** Adds the endpoints that read and write records. */
@@ -219,7 +239,13 @@ final class ApiFactory {
   }
 
   private RequestPipeline pipeline(
-      ForeignPages allowed, Map<Endpoint, Consumer<HttpCall>> actions) {
+      Predicate<HttpServerRequest> isLocal, Map<Endpoint, Consumer<HttpCall>> actions) {
+    Cors cors = new Cors(options.corsOrigins(), isLocal);
+    return pipeline(cors, new ForeignPages(isLocal, cors, pageCode), actions);
+  }
+
+  private RequestPipeline pipeline(
+      Cors cors, ForeignPages allowed, Map<Endpoint, Consumer<HttpCall>> actions) {
     return new RequestPipeline(
         vertx, limitsPerLoop, node.id(), clock, cors, allowed, perIp, clientIp, metrics, actions);
   }

@@ -11,6 +11,8 @@ import java.util.function.Consumer;
 /**
  * Options of the HTTP server. Immutable; start from {@link #defaults()}.
  *
+ * @param listens whether the node opens a port for the API, on; without one it serves only the
+ *     routers that an application mounts
  * @param host the interface to listen on, 127.0.0.1
  * @param port 3000; 0 for a free one
  * @param instances event loops that share the port: one per core, or fewer if the heap is small
@@ -27,6 +29,7 @@ import java.util.function.Consumer;
  * @param operations a separate port for metrics and health; null to serve no metrics
  */
 public record HttpOptions(
+    boolean listens,
     String host,
     int port,
     int instances,
@@ -60,6 +63,7 @@ public record HttpOptions(
 
   public static HttpOptions defaults() {
     return new HttpOptions(
+        true,
         "127.0.0.1",
         3000,
         instancesByDefault(),
@@ -94,9 +98,15 @@ public record HttpOptions(
   public HttpOptions listenOn(String host, int port) {
     return with(
         copy -> {
+          copy.listens = true;
           copy.host = host;
           copy.port = port;
         });
+  }
+
+  /** For a node whose API an application mounts on its own server. */
+  public HttpOptions withoutPort() {
+    return with(copy -> copy.listens = false);
   }
 
   public HttpOptions withInstances(int instances) {
@@ -153,6 +163,7 @@ public record HttpOptions(
 
   /** The components, as fields that can be changed. */
   private final class Copy {
+    boolean listens = listens();
     String host = host();
     int port = port();
     int instances = instances();
@@ -168,6 +179,7 @@ public record HttpOptions(
 
     HttpOptions toOptions() {
       return new HttpOptions(
+          listens,
           host,
           port,
           instances,

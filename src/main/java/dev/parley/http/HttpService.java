@@ -14,6 +14,7 @@ import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.LocalMap;
+import io.vertx.ext.web.Router;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,6 +29,7 @@ public final class HttpService {
   private final String nodeId;
   private final MeterRegistry meters;
   private final ApiFactory factory;
+  private final MountedApi mounted;
   private final JvmGcMetrics garbageCollections = new JvmGcMetrics();
   private final List<HttpVerticle> verticles = new CopyOnWriteArrayList<>();
   private int listenOn;
@@ -45,6 +47,7 @@ public final class HttpService {
     this.nodeId = node.id().toString();
     this.meters = meters;
     this.factory = factory;
+    this.mounted = new MountedApi(vertx, factory);
     new JvmMemoryMetrics().bindTo(meters);
     new JvmThreadMetrics().bindTo(meters);
     new ProcessorMetrics().bindTo(meters);
@@ -70,9 +73,14 @@ public final class HttpService {
         .compose(factory -> new HttpService(vertx, options, node, meters, factory).open());
   }
 
-  /** The port of the API. */
+  /** A new router with the API, for the server of an application. */
+  public Router router() {
+    return mounted.router();
+  }
+
+  /** The port of the API; -1 if the node has no server of its own. */
   public int port() {
-    return verticles.get(0).port();
+    return verticles.isEmpty() ? -1 : verticles.get(0).port();
   }
 
   /** The port of the metrics; -1 if they are not served. */
@@ -90,25 +98,34 @@ public final class HttpService {
     factory.close();
     garbageCollections.close();
     release();
-    return Future.join(deployments.stream().map(vertx::undeploy).toList()).mapEmpty();
+    return mounted.close().compose(closed -> Future.join(undeployAll())).mapEmpty();
+  }
+
+  private List<Future<Void>> undeployAll() {
+    return deployments.stream().filter(deployments::remove).map(vertx::undeploy).toList();
   }
 
   private Future<HttpService> open() {
-    if (!reserve()) {
+    if (options.listens() && !reserve()) {
       garbageCollections.close();
       return Future.failedFuture(
           "port " + options.port() + " is taken by another node of this process");
     }
-    DeploymentOptions instances = new DeploymentOptions().setInstances(options.instances());
-    return vertx
-        .deployVerticle(this::verticle, instances)
-        .onSuccess(deployments::add)
+    return listen()
         .compose(
             deployed ->
                 Future.join(factory.backgroundVerticles().stream().map(this::deploy).toList()))
         .compose(deployed -> openOperations())
         .map(this)
         .recover(failure -> close().transform(closed -> Future.failedFuture(failure)));
+  }
+
+  private Future<Void> listen() {
+    if (!options.listens()) {
+      return Future.succeededFuture();
+    }
+    DeploymentOptions instances = new DeploymentOptions().setInstances(options.instances());
+    return vertx.deployVerticle(this::verticle, instances).onSuccess(deployments::add).mapEmpty();
   }
 
   private HttpVerticle verticle() {

@@ -46,7 +46,7 @@ public final class WebClientVerticle extends VerticleBase {
   private final MissingStoreLog missingStore = new MissingStoreLog();
   private final URI node;
   private final HttpOptions options;
-  private final Cors cors = new Cors(List.of(), true);
+  private final Cors cors = new Cors(List.of(), request -> true);
   private final HttpMetrics metrics;
   private final Map<Endpoint, Consumer<HttpCall>> pages = new EnumMap<>(Endpoint.class);
   private ForeignPages foreignPages;
@@ -55,7 +55,7 @@ public final class WebClientVerticle extends VerticleBase {
   private HttpServer server;
 
   /**
-   * @param node {@code http://host:port} or {@code https://host:port}
+   * @param node the address of the node, which may have a path
    * @param port 0 for a free one
    */
   public WebClientVerticle(URI node, int port) {
@@ -67,7 +67,7 @@ public final class WebClientVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     String pageCode = UUID.randomUUID().toString();
-    foreignPages = new ForeignPages(true, cors, pageCode);
+    foreignPages = new ForeignPages(request -> true, cors, pageCode);
     responses =
         new ResponseWriter(vertx, cors, options.limits().bodyBytes(), InstantSource.system());
     api = new ApiProxy(vertx, node, CONNECTIONS);
@@ -101,7 +101,7 @@ public final class WebClientVerticle extends VerticleBase {
   }
 
   private void handle(RoutedRequest routed) {
-    HttpExchange exchange = new HttpExchange(routed.request(), responses, metrics, missingStore);
+    HttpExchange exchange = new HttpExchange(routed, responses, metrics, missingStore);
     exchange.run(() -> answer(exchange, routed));
   }
 

@@ -7,11 +7,13 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.impl.transports.EpollTransport;
 import io.vertx.core.impl.transports.NioTransport;
 import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.internal.http.HttpServerRequestInternal;
 import io.vertx.core.spi.transport.Transport;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -39,6 +41,21 @@ public final class NettyContext {
       return new NettyContext(current.unwrap());
     }
     return new NettyContext(owner.createEventLoopContext());
+  }
+
+  /** The context of the server that received a request. It is the same for all its requests. */
+  public static NettyContext of(HttpServerRequest request) {
+    return new NettyContext(((HttpServerRequestInternal) request).context().unwrap());
+  }
+
+  /** The context of Vert.x. */
+  public Context context() {
+    return context;
+  }
+
+  /** Whether the caller runs in the thread of this context, and not in a blocking task. */
+  public boolean inThread() {
+    return context.inThread();
   }
 
   public EventLoop eventLoop() {

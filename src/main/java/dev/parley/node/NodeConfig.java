@@ -239,6 +239,7 @@ public record NodeConfig(
     int port = settings.integer("http.port", defaults.port(), 0, 65_535);
     int instances = settings.integer("http.instances", 0, 0, 1_024);
     return new HttpOptions(
+        settings.flag("http.listen", defaults.listens()),
         host,
         port,
         instances == 0 ? defaults.instances() : instances,

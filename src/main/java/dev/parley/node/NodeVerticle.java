@@ -17,6 +17,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.ext.web.Router;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,6 +61,13 @@ final class NodeVerticle extends VerticleBase {
   int httpPort() {
     HttpService service = http;
     return service == null || shutDown.get() != null ? -1 : service.port();
+  }
+
+  Router router() {
+    if (http == null) {
+      throw new IllegalStateException("a node without the role http has no router");
+    }
+    return http.router();
   }
 
   @Override
@@ -229,7 +237,9 @@ final class NodeVerticle extends VerticleBase {
   }
 
   private Void writeUrl(int port) {
-    UrlFile.write(options.data(), options.http().host(), port);
+    if (options.http().listens()) {
+      UrlFile.write(options.data(), options.http().host(), port);
+    }
     return null;
   }
 

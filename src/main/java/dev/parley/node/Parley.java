@@ -7,6 +7,7 @@ import dev.parley.libp2p.Multiaddr;
 import dev.parley.protocol.NodeId;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.ext.web.Router;
 import java.util.List;
 import java.util.Map;
 
@@ -57,7 +58,22 @@ public final class Parley {
     return Addresses.of(peerId());
   }
 
-  /** The HTTP port; -1 without that role and after closing. */
+  /**
+   * A new router with the node's API and pages, to mount on the application's own server:
+   *
+   * <pre>{@code router.route("/chat/*").subRouter(node.router());}</pre>
+   *
+   * <p>It answers every path below the prefix, and clients sign the path without the prefix. Any
+   * number of verticles may call this method, or share one router. After {@link #close} the router
+   * answers 503.
+   *
+   * @throws IllegalStateException if the node lacks the role {@link NodeRole#HTTP}
+   */
+  public Router router() {
+    return node.router();
+  }
+
+  /** The node's own HTTP port; -1 if it has none, and after closing. */
   public int httpPort() {
     return node.httpPort();
   }

@@ -25,6 +25,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
+import io.vertx.ext.web.Router;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
@@ -59,6 +60,7 @@ public final class TestNode implements AutoCloseable {
   private BlockedLoops loops;
   private Store store;
   private HttpService server;
+  private String baseUrl;
 
   private TestNode(OperatorOptions operators) {
     this.operators = operators;
@@ -130,7 +132,21 @@ public final class TestNode implements AutoCloseable {
   }
 
   public String url(String pathAndQuery) {
-    return "http://127.0.0.1:" + port() + pathAndQuery;
+    return (baseUrl == null ? "http://127.0.0.1:" + port() : baseUrl) + pathAndQuery;
+  }
+
+  /** A router for the server of an application. */
+  Router router() {
+    return server.router();
+  }
+
+  /** Lets users call the server of an application. */
+  void servedAt(String url) {
+    baseUrl = url;
+  }
+
+  void closeServer() {
+    await(server.close());
   }
 
   /** The code for the first operator. */

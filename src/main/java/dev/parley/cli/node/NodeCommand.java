@@ -125,7 +125,7 @@ public final class NodeCommand extends Command implements Callable<Integer> {
   }
 
   private static void inviteOperator(NodeConfig settings, Parley node) {
-    if (node.operatorCode() != null) {
+    if (node.operatorCode() != null && node.httpPort() >= 0) {
       log()
           .info(
               "become this node's operator: open {}/#operator and enter {}",

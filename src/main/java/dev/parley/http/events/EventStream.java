@@ -112,6 +112,10 @@ final class EventStream {
 
   /** Writes a page. */
   void page(EventPage page) {
+    if (exchange.isAnsweredByApplication()) {
+      closed();
+      return;
+    }
     EventWriter out = new EventWriter();
     if (!response.hasBegun()) {
       putHeaders(exchange.response());

@@ -70,6 +70,8 @@ public final class EventStreams {
   /** The number that {@link #received} must have reached at the next check. */
   private long expected;
 
+  private long tickTimer;
+  private long checkTimer;
   private boolean stopped;
 
   /**
@@ -99,8 +101,10 @@ public final class EventStreams {
 
   /** Starts to listen to the feed. */
   public Future<Void> start() {
-    vertx.setPeriodic(tickMs, timer -> tick());
-    vertx.setPeriodic(Math.min(EventQuery.CHECK_MS, HEARTBEAT_TICKS * tickMs), timer -> check());
+    tickTimer = vertx.setPeriodic(tickMs, timer -> tick());
+    checkTimer =
+        vertx.setPeriodic(
+            Math.min(EventQuery.CHECK_MS, HEARTBEAT_TICKS * tickMs), timer -> check());
     return feed.listen(this::live);
   }
 
@@ -108,6 +112,9 @@ public final class EventStreams {
   public void stop() {
     stopped = true;
     all().forEach(stream -> stream.end(End.STOPPING));
+    vertx.cancelTimer(tickTimer);
+    vertx.cancelTimer(checkTimer);
+    feed.stopListening();
   }
 
   /**
@@ -121,7 +128,7 @@ public final class EventStreams {
     visits.accept(user);
     // Free the request's slot, so that thousands of reconnecting clients queue instead of failing.
     exchange.free();
-    exchange.response().closeHandler(gone -> stream.closed());
+    exchange.onClose(stream::closed);
     add(stream);
     if (stopped) {
       stream.end(End.STOPPING);

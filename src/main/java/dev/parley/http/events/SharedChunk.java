@@ -13,14 +13,21 @@ final class SharedChunk {
 
   private static final byte[] LINE_END = {'\r', '\n'};
 
+  private final Buffer text;
   private final ByteBuf framed;
   private final ByteBuf content;
 
   SharedChunk(Buffer text) {
+    this.text = text;
     byte[] size = (Integer.toHexString(text.length()) + "\r\n").getBytes(StandardCharsets.US_ASCII);
     framed = Buffers.pooledDirect(size.length + text.length() + LINE_END.length);
     framed.writeBytes(size).writeBytes(text.getBytes()).writeBytes(LINE_END);
     content = framed.slice(size.length, text.length());
+  }
+
+  /** The content, for responses that must go through Vert.x. */
+  Buffer text() {
+    return text;
   }
 
   /**

@@ -9,7 +9,6 @@ import io.netty.channel.ChannelOutboundInvoker;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpConnection;
 import java.util.function.LongConsumer;
 
 /** A long-lived streamed response, with backpressure. */
@@ -48,6 +47,9 @@ final class StreamedResponse {
   void begin() {
     begun = true;
     exchange.begin(200);
+    if (exchange.isMounted()) {
+      return;
+    }
     // The headers would stay in memory as long as the response lasts, and may have up to 8 KiB.
     exchange.request().headers().clear();
     socket = ConnectionSettings.onlyWrite(exchange.request().connection());
@@ -72,9 +74,14 @@ final class StreamedResponse {
 
   /**
    * Writes straight to the socket, past Vert.x and the HTTP encoder. The head must have been sent,
-   * and {@link #isFlushed} must be true, or this would overtake earlier data.
+   * and {@link #isFlushed} must be true, or this would overtake earlier data. On the server of an
+   * application, which may use TLS or HTTP/2, it is a normal write.
    */
   void write(SharedChunk chunk) {
+    if (exchange.isMounted()) {
+      write(chunk.text());
+      return;
+    }
     quietTicks = 0;
     ByteBuf bytes = chunk.bytes(chunked);
     for (int start = 0; start < bytes.readableBytes(); start += PIECE_BYTES) {
@@ -110,16 +117,19 @@ final class StreamedResponse {
   }
 
   /**
-   * Ends the response and closes the connection.
+   * Ends the response. The node's own server also closes the connection, whose input it has
+   * dropped.
    *
    * @param timeoutMs how long the client may take to receive the last data
    */
   void end(Buffer last, Vertx vertx, long timeoutMs) {
-    HttpConnection connection = exchange.request().connection();
     Future<Void> sent = exchange.response().end(last);
     if (!sent.isComplete()) {
-      vertx.setTimer(timeoutMs, late -> Channels.abort(connection));
+      long timer = vertx.setTimer(timeoutMs, late -> exchange.abort());
+      sent.onComplete(done -> vertx.cancelTimer(timer));
     }
-    sent.onComplete(done -> connection.close());
+    if (!exchange.isMounted()) {
+      sent.onComplete(done -> exchange.request().connection().close());
+    }
   }
 }

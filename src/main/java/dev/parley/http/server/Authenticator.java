@@ -26,7 +26,7 @@ public final class Authenticator {
     byte[] text =
         SigningString.ofRequest(
             call.request().method().name(),
-            call.request().uri(),
+            call.exchange().routed().signedTarget(),
             claimed.user(),
             claimed.ts(),
             claimed.node().toString(),

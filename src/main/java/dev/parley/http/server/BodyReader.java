@@ -3,6 +3,8 @@ package dev.parley.http.server;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.ext.web.RequestBody;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -25,7 +27,12 @@ public final class BodyReader {
   /** The declared length of the body, or the limit if it comes in chunks. */
   long expectedLength(HttpServerRequest request) {
     long declared = declaredLength(request);
-    return declared > 0 || !hasBody(request) ? declared : maxBytes;
+    // HTTP/2 needs no header to send a body of unknown length.
+    return declared == 0 && (hasBody(request) || !isHttp1(request)) ? maxBytes : declared;
+  }
+
+  static boolean isHttp1(HttpServerRequest request) {
+    return request.version() == HttpVersion.HTTP_1_1 || request.version() == HttpVersion.HTTP_1_0;
   }
 
   /** The declared length of the body, 0 if none is declared. */
@@ -59,6 +66,10 @@ public final class BodyReader {
   /** Reads the body of a request, and passes it on when it is complete. */
   void read(HttpExchange exchange, Consumer<byte[]> whenComplete) {
     HttpServerRequest request = exchange.request();
+    if (exchange.isMounted() && request.isEnded()) {
+      whenComplete.accept(readByApplication(exchange.routed().routing().body()));
+      return;
+    }
     if ("100-continue".equalsIgnoreCase(request.headers().get(HttpHeaders.EXPECT))) {
       exchange.response().writeContinue();
     }
@@ -72,7 +83,25 @@ public final class BodyReader {
     Body body = new Body(exchange, whenComplete);
     request.handler(body::add);
     request.endHandler(end -> body.complete());
-    request.exceptionHandler(gone -> body.abandon());
+    request.exceptionHandler(gone -> exchange.abandon());
+  }
+
+  /** The body that a {@code BodyHandler} of the application has read. */
+  private byte[] readByApplication(RequestBody body) {
+    if (!body.available()) {
+      throw lost();
+    }
+    if (body.length() > maxBytes) {
+      throw tooLarge();
+    }
+    return body.buffer() == null ? new byte[0] : body.buffer().getBytes();
+  }
+
+  private static HttpError lost() {
+    return HttpError.because(
+        ErrorCode.INTERNAL,
+        "the body arrived before the application passed the request to the node: its handlers"
+            + " must pause the request while they wait, or come after a BodyHandler");
   }
 
   private HttpError tooLarge() {
@@ -131,17 +160,13 @@ public final class BodyReader {
     }
 
     void complete() {
-      if (!exchange.hasEnded()) {
+      if (exchange.isMounted() && size < declaredLength(exchange.request())) {
+        exchange.fail(lost());
+      } else if (!exchange.hasEnded()) {
         exchange.memory().endTransfer();
         byte[] complete = content == null ? new byte[0] : content.getBytes();
         content = null;
         whenComplete.accept(complete);
-      }
-    }
-
-    void abandon() {
-      if (!exchange.hasEnded()) {
-        exchange.abandon();
       }
     }
   }

@@ -6,6 +6,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.Collection;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Sets the CORS headers. vertx-web's handler does not fit: it refuses requests from origins that
@@ -35,22 +36,29 @@ public final class Cors {
   private static final CharSequence SAME_ORIGIN = HttpHeaders.createOptimized("same-origin");
 
   private final Set<String> origins;
-  private final boolean local;
-  private final boolean any;
+  private final Predicate<HttpServerRequest> isLocal;
 
   /**
    * @param allowed origins, {@code *} for all; none for the default
-   * @param local whether the node serves this machine only: then the default is its own pages
+   * @param isLocal whether a request came to a node that serves this machine only: then the default
+   *     is its own pages
    */
-  public Cors(Collection<String> allowed, boolean local) {
-    this.any = allowed.contains("*") || allowed.isEmpty() && !local;
+  public Cors(Collection<String> allowed, Predicate<HttpServerRequest> isLocal) {
     this.origins = Set.copyOf(allowed);
-    this.local = local;
+    this.isLocal = isLocal;
   }
 
-  /** Whether pages of an origin may call the node. */
-  boolean allows(String origin) {
-    return any || origins.contains(origin) || local && LocalMachine.isOrigin(origin);
+  private boolean allows(String origin, boolean local) {
+    return allowsAny(local) || origins.contains(origin) || local && LocalMachine.isOrigin(origin);
+  }
+
+  private boolean allowsAny(boolean local) {
+    return origins.contains("*") || origins.isEmpty() && !local;
+  }
+
+  /** Whether pages of an origin may make this request. */
+  boolean allows(String origin, HttpServerRequest request) {
+    return allows(origin, isLocal.test(request));
   }
 
   /** Hides a response from pages of other origins. */
@@ -61,12 +69,14 @@ public final class Cors {
   /** Adds the CORS headers to a normal (not preflight) response. */
   void allow(HttpServerRequest request, HttpServerResponse response) {
     String origin = request.headers().get(ORIGIN);
+    boolean local = isLocal.test(request);
+    boolean any = allowsAny(local);
     if (!any) {
       String vary = response.headers().get(HttpHeaders.VARY);
       response.putHeader(HttpHeaders.VARY, vary == null ? ORIGIN : vary + ", origin");
     }
     if (origin == null
-        || !allows(origin) && !(local && origin.equals(SANDBOX))
+        || !allows(origin, local) && !(local && origin.equals(SANDBOX))
         || response.headers().contains(RESOURCE_POLICY)
         || response.headers().contains(ALLOW_ORIGIN)) {
       return;

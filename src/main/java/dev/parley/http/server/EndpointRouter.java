@@ -26,12 +26,17 @@ public final class EndpointRouter {
 
   private final Router router;
   private final Handler<RoutedRequest> handler;
+  private final boolean isMounted;
   private final boolean hasWorker;
 
   private EndpointRouter(
-      Vertx vertx, Collection<Endpoint> endpoints, Handler<RoutedRequest> handler) {
+      Vertx vertx,
+      boolean isMounted,
+      Collection<Endpoint> endpoints,
+      Handler<RoutedRequest> handler) {
     this.router = Router.router(vertx);
     this.handler = handler;
+    this.isMounted = isMounted;
     this.hasWorker = endpoints.contains(Endpoint.WORKER);
     Map<String, List<Endpoint>> byPath = new LinkedHashMap<>();
     for (Endpoint endpoint : endpoints) {
@@ -49,10 +54,17 @@ public final class EndpointRouter {
    */
   public static Router forServer(
       Vertx vertx, Collection<Endpoint> endpoints, Handler<RoutedRequest> handler) {
-    EndpointRouter routes = new EndpointRouter(vertx, endpoints, handler);
+    EndpointRouter routes = new EndpointRouter(vertx, false, endpoints, handler);
     // Without this, vertx-web would log each request that it refuses, and answer in plain text.
     routes.router.route().failureHandler(routes::failed);
     return routes.router;
+  }
+
+  /**
+   * A sub-router with all endpoints. It leaves the application's own failures to the application.
+   */
+  public static Router forApplication(Vertx vertx, Handler<RoutedRequest> handler) {
+    return new EndpointRouter(vertx, true, List.of(Endpoint.values()), handler).router;
   }
 
   private void add(String template, List<Endpoint> endpoints) {
@@ -63,7 +75,8 @@ public final class EndpointRouter {
         .handler(
             routing ->
                 handler.handle(
-                    new RoutedRequest(routing, endpoints, parameter(routing, names), null)));
+                    new RoutedRequest(
+                        routing, isMounted, endpoints, parameter(routing, names), null)));
   }
 
   private static String parameter(RoutingContext routing, List<String> names) {
@@ -95,7 +108,7 @@ public final class EndpointRouter {
    */
   private void sendToWorker(RoutingContext routing) {
     if (hasWorker) {
-      handler.handle(new RoutedRequest(routing, List.of(Endpoint.WORKER), null, null));
+      handler.handle(new RoutedRequest(routing, isMounted, List.of(Endpoint.WORKER), null, null));
     } else {
       refuse(routing, noSuchPath());
     }
@@ -109,14 +122,14 @@ public final class EndpointRouter {
   private static void requirePlainTarget(RoutingContext routing) {
     HttpServerRequest request = routing.request();
     String path = request.path();
+    String prefix = RoutedRequest.prefixOf(routing);
     String decoded = Percent.decode(path, false, "path");
     if (!decoded.equals(Percent.decode(routing.normalizedPath(), false, "path"))
-        || path.length() > 1 && path.endsWith("/")) {
+        || !path.startsWith(prefix + "/")
+        || path.length() > prefix.length() + 1 && path.endsWith("/")) {
       throw noSuchPath();
     }
-    if (request.query() != null) {
-      Percent.decode(request.query(), false, "query");
-    }
+    QueryParameters.requireValidEscapes(request.query());
   }
 
   /** vertx-web has refused a request before it tried any route. */
@@ -132,7 +145,7 @@ public final class EndpointRouter {
   }
 
   private void refuse(RoutingContext routing, HttpError error) {
-    handler.handle(new RoutedRequest(routing, List.of(), null, error));
+    handler.handle(new RoutedRequest(routing, isMounted, List.of(), null, error));
   }
 
   private static HttpError noSuchPath() {

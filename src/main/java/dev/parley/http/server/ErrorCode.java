@@ -47,7 +47,7 @@ public enum ErrorCode {
     this.title = title;
   }
 
-  int status() {
+  public int status() {
     return status;
   }
 

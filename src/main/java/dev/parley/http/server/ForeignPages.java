@@ -3,6 +3,7 @@ package dev.parley.http.server;
 import dev.parley.http.server.Endpoint.Access;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.function.Predicate;
 
 /**
  * Blocks foreign web pages on a node that serves only its own machine. Any page in a local browser
@@ -15,19 +16,14 @@ public final class ForeignPages {
   /** Proves that a sandboxed page is one of the node's own. */
   private static final CharSequence PAGE_CODE = HttpHeaders.createOptimized("x-page-code");
 
-  private final boolean isLocal;
+  private final Predicate<HttpServerRequest> isLocal;
   private final Cors cors;
   private final String pageCode;
 
-  public ForeignPages(boolean isLocal, Cors cors, String pageCode) {
+  public ForeignPages(Predicate<HttpServerRequest> isLocal, Cors cors, String pageCode) {
     this.isLocal = isLocal;
     this.cors = cors;
     this.pageCode = pageCode;
-  }
-
-  /** A copy of this check for the monitoring server, which is not behind the API's proxy. */
-  public ForeignPages forMonitoring(boolean listensLocally) {
-    return new ForeignPages(listensLocally, cors, pageCode);
   }
 
   /**
@@ -36,7 +32,10 @@ public final class ForeignPages {
    * @param endpoint null if the request matches no endpoint of the node
    */
   public void refuse(HttpServerRequest request, Endpoint endpoint) {
-    if (isLocal && !isForThisMachine(request)) {
+    if (!isLocal.test(request)) {
+      return;
+    }
+    if (!isForThisMachine(request)) {
       throw HttpError.because(
           ErrorCode.FOREIGN_PAGE,
           "call it 127.0.0.1 or localhost; behind a proxy it needs http.trust_forwarded_for");
@@ -48,18 +47,20 @@ public final class ForeignPages {
   }
 
   private boolean admits(HttpServerRequest request, Endpoint endpoint) {
-    if (!isLocal) {
-      return true;
-    }
     String origin = request.getHeader(ORIGIN);
-    return isForThisMachine(request)
-        && (origin == null || cors.allows(origin) || isOwnSandbox(request, origin, endpoint));
+    return origin == null
+        || cors.allows(origin, request)
+        || isOwnSandbox(request, origin, endpoint);
   }
 
   /** Checks the Host header. A request without one is fine, because browsers always send it. */
   private static boolean isForThisMachine(HttpServerRequest request) {
     String host = request.getHeader(HttpHeaders.HOST);
-    return host == null || LocalMachine.isAuthority(host);
+    if (host != null) {
+      return LocalMachine.isAuthority(host);
+    }
+    // HTTP/2 has the host in a pseudo-header.
+    return request.authority() == null || LocalMachine.isHost(request.authority().host());
   }
 
   /** Checks the page code. Preflights cannot carry it, and static files do not need it. */

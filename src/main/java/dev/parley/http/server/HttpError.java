@@ -126,7 +126,7 @@ public final class HttpError extends RuntimeException {
   }
 
   /** The error as {@code application/problem+json} (RFC 9457). */
-  JsonWriter toJson() {
+  public JsonWriter toJson() {
     return open().end();
   }
 

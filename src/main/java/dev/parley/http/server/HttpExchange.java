@@ -24,6 +24,7 @@ public final class HttpExchange {
   public static final CharSequence NO_STORE = HttpHeaders.createOptimized("no-store");
 
   private final HttpServerRequest request;
+  private final RoutedRequest routed;
   private final ResponseWriter writer;
   private final HttpMetrics metrics;
   private final MissingStoreLog missingStore;
@@ -35,11 +36,24 @@ public final class HttpExchange {
   private boolean ended;
 
   public HttpExchange(
+      RoutedRequest routed,
+      ResponseWriter writer,
+      HttpMetrics metrics,
+      MissingStoreLog missingStore) {
+    this(routed.request(), routed, writer, metrics, missingStore);
+  }
+
+  /**
+   * @param routed null for a request that cannot be read, and so has no path
+   */
+  HttpExchange(
       HttpServerRequest request,
+      RoutedRequest routed,
       ResponseWriter writer,
       HttpMetrics metrics,
       MissingStoreLog missingStore) {
     this.request = request;
+    this.routed = routed;
     this.writer = writer;
     this.metrics = metrics;
     this.missingStore = missingStore;
@@ -51,6 +65,30 @@ public final class HttpExchange {
 
   public HttpServerResponse response() {
     return request.response();
+  }
+
+  RoutedRequest routed() {
+    return routed;
+  }
+
+  /** Whether the connection belongs to an application, so that the node must not change it. */
+  public boolean isMounted() {
+    return routed != null && routed.isMounted();
+  }
+
+  /** Runs an action when the response has ended, or the client has disconnected. */
+  public void onClose(Runnable action) {
+    routed.routing().addEndHandler(closed -> action.run());
+  }
+
+  /** Stops sending to a client that is too slow. Other requests of an HTTP/2 connection go on. */
+  public void abort() {
+    ResponseWriter.abort(request);
+  }
+
+  /** Whether the application has responded in the node's place, for instance after a timeout. */
+  public boolean isAnsweredByApplication() {
+    return !ended && isMounted() && response().headWritten();
   }
 
   /** Sets the endpoint under which the exchange is counted and logged. */
@@ -85,6 +123,10 @@ public final class HttpExchange {
 
   /** Runs a step, and responds with an error if it throws. */
   public void run(Runnable step) {
+    if (isAnsweredByApplication()) {
+      abandon();
+      return;
+    }
     try {
       step.run();
     } catch (HttpError error) {
@@ -102,6 +144,9 @@ public final class HttpExchange {
 
   /** Responds with an error whose JSON has additional fields. */
   void fail(HttpError error, JsonWriter problem) {
+    if (isAnsweredByApplication()) {
+      abandon();
+    }
     if (ended) {
       return;
     }
@@ -146,7 +191,9 @@ public final class HttpExchange {
    * @param content null for none
    */
   public void end(int status, Buffer content) {
-    if (!ended) {
+    if (isAnsweredByApplication()) {
+      abandon();
+    } else if (!ended) {
       settle(status);
       writer.write(request, status, content, memory);
     }
@@ -163,6 +210,10 @@ public final class HttpExchange {
   private void settle(int status) {
     ended = true;
     response().putHeader(RequestId.HEADER, id == null ? RequestId.of(request) : id);
+    if (isMounted() && !response().headers().contains(HttpHeaders.CONTENT_ENCODING)) {
+      // Stops the application's server from compressing: see Endpoint.mixesSecrets.
+      response().putHeader(HttpHeaders.CONTENT_ENCODING, HttpHeaders.IDENTITY);
+    }
     // Do this first, so that metrics and the slot are up to date when the client has the response.
     metrics.answered(endpoint, status, System.nanoTime() - startedNanos);
     if (onEnd != null) {
@@ -170,11 +221,17 @@ public final class HttpExchange {
     }
   }
 
-  /** Ends without a response: the client disconnected before its request was complete. */
+  /** Ends without a response: the client has disconnected, or the application has responded. */
   void abandon() {
+    if (ended) {
+      return;
+    }
     ended = true;
     if (memory != null) {
       memory.release();
+    }
+    if (onEnd != null) {
+      onEnd.run();
     }
   }
 }

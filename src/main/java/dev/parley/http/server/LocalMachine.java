@@ -1,16 +1,25 @@
 package dev.parley.http.server;
 
+import io.vertx.core.net.SocketAddress;
 import java.util.Set;
 
 /** The loopback host names and addresses. */
 public final class LocalMachine {
 
   private static final Set<String> NAMES = Set.of("127.0.0.1", "localhost", "[::1]", "::1");
+  private static final String IPV6 = "0:0:0:0:0:0:0:1";
 
   private LocalMachine() {}
 
   public static boolean isHost(String host) {
     return NAMES.contains(host);
+  }
+
+  /** Whether a connection was made to a loopback address, which other machines cannot reach. */
+  public static boolean isAddress(SocketAddress local) {
+    return local != null
+        && local.hostAddress() != null
+        && (isHost(local.hostAddress()) || IPV6.equals(local.hostAddress()));
   }
 
   /** Whether a Host header names this machine, whatever the port. */

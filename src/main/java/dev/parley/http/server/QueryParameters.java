@@ -10,6 +10,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Parses a query string. Refuses unknown and repeated parameters. */
 public final class QueryParameters {
@@ -18,6 +19,8 @@ public final class QueryParameters {
 
   private static final int DEFAULT_PAGE = 50;
   private static final long MAX_MS = Hlc.physicalMs(Long.MAX_VALUE);
+
+  private static final Pattern NAME = Pattern.compile("[a-z_]{1,16}");
 
   private final Map<String, String> values = new HashMap<>();
 
@@ -33,6 +36,21 @@ public final class QueryParameters {
         add(query.substring(at, end), known);
       }
       at = ampersand < 0 ? -1 : ampersand + 1;
+    }
+  }
+
+  /**
+   * Throws if a query has an invalid escape.
+   *
+   * @param query null for none
+   */
+  static void requireValidEscapes(String query) {
+    if (query == null || query.indexOf('%') < 0) {
+      return;
+    }
+    for (String pair : query.split("&")) {
+      String name = pair.substring(0, Math.max(0, pair.indexOf('=')));
+      Percent.decode(pair, true, NAME.matcher(name).matches() ? name : "query");
     }
   }
 

@@ -47,6 +47,7 @@ public final class RequestPipeline {
   private final InstantSource clock;
   private final int maxInFlight;
   private int inFlight;
+  private boolean stopped;
 
   /**
    * @param limits the share of this event loop
@@ -73,11 +74,23 @@ public final class RequestPipeline {
     this.maxInFlight = limits.inFlight();
     this.memory =
         new MemoryBudget(limits.memoryBytes(), maxInFlight, System::nanoTime, metrics.memory());
-    vertx.setPeriodic(MEMORY_TICK_MS, tick -> memory.tick());
+    vertx.setPeriodic(MEMORY_TICK_MS, this::tick);
     this.perIp = perIp;
     this.clientIp = clientIp;
     this.node = node;
     this.clock = clock;
+  }
+
+  /** Stops the timer, as soon as the last requests have ended. */
+  public void stop() {
+    stopped = true;
+  }
+
+  private void tick(long timer) {
+    memory.tick();
+    if (stopped && memory.used() == 0 && memory.waiting() == 0) {
+      context.owner().cancelTimer(timer);
+    }
   }
 
   /** The endpoints that are served here. */
@@ -86,27 +99,30 @@ public final class RequestPipeline {
   }
 
   public void handle(RoutedRequest routed) {
-    HttpServerRequest request = routed.request();
-    HttpServerResponse response = request.response();
+    HttpServerResponse response = routed.request().response();
+    if (response.headWritten()) {
+      // The application has responded while the request was waiting.
+      return;
+    }
     if (response.writeQueueFull()) {
       // The client sends requests without reading the responses.
-      pause(request);
+      pause(routed);
       response.drainHandler(
           drained -> {
             response.drainHandler(null);
-            resume(request);
+            resume(routed);
             handle(routed);
           });
       return;
     }
-    HttpExchange exchange = new HttpExchange(request, responses, metrics, missingStore);
+    HttpExchange exchange = new HttpExchange(routed, responses, metrics, missingStore);
     exchange.run(() -> admit(exchange, routed));
   }
 
   /** Answers what the HTTP decoder could not read, and closes the connection. */
   public void refuseInvalid(HttpServerRequest request) {
     request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
-    new HttpExchange(request, responses, metrics, missingStore)
+    new HttpExchange(request, null, responses, metrics, missingStore)
         .fail(HttpError.because(ErrorCode.ofInvalid(request), "the request cannot be read"));
     request.connection().close();
   }
@@ -123,6 +139,10 @@ public final class RequestPipeline {
     Object ip = clientIp.of(request);
     if (endpoint == null || !endpoint.isOperations()) {
       perIp.charge(ip, 1, "IP address", exchange.response());
+    }
+    if (routed.isMounted() && routed.prefix().equals(request.path())) {
+      addSlash(exchange);
+      return;
     }
     if (routed.error() != null) {
       throw routed.error();
@@ -148,6 +168,17 @@ public final class RequestPipeline {
           SHORT_RESPONSE_BYTES,
           () -> actions.get(endpoint).accept(call));
     }
+  }
+
+  /**
+   * Redirects {@code /chat} to {@code /chat/}, where the relative links of the page work. The
+   * location is relative too, since a proxy may have removed a further prefix.
+   */
+  private static void addSlash(HttpExchange exchange) {
+    HttpServerRequest request = exchange.request();
+    String last = request.path().substring(request.path().lastIndexOf('/'));
+    exchange.response().putHeader(HttpHeaders.LOCATION, "." + last + "/");
+    exchange.end(307, null);
   }
 
   private static void refuseMethod(HttpExchange exchange, String allow) {
@@ -214,8 +245,7 @@ public final class RequestPipeline {
       next.run();
       return;
     }
-    HttpServerRequest request = exchange.request();
-    pause(request);
+    pause(exchange.routed());
     exchange.memory(
         memory.queue(
             ip,
@@ -225,14 +255,14 @@ public final class RequestPipeline {
             // Run it in a new event loop turn: its response may free memory for many others.
             () -> context.runOnContext(turn -> granted(exchange, next)),
             () -> {
-              resume(request);
+              resume(exchange.routed());
               exchange.fail(
                   HttpError.because(ErrorCode.OVERLOADED, "no memory is free: try again"));
             }));
   }
 
   private static void granted(HttpExchange exchange, Runnable next) {
-    resume(exchange.request());
+    resume(exchange.routed());
     if (exchange.response().closed()) {
       exchange.abandon();
     } else {
@@ -240,14 +270,24 @@ public final class RequestPipeline {
     }
   }
 
-  private static void pause(HttpServerRequest request) {
-    request.pause();
-    ConnectionSettings.read(request.connection(), false);
+  private static void pause(RoutedRequest routed) {
+    HttpServerRequest request = routed.request();
+    if (!routed.isMounted()) {
+      request.pause();
+      ConnectionSettings.read(request.connection(), false);
+    } else if (!request.isEnded()) {
+      request.pause();
+    }
   }
 
-  private static void resume(HttpServerRequest request) {
-    ConnectionSettings.read(request.connection(), true);
-    request.resume();
+  private static void resume(RoutedRequest routed) {
+    HttpServerRequest request = routed.request();
+    if (!routed.isMounted()) {
+      ConnectionSettings.read(request.connection(), true);
+      request.resume();
+    } else if (!request.isEnded()) {
+      request.resume();
+    }
   }
 
   private void perform(HttpCall call) {

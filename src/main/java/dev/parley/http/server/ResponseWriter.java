@@ -44,6 +44,9 @@ public final class ResponseWriter {
 
   private static final int LINGER_BYTES = 1024 * 1024;
 
+  /** The error code of HTTP/2 for a stream that is no longer needed. */
+  private static final long CANCEL = 8;
+
   private final Vertx vertx;
   private final Cors cors;
   private final int drainBytes;
@@ -110,7 +113,7 @@ public final class ResponseWriter {
     } else {
       if (memory != null) {
         memory.resize(content.length());
-        memory.startTransfer(() -> Channels.abort(request.connection()));
+        memory.startTransfer(() -> abort(request));
       }
       if (content.length() > PIECE_BYTES) {
         response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(content.length()));
@@ -121,6 +124,15 @@ public final class ResponseWriter {
     }
     if (memory != null) {
       sent.onComplete(taken -> memory.release());
+    }
+  }
+
+  /** Drops a response with all that is unsent. With HTTP/1 that takes closing the connection. */
+  static void abort(HttpServerRequest request) {
+    if (BodyReader.isHttp1(request)) {
+      Channels.abort(request.connection());
+    } else {
+      request.response().reset(CANCEL);
     }
   }
 
@@ -154,7 +166,7 @@ public final class ResponseWriter {
 
   /** Whether the unread rest of the body is too long to drain just to keep the connection. */
   private boolean mustClose(HttpServerRequest request) {
-    if (request.isEnded()) {
+    if (request.isEnded() || !BodyReader.isHttp1(request)) {
       return false;
     }
     return request.headers().contains(HttpHeaders.TRANSFER_ENCODING)
