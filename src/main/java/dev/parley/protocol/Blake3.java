@@ -42,10 +42,10 @@ public final class Blake3 {
     return digest;
   }
 
-  /** Hashes data incrementally. A copy continues independently. */
+  /** Hashes data incrementally. */
   public static final class Hasher {
 
-    private byte[] chunk = new byte[CHUNK];
+    private final byte[] chunk = new byte[CHUNK];
     private int filled;
     private long chunks;
 
@@ -93,16 +93,6 @@ public final class Blake3 {
         value = parent(waiting[i], value, i == 0 ? ROOT : 0);
       }
       return bytes(value);
-    }
-
-    public Hasher copy() {
-      Hasher copy = new Hasher();
-      copy.chunk = chunk.clone();
-      copy.filled = filled;
-      copy.chunks = chunks;
-      copy.waiting = waiting.clone();
-      copy.depth = depth;
-      return copy;
     }
   }
 

@@ -32,16 +32,6 @@ public final class Hlc {
     return (int) (hlc & MAX_LOGICAL);
   }
 
-  /** The UTC day of a timestamp, as days since 1970. */
-  public static int day(long hlc) {
-    return (int) (physicalMs(hlc) / DAY_MS);
-  }
-
-  /** The first timestamp of a day. */
-  public static long startOf(int day) {
-    return of(day * DAY_MS, 0);
-  }
-
   /** Reads the decimal string that JSON uses, since a JSON number would lose bits. */
   public static long parse(String text, String field) {
     if (text.isEmpty() || text.length() > 19 || !text.chars().allMatch(c -> c >= '0' && c <= '9')) {

@@ -63,7 +63,7 @@ class Blake3Test {
   }
 
   @Test
-  void incremental_hashing_equals_one_shot_hashing_and_copies_are_independent() {
+  void incremental_hashing_equals_one_shot_hashing() {
     Random random = new Random(4);
     byte[] input = new byte[70_000];
     random.nextBytes(input);
@@ -77,11 +77,9 @@ class Blake3Test {
         hasher.update(input, at, count);
         at += count;
       }
-      Blake3.Hasher copy = hasher.copy();
-      hasher.update(input, 0, 3_000);
-      assertThat(copy.digest()).isEqualTo(Blake3.hash(input, 0, split));
-      copy.update(input, split, length - split);
-      assertThat(copy.digest()).isEqualTo(Blake3.hash(input, 0, length));
+      assertThat(hasher.digest()).isEqualTo(Blake3.hash(input, 0, split));
+      hasher.update(input, split, length - split);
+      assertThat(hasher.digest()).isEqualTo(Blake3.hash(input, 0, length));
     }
   }
 

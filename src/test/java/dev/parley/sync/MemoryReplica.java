@@ -104,11 +104,6 @@ final class MemoryReplica implements Replica {
     return entries.get(domain).values().stream().map(entry -> Bytes.of(entry.encoded())).toList();
   }
 
-  /** When the oldest record was stamped. */
-  long oldestMs(Domain domain) {
-    return Hlc.physicalMs(entries.get(domain).firstEntry().getValue().hlc());
-  }
-
   int size(Domain domain) {
     return entries.get(domain).size();
   }
