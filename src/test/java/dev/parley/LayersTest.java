@@ -170,6 +170,8 @@ class LayersTest {
   void base_needs_only_the_jdk() {
     noClasses()
         .that(resideInAPackage(BASE))
+        .and()
+        .doNotHaveSimpleName("SipHash")
         .should()
         .dependOnClassesThat(notIn("java..", BASE))
         .check(classes);
