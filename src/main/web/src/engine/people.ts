@@ -6,7 +6,7 @@ import { Malformed, unbase64 } from './bytes';
 import { Cache } from './cache';
 import { type Identity, keyOf, nameOf, parseIdentity } from './identity';
 import { distinctTails, skeleton } from './names';
-import { isNewerIdentity } from './records';
+import { identityDigest, isNewerIdentity } from './records';
 import { keepValid } from './pace';
 import type { Session } from './session';
 import type { Person as Known } from './store/documents';
@@ -117,10 +117,12 @@ export class People {
   /** Returns whether all identities were valid. */
   private async fetchBatch(addresses: readonly Address[]): Promise<boolean> {
     const { person } = this.session.store.tables;
-    const asked = addresses.map(address => ({ address, ts: person.at(address).peek()?.ts }));
+    const asked = addresses.map(address => person.at(address).peek() ?? { ...UNKNOWN, address });
     const body = {
       addresses: asked.filter(({ ts }) => !ts).map(({ address }) => address),
-      known: asked.filter(({ ts }) => ts),
+      known: asked
+        .filter(({ ts }) => ts)
+        .map(one => ({ address: one.address, ts: one.ts, digest: identityDigest(one) })),
     };
     const { identities: all } = await this.session.api.post<{ identities: WireIdentity[] }>('/identities', body);
     if (!all.every(({ address }) => addresses.includes(address))) throw new Malformed('the identity of somebody else');

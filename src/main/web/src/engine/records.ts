@@ -106,13 +106,13 @@ interface IdentityVersion {
   readonly blob: string;
 }
 
-const digestOf = ({ blob }: IdentityVersion): string => hex(blake3(identityContent(unbase64(blob))));
+export const identityDigest = ({ blob }: IdentityVersion): string => hex(blake3(identityContent(unbase64(blob))));
 
 /**
  * Whether an identity replaces another one of the same user. Nodes use the same order: the highest (ts, digest) wins.
  */
 export const isNewerIdentity = (one: IdentityVersion, other: IdentityVersion): boolean =>
-  one.ts === other.ts ? digestOf(one) > digestOf(other) : one.ts > other.ts;
+  one.ts === other.ts ? identityDigest(one) > identityDigest(other) : one.ts > other.ts;
 
 /** The seven lines that a user signs. */
 export function signingString(signed: Signable, user: Address, ts: number, node: string): string {

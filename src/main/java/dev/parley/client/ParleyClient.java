@@ -265,17 +265,17 @@ public final class ParleyClient {
   /**
    * The same, but the node may leave out the identities that the caller has.
    *
-   * @param knownTs the signed times of those identities
+   * @param versions the versions of those identities
    */
   public Future<Map<Address, Identity>> identities(
-      Collection<Address> users, Map<Address, Long> knownTs) {
+      Collection<Address> users, Map<Address, Identity.Version> versions) {
     List<Address> all = List.copyOf(new TreeSet<>(users));
     Map<Address, Identity> found = new TreeMap<>();
     Future<?> done = Future.succeededFuture();
     for (int from = 0; from < all.size(); from += IDENTITIES_PER_REQUEST) {
       List<Address> some = all.subList(from, Math.min(all.size(), from + IDENTITIES_PER_REQUEST));
       done =
-          done.compose(before -> identityBatch(some, knownTs))
+          done.compose(before -> identityBatch(some, versions))
               .map(
                   batch -> {
                     batch.forEach(identity -> found.put(identity.author(), identity));
@@ -285,15 +285,21 @@ public final class ParleyClient {
     return done.map(found);
   }
 
-  private Future<List<Identity>> identityBatch(List<Address> users, Map<Address, Long> knownTs) {
+  private Future<List<Identity>> identityBatch(
+      List<Address> users, Map<Address, Identity.Version> versions) {
     if (users.size() == 1) {
       return identity(users.get(0)).map(one -> one.stream().toList());
     }
     JsonArray addresses = new JsonArray();
     JsonArray known = new JsonArray();
     for (Address user : users) {
-      if (knownTs.containsKey(user)) {
-        known.add(new JsonObject().put("address", user.toString()).put("ts", knownTs.get(user)));
+      Identity.Version version = versions.get(user);
+      if (version != null) {
+        known.add(
+            new JsonObject()
+                .put("address", user.toString())
+                .put("ts", version.ts())
+                .put("digest", version.digest().toHex()));
       } else {
         addresses.add(user.toString());
       }

@@ -6,6 +6,23 @@ import java.nio.ByteBuffer;
 /** A user's public profile: a small opaque blob. The newest version replaces older ones. */
 public record Identity(Bytes blob, Signed signed, Hash digest, Hash key) implements SignedRecord {
 
+  /**
+   * What orders the identities of one user: the highest (ts, digest) is the newest. The hlc has no
+   * part in it: it is not signed, so anybody could raise that of an old identity.
+   */
+  public record Version(long ts, Hash digest) implements Comparable<Version> {
+
+    public static Version of(Bytes blob, long ts) {
+      return new Version(ts, digestOf(blob));
+    }
+
+    @Override
+    public int compareTo(Version other) {
+      int byTime = Long.compare(ts, other.ts);
+      return byTime != 0 ? byTime : digest.compareTo(other.digest);
+    }
+  }
+
   /** Checks the blob and derives digest and key. */
   public static Identity of(Bytes blob, Signed signed) {
     if (blob.length() > Limits.BLOB_BYTES) {
@@ -20,18 +37,13 @@ public record Identity(Bytes blob, Signed signed, Hash digest, Hash key) impleme
     return Hash.of(Blake3.hash(content.array()));
   }
 
-  /**
-   * Compares with another identity of the same user by (ts, digest); positive if this one is newer.
-   * The hlc has no part in it: it is not signed, so anybody could raise that of an old identity.
-   */
-  public int compareVersion(Bytes otherBlob, long otherTs) {
-    int byTime = Long.compare(signed.originTs(), otherTs);
-    return byTime != 0 ? byTime : digest.compareTo(digestOf(otherBlob));
+  public Version version() {
+    return new Version(signed.originTs(), digest);
   }
 
-  /** The same for a whole record. */
+  /** Compares with another identity of the same user; positive if this one is newer. */
   public int compareVersion(Identity other) {
-    return compareVersion(other.blob, other.signed.originTs());
+    return version().compareTo(other.version());
   }
 
   @Override

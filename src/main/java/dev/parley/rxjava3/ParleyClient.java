@@ -175,8 +175,8 @@ public final class ParleyClient {
 
   /** The same, but the node may leave out those whose signed times the caller knows. */
   public Single<Map<Address, Identity>> identities(
-      Collection<Address> users, Map<Address, Long> knownTs) {
-    return single(() -> delegate.identities(users, knownTs));
+      Collection<Address> users, Map<Address, Identity.Version> versions) {
+    return single(() -> delegate.identities(users, versions));
   }
 
   /** The events that concern the user, from the subscription on. Disposing disconnects. */

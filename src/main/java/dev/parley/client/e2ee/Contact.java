@@ -40,6 +40,10 @@ record Contact(
     return hasKey ? IdentityBlob.parse(blob) : Optional.empty();
   }
 
+  Identity.Version version() {
+    return Identity.Version.of(blob, ts);
+  }
+
   /** Whether the user's own identity was checked recently enough. */
   boolean isFresh(long nowMs) {
     return Math.abs(nowMs - checkedMs) < FRESH_MS;
@@ -60,11 +64,12 @@ record Contact(
 
   /** Whether the cached identity is newer than this one, and not from a clock that was wrong. */
   boolean replaces(Identity identity, long nowMs) {
-    return identity.compareVersion(blob, ts) < 0 && ts <= nowMs + AHEAD_MS;
+    return identity.version().compareTo(version()) < 0 && ts <= nowMs + AHEAD_MS;
   }
 
   Contact learn(Identity identity, long nowMs) {
-    boolean counts = identity.compareVersion(blob, ts) > 0 && !isFromTheFuture(identity, nowMs);
+    boolean counts =
+        identity.version().compareTo(version()) > 0 && !isFromTheFuture(identity, nowMs);
     return counts ? learn(identity.blob(), identity.signed().originTs()) : this;
   }
 

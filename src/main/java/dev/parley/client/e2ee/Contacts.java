@@ -108,15 +108,15 @@ final class Contacts {
   /** Fetches the identities of these users, even if they are cached. */
   Future<DeviceState> fetch(List<Address> users) {
     return client
-        .compute(() -> knownTs(device.state(), users))
+        .compute(() -> versions(device.state(), users))
         .compose(known -> client.identities(users, known))
         .compose(found -> client.compute(() -> device.update(state -> learn(state, users, found))));
   }
 
-  private static Map<Address, Long> knownTs(DeviceState state, List<Address> users) {
-    Map<Address, Long> known = new TreeMap<>();
-    users.forEach(user -> known.put(user, state.contact(user).ts()));
-    known.values().removeIf(ts -> ts == 0);
+  private static Map<Address, Identity.Version> versions(DeviceState state, List<Address> users) {
+    Map<Address, Identity.Version> known = new TreeMap<>();
+    users.forEach(user -> known.put(user, state.contact(user).version()));
+    known.values().removeIf(version -> version.ts() == 0);
     return known;
   }
 

@@ -5,6 +5,7 @@ import dev.parley.http.server.JsonReader;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
+import dev.parley.protocol.Identity.Version;
 import dev.parley.protocol.Ids;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,50 +14,55 @@ import java.util.Map;
 /**
  * The body of a request for several identities.
  *
- * @param knownTs for each user, the signed time of the identity that the client has; -1 for none
+ * @param versions for each user, the version of the identity that the client has; null for none
  */
-record IdentitiesBody(Map<Address, Long> knownTs) {
+record IdentitiesBody(Map<Address, Version> versions) {
 
   /** Enough for all readers of an encrypted group. */
   static final int MAX_USERS = 256;
 
   static IdentitiesBody read(byte[] body) {
-    Map<Address, Long> knownTs = new LinkedHashMap<>();
+    Map<Address, Version> versions = new LinkedHashMap<>();
     List<Address> addresses = null;
     try (JsonReader in = JsonReader.open(body)) {
       for (String field = in.nextField(); field != null; field = in.nextField()) {
         switch (field) {
           case "addresses" -> addresses = in.strings(MAX_USERS, Address::parse);
-          case "known" -> in.objects(MAX_USERS, () -> readKnown(in, knownTs));
+          case "known" -> in.objects(MAX_USERS, () -> readKnown(in, versions));
           default -> throw in.unknown();
         }
       }
-      in.required(addresses, "addresses").forEach(user -> knownTs.put(user, -1L));
+      in.required(addresses, "addresses").forEach(user -> versions.put(user, null));
     }
-    if (knownTs.size() > MAX_USERS) {
+    if (versions.size() > MAX_USERS) {
       throw HttpError.invalid("known", "and addresses must name at most " + MAX_USERS + " users");
     }
-    return new IdentitiesBody(knownTs);
+    return new IdentitiesBody(versions);
   }
 
-  private static void readKnown(JsonReader in, Map<Address, Long> knownTs) {
+  private static void readKnown(JsonReader in, Map<Address, Version> versions) {
     Address address = null;
     Long ts = null;
+    Hash digest = null;
     for (String field = in.nextField(); field != null; field = in.nextField()) {
       switch (field) {
         case "address" -> address = in.parsed(Address::parse);
         case "ts" -> ts = in.number(0, Long.MAX_VALUE);
+        case "digest" -> digest = in.parsed(Hash::parse);
         default -> throw in.unknown();
       }
     }
-    knownTs.put(in.required(address, "address"), in.required(ts, "ts"));
+    versions.put(
+        in.required(address, "address"),
+        new Version(in.required(ts, "ts"), in.required(digest, "digest")));
   }
 
   List<Hash> keys() {
-    return knownTs.keySet().stream().map(Ids::identity).toList();
+    return versions.keySet().stream().map(Ids::identity).toList();
   }
 
   boolean isNew(Identity identity) {
-    return identity.signed().originTs() > knownTs.get(identity.author());
+    Version version = versions.get(identity.author());
+    return version == null || identity.version().compareTo(version) > 0;
   }
 }

@@ -8,6 +8,7 @@ import dev.parley.http.TestUser;
 import dev.parley.http.TestUser.Reply;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Identity;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.SigningString;
@@ -385,6 +386,26 @@ class MessagesApiTest {
         .containsExactlyInAnyOrder(
             bob.get("/identity/" + alice.address()).json(),
             bob.get("/identity/" + bob.address()).json());
+  }
+
+  @Test
+  void an_identity_is_returned_only_if_its_time_and_digest_are_higher_than_the_known_ones() {
+    alice.publish("one".getBytes());
+    long ts = bob.get("/identity/" + alice.address()).json().getLong("ts");
+    String digest = Identity.Version.of(Bytes.of("one".getBytes()), ts).digest().toHex();
+
+    assertThat(newerThan(ts, digest)).isEmpty();
+    assertThat(newerThan(ts, "00".repeat(32))).hasSize(1);
+    assertThat(newerThan(ts, "ff".repeat(32))).isEmpty();
+    assertThat(newerThan(ts - 1, "ff".repeat(32))).hasSize(1);
+    assertThat(newerThan(ts + 1, "00".repeat(32))).isEmpty();
+  }
+
+  private JsonArray newerThan(long ts, String digest) {
+    JsonObject known =
+        JsonObject.of("address", alice.address().toString(), "ts", ts, "digest", digest);
+    JsonObject body = JsonObject.of("addresses", JsonArray.of(), "known", JsonArray.of(known));
+    return bob.signed("POST", "/identities", body.encode()).json().getJsonArray("identities");
   }
 
   @Test
