@@ -1,0 +1,102 @@
+package dev.parley.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.node.PeerNetwork.Peer;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Ids;
+import dev.parley.protocol.SignedRecord;
+import dev.parley.store.Store;
+import dev.parley.store.Verifier;
+import dev.parley.store.db.StoreOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What must hold for every kind of record, also for one that is added later. */
+class EveryDomainTest {
+
+  private static final int DOMAINS = Domain.values().length;
+
+  @TempDir Path directory;
+
+  private static SignedRecord sample(Domain domain, Peer node) {
+    Author alice = node.author(1);
+    Author bob = node.author(2);
+    long now = node.nowMs();
+    return switch (domain) {
+      case MESSAGES -> alice.message(bob.address(), "hello", now);
+      case MEMBERS -> alice.create("crew", now);
+      case IDENTITY -> alice.identity("Alice", now);
+      case READS -> alice.read(Ids.dmChat(alice.address(), bob.address()), Hlc.of(now, 0), now);
+    };
+  }
+
+  @Test
+  void every_kind_is_gossiped_synced_repaired_and_verified() {
+    long nowMs;
+    try (PeerNetwork network = new PeerNetwork(directory, 1)) {
+      Peer origin = network.start();
+      Peer neighbour = network.start();
+      Peer latecomer = network.start();
+      network.connect(origin.host(), neighbour.host());
+      network.run(5_000);
+
+      Stream.of(Domain.values()).forEach(domain -> origin.write(sample(domain, origin)));
+      // Sync leaves records of the last ten seconds to gossip.
+      network.run(1_000);
+      assertSameRecords(neighbour, origin);
+
+      network.run(60_000);
+      network.connect(latecomer.host(), neighbour.host());
+      network.run(5_000);
+      assertSameRecords(latecomer, origin);
+      nowMs = network.nowMs();
+    }
+
+    StoreOptions options = StoreOptions.at(directory.resolve("node-0"));
+    assertThat(Store.repair(options, true, line -> {})).isTrue();
+    List<String> problems = new ArrayList<>();
+    Verifier.Summary summary =
+        Verifier.verify(options, record -> true, (place, problem) -> problems.add(problem));
+    assertThat(problems).isEmpty();
+    assertThat(summary.records()).isEqualTo(DOMAINS);
+    try (Store store = Store.open(options, () -> Instant.ofEpochMilli(nowMs))) {
+      assertThat(store.reads().stats().records()).isEqualTo(Collections.nCopies(DOMAINS, 1L));
+    }
+  }
+
+  /** The compiler does not see these files. */
+  @ParameterizedTest
+  @EnumSource(Domain.class)
+  void the_operator_page_has_a_name_for_every_kind(Domain domain) throws IOException {
+    assertThat(Files.readString(Path.of("src/main/web/src/texts/operator.en.json")))
+        .contains("\"domain." + domain.kind() + "\"");
+  }
+
+  @Test
+  void the_description_of_the_api_lists_every_kind() throws IOException {
+    String kinds =
+        Stream.of(Domain.values())
+            .map(domain -> '"' + domain.kind() + '"')
+            .collect(Collectors.joining(", ", "[", "]"));
+    assertThat(Files.readString(Path.of("src/main/resources/openapi.json"))).contains(kinds);
+  }
+
+  private static void assertSameRecords(Peer node, Peer origin) {
+    for (Domain domain : Domain.values()) {
+      assertThat(node.export(domain)).as(domain.kind()).hasSize(1).isEqualTo(origin.export(domain));
+    }
+  }
+}
