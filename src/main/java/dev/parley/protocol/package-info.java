@@ -5,7 +5,7 @@
  * <p>Glossary:
  *
  * <ul>
- *   <li><b>record</b>: something that a user signed and all nodes store; one of four kinds
+ *   <li><b>record</b>: something that a user signed and all nodes store; there are several kinds
  *   <li><b>domain</b>: all records of one kind: messages, membership ops, identities, read marks
  *   <li><b>chat</b>: a dialog of two users, a group, or a channel, in which only admins write
  *   <li><b>op</b>: a signed change of a group: create, add, remove, or set the title

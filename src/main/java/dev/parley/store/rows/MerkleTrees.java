@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.LongConsumer;
 import org.rocksdb.RocksIterator;
 
-/** The Merkle trees of the four domains, in memory. */
+/** The Merkle trees of all domains, in memory. */
 public final class MerkleTrees {
 
   private final Map<Domain, MerkleTree> trees = new EnumMap<>(Domain.class);
