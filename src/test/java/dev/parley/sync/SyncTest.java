@@ -131,7 +131,7 @@ class SyncTest {
     network.run(MINUTE);
     assertThat(first.peers().sync().isCatchingUp()).isFalse();
     assertThat(first.peers().sync().domainsOf(second.host().peerId()))
-        .hasSize(4)
+        .hasSize(Domain.values().length)
         .allMatch(domain -> domain.equalAt() > 0);
   }
 

@@ -18,7 +18,11 @@ final class NetworkView {
 
   private static final int WIDTH = 79;
   private static final String INDENT = "      ";
-  private static final List<String> DOMAINS = Stream.of(Domain.values()).map(Domain::kind).toList();
+
+  /** The kinds whose columns fit. Any kind that differs also gets a line of its own. */
+  private static final List<String> DOMAINS =
+      Stream.of(Domain.values()).limit(4).map(Domain::kind).toList();
+
   private static final String ROW = "%-7s%-14s%7s%8s%s";
 
   private final JsonObject node;
