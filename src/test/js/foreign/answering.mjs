@@ -54,7 +54,7 @@ class Answers {
         throw new cbor.Malformed('no request is called that')
       }
       if ('domain' in fields && KINDS[fields.domain] === undefined) {
-        throw new cbor.Malformed('no domain has this number')
+        throw new Refusal('unknown_domain', 'no domain has this number')
       }
       if (fields.domain === MESSAGES) {
         this.asked[name] = (this.asked[name] ?? 0) + 1

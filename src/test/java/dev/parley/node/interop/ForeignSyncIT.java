@@ -271,7 +271,7 @@ class ForeignSyncIT {
               "malformed",
               "malformed",
               "order",
-              "malformed",
+              "unknown_domain",
               "malformed",
               "Roots");
     }
