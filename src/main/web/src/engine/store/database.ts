@@ -188,9 +188,10 @@ export class Database {
     );
   }
 
-  async message(id: string): Promise<Message | undefined> {
+  /** A message of a chat. That of another chat is not found, since a reply can name any id. */
+  async message(chat: number, id: string): Promise<Message | undefined> {
     const stored = await this.db.getFromIndex('messages', 'tag', this.tag('message', id));
-    return stored && (this.vault.open(stored.data) as Message);
+    return stored?.chat === chat ? (this.vault.open(stored.data) as Message) : undefined;
   }
 
   /** A file by its SHA-256 in hex. */

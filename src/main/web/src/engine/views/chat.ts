@@ -224,7 +224,7 @@ export class ChatView implements Chat {
   }
 
   private async fetchQuote(id: MessageId): Promise<void> {
-    const message = await this.parts.session.store.db.message(id);
+    const message = await this.parts.session.store.db.message(this.chats.numberOf(this.id)!, id);
     if (message) this.quotes.value = new Map(this.quotes.peek()).set(id, message);
   }
 

@@ -15,7 +15,8 @@ type ContentFields = Pick<Stored, 'type' | 'text' | 'closed'> & {
 
 export function contentOf({ type, text, control, closed, file }: ContentFields, replyTo?: Quote): Content {
   if (closed) return { type: 'closed', reason: closed };
-  if (type === MOVED && control && unbase64(control).length === 32) return { type: 'moved', to: hex(unbase64(control)) };
+  if (type === MOVED && control && unbase64(control).length === 32)
+    return { type: 'moved', to: hex(unbase64(control)) };
   if (type === ASKS_FOR_KEYS || type === GIVES_KEYS)
     return { type: 'keys', change: type === GIVES_KEYS ? 'gave' : 'asked' };
   const brings = file ?? (control ? attachmentIn(control) : undefined);

@@ -76,7 +76,7 @@ export class Window {
 
   async show(id: MessageId): Promise<void> {
     if (this.shown.peek().some(message => message.id === id || message.local === id)) return;
-    const message = await this.session.store.db.message(id);
+    const message = await this.session.store.db.message(this.number, id);
     if (!message) return;
     const place = orderAfter(message.hlc);
     const before = await this.session.store.db.messagesBefore(this.number, place, STEP);
