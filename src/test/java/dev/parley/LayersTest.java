@@ -10,11 +10,17 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.history.HistoryClient;
+import dev.parley.client.history.LocalHistory;
+import dev.parley.protocol.Message;
 import java.nio.file.Path;
 import java.security.Security;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -142,6 +148,31 @@ class LayersTest {
         .doNotHaveSimpleName("RootCommand")
         .should()
         .dependOnClassesThat(resideInAPackage(inside("demos")))
+        .check(classes);
+  }
+
+  /** Else a command could show what blocking hides, or read a message by rules of its own. */
+  @Test
+  void the_command_line_reads_messages_only_through_the_chat_client() {
+    Map<Class<?>, Set<String>> decided =
+        Map.of(
+            ParleyClient.class, Set.of("events", "conversations", "send"),
+            EncryptedClient.class, Set.of("messages", "conversations", "open", "note", "file"),
+            HistoryClient.class, Set.of("of"),
+            LocalHistory.class, Set.of("messages", "conversations", "search", "add"),
+            Message.class, Set.of("type", "text", "control"));
+    noClasses()
+        .that(resideInAnyPackage(inside("cli.chat"), inside("shell")))
+        .should()
+        .accessTargetWhere(
+            DescribedPredicate.describe(
+                "the chat client decides",
+                access ->
+                    decided.entrySet().stream()
+                        .anyMatch(
+                            methods ->
+                                access.getTargetOwner().isEquivalentTo(methods.getKey())
+                                    && methods.getValue().contains(access.getName()))))
         .check(classes);
   }
 

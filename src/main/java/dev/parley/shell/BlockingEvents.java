@@ -1,6 +1,6 @@
 package dev.parley.shell;
 
-import dev.parley.client.LiveEvent;
+import dev.parley.client.chat.ChatEvent;
 import io.vertx.core.streams.ReadStream;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -8,20 +8,20 @@ import java.util.concurrent.LinkedBlockingQueue;
 /** Live events for a thread that waits for each of them. */
 public final class BlockingEvents implements AutoCloseable {
 
-  private final ReadStream<LiveEvent> stream;
+  private final ReadStream<ChatEvent> stream;
 
   /** At most one event, or the failure that ended the stream. */
   private final BlockingQueue<Object> next = new LinkedBlockingQueue<>();
 
-  BlockingEvents(ReadStream<LiveEvent> stream) {
+  BlockingEvents(ReadStream<ChatEvent> stream) {
     this.stream = stream.pause().exceptionHandler(next::add).handler(next::add);
   }
 
   /** Waits for the next event. */
-  public LiveEvent next() throws InterruptedException {
+  public ChatEvent next() throws InterruptedException {
     stream.fetch(1);
     Object taken = next.take();
-    if (taken instanceof LiveEvent event) {
+    if (taken instanceof ChatEvent event) {
       return event;
     }
     throw taken instanceof RuntimeException failure ? failure : new Failure(taken.toString());

@@ -1,66 +1,61 @@
 package dev.parley.cli.chat;
 
-import dev.parley.base.BoundedMap;
 import dev.parley.client.Content;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.GroupChange;
 import dev.parley.client.LiveEvent.Interrupted;
-import dev.parley.client.LiveEvent.NewMessage;
 import dev.parley.client.LiveEvent.Ready;
 import dev.parley.client.LiveEvent.Rejected;
 import dev.parley.client.LiveEvent.Resync;
 import dev.parley.client.MessagePage;
 import dev.parley.client.Recipient;
-import dev.parley.client.e2ee.Protection;
-import dev.parley.client.e2ee.ReadMessage;
-import dev.parley.protocol.Hash;
+import dev.parley.client.chat.ChatEvent;
+import dev.parley.client.chat.ChatMessage;
+import dev.parley.protocol.Address;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.BlockingEvents;
 import dev.parley.shell.Printable;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Shows what arrives during an interactive chat. */
 final class ChatArrivals {
 
-  private static final int MAX_TITLES = 1_024;
-  private static final int MAX_WAITING = 16;
-  private static final Protection WAITING = new Protection.Unreadable(Protection.Reason.WAITING);
-
   private final BlockingClient link;
   private final ChatFormat format;
   private final Supplier<Recipient> current;
   private final Consumer<String> screen;
-  private final List<NewMessage> waiting = new ArrayList<>();
-  private final Map<Hash, String> titles = new BoundedMap<>(MAX_TITLES);
+
+  private final Consumer<ChatMessage> shown;
 
   /**
    * @param current the chat whose messages count as read, null for none
+   * @param shown gets each message that is shown
    */
   ChatArrivals(
       BlockingClient link,
       ChatFormat format,
       Supplier<Recipient> current,
-      Consumer<String> screen) {
+      Consumer<String> screen,
+      Consumer<ChatMessage> shown) {
     this.link = link;
     this.format = format;
     this.current = current;
     this.screen = screen;
+    this.shown = shown;
   }
 
   /** Shows events until the thread is interrupted. */
   void show(BlockingEvents events) {
     try {
       while (true) {
-        LiveEvent event = events.next();
+        ChatEvent event = events.next();
         try {
-          link.await(link.encrypted().note(event));
+
           show(event);
         } catch (RuntimeException e) {
-          screen.accept("!! " + Printable.of(String.valueOf(e.getMessage())));
+          showError(e);
         }
       }
     } catch (InterruptedException e) {
@@ -68,13 +63,25 @@ final class ChatArrivals {
     }
   }
 
+  private void showError(Throwable failure) {
+    screen.accept("!! " + Printable.of(String.valueOf(failure.getMessage())));
+  }
+
+  private void show(ChatEvent event) {
+    if (event instanceof ChatEvent.Received it) {
+      show(it.message());
+    } else if (event instanceof ChatEvent.Decrypted it) {
+      show(it.message());
+    } else if (event instanceof ChatEvent.Failed it) {
+      showError(it.cause());
+    } else if (event instanceof ChatEvent.Other it) {
+      show(it.event());
+    }
+  }
+
   private void show(LiveEvent event) {
-    if (event instanceof NewMessage arrived) {
-      if (!arrived.own()) {
-        show(arrived);
-      }
-    } else if (event instanceof GroupChange change) {
-      titles.remove(change.op().chat());
+    if (event instanceof GroupChange change) {
+      show(change);
     } else if (event instanceof Rejected rejected) {
       screen.accept(
           ChatFormat.rejected(new MessagePage.Rejected(rejected.type(), rejected.reason())));
@@ -87,49 +94,36 @@ final class ChatArrivals {
     }
   }
 
-  private void show(NewMessage arrived) {
-    link.open(arrived).filter(read -> !read.isSilent()).ifPresent(read -> show(arrived, read));
-    showWaiting(arrived);
-    if (arrived.chat().equals(current.get())) {
-      link.await(link.client().markRead(arrived.chat(), arrived.message().hlc()));
+  private void show(GroupChange change) {
+    Address self = link.chat().address();
+    if (change.standing() == null && change.op().target().equals(self)) {
+      screen.accept("-- You are no longer in the group " + change.op().chat());
+    } else if (!change.op().author().equals(self)) {
+      Recipient group = new Recipient.Group(change.op().chat());
+      link.await(link.chat().update(change))
+          .ifPresent(update -> screen.accept("-- " + title(group) + format.update(update)));
     }
   }
 
-  /** Retries the author's waiting messages, since this message may contain their key. */
-  private void showWaiting(NewMessage arrived) {
-    for (NewMessage earlier : List.copyOf(waiting)) {
-      boolean mayHaveKey =
-          earlier != arrived && earlier.message().author().equals(arrived.message().author());
-      if (mayHaveKey && waiting.remove(earlier)) {
-        link.open(earlier).ifPresent(read -> showOrWait(earlier, read));
-      }
+  private void show(ChatMessage message) {
+    if (message.own()) {
+      return;
     }
-  }
-
-  private void showOrWait(NewMessage earlier, ReadMessage read) {
-    if (read.protection().equals(WAITING)) {
-      waiting.add(earlier);
-    } else {
-      show(earlier, read);
-    }
-  }
-
-  private void show(NewMessage arrived, ReadMessage read) {
-    if (read.protection().equals(WAITING) && waiting.size() < MAX_WAITING) {
-      waiting.add(arrived);
-    }
-    screen.accept(title(arrived.chat()) + format.timed(read));
-    if (read.content() instanceof Content.Moved moved) {
+    List<String> lines = format.timed(message, title(message.chat()));
+    shown.accept(message);
+    // One call, so that nothing comes between a quote and its reply.
+    screen.accept(String.join("\n", lines));
+    if (message.content() instanceof Content.Moved moved) {
       screen.accept("Do you want to follow? Then type /to " + moved.chat());
+    }
+    if (message.chat().equals(current.get())) {
+      link.await(link.chat().markRead(message.chat(), message.hlc()));
     }
   }
 
   private String title(Recipient chat) {
-    if (!(chat instanceof Recipient.Group group)) {
-      return "";
-    }
-    String title =
-        titles.computeIfAbsent(group.chat(), id -> link.await(link.encrypted().title(id)));
-    return "[" + Printable.of(title) + "] ";
+    return chat instanceof Recipient.Group group
+        ? "[" + Printable.of(link.await(link.encrypted().title(group.chat()))) + "] "
+        : "";
   }
 }

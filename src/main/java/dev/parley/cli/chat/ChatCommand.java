@@ -4,15 +4,13 @@ import dev.parley.cli.key.UserKeyFile;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.history.Answer;
-import dev.parley.client.history.LocalHistory;
 import dev.parley.crypto.SigningKey;
-import dev.parley.node.FailureText;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
 import dev.parley.shell.Failure;
-import dev.parley.shell.Printable;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -48,6 +46,8 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     subcommand("save", () -> new SaveCommand(this));
     subcommand("search", () -> new SearchCommand(this));
     subcommand("forget", () -> new ForgetCommand(this));
+    subcommand("block", () -> new BlockCommand(this));
+    subcommand("unblock", () -> new UnblockCommand(this));
     subcommand("group", () -> new GroupCommand(this));
     subcommand("name", () -> new NameCommand(this));
     subcommand("keys", () -> new ChatKeysCommand(this));
@@ -56,51 +56,49 @@ public final class ChatCommand extends Command implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException, IOException {
-    return interactive.run(options(), keyFile);
+    return interactive.run(options(), storageWithHistory());
   }
 
   /** Prints a warning if the answer comes from the local history only, or could not be saved. */
   void explain(Answer<?> answer) {
-    if (answer.failure() != null) {
-      String reason = Printable.of(FailureText.of(answer.failure()));
-      err()
-          .println(
-              answer.isLocal()
-                  ? reason + " This is what you have read before."
-                  : "Not kept for later: " + reason);
-    }
+    ChatFormat.warning(answer).ifPresent(err()::println);
   }
 
   /** Connects as the key file's user. */
   BlockingClient open() {
-    ClientOptions options = options();
-    return BlockingClient.blocking(
-        options, keyFile.deviceStore(options.key()), keyFile.groups(options.key()));
+    return BlockingClient.blocking(options(), storage());
+  }
+
+  /** The same, and keeps the messages that are read. */
+  BlockingClient openWithHistory() {
+    return BlockingClient.blocking(options(), storageWithHistory());
   }
 
   BlockingClient openWithEvents() {
-    ClientOptions options = options();
-    return BlockingClient.open(
-        options, keyFile.deviceStore(options.key()), keyFile.groups(options.key()));
+    return BlockingClient.open(options(), storage());
   }
 
   /** Deletes what this device has kept of a chat, or of all chats if {@code with} is null. */
   void forget(Recipient with) throws IOException {
-    SigningKey key = key();
+    ChatStorage storage = storageWithHistory();
     if (with == null) {
-      keyFile.history(key).forgetAll();
-      keyFile.groups(key).forgetAll();
+      storage.history().forgetAll();
+      storage.groups().forgetAll();
       return;
     }
-    keyFile.history(key).forget(with);
+    storage.history().forget(with);
     if (with instanceof Recipient.Group group) {
-      keyFile.groups(key).forget(group.chat());
+      storage.groups().forget(group.chat());
     }
   }
 
-  /** The local history of the messages that this user has read. It needs no node. */
-  LocalHistory history() {
-    return keyFile.history(key());
+  /** What this device stores for the user, without the history. It needs no node. */
+  ChatStorage storage() {
+    return keyFile.storage(key());
+  }
+
+  ChatStorage storageWithHistory() {
+    return storage().withHistory(keyFile.history(key()));
   }
 
   /** Asks the user to confirm; throws unless the answer is yes. */

@@ -1,19 +1,22 @@
 package dev.parley.cli.chat;
 
-import dev.parley.client.Attachment;
+import dev.parley.cli.chat.screen.ContentText;
+import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ConversationPage.Preview;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Receipt;
-import dev.parley.client.e2ee.KeyRequest;
-import dev.parley.client.e2ee.Protection;
-import dev.parley.client.e2ee.ReadMessage;
-import dev.parley.client.e2ee.ReadPage;
+import dev.parley.client.Recipient;
+import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.ChatPage;
+import dev.parley.client.chat.GroupUpdate;
+import dev.parley.client.chat.Names;
+import dev.parley.client.chat.ReadReceipt;
+import dev.parley.client.history.Answer;
+import dev.parley.node.FailureText;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Printable;
@@ -22,7 +25,6 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,13 +45,16 @@ final class ChatFormat {
     this.self = link.client().address();
   }
 
-  String timed(ReadMessage read) {
-    return line(TIME, read, link.names(List.of(read.message().author())));
+  /** The lines of a message that has just arrived; {@code prefix} names its chat. */
+  List<String> timed(ChatMessage message, String prefix) {
+    List<String> lines = new ArrayList<>();
+    add(lines, prefix, TIME, message, link.names(message.users()));
+    return lines;
   }
 
   /** The lines of a page with the time of day. */
-  List<String> timed(ReadPage page) {
-    return lines(TIME, page, page.page().peerRead());
+  List<String> timed(ChatPage page) {
+    return lines(TIME, page, page.peerRead(), false);
   }
 
   /**
@@ -57,77 +62,91 @@ final class ChatFormat {
    *
    * @param peerRead how far the peer has read, null for a page that does not say so
    */
-  List<String> dated(ReadPage page, ReadPosition peerRead) {
-    return lines(DATE, page, peerRead);
+  List<String> dated(ChatPage page, ReadPosition peerRead, boolean withIds) {
+    return lines(DATE, page, peerRead, withIds);
   }
 
   /** The oldest message first. A line below the user's last one says that the peer has read it. */
-  private List<String> lines(DateTimeFormatter form, ReadPage page, ReadPosition peerRead) {
+  private List<String> lines(
+      DateTimeFormatter form, ChatPage page, ReadPosition peerRead, boolean withIds) {
     List<String> lines = new ArrayList<>();
+    page.rejected().forEach(rejected -> lines.add(0, rejected(rejected)));
+    List<ChatMessage> newestFirst = page.messages();
     Map<Address, String> names =
-        link.names(page.messages().stream().map(read -> read.message().author()).toList());
-    boolean isLastOwn = true;
-    for (ReadMessage read : page.messages()) {
-      Message message = read.record();
-      if (isLastOwn && message.author().equals(self)) {
-        isLastOwn = false;
-        if (peerRead != null && peerRead.position() >= message.hlc()) {
-          // The time of a position says only when the message at that position was read.
-          boolean isTimeKnown = peerRead.position() == message.hlc();
-          lines.add(isTimeKnown ? "Read " + time(form, peerRead.ts()) : "Read");
-        }
-      }
-      if (!read.isSilent()) {
-        lines.add(line(form, read, names));
+        link.names(newestFirst.stream().flatMap(message -> message.users().stream()).toList());
+    ChatMessage lastOwn = newestFirst.stream().filter(ChatMessage::own).findFirst().orElse(null);
+    for (int i = newestFirst.size() - 1; i >= 0; i--) {
+      ChatMessage message = newestFirst.get(i);
+      add(lines, withIds ? MessageLookup.id(message) + ' ' : "", form, message, names);
+      if (message == lastOwn) {
+        ReadReceipt.of(peerRead, message.hlc())
+            .ifPresent(
+                read ->
+                    lines.add(read.time() == null ? "Read" : "Read " + time(form, read.time())));
       }
     }
-    page.rejected().forEach(rejected -> lines.add(rejected(rejected)));
-    Collections.reverse(lines);
     return lines;
   }
 
   static String date(Instant time) {
-    return time(DATE, time.toEpochMilli());
+    return time(DATE, time);
   }
 
-  private String line(DateTimeFormatter form, ReadMessage read, Map<Address, String> names) {
-    Message message = read.message();
-    boolean isReadable = !(read.protection() instanceof Protection.Unreadable);
-    return time(form, message.signed().originTs())
-        + ' '
-        + name(message.author(), names)
-        + "> "
-        + (isReadable ? text(read) : "")
-        + EncryptionFormat.remark(read);
+  /** A quote has a line of its own, which the text of a message cannot imitate. */
+  private void add(
+      List<String> lines,
+      String prefix,
+      DateTimeFormatter form,
+      ChatMessage message,
+      Map<Address, String> names) {
+    if (message.quote() != null) {
+      lines.add(
+          Printable.of(
+              "In reply to " + ContentText.of(message.quote(), user -> name(user, names))));
+    }
+    String text =
+        ContentText.of(message.content(), ' ' + MessageLookup.id(message), giveCommand(message));
+    lines.add(
+        prefix
+            + time(form, message.time())
+            + ' '
+            + name(message.author(), names)
+            + "> "
+            + Printable.of(text)
+            + EncryptionFormat.remark(message.read()));
   }
 
-  private String text(ReadMessage read) {
-    if (KeyRequest.of(read).isPresent()) {
-      return keyRequest(read.message());
-    }
-    Message message = read.message();
-    String text = Printable.of(message.text());
-    Optional<Attachment> file = MessageFile.in(read);
-    if (file.isPresent()) {
-      return (text + ' ' + Printable.of(file.get().label()) + ' ' + MessageFile.id(message))
-          .strip();
-    } else if (message.type() == 0 && (message.control().isEmpty() || !text.isEmpty())) {
-      return text;
-    }
-    String extra = "[type " + message.type() + ", " + message.control().length() + " bytes]";
-    return text.isEmpty() ? extra : text + ' ' + extra;
+  /** The whole command that answers a request for keys; null for the user's own messages. */
+  private static String giveCommand(ChatMessage request) {
+    String group = request.chat() instanceof Recipient.Group ? request.chat() + " " : "";
+    return request.own() ? null : "parley chat keys give " + group + request.author();
   }
 
-  /** Describes a request for keys, with the whole command that grants it. */
-  private String keyRequest(Message request) {
-    if (request.author().equals(self)) {
-      return "[asked for the keys of earlier messages]";
+  /** Describes a change to a group. */
+  String update(GroupUpdate update) {
+    Map<Address, String> names = link.names(update.users());
+    return Printable.of(update.describe(user -> name(user, names)));
+  }
+
+  /** Explains why a dialog shows nothing, if its peer is blocked. */
+  Optional<String> blocked(Recipient with, String unblock) {
+    return with instanceof Recipient.Peer peer
+            && link.await(link.chat().blocked()).contains(peer.address())
+        ? Optional.of(
+            "You have blocked this person. To see the conversation: " + unblock + ' ' + with)
+        : Optional.empty();
+  }
+
+  /** A warning if the answer comes from the local history only, or could not be saved. */
+  static Optional<String> warning(Answer<?> answer) {
+    if (answer.failure() == null) {
+      return Optional.empty();
     }
-    String group = request.kind() == ChatKind.DM ? "" : request.chat() + " ";
-    return "[asks for the keys of earlier messages: parley chat keys give "
-        + group
-        + request.author()
-        + "]";
+    String reason = Printable.of(FailureText.of(answer.failure()));
+    return Optional.of(
+        answer.isLocal()
+            ? reason + " This is what you have read before."
+            : "Not kept for later: " + reason);
   }
 
   /**
@@ -138,8 +157,7 @@ final class ChatFormat {
     if (address.equals(self)) {
       return "you";
     }
-    String text = address.toString();
-    String part = text.substring(0, 8) + '…' + text.substring(text.length() - 4);
+    String part = Names.shortened(address.toString());
     String name = names.get(address);
     return name == null ? part : part + ' ' + Printable.of(name);
   }
@@ -178,7 +196,7 @@ final class ChatFormat {
 
   private String inbox(Conversation line, Map<Address, String> names) {
     StringBuilder text = new StringBuilder();
-    long ms = line.last() == null ? Hlc.physicalMs(line.lastHlc()) : line.last().ts();
+    long ms = line.activityMs();
     text.append(ms == 0 ? " ".repeat(16) : time(DATE, ms)).append("  ");
     String unread = line.unread() + (line.unreadCapped() ? "+" : "");
     text.append(line.unread() == 0 ? " ".repeat(12) : String.format("%5s unread", unread));
@@ -192,7 +210,8 @@ final class ChatFormat {
       Map<Address, String> shown = line.peer() == null ? names : Map.of();
       text.append("  ").append(name(line.last().author(), shown)).append("> ");
       String said = line.last().content().summary();
-      String instead = line.last().type() == 0 ? "[encrypted]" : "[no text]";
+      String instead =
+          line.last().type() == Content.Type.TEXT.number() ? "[encrypted]" : "[no text]";
       text.append(said.isEmpty() ? instead : Printable.of(said));
     }
     return text.toString();
@@ -222,14 +241,15 @@ final class ChatFormat {
   }
 
   private static String time(DateTimeFormatter form, long ms) {
-    // ZoneId.systemDefault() would read Java's time zone database a second time.
-    return form.format(localTime(ms, TimeZone.getDefault()));
+    return time(form, ChatMessage.time(ms));
   }
 
-  /** Converts a signed time, which may be out of range. */
-  static OffsetDateTime localTime(long ms, TimeZone zone) {
-    long time = Math.min(ms, 253_402_300_799_999L);
-    ZoneOffset offset = ZoneOffset.ofTotalSeconds(zone.getOffset(time) / 1000);
-    return Instant.ofEpochMilli(time).atOffset(offset);
+  private static String time(DateTimeFormatter form, Instant time) {
+    // ZoneId.systemDefault() would read Java's time zone database a second time.
+    return form.format(localTime(time, TimeZone.getDefault()));
+  }
+
+  static OffsetDateTime localTime(Instant time, TimeZone zone) {
+    return time.atOffset(ZoneOffset.ofTotalSeconds(zone.getOffset(time.toEpochMilli()) / 1000));
   }
 }

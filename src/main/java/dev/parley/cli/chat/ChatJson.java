@@ -7,8 +7,9 @@ import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Receipt;
 import dev.parley.client.RecordJson;
-import dev.parley.client.e2ee.ReadMessage;
-import dev.parley.client.e2ee.ReadPage;
+import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.ChatPage;
+import dev.parley.client.chat.Quote;
 import dev.parley.protocol.ReadPosition;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -22,19 +23,36 @@ final class ChatJson {
   private ChatJson() {}
 
   /** The rejected messages of a page, then the others, the oldest first. */
-  static List<JsonObject> page(ReadPage page) {
+  static List<JsonObject> page(ChatPage page) {
     List<JsonObject> lines = new ArrayList<>();
-    page.messages().forEach(read -> lines.add(message(read)));
+    page.all().forEach(read -> lines.add(message(read)));
     page.rejected().forEach(rejected -> lines.add(rejected(rejected)));
     Collections.reverse(lines);
     return lines;
   }
 
   /** A message with its decrypted content, and how it was encrypted. */
-  static JsonObject message(ReadMessage read) {
-    JsonObject json = RecordJson.message(read.message());
-    MessageFile.in(read).ifPresent(file -> json.put("file", file(file)));
-    return EncryptionFormat.put(json, read.protection());
+  static JsonObject message(ChatMessage message) {
+    JsonObject json = RecordJson.message(message.read().message());
+    return EncryptionFormat.put(putContent(json, message), message.protection());
+  }
+
+  /** Adds what a script would otherwise have to decode from the control. */
+  private static JsonObject putContent(JsonObject json, ChatMessage message) {
+    return switch (message.content().type()) {
+      case TEXT -> {
+        message.file().ifPresent(file -> json.put("file", file(file)));
+        yield message.quote() == null ? json : json.put("reply_to", quote(message.quote()));
+      }
+      case GIVES_KEYS, ASKS_FOR_KEYS, FILE_PART, MOVED, UNKNOWN, UNREADABLE -> json;
+    };
+  }
+
+  private static JsonObject quote(Quote quote) {
+    JsonObject json = new JsonObject().put("msg_id", quote.id().toHex());
+    return quote.isKnown()
+        ? json.put("author", quote.author().toString()).put("text", quote.text())
+        : json;
   }
 
   private static JsonObject file(Attachment file) {

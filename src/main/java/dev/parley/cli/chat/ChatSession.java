@@ -2,19 +2,19 @@ package dev.parley.cli.chat;
 
 import dev.parley.cli.chat.screen.LocalFile;
 import dev.parley.cli.chat.screen.MemberLimit;
+import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
-import dev.parley.client.WriteConcern;
+import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.ChatPage;
+import dev.parley.client.chat.Outgoing;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
-import dev.parley.client.e2ee.FileUpload;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
-import dev.parley.client.e2ee.ReadMessage;
-import dev.parley.client.e2ee.ReadPage;
+import dev.parley.client.history.Answer;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -31,13 +31,26 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 
 /** The interactive chat: sends typed lines and shows new messages. */
 final class ChatSession implements Callable<Integer> {
 
   static final List<String> NAMES =
-      List.of("/to", "/inbox", "/group", "/file", "/save", "/unencrypted", "/help", "/quit");
+      List.of(
+          "/to",
+          "/inbox",
+          "/reply",
+          "/group",
+          "/file",
+          "/save",
+          "/block",
+          "/blocked",
+          "/unblock",
+          "/unencrypted",
+          "/help",
+          "/quit");
 
   private static final int PAGE = 50;
   private static final int REQUESTS = 10;
@@ -47,9 +60,11 @@ final class ChatSession implements Callable<Integer> {
       """
       /to ADDRESS_OR_CHAT_ID   write to a user or a group
       /inbox                   your conversations
+      /reply TEXT              answer the latest message of the others here, and quote it
       /group create TITLE      create a group and write to it (/group channel TITLE: a channel)
       /group add|admin|remove ADDRESS, /group title TITLE, /group members, /group leave
       /file PATH [TEXT]        send a file; /save [ID] saves the latest one, or the one with this id
+      /block [ADDRESS]         hide what somebody writes; /unblock ADDRESS undoes it, /blocked lists them
       /unencrypted TEXT        write even if it can't be encrypted
       /help                    show this help
       /quit                    leave\
@@ -61,6 +76,9 @@ final class ChatSession implements Callable<Integer> {
   private final ChatFormat format;
 
   private volatile Recipient current;
+
+  /** The latest text or file of others that was shown; a reply answers it if its chat is open. */
+  private volatile ChatMessage latest;
 
   /** The last remarks that were shown about the encryption of the open chat. */
   private List<String> remarks = List.of();
@@ -83,7 +101,7 @@ final class ChatSession implements Callable<Integer> {
       events.next();
       greet();
       ChatArrivals arrivals =
-          new ChatArrivals(link, format, () -> marksRead ? current : null, this::say);
+          new ChatArrivals(link, format, () -> marksRead ? current : null, this::say, this::shown);
       Thread listener = new Thread(() -> arrivals.show(events), "arrivals");
       listener.setDaemon(true);
       listener.start();
@@ -93,6 +111,14 @@ final class ChatSession implements Callable<Integer> {
         listener.interrupt();
         listener.join(JOIN_TIMEOUT_MILLIS);
       }
+    }
+  }
+
+  private void shown(ChatMessage message) {
+    if (!message.own()
+        && message.content() instanceof Content.Text
+        && message.chat().equals(current)) {
+      latest = message;
     }
   }
 
@@ -120,7 +146,13 @@ final class ChatSession implements Callable<Integer> {
   }
 
   private List<Conversation> newest(InboxFilter only, int limit) {
-    return link.await(link.encrypted().conversations(only, limit, null)).conversations();
+    return page(link.chat().conversations(only, limit, null)).conversations();
+  }
+
+  private <T> T page(Future<Answer<T>> asked) {
+    Answer<T> answer = link.await(asked);
+    ChatFormat.warning(answer).ifPresent(warning -> say("-- " + warning));
+    return answer.page();
   }
 
   /** Runs a line. The chat continues after a failure. */
@@ -140,40 +172,67 @@ final class ChatSession implements Callable<Integer> {
       case "/to" -> switchTo(Recipient.parse(rest));
       case "/inbox" -> format.inbox(inbox()).forEach(this::say);
       case "/group" -> group(rest);
-      case "/unencrypted" -> send(rest, Fallback.PLAIN_TEXT);
+      case "/reply" -> reply(rest);
+      case "/unencrypted" -> send(Outgoing.of(rest).withFallback(Fallback.PLAIN_TEXT));
       case "/file" -> send(LocalFile.parse(rest));
-      case "/save" ->
-          say(
-              "Saved as "
-                  + MessageFile.find(link, partner(), rest).save(link, partner(), Path.of("")));
+      case "/save" -> save(rest);
+      case "/block" -> block(Address.parse(rest.isEmpty() ? peer() : rest));
+      case "/blocked" -> showBlocked();
+      case "/unblock" -> unblock(rest);
       case "/help" -> say(HELP);
       default -> {
         if (line.startsWith("/")) {
           throw new Failure("there is no " + words[0] + "; /help lists the commands");
         }
-        send(line, Fallback.NONE);
+        send(Outgoing.of(line));
       }
     }
   }
 
+  private void reply(String text) {
+    ChatMessage original = latest;
+    if (original == null || !original.chat().equals(partner())) {
+      throw new Failure("there is no message to reply to");
+    }
+    send(Outgoing.of(text).withReplyTo(original.id()));
+  }
+
+  private void save(String id) {
+    MessageLookup lookup = new MessageLookup(link, partner());
+    say("Saved as " + lookup.save(lookup.file(id), Path.of("")));
+  }
+
+  private void block(Address user) {
+    link.await(link.chat().block(user));
+    say("Blocked. They don't learn of it. To undo it: /unblock " + user);
+  }
+
+  private void unblock(String who) {
+    if (who.isEmpty()) {
+      showBlocked();
+      return;
+    }
+    link.await(link.chat().unblock(Address.parse(who)));
+    say("Unblocked.");
+  }
+
+  private void showBlocked() {
+    Set<Address> users = link.await(link.chat().blocked());
+    say(users.isEmpty() ? "You have blocked nobody." : "You have blocked:");
+    users.forEach(user -> say(user.toString()));
+  }
+
   private void send(LocalFile file) {
     try {
-      FileUpload upload = file.read();
-      send(
-          link.encrypted()
-              .send(partner(), upload, file.text(), WriteConcern.ACCEPTED, Fallback.NONE));
+      send(Outgoing.of(file.text()).withFile(file.read()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private void send(String text, Fallback fallback) {
-    send(link.encrypted().send(partner(), Draft.text(text), WriteConcern.ACCEPTED, fallback));
-  }
-
-  private void send(Future<Sent> sending) {
+  private void send(Outgoing message) {
     try {
-      Sent sent = link.await(sending);
+      Sent sent = link.await(link.chat().send(partner(), message));
       List<String> now = EncryptionFormat.remarks(sent);
       if (!now.equals(remarks)) {
         now.forEach(remark -> say("-- " + remark));
@@ -185,18 +244,17 @@ final class ChatSession implements Callable<Integer> {
   }
 
   private void switchTo(Recipient recipient) {
-    ReadPage page =
-        link.await(link.encrypted().messages(recipient, MessageFilter.latest(RECALLED)));
+    ChatPage page = page(link.chat().messages(recipient, MessageFilter.latest(RECALLED)));
     current = recipient;
     remarks = List.of();
     format.timed(page).forEach(this::say);
-    if (marksRead) {
-      // The user's own messages are nothing new to read.
-      page.messages().stream()
-          .map(ReadMessage::record)
-          .filter(message -> !message.author().equals(link.client().address()))
-          .findFirst()
-          .ifPresent(newest -> link.await(link.client().markRead(recipient, newest.hlc())));
+    format.blocked(recipient, "/unblock").ifPresent(this::say);
+    List<ChatMessage> newestFirst = page.messages();
+    for (int i = newestFirst.size() - 1; i >= 0; i--) {
+      shown(newestFirst.get(i));
+    }
+    if (marksRead && page.readPosition() > 0) {
+      link.await(link.chat().markRead(recipient, page.readPosition()));
     }
   }
 
@@ -208,9 +266,9 @@ final class ChatSession implements Callable<Integer> {
       case "channel" -> create(ChatKind.CHANNEL, rest);
       case "add" -> add(Address.parse(rest), Role.MEMBER);
       case "admin" -> add(Address.parse(rest), Role.ADMIN);
-      case "remove" -> link.await(link.client().groups().remove(group(), Address.parse(rest)));
-      case "title" -> link.await(link.client().groups().setTitle(group(), rest));
-      case "leave" -> link.await(link.client().groups().leave(group()));
+      case "remove" -> link.await(link.chat().groups().remove(group(), Address.parse(rest)));
+      case "title" -> link.await(link.chat().groups().setTitle(group(), rest));
+      case "leave" -> link.await(link.chat().groups().leave(group()));
       case "members" ->
           format
               .members(link.await(link.encrypted().members(group())).members())
@@ -224,7 +282,7 @@ final class ChatSession implements Callable<Integer> {
   }
 
   private void create(ChatKind kind, String title) {
-    Hash chat = link.await(link.client().groups().create(kind, title)).chat();
+    Hash chat = link.await(link.chat().groups().create(kind, title)).chat();
     current = new Recipient.Group(chat);
     say("This is " + kind + " " + chat);
   }
@@ -234,6 +292,13 @@ final class ChatSession implements Callable<Integer> {
       throw new Failure("choose a recipient first: /to ADDRESS_OR_CHAT_ID");
     }
     return current;
+  }
+
+  private String peer() {
+    if (partner() instanceof Recipient.Peer peer) {
+      return peer.toString();
+    }
+    throw new Failure("write an address after it");
   }
 
   private Hash group() {

@@ -4,34 +4,49 @@ import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.Checkpoint;
 import dev.parley.client.LiveEvent.GroupChange;
 import dev.parley.client.LiveEvent.NewIdentity;
-import dev.parley.client.LiveEvent.NewMessage;
 import dev.parley.client.LiveEvent.ReadPosition;
 import dev.parley.client.LiveEvent.Rejected;
 import dev.parley.client.LiveEvent.Resync;
 import dev.parley.client.Recipient;
 import dev.parley.client.RecordJson;
+import dev.parley.client.chat.ChatEvent;
+import dev.parley.client.chat.ChatMessage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.MemberOp;
-import dev.parley.shell.BlockingClient;
 import io.vertx.core.json.JsonObject;
+import java.util.Optional;
 
 /** Live events as JSON: the cursor, the type, and the fields that the HTTP API has for it. */
 final class EventJson {
 
   private EventJson() {}
 
-  static JsonObject of(LiveEvent event, BlockingClient link) {
+  /** Empty for an event that is not printed: each message is printed once, when it arrives. */
+  static Optional<JsonObject> of(ChatEvent event, Address self) {
     JsonObject json = new JsonObject().put("cursor", event.cursor());
-    if (event instanceof NewMessage it) {
-      return link.open(it)
-          .map(read -> json.put("event", "message").mergeIn(ChatJson.message(read)))
-          .orElseGet(() -> rejected(json, "message", "its author may not write here"));
-    } else if (event instanceof GroupChange it) {
+    if (event instanceof ChatEvent.Received it) {
+      return Optional.of(message(json, it.message()));
+    } else if (event instanceof ChatEvent.Control it) {
+      return Optional.of(message(json, it.message()));
+    } else if (event instanceof ChatEvent.NotAllowed) {
+      return Optional.of(rejected(json, "message", "its author may not write here"));
+    } else if (event instanceof ChatEvent.Other it) {
+      return Optional.of(other(json, it.event(), self));
+    }
+    return Optional.empty();
+  }
+
+  private static JsonObject message(JsonObject json, ChatMessage message) {
+    return json.put("event", "message").mergeIn(ChatJson.message(message));
+  }
+
+  private static JsonObject other(JsonObject json, LiveEvent event, Address self) {
+    if (event instanceof GroupChange it) {
       return member(json.put("event", "member"), it);
     } else if (event instanceof NewIdentity it) {
       return json.put("event", "identity").mergeIn(RecordJson.identity(it.identity()));
     } else if (event instanceof ReadPosition it) {
-      return read(json.put("event", "read"), it, link.client().address());
+      return read(json.put("event", "read"), it, self);
     } else if (event instanceof Resync it) {
       return json.put("event", "resync").put("reason", it.reason());
     } else if (event instanceof Rejected it) {

@@ -1,12 +1,13 @@
 package dev.parley.cli.chat;
 
-import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.Interrupted;
+import dev.parley.client.chat.ChatEvent;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.BlockingEvents;
 import dev.parley.shell.Command;
 import dev.parley.shell.Printable;
+import io.vertx.core.Future;
 import java.util.concurrent.Callable;
 
 /** {@code parley chat events}: prints live events for scripts. */
@@ -32,12 +33,15 @@ final class EventsCommand extends Command implements Callable<Void> {
     try (BlockingClient link = chat.openWithEvents();
         BlockingEvents events = link.events(after.get())) {
       while (true) {
-        LiveEvent event = events.next();
-        if (event instanceof Interrupted lost) {
+        ChatEvent event = events.next();
+        if (event instanceof ChatEvent.Failed failed) {
+          // Going on would print a later cursor, and a script would miss this event.
+          link.await(Future.failedFuture(failed.cause()));
+        } else if (event instanceof ChatEvent.Other it && it.event() instanceof Interrupted lost) {
           err().println(Printable.of(lost.reason()) + "; trying again");
         } else {
-          link.await(link.encrypted().note(event));
-          out().println(EventJson.of(event, link).encode());
+          EventJson.of(event, link.chat().address())
+              .ifPresent(json -> out().println(json.encode()));
         }
       }
     }

@@ -2,8 +2,8 @@ package dev.parley.cli.chat;
 
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.chat.ChatClient;
 import dev.parley.client.history.Answer;
-import dev.parley.client.history.HistoryClient;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
@@ -31,8 +31,8 @@ final class InboxCommand extends Command implements Runnable {
 
   @Override
   public void run() {
-    try (BlockingClient link = chat.open()) {
-      HistoryClient client = HistoryClient.of(link.encrypted(), chat.history());
+    try (BlockingClient link = chat.openWithHistory()) {
+      ChatClient client = link.chat();
       InboxFilter first = requests.get() ? InboxFilter.REQUESTS : InboxFilter.ACCEPTED;
       Answer<ConversationPage> answer =
           link.await(client.conversations(first, paging.limit(), paging.after()));

@@ -1,11 +1,8 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.chat.screen.ChatFiles;
 import dev.parley.cli.chat.screen.ChatWindow;
-import dev.parley.cli.key.UserKeyFile;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.e2ee.DeviceStore;
-import dev.parley.client.e2ee.GroupCache;
+import dev.parley.client.chat.ChatStorage;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
@@ -37,22 +34,19 @@ final class InteractiveChat {
   }
 
   /** Runs until the user leaves; returns the exit code. */
-  int run(ClientOptions options, UserKeyFile keyFile) throws InterruptedException, IOException {
-    DeviceStore store = keyFile.deviceStore(options.key());
-    GroupCache groups = keyFile.groups(options.key());
+  int run(ClientOptions options, ChatStorage storage) throws InterruptedException, IOException {
+
     Optional<org.jline.terminal.Terminal> terminal =
         plain.get() ? Optional.empty() : LineEditor.terminal();
     if (terminal.isPresent()) {
-      ChatFiles files =
-          new ChatFiles(
-              keyFile.history(options.key()), keyFile.blocked(options.key()), Path.of(""));
+
       try (org.jline.terminal.Terminal screen = terminal.get();
-          BlockingClient link = BlockingClient.open(options, store, groups)) {
-        return new ChatWindow(screen, link.encrypted(), files, !keepUnread.get(), !quiet.get())
+          BlockingClient link = BlockingClient.open(options, storage)) {
+        return new ChatWindow(screen, link.chat(), Path.of(""), !keepUnread.get(), !quiet.get())
             .run();
       }
     }
-    try (BlockingClient link = BlockingClient.open(options, store, groups);
+    try (BlockingClient link = BlockingClient.open(options, storage);
         LineConsole screen = LineConsole.of(command, ChatSession.NAMES)) {
       return new ChatSession(link, screen, !keepUnread.get()).call();
     }

@@ -1,9 +1,8 @@
 package dev.parley.cli.chat;
 
 import dev.parley.client.Recipient;
-import dev.parley.client.e2ee.ReadPage;
+import dev.parley.client.chat.ChatPage;
 import dev.parley.client.history.Answer;
-import dev.parley.client.history.HistoryClient;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
@@ -16,6 +15,8 @@ final class ReadCommand extends Command implements Runnable {
   private final ChatCommand chat;
   private final Argument<Recipient> with = parameter(ChatCommand.RECIPIENT, Recipient.class);
   private final PageOptions paging = new PageOptions(this, "messages");
+  private final Argument<Boolean> ids =
+      flag("--ids", "Begin each line with the message's id, for `send --reply`.");
 
   ReadCommand(ChatCommand chat) {
     super(
@@ -27,17 +28,20 @@ final class ReadCommand extends Command implements Runnable {
 
   @Override
   public void run() {
-    try (BlockingClient link = chat.open()) {
-      HistoryClient client = HistoryClient.of(link.encrypted(), chat.history());
-      Answer<ReadPage> answer = link.await(client.messages(with.get(), paging.messages()));
+    try (BlockingClient link = chat.openWithHistory()) {
+      Answer<ChatPage> answer = link.await(link.chat().messages(with.get(), paging.messages()));
       chat.explain(answer);
-      ReadPage page = answer.page();
+      ChatPage page = answer.page();
+      ChatFormat format = new ChatFormat(link);
+      if (page.all().isEmpty()) {
+        format.blocked(with.get(), "parley chat unblock").ifPresent(err()::println);
+      }
       if (chat.json()) {
         ChatJson.page(page).forEach(line -> out().println(line.encode()));
       } else {
         // Only the user's last message has a status, so earlier pages show none.
-        ReadPosition peerRead = paging.after() == null ? page.page().peerRead() : null;
-        new ChatFormat(link).dated(page, peerRead).forEach(out()::println);
+        ReadPosition peerRead = paging.after() == null ? page.peerRead() : null;
+        format.dated(page, peerRead, ids.get()).forEach(out()::println);
       }
       if (page.next() != null) {
         err().println("There are earlier ones: --after " + Printable.of(page.next()));

@@ -1,6 +1,7 @@
 package dev.parley.cli.chat;
 
 import dev.parley.client.Recipient;
+import dev.parley.client.chat.ChatMessage;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
@@ -30,14 +31,14 @@ final class SaveCommand extends Command implements Runnable {
   @Override
   public void run() {
     try (BlockingClient link = chat.open()) {
-      MessageFile found =
-          MessageFile.find(link, with.get(), Objects.requireNonNullElse(id.get(), ""));
-      Path saved = found.save(link, with.get(), directory.get());
+      MessageLookup lookup = new MessageLookup(link, with.get());
+      ChatMessage found = lookup.file(Objects.requireNonNullElse(id.get(), ""));
+      Path saved = lookup.save(found, directory.get());
       JsonObject json =
           new JsonObject()
-              .put("msg_id", found.message().key().toHex())
+              .put("msg_id", found.id().toHex())
               .put("saved", saved.toString())
-              .put("size", found.file().size());
+              .put("size", found.file().orElseThrow().size());
       out().println(chat.json() ? json.encode() : saved.toString());
       out().flush();
     }

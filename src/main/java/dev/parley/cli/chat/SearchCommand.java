@@ -1,14 +1,11 @@
 package dev.parley.cli.chat;
 
-import dev.parley.client.history.LocalHistory;
-import dev.parley.client.history.SearchPage;
-import dev.parley.client.history.SearchPage.Found;
-import dev.parley.protocol.Message;
+import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.ChatPage;
 import dev.parley.shell.Argument;
 import dev.parley.shell.Command;
 import dev.parley.shell.Failure;
 import dev.parley.shell.Printable;
-import java.time.Instant;
 import java.util.List;
 
 /** {@code parley chat search}: searches what the user has read on this device. */
@@ -30,11 +27,10 @@ final class SearchCommand extends Command implements Runnable {
     if (paging.limit() < 1 || paging.limit() > 500) {
       throw new Failure("--limit must be 1 to 500");
     }
-    LocalHistory history = chat.history();
-    SearchPage page = history.search(String.join(" ", words.get()), paging.messages());
-    for (Found found : page.found()) {
-      boolean json = chat.json();
-      out().println(json ? ChatJson.message(found.read()).encode() : line(history, found));
+    ChatPage page =
+        chat.storageWithHistory().search(String.join(" ", words.get()), paging.messages());
+    for (ChatMessage found : page.messages()) {
+      out().println(chat.json() ? ChatJson.message(found).encode() : line(found));
     }
     if (page.next() != null) {
       err().println("There are earlier ones: --after " + page.next());
@@ -43,14 +39,12 @@ final class SearchCommand extends Command implements Runnable {
   }
 
   /** Formats a result: first the chat, as the recipient for a reply, then the message. */
-  private static String line(LocalHistory history, Found found) {
-    Message message = found.read().message();
-    boolean isOwn = message.author().equals(history.user());
+  private static String line(ChatMessage found) {
     return String.format(
         "%s %s %s> %s",
         found.chat(),
-        ChatFormat.date(Instant.ofEpochMilli(message.signed().originTs())),
-        isOwn ? "you" : message.author(),
-        Printable.of(message.text()));
+        ChatFormat.date(found.time()),
+        found.own() ? "you" : found.author(),
+        Printable.of(found.content().summary()));
   }
 }

@@ -1,15 +1,15 @@
 package dev.parley.cli.chat;
 
 import dev.parley.cli.chat.screen.LocalFile;
-import dev.parley.client.Draft;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.chat.Outgoing;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.client.e2ee.FileUpload;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
+import dev.parley.protocol.Hash;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
@@ -31,6 +31,12 @@ final class SendCommand extends Command implements Callable<Void> {
           "PATH",
           Path.class,
           "Attach this file, of at most 2 MB. TEXT is then optional.");
+  private final Argument<String> reply =
+      option(
+          "--reply",
+          "ID",
+          String.class,
+          "Answer the message whose id begins with this; `read --ids` shows the ids.");
   private final Argument<Boolean> committed =
       flag("--committed", "Wait until the node has written it to disk.");
   private final Argument<Boolean> plain =
@@ -54,12 +60,12 @@ final class SendCommand extends Command implements Callable<Void> {
     try (BlockingClient link = chat.open()) {
       WriteConcern delivery = committed.get() ? WriteConcern.COMMITTED : WriteConcern.ACCEPTED;
       Fallback fallback = plain.get() ? Fallback.PLAIN_TEXT : Fallback.NONE;
-      EncryptedClient client = link.encrypted();
+      Hash replyTo =
+          reply.get() == null ? null : new MessageLookup(link, to.get()).wholeId(reply.get());
       print(
           link.await(
-              upload == null
-                  ? client.send(to.get(), Draft.text(words), delivery, fallback)
-                  : client.send(to.get(), upload, words, delivery, fallback)));
+              link.chat()
+                  .send(to.get(), new Outgoing(words, replyTo, upload, delivery, fallback))));
     } catch (MissingKeysException | NoEncryptionException e) {
       throw EncryptionFormat.advise(e, "--unencrypted");
     }

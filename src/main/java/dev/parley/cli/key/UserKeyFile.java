@@ -1,8 +1,8 @@
 package dev.parley.cli.key;
 
+import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedFile;
-import dev.parley.client.e2ee.GroupCache;
 import dev.parley.client.e2ee.SecretCopy;
 import dev.parley.client.history.LocalHistory;
 import dev.parley.crypto.SigningKey;
@@ -122,14 +122,11 @@ public final class UserKeyFile {
     return LocalHistory.in(path().resolveSibling(path().getFileName() + ".history"), key);
   }
 
-  /** The cached ops of groups, in encrypted files next to the key file. */
-  public GroupCache groups(SigningKey key) {
-    return GroupCache.in(path().resolveSibling(path().getFileName() + ".groups"), key);
-  }
-
-  /** The list of blocked users, in an encrypted file next to the key file. */
-  public DeviceStore blocked(SigningKey key) {
-    return new EncryptedFile(path().resolveSibling(path().getFileName() + ".blocked"), key);
+  /**
+   * The secrets, the cached groups and the blocked users, in encrypted files next to the key file.
+   */
+  public ChatStorage storage(SigningKey key) {
+    return ChatStorage.beside(path(), key).withKeys(deviceStore(key));
   }
 
   private Path devicePath() {

@@ -36,6 +36,8 @@ import org.slf4j.LoggerFactory;
  * ChatClient chat = ChatClient.create(vertx, options, ChatStorage.beside(keyFile, key));
  * chat.incoming().handler(message -> chat.reply(message, "You said: " + message.text()));
  * }</pre>
+ *
+ * <p>A user interface that keeps conversations on a screen builds a {@link ChatModel} on it.
  */
 public final class ChatClient {
 

@@ -8,6 +8,7 @@ import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -42,6 +43,11 @@ public record ChatMessage(
 
   public Address author() {
     return read.record().author();
+  }
+
+  /** The users whose names are shown with it: its author, and the author of its quote. */
+  public List<Address> users() {
+    return quote != null && quote.isKnown() ? List.of(author(), quote.author()) : List.of(author());
   }
 
   /** Its position in the chat. */

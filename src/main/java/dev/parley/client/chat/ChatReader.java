@@ -9,7 +9,6 @@ import dev.parley.client.e2ee.ReadPage;
 import dev.parley.client.history.Answer;
 import dev.parley.client.history.HistoryClient;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.Message;
@@ -130,10 +129,6 @@ final class ChatReader {
         .compose(
             answer -> client.plain().compute(() -> page(reply.chat(), answer.page(), blocking)))
         .transform(done -> Future.succeededFuture(quotes.complete(reply, blocking)));
-  }
-
-  Quote quote(Recipient chat, Hash id) {
-    return quotes.find(chat.chat(self), id);
   }
 
   private List<ChatMessage> visible(Recipient with, List<ReadMessage> all, Blocking blocking) {

@@ -45,7 +45,7 @@ final class Quotes {
    * Anybody can name any id, so a message of another chat is not quoted: it would look as if it had
    * been said in this one.
    */
-  Quote find(Hash chat, Hash id) {
+  private Quote find(Hash chat, Hash id) {
     InChat found = known.get(id);
     return found != null && found.chat().equals(chat) ? found.quote() : Quote.unknown(id);
   }

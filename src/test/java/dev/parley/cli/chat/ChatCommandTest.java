@@ -127,6 +127,46 @@ class ChatCommandTest {
   }
 
   @Test
+  void a_reply_is_sent_by_id_and_read_with_its_quote() {
+    String id = json(as("alice", "send", bob, "tea?\u001b[2J", "--json")).getString("id");
+    String prefix = as("bob", "read", alice, "--ids").out().split(" ")[0];
+
+    as("bob", "send", alice, "yes", "--reply", prefix);
+    as("bob", "send", alice, "with milk", "--reply", id);
+
+    List<String> lines = as("alice", "read", bob).lines();
+    assertThat(lines.get(1)).isEqualTo("In reply to you: tea?\\u{1b}[2J");
+    assertThat(lines.get(2)).endsWith("> yes");
+    assertThat(json(as("alice", "read", bob, "--limit", "1", "--json")).getJsonObject("reply_to"))
+        .isEqualTo(
+            new JsonObject().put("msg_id", id).put("author", alice).put("text", "tea?\u001b[2J"));
+    assertThat(as("bob", "send", alice, "no", "--reply", "f".repeat(20)).err())
+        .contains("there is no message");
+    assertThat(as("bob", "send", alice, "no", "--reply", "").code()).isEqualTo(1);
+  }
+
+  @Test
+  void blocking_holds_for_inbox_read_and_search() {
+    as("bob", "send", alice, "buy now");
+    as("alice", "read", bob);
+
+    assertThat(as("alice", "block", bob).code()).isZero();
+
+    assertThat(as("alice", "block").lines()).containsExactly(bob);
+    assertThat(json(as("alice", "block", "--json")).getString("address")).isEqualTo(bob);
+    assertThat(as("alice", "inbox").out()).isEmpty();
+    assertThat(as("alice", "search", "buy").out()).isEmpty();
+    Result read = as("alice", "read", bob);
+    assertThat(read.out()).isEmpty();
+    assertThat(read.err()).contains("parley chat unblock " + bob);
+
+    as("alice", "unblock", bob);
+
+    assertThat(as("alice", "read", bob).out()).contains("buy now");
+    assertThat(as("alice", "block", "Bob").code()).isEqualTo(2);
+  }
+
+  @Test
   void files_are_sent_listed_and_saved() throws IOException {
     Path table = Files.writeString(home.resolve("tide.txt"), "high water at nine");
     as("alice", "send", bob, "for you", "--file", table.toString());

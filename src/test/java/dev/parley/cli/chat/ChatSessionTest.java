@@ -9,11 +9,16 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.ChatStorage;
+import dev.parley.client.chat.Names;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
-import dev.parley.client.e2ee.GroupCache;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.LineConsole;
 import dev.parley.shell.Terminal;
@@ -52,8 +57,12 @@ class ChatSessionTest {
   @BeforeEach
   void start() throws IOException {
     node = TestNode.start(data);
-    aliceLink = BlockingClient.open(ClientOptions.of(node.url(), alice), store(), GroupCache.NONE);
-    bobLink = BlockingClient.open(ClientOptions.of(node.url(), bob), store(), GroupCache.NONE);
+    aliceLink =
+        BlockingClient.open(
+            ClientOptions.of(node.url(), alice), ChatStorage.inMemory().withKeys(store()));
+    bobLink =
+        BlockingClient.open(
+            ClientOptions.of(node.url(), bob), ChatStorage.inMemory().withKeys(store()));
     aliceLink.await(aliceLink.encrypted().keys().check());
     bobLink.await(bobLink.encrypted().keys().check());
     chat(true);
@@ -156,6 +165,62 @@ class ChatSessionTest {
     sees(bob.address() + "  member");
     keyboard.println("/inbox");
     sees("\"Tea time\"");
+  }
+
+  @Test
+  void replies_are_sent_and_shown_with_their_quote() {
+    Recipient to = new Recipient.Peer(alice.address());
+    keyboard.println("/to " + bob.address());
+    keyboard.println("/reply to nothing");
+    sees("!! there is no message to reply to");
+    bobSends("tea?");
+    sees("> tea?");
+
+    keyboard.println("/reply yes \u001b[2J");
+    keyboard.println("/inbox");
+    sees("you> yes");
+    ChatMessage yes =
+        bobLink
+            .await(bobLink.chat().messages(to, MessageFilter.latest(2)))
+            .page()
+            .messages()
+            .get(0);
+    assertThat(yes.quote().text()).isEqualTo("tea?");
+    bobLink.await(bobLink.chat().reply(yes, "good"));
+
+    sees("In reply to you: yes \\u{1b}[2J\n");
+  }
+
+  @Test
+  void a_blocked_user_is_not_shown() {
+    keyboard.println("/block " + bob.address());
+    keyboard.println("/blocked");
+    sees("You have blocked:");
+
+    bobSends("buy now");
+    // Events keep their order, so this one comes after that of the message.
+    Hash group = aliceLink.await(aliceLink.chat().groups().create(ChatKind.GROUP, "Tea")).chat();
+    aliceLink.await(aliceLink.chat().groups().leave(group));
+    sees("You are no longer in the group");
+    keyboard.println("/inbox");
+    keyboard.println("/to " + bob.address());
+    sees("You have blocked this person");
+    assertThat(screen.toString()).doesNotContain("buy now");
+
+    keyboard.println("/unblock " + bob.address());
+    keyboard.println("/to " + bob.address());
+    sees("buy now");
+  }
+
+  @Test
+  void changes_to_a_group_are_shown() {
+    bobLink.await(
+        bobLink
+            .chat()
+            .groups()
+            .create(ChatKind.GROUP, "Tea", Map.of(alice.address(), Role.MEMBER)));
+
+    sees("-- [Tea] " + Names.shortened(bob.address().toString()) + " added you.");
   }
 
   @Test

@@ -2,8 +2,8 @@ package dev.parley.cli.chat.screen;
 
 import dev.parley.cli.chat.screen.Key.Press;
 import dev.parley.cli.chat.screen.ScreenView.Picture;
-import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.history.HistoryClient;
+import dev.parley.client.chat.ChatClient;
+import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -33,40 +33,29 @@ public final class ChatWindow {
   private final Terminal terminal;
   private final Display display;
   private final ScheduledExecutorService thread;
-  private final ChatModel model;
-  private final Loader loader;
-  private final Outbox outbox;
-  private final LiveFeed feed;
+  private final ScreenModel model;
+
   private final KeyActions actions;
 
   private Size size;
   private boolean isDrawDue;
 
   /**
+   * @param downloads the directory for files that the user saves
    * @param marksRead whether to publish the user's read positions
    * @param rings whether to ring the terminal's bell for unread messages
    */
   public ChatWindow(
-      Terminal terminal,
-      EncryptedClient client,
-      ChatFiles files,
-      boolean marksRead,
-      boolean rings) {
+      Terminal terminal, ChatClient client, Path downloads, boolean marksRead, boolean rings) {
     // Otherwise box-drawing characters could be copied from the screen as letters.
     System.setProperty(TerminalBuilder.PROP_DISABLE_ALTERNATE_CHARSET, "true");
     this.terminal = terminal;
     this.display = new Display(terminal, true);
     this.thread = Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "screen"));
-    this.model = new ChatModel(client.plain().address(), new Blocked(files.blocked()));
-    ScreenCallbacks answers = new ScreenCallbacks(model, this::change);
-    HistoryClient history = HistoryClient.of(client, files.history());
-    this.loader = new Loader(client, history, model, answers, marksRead);
-    this.outbox = new Outbox(client, model, answers);
     Runnable bell = rings ? () -> terminal.puts(Capability.bell) : () -> {};
-    this.feed = new LiveFeed(client, history, model, answers, loader, outbox, bell);
-    Commands commands = new Commands(client, model, answers, loader, outbox, files.downloads());
-    Finder finder = new Finder(model, loader, answers, client, files.history());
-    this.actions = new KeyActions(model, loader, commands, finder);
+    this.model = new ScreenModel(client, this::change, marksRead, bell);
+    Commands commands = new Commands(client.encrypted(), model, downloads);
+    this.actions = new KeyActions(model, commands, new Finder(model, client));
   }
 
   /** Runs until the user leaves; returns the exit code. */
@@ -80,14 +69,14 @@ public final class ChatWindow {
     terminal.writer().write(PASTES_ON);
     try {
       change(this::resize);
-      feed.start();
+      model.core.start();
       thread.scheduleWithFixedDelay(
-          () -> change(this::tick), STATUS_SECONDS, STATUS_SECONDS, TimeUnit.SECONDS);
+          () -> change(model.core::tick), STATUS_SECONDS, STATUS_SECONDS, TimeUnit.SECONDS);
       return readKeys();
     } catch (ExecutionException e) {
       throw new IllegalStateException(e.getCause());
     } finally {
-      feed.stop();
+      model.core.stop();
       thread.shutdownNow();
       thread.awaitTermination(1, TimeUnit.SECONDS);
       terminal.writer().write(PASTES_OFF);
@@ -120,14 +109,9 @@ public final class ChatWindow {
     try {
       return actions.press(press, view());
     } catch (RuntimeException e) {
-      model.notice = ScreenCallbacks.text(e);
+      model.notice = Notices.of(e);
       return Optional.empty();
     }
-  }
-
-  private void tick() {
-    loader.askStatus();
-    outbox.sendNext();
   }
 
   /** Changes the model on its thread, and draws it. */
@@ -138,7 +122,7 @@ public final class ChatWindow {
             try {
               change.run();
             } catch (RuntimeException e) {
-              model.notice = ScreenCallbacks.text(e);
+              model.notice = Notices.of(e);
             }
             drawSoon();
           });

@@ -1,5 +1,7 @@
 package dev.parley.cli.chat.screen;
 
+import dev.parley.client.chat.Chat;
+import dev.parley.client.chat.Entry;
 import java.util.List;
 
 /**

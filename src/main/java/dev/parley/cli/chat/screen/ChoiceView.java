@@ -1,5 +1,6 @@
 package dev.parley.cli.chat.screen;
 
+import dev.parley.client.chat.Entry;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -12,11 +13,11 @@ final class ChoiceView {
 
   private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
 
-  private final ChatModel model;
+  private final ScreenModel model;
   private final int width;
   private final ZoneId zone;
 
-  ChoiceView(ChatModel model, int width, ZoneId zone) {
+  ChoiceView(ScreenModel model, int width, ZoneId zone) {
     this.model = model;
     this.width = width;
     this.zone = zone;
@@ -47,12 +48,12 @@ final class ChoiceView {
       return chat;
     }
     Entry message = line.message();
-    return DATE.format(message.time(zone))
+    return DATE.format(message.time().atZone(zone))
         + "  "
         + chat
         + "  "
         + model.names.of(message.author())
         + ": "
-        + Cells.visible(message.text());
+        + Cells.visible(message.content().summary());
   }
 }

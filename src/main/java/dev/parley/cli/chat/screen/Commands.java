@@ -4,6 +4,9 @@ import dev.parley.base.Malformed;
 import dev.parley.client.GroupClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.chat.Chat;
+import dev.parley.client.chat.Entry;
+import dev.parley.client.chat.Outgoing;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.protocol.Address;
@@ -26,9 +29,11 @@ final class Commands {
   static final List<String> NAMES =
       List.of(
           "/to",
+          "/reply",
           "/group",
           "/members",
           "/block",
+          "/blocked",
           "/unblock",
           "/name",
           "/ask",
@@ -53,10 +58,11 @@ final class Commands {
       Ctrl+C              clear the line; on an empty one, leave
 
       /to WHO             write to somebody: a name, an address or the id of a group
+      /reply TEXT         answer the latest message of the others, and quote it
       /group create TITLE [ADDRESS…], /group channel TITLE
       /group add WHO, /group admin WHO, /group remove WHO, /group title TITLE, /group leave
       /members            who is in this group
-      /block [WHO]        hide somebody's conversation; /unblock WHO shows it again
+      /block [WHO]        hide what somebody writes; /unblock WHO undoes it, /blocked lists them
       /name NAME          what others see as your name
       /ask [WHO]          ask for the keys of messages that you can't read here
       /give [WHO]         let somebody read earlier messages
@@ -68,27 +74,15 @@ final class Commands {
           .toList();
 
   private final EncryptedClient client;
-  private final ChatModel model;
-  private final ScreenCallbacks answers;
-  private final Loader loader;
-  private final Outbox outbox;
+  private final ScreenModel model;
   private final KeyCommands keys;
   private final FileCommands files;
 
-  Commands(
-      EncryptedClient client,
-      ChatModel model,
-      ScreenCallbacks answers,
-      Loader loader,
-      Outbox outbox,
-      Path downloads) {
+  Commands(EncryptedClient client, ScreenModel model, Path downloads) {
     this.client = client;
     this.model = model;
-    this.answers = answers;
-    this.loader = loader;
-    this.outbox = outbox;
-    this.keys = new KeyCommands(client, model, answers);
-    this.files = new FileCommands(client, model, answers, outbox, downloads);
+    this.keys = new KeyCommands(client, model);
+    this.files = new FileCommands(client, model, downloads);
   }
 
   /** Runs a line; returns false if it ends the program. */
@@ -101,24 +95,27 @@ final class Commands {
         case "/quit" -> {
           return false;
         }
-        case "/to" -> loader.open(model.chats.with(recipient(rest)));
+        case "/to" -> model.open(model.chats.with(recipient(rest)));
+        case "/reply" -> reply(rest);
         case "/group" -> group(rest);
         case "/members" -> showMembers();
         case "/block" -> block(rest);
+        case "/blocked" -> showBlocked();
         case "/unblock" -> unblock(rest);
         case "/name" ->
-            answers.use(client.setName(rest), done -> model.notice = "Others see it from now on.");
+            model.core.use(
+                client.setName(rest), done -> model.notice = "Others see it from now on.");
         case "/ask" -> keys.ask(open(), rest.isEmpty() ? null : person(rest));
         case "/give" -> keys.give(open(), rest.isEmpty() ? null : person(rest));
         case "/file" -> files.send(open(), LocalFile.parse(rest));
         case "/save" -> files.save(open(), rest);
-        case "/unencrypted" -> send(rest, Fallback.PLAIN_TEXT);
+        case "/unencrypted" -> send(Outgoing.of(rest).withFallback(Fallback.PLAIN_TEXT));
         case "/help" -> model.page = HELP;
         default -> {
           if (line.startsWith("/")) {
             throw new Malformed("there is no " + words[0] + "; /help lists the commands");
           }
-          send(line, Fallback.NONE);
+          send(Outgoing.of(line));
         }
       }
     } catch (Malformed e) {
@@ -128,11 +125,19 @@ final class Commands {
     return true;
   }
 
-  private void send(String text, Fallback fallback) {
-    if (text.isBlank()) {
-      throw new Malformed("write a text after /unencrypted");
+  private void reply(String text) {
+    Entry original =
+        open()
+            .lastReceived(model.self)
+            .orElseThrow(() -> new Malformed("there is no message to reply to"));
+    send(Outgoing.of(text).withReplyTo(original.id()));
+  }
+
+  private void send(Outgoing message) {
+    if (message.text().isBlank()) {
+      throw new Malformed("write a text after the command");
     }
-    if (!outbox.send(open(), text, null, fallback)) {
+    if (!model.send(open(), message)) {
       throw new Malformed("too many messages are waiting for a connection");
     }
   }
@@ -145,7 +150,7 @@ final class Commands {
   }
 
   private Hash openGroup() {
-    if (open().recipient instanceof Recipient.Group group) {
+    if (open().recipient() instanceof Recipient.Group group) {
       return group.chat();
     }
     throw new Malformed("this is not a group");
@@ -169,7 +174,7 @@ final class Commands {
 
   private void change(Future<Receipt> change) {
     Chat group = open();
-    answers.use(change, done -> loader.loadMembers(group));
+    model.core.use(change, done -> model.core.loadGroup(group));
   }
 
   /** Creates a group. Addresses after the title are its first members. */
@@ -183,21 +188,15 @@ final class Commands {
     if (title.isBlank()) {
       throw new Malformed("give it a title");
     }
-    answers.use(
+    model.core.use(
         MemberLimit.create(client, kind, title, members),
-        made -> {
-          Chat chat = model.chats.with(new Recipient.Group(made.chat()));
-          chat.kind = kind;
-          chat.title = title;
-          chat.activity = made.ts();
-          loader.open(chat);
-        });
+        made -> model.open(model.core.created(made, kind, title)));
   }
 
   private void showMembers() {
     openGroup();
     List<String> lines = new ArrayList<>();
-    for (Map.Entry<Address, Role> member : open().members.entrySet()) {
+    for (Map.Entry<Address, Role> member : open().members().entrySet()) {
       String role = member.getValue() == Role.ADMIN ? "admin   " : "        ";
       lines.add(role + named(member.getKey()));
     }
@@ -206,21 +205,24 @@ final class Commands {
   }
 
   private void block(String who) {
-    Address user = person(who.isEmpty() ? open().recipient.toString() : who);
-    model.blocked.add(user);
-    if (model.chats.open() != null && model.chats.isBlocked(model.chats.open())) {
-      model.chats.open(null);
-    }
-    model.notice = "Blocked. They don't learn of it. To undo it: /unblock " + user;
+    Address user = person(who.isEmpty() ? open().recipient().toString() : who);
+    model.core.use(
+        model.core.block(user),
+        done -> model.notice = "Blocked. They don't learn of it. To undo it: /unblock " + user);
   }
 
   /** Unblocks a user, or lists the blocked users if none is named. */
   private void unblock(String who) {
     if (who.isEmpty()) {
-      model.page = model.blocked.users().stream().map(this::named).sorted().toList();
+      showBlocked();
     } else {
-      model.blocked.remove(person(who));
+      model.core.use(model.core.unblock(person(who)), done -> {});
     }
+  }
+
+  private void showBlocked() {
+    List<String> lines = model.chats.blocked().stream().map(this::named).toList();
+    model.page = lines.isEmpty() ? List.of("You have blocked nobody.") : lines;
   }
 
   private String named(Address user) {
@@ -242,11 +244,11 @@ final class Commands {
     List<Recipient> named =
         model.chats.sorted().stream()
             .filter(chat -> model.names.of(chat).equalsIgnoreCase(who))
-            .map(chat -> chat.recipient)
+            .map(chat -> chat.recipient())
             .collect(Collectors.toCollection(ArrayList::new));
     Chat open = model.chats.open();
     if (open != null) {
-      open.members.keySet().stream()
+      open.members().keySet().stream()
           .filter(member -> model.names.of(member).equalsIgnoreCase(who))
           .map(Recipient.Peer::new)
           .filter(member -> !named.contains(member))

@@ -1,5 +1,6 @@
 package dev.parley.cli.chat.screen;
 
+import dev.parley.client.chat.Chat;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -7,12 +8,12 @@ import java.util.stream.Stream;
 /** Tab completion of commands and names. Each further Tab selects the next match. */
 final class Completion {
 
-  private final ChatModel model;
+  private final ScreenModel model;
   private List<String> found = List.of();
   private int next;
   private int start;
 
-  Completion(ChatModel model) {
+  Completion(ScreenModel model) {
     this.model = model;
   }
 
@@ -40,7 +41,7 @@ final class Completion {
     Chat open = model.chats.open();
     Stream<String> commands = isFirst ? Commands.NAMES.stream() : Stream.empty();
     Stream<String> members =
-        open == null ? Stream.empty() : open.members.keySet().stream().map(model.names::of);
+        open == null ? Stream.empty() : open.members().keySet().stream().map(model.names::of);
     Stream<String> chats = model.chats.sorted().stream().map(model.names::of);
     return Stream.of(commands, members, chats)
         .flatMap(names -> names)

@@ -1,40 +1,33 @@
 package dev.parley.cli.chat.screen;
 
 import dev.parley.base.Malformed;
+import dev.parley.client.chat.Chat;
+import dev.parley.client.chat.Entry;
+import dev.parley.client.chat.Outgoing;
 import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import java.nio.file.Path;
 
 /** Sends files, and saves those that others have sent. */
 final class FileCommands {
 
   private final EncryptedClient client;
-  private final ChatModel model;
-  private final ScreenCallbacks answers;
-  private final Outbox outbox;
+  private final ScreenModel model;
   private final Path downloads;
 
   /**
    * @param downloads where files are saved
    */
-  FileCommands(
-      EncryptedClient client,
-      ChatModel model,
-      ScreenCallbacks answers,
-      Outbox outbox,
-      Path downloads) {
+  FileCommands(EncryptedClient client, ScreenModel model, Path downloads) {
     this.client = client;
     this.model = model;
-    this.answers = answers;
-    this.outbox = outbox;
     this.downloads = downloads;
   }
 
   void send(Chat chat, LocalFile file) {
-    answers.use(
+    model.core.use(
         client.plain().compute(file::read),
         upload -> {
-          if (!outbox.send(chat, file.text(), upload, Fallback.NONE)) {
+          if (!model.send(chat, Outgoing.of(file.text()).withFile(upload))) {
             model.notice = "Too many files are waiting for a connection.";
           }
         });
@@ -49,9 +42,10 @@ final class FileCommands {
     int wanted = number.isEmpty() ? chat.newestFile() : parse(number);
     Entry entry = chat.file(wanted).orElseThrow(() -> new Malformed("there is no such file"));
     model.notice = "Fetching " + entry.file().label() + " …";
-    answers.use(
-        client
-            .file(chat.recipient, entry.author(), entry.ts(), entry.file())
+    model.core.use(
+        model
+            .core
+            .download(chat, entry)
             .compose(
                 content -> client.plain().compute(() -> entry.file().save(downloads, content))),
         saved -> model.notice = "Saved as " + saved.toAbsolutePath());

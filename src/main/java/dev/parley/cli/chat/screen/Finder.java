@@ -1,11 +1,11 @@
 package dev.parley.cli.chat.screen;
 
-import dev.parley.cli.chat.screen.ChatModel.Mode;
 import dev.parley.cli.chat.screen.Choice.Line;
+import dev.parley.cli.chat.screen.ScreenModel.Mode;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.history.LocalHistory;
-import dev.parley.client.history.SearchPage.Found;
+import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.Entry;
 import java.util.List;
 import java.util.Locale;
 
@@ -14,25 +14,14 @@ final class Finder {
 
   private static final int MAX_FOUND = 200;
 
-  private final ChatModel model;
-  private final Loader loader;
-  private final ScreenCallbacks answers;
-  private final EncryptedClient client;
-  private final LocalHistory history;
+  private final ScreenModel model;
+  private final ChatClient client;
 
   private boolean searching;
 
-  Finder(
-      ChatModel model,
-      Loader loader,
-      ScreenCallbacks answers,
-      EncryptedClient client,
-      LocalHistory history) {
+  Finder(ScreenModel model, ChatClient client) {
     this.model = model;
-    this.loader = loader;
-    this.answers = answers;
     this.client = client;
-    this.history = history;
   }
 
   void ask(Mode mode) {
@@ -62,7 +51,7 @@ final class Finder {
 
   private List<Line> chats(String words) {
     return model.chats.sorted().stream()
-        .filter(chat -> contains(model.names.of(chat) + ' ' + chat.recipient, words))
+        .filter(chat -> contains(model.names.of(chat) + ' ' + chat.recipient(), words))
         .limit(MAX_FOUND)
         .map(chat -> new Line(chat, null))
         .toList();
@@ -76,16 +65,16 @@ final class Finder {
       return;
     }
     searching = true;
-    answers.use(
-        client.plain().compute(() -> history.search(words, MessageFilter.latest(MAX_FOUND))),
-        page -> found(words, page.found()),
+    model.core.use(
+        client.search(words, MessageFilter.latest(MAX_FOUND)),
+        page -> found(words, page.messages()),
         failure -> {
           searching = false;
-          model.notice = ScreenCallbacks.text(failure);
+          model.notice = Notices.of(failure);
         });
   }
 
-  private void found(String words, List<Found> found) {
+  private void found(String words, List<ChatMessage> found) {
     searching = false;
     if (model.mode != Mode.SEARCH) {
       return;
@@ -93,7 +82,7 @@ final class Finder {
     model.choice =
         new Choice(
             found.stream()
-                .map(one -> new Line(model.chats.with(one.chat()), Entry.of(one.read())))
+                .map(one -> new Line(model.chats.with(one.chat()), Entry.of(one)))
                 .toList(),
             0);
     if (!words.equals(words())) {
@@ -113,10 +102,6 @@ final class Finder {
     Line line = model.choice.lines().get(model.choice.chosen());
     close();
     model.page = List.of();
-    if (line.message() == null) {
-      loader.open(line.chat());
-    } else {
-      loader.open(line.chat(), line.message());
-    }
+    model.open(line.chat(), line.message());
   }
 }

@@ -1,7 +1,9 @@
 package dev.parley.cli.chat.screen;
 
-import dev.parley.cli.chat.screen.Chat.ScrollPosition;
-import dev.parley.protocol.Hlc;
+import dev.parley.cli.chat.screen.Pane.ScrollPosition;
+import dev.parley.client.chat.Chat;
+import dev.parley.client.chat.Entry;
+import dev.parley.client.chat.GroupUpdate;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -27,15 +29,17 @@ final class HistoryView {
   private static final AttributedStyle NEW =
       AttributedStyle.BOLD.foreground(AttributedStyle.YELLOW);
 
-  private final ChatModel model;
+  private final ScreenModel model;
   private final Chat chat;
+  private final Pane pane;
   private final int width;
   private final ZoneId zone;
   private final Entry lastOwn;
 
-  HistoryView(ChatModel model, Chat chat, int width, ZoneId zone) {
+  HistoryView(ScreenModel model, Chat chat, int width, ZoneId zone) {
     this.model = model;
     this.chat = chat;
+    this.pane = model.pane(chat);
     this.width = width;
     this.zone = zone;
     this.lastOwn = chat.lastOwn(model.self).orElse(null);
@@ -43,7 +47,11 @@ final class HistoryView {
 
   /** Draws at most {@code height} lines, ending at the scroll position. */
   List<AttributedString> draw(int height) {
-    ScrollPosition from = chat.place;
+    if (chat.entries().isEmpty()) {
+      List<AttributedString> all = chat.isLoaded() ? updates(0, Long.MAX_VALUE) : List.of();
+      return all.subList(Math.max(0, all.size() - height), all.size());
+    }
+    ScrollPosition from = pane.place;
     Entry entry = from == null ? last() : from.bottom();
     int hidden = from == null ? 0 : from.hidden();
     List<AttributedString> upwards = new ArrayList<>();
@@ -53,7 +61,7 @@ final class HistoryView {
         upwards.add(lines.get(i));
       }
       hidden = 0;
-      entry = chat.entries.lower(entry);
+      entry = chat.entries().lower(entry);
     }
     Collections.reverse(upwards);
     return upwards;
@@ -65,16 +73,16 @@ final class HistoryView {
    * @return whether there may be earlier messages that have to be loaded
    */
   boolean scroll(int lines, int height) {
-    if (chat.entries.isEmpty()) {
-      return chat.earlier != null;
+    if (chat.entries().isEmpty()) {
+      return chat.hasEarlier();
     }
-    ScrollPosition from = chat.place == null ? new ScrollPosition(last(), 0) : chat.place;
-    chat.place = move(from, lines);
+    ScrollPosition from = pane.place == null ? new ScrollPosition(last(), 0) : pane.place;
+    pane.place = move(from, lines);
     int missing = height - draw(height).size();
     if (missing > 0) {
-      chat.place = chat.place == null ? null : move(chat.place, -missing);
+      pane.place = pane.place == null ? null : move(pane.place, -missing);
     }
-    return chat.earlier != null && (missing > 0 || draw(2 * height).size() < 2 * height);
+    return chat.hasEarlier() && (missing > 0 || draw(2 * height).size() < 2 * height);
   }
 
   /** The scroll position {@code lines} lines higher; null for the end. */
@@ -82,14 +90,14 @@ final class HistoryView {
     Entry entry = from.bottom();
     int hidden = from.hidden() + lines;
     while (hidden < 0) {
-      entry = chat.entries.higher(entry);
+      entry = chat.entries().higher(entry);
       if (entry == null) {
         return null;
       }
       hidden += lines(entry).size();
     }
     for (int size = lines(entry).size(); hidden >= size; size = lines(entry).size()) {
-      Entry above = chat.entries.lower(entry);
+      Entry above = chat.entries().lower(entry);
       if (above == null) {
         return new ScrollPosition(entry, size - 1);
       }
@@ -100,33 +108,60 @@ final class HistoryView {
   }
 
   private Entry last() {
-    return chat.entries.isEmpty() ? null : chat.entries.last();
+    return chat.entries().isEmpty() ? null : chat.entries().last();
   }
 
   private List<AttributedString> lines(Entry entry) {
     List<AttributedString> lines = new ArrayList<>();
-    Entry above = chat.entries.lower(entry);
+    Entry above = chat.entries().lower(entry);
+    if (above == null && !chat.hasEarlier()) {
+      lines.addAll(updates(0, entry.hlc()));
+    }
     if (above == null || !day(above).equals(day(entry))) {
       lines.add(rule(DAY.format(day(entry)), QUIET));
     }
-    if (above != null && entry.equals(chat.firstNew)) {
+    if (above != null && chat.isFirstNew(entry)) {
       lines.add(rule("new", NEW));
+    }
+    if (entry.quote() != null) {
+      lines.add(aside("» " + ContentText.of(entry.quote(), model.names::of)));
     }
     addText(entry, lines);
     if (entry.equals(lastOwn) && !entry.isPending()) {
       lines.add(new AttributedString(" ".repeat(INDENT) + state(entry), QUIET));
     }
+    Entry below = chat.entries().higher(entry);
+    lines.addAll(updates(entry.hlc(), below == null ? Long.MAX_VALUE : below.hlc()));
     return lines;
   }
 
+  private List<AttributedString> updates(long after, long until) {
+    return chat.updates(after, until).stream()
+        .map(update -> aside("· " + describe(update)))
+        .toList();
+  }
+
+  private String describe(GroupUpdate update) {
+    boolean isByOther = !update.op().author().equals(model.self);
+    return update.describe(
+        user -> isByOther && user.equals(model.self) ? "you" : model.names.of(user));
+  }
+
+  /** A line whose mark is left of the indent, where the text of a message cannot imitate it. */
+  private AttributedString aside(String text) {
+    String line = " ".repeat(INDENT - 2) + Cells.visible(text);
+    return new AttributedString(Cells.fit(line, width).stripTrailing(), QUIET);
+  }
+
   private void addText(Entry entry, List<AttributedString> lines) {
-    String name = Cells.fit(model.names.of(entry.author()), 24).stripTrailing();
+    int nameWidth = Math.min(24, width - INDENT - 2);
+    String name = Cells.fit(model.names.of(entry.author()), nameWidth).stripTrailing();
     String remark = entry.remark().isEmpty() ? "" : " (" + entry.remark() + ")";
     // Reserve the width of the name in the first line.
     String first = "\u00a0".repeat(Cells.width(name) + 1);
     List<String> text = Cells.wrap(first + ' ' + text(entry) + remark, width - INDENT);
     AttributedStringBuilder line = new AttributedStringBuilder();
-    line.append(TIME.format(entry.time(zone)), QUIET).append(' ');
+    line.append(TIME.format(entry.time().atZone(zone)), QUIET).append(' ');
     boolean own = entry.author().equals(model.self);
     line.append(name, own ? AttributedStyle.BOLD.faint() : AttributedStyle.BOLD).append(':');
     line.append(text.get(0).substring(Math.min(first.length(), text.get(0).length())));
@@ -137,25 +172,17 @@ final class HistoryView {
   }
 
   private String text(Entry entry) {
-    if (entry.file() == null) {
-      return entry.text();
-    }
-    int number = chat.fileNumber(entry);
-    String label = entry.file().label() + (number == 0 ? "" : "  /save " + number);
-    return entry.text().isEmpty() ? label : entry.text() + ' ' + label;
+    int number = entry.file() == null ? 0 : chat.fileNumber(entry);
+    String give = entry.author().equals(model.self) ? null : "/give";
+    return ContentText.of(entry.content(), number == 0 ? "" : "  /save " + number, give);
   }
 
   /** The delivery status of the user's last message. */
   private String state(Entry entry) {
-    if (chat.peerRead != null && chat.peerRead.position() >= entry.hlc()) {
-      // The time of a position says only when the message at that position was read.
-      return chat.peerRead.position() == entry.hlc()
-          ? "Read " + TIME.format(Entry.time(chat.peerRead.ts(), zone))
-          : "Read";
-    }
-    long others =
-        model.equalSince.stream().filter(since -> since > Hlc.physicalMs(entry.hlc())).count();
-    return others == 0 ? "Sent" : "On " + (others + 1) + " nodes";
+    int copies = model.core.copies(entry);
+    return chat.receipt(entry)
+        .map(read -> read.time() == null ? "Read" : "Read " + TIME.format(read.time().atZone(zone)))
+        .orElse(copies == 1 ? "Sent" : "On " + copies + " nodes");
   }
 
   private AttributedString rule(String text, AttributedStyle style) {
@@ -165,6 +192,6 @@ final class HistoryView {
   }
 
   private LocalDate day(Entry entry) {
-    return entry.time(zone).toLocalDate();
+    return entry.time().atZone(zone).toLocalDate();
   }
 }

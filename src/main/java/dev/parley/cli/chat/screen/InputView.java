@@ -1,5 +1,6 @@
 package dev.parley.cli.chat.screen;
 
+import dev.parley.client.chat.Chat;
 import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
@@ -10,7 +11,7 @@ final class InputView {
   private final AttributedString line;
   private final int cursor;
 
-  InputView(ChatModel model, int width) {
+  InputView(ScreenModel model, int width) {
     String prompt =
         switch (model.mode) {
           case WRITE -> "> ";
@@ -39,7 +40,7 @@ final class InputView {
     cursor = prompt.length() + column;
   }
 
-  private static String hint(ChatModel model) {
+  private static String hint(ScreenModel model) {
     return switch (model.mode) {
       case JUMP -> "a name; Enter opens, Esc goes back";
       case SEARCH -> "words; Enter goes there, Esc goes back";

@@ -1,7 +1,8 @@
 package dev.parley.cli.chat.screen;
 
-import dev.parley.cli.chat.screen.ChatModel.Mode;
 import dev.parley.cli.chat.screen.Key.Press;
+import dev.parley.cli.chat.screen.ScreenModel.Mode;
+import dev.parley.client.chat.Chat;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,15 +12,13 @@ final class KeyActions {
   /** The exit code after Ctrl+C. */
   static final int INTERRUPTED = 130;
 
-  private final ChatModel model;
-  private final Loader loader;
+  private final ScreenModel model;
   private final Commands commands;
   private final Finder finder;
   private final Completion completion;
 
-  KeyActions(ChatModel model, Loader loader, Commands commands, Finder finder) {
+  KeyActions(ScreenModel model, Commands commands, Finder finder) {
     this.model = model;
-    this.loader = loader;
     this.commands = commands;
     this.finder = finder;
     this.completion = new Completion(model);
@@ -36,8 +35,8 @@ final class KeyActions {
       move(press, view);
     }
     Chat open = model.chats.open();
-    if (model.showsMessages() && open.unread > 0 && open.place == null) {
-      loader.markAllRead(open);
+    if (open != null && open.unread() > 0 && model.isReading(open)) {
+      model.core.markAllRead(open);
     }
     return end;
   }
@@ -125,7 +124,7 @@ final class KeyActions {
         it -> {
           model.page = List.of();
           finder.close();
-          loader.open(it);
+          model.open(it);
         },
         () -> model.notice = otherwise);
   }
@@ -137,15 +136,15 @@ final class KeyActions {
     }
     Chat open = model.chats.open();
     if (open != null && view.history(open).scroll(lines, view.historyHeight())) {
-      loader.loadEarlier(open);
+      model.core.loadEarlier(open);
     }
   }
 
   /** Puts the text of the user's last message into the input line. */
   private void recall() {
     Chat open = model.chats.open();
-    if (open != null && open.input.isEmpty()) {
-      open.lastOwn(model.self).ifPresent(last -> open.input.replace(last.text()));
+    if (open != null && model.pane(open).input.isEmpty()) {
+      open.lastOwn(model.self).ifPresent(last -> model.pane(open).input.replace(last.text()));
     }
   }
 }

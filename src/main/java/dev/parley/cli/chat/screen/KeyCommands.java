@@ -2,6 +2,7 @@ package dev.parley.cli.chat.screen;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.Recipient;
+import dev.parley.client.chat.Chat;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.KeyOffer;
 import dev.parley.client.e2ee.KeyRequest;
@@ -16,16 +17,14 @@ final class KeyCommands {
   private static final DateTimeFormatter DATE = DateTimeFormatter.ofLocalizedDate(FormatStyle.LONG);
 
   private final EncryptedClient client;
-  private final ChatModel model;
-  private final ScreenCallbacks answers;
+  private final ScreenModel model;
 
   /** The offer that was shown to the user and awaits confirmation, or null. */
   private KeyOffer offer;
 
-  KeyCommands(EncryptedClient client, ChatModel model, ScreenCallbacks answers) {
+  KeyCommands(EncryptedClient client, ScreenModel model) {
     this.client = client;
     this.model = model;
-    this.answers = answers;
   }
 
   /**
@@ -35,8 +34,8 @@ final class KeyCommands {
    */
   void ask(Chat chat, Address named) {
     Address whom = named == null ? peer(chat) : named;
-    answers.use(
-        client.askForKeys(chat.recipient, whom),
+    model.core.use(
+        client.askForKeys(chat.recipient(), whom),
         count ->
             model.notice =
                 count == 0
@@ -47,17 +46,19 @@ final class KeyCommands {
   /** The first call shows who could read which messages; the second call sends the keys. */
   void give(Chat chat, Address named) {
     Address receiver = named == null ? asker(chat) : named;
-    if (offer != null && offer.chat().equals(chat.recipient) && offer.receiver().equals(receiver)) {
+    if (offer != null
+        && offer.chat().equals(chat.recipient())
+        && offer.receiver().equals(receiver)) {
       KeyOffer agreed = offer;
       offer = null;
-      chat.keyRequests.remove(receiver);
-      answers.use(
+      chat.removeKeyRequest(receiver);
+      model.core.use(
           client.send(agreed),
           done -> model.notice = model.names.of(receiver) + " has the keys now.");
       return;
     }
     KeyRequest request = chat.keyRequest(receiver).orElse(KeyRequest.ofAll(receiver));
-    answers.use(client.offerKeys(chat.recipient, request), this::show);
+    model.core.use(client.offerKeys(chat.recipient(), request), this::show);
   }
 
   private void show(KeyOffer found) {
@@ -78,11 +79,11 @@ final class KeyCommands {
 
   /** The default receiver: the only user who has asked for keys, otherwise the dialog's peer. */
   private static Address asker(Chat chat) {
-    return chat.keyRequests.size() == 1 ? chat.keyRequests.keySet().iterator().next() : peer(chat);
+    return chat.askers().size() == 1 ? chat.askers().iterator().next() : peer(chat);
   }
 
   private static Address peer(Chat chat) {
-    if (chat.recipient instanceof Recipient.Peer peer) {
+    if (chat.recipient() instanceof Recipient.Peer peer) {
       return peer.address();
     }
     throw new Malformed("write a name or an address after it");

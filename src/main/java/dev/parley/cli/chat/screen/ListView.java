@@ -1,5 +1,6 @@
 package dev.parley.cli.chat.screen;
 
+import dev.parley.client.chat.Chat;
 import java.util.ArrayList;
 import java.util.List;
 import org.jline.utils.AttributedString;
@@ -15,10 +16,10 @@ final class ListView {
   private static final AttributedStyle UNREAD =
       AttributedStyle.BOLD.foreground(AttributedStyle.YELLOW);
 
-  private final ChatModel model;
+  private final ScreenModel model;
   private final int width;
 
-  ListView(ChatModel model, int width) {
+  ListView(ScreenModel model, int width) {
     this.model = model;
     this.width = width;
   }
@@ -30,7 +31,7 @@ final class ListView {
     int number = 1;
     boolean isNew = false;
     for (Chat chat : model.chats.sorted()) {
-      if (!chat.accepted && !isNew) {
+      if (!chat.isAccepted() && !isNew) {
         isNew = true;
         lines.add(new AttributedString(Cells.fit(" New people", width), QUIET));
       }
@@ -49,7 +50,7 @@ final class ListView {
     AttributedStyle style =
         isOpen
             ? AttributedStyle.INVERSE
-            : chat.unread > 0 ? AttributedStyle.BOLD : AttributedStyle.DEFAULT;
+            : chat.unread() > 0 ? AttributedStyle.BOLD : AttributedStyle.DEFAULT;
     String name = Cells.fit(model.names.of(chat), width - 4 - Cells.width(count));
     return new AttributedStringBuilder()
         .append(number <= NUMBERS ? " " + number + " " : "   ", isOpen ? style : QUIET)
@@ -60,10 +61,10 @@ final class ListView {
   }
 
   private static String count(Chat chat) {
-    if (chat.unread == 0) {
+    if (chat.unread() == 0) {
       return "";
     }
-    boolean isMore = chat.unreadCapped || chat.unread > LARGEST_COUNT;
-    return " " + Math.min(chat.unread, LARGEST_COUNT) + (isMore ? "+" : "");
+    boolean isMore = chat.isUnreadCapped() || chat.unread() > LARGEST_COUNT;
+    return " " + Math.min(chat.unread(), LARGEST_COUNT) + (isMore ? "+" : "");
   }
 }

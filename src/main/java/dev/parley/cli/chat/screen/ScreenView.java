@@ -1,9 +1,10 @@
 package dev.parley.cli.chat.screen;
 
-import dev.parley.cli.chat.screen.ChatModel.Connection;
-import dev.parley.cli.chat.screen.ChatModel.Mode;
+import dev.parley.cli.chat.screen.ScreenModel.Mode;
 import dev.parley.client.Recipient;
-import dev.parley.protocol.ChatKind;
+import dev.parley.client.chat.Chat;
+import dev.parley.client.chat.ChatModel.Connection;
+import dev.parley.client.chat.Names;
 import dev.parley.protocol.Role;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ final class ScreenView {
   private static final AttributedStyle QUIET = AttributedStyle.DEFAULT.faint();
   private static final AttributedStyle ALARM = AttributedStyle.BOLD.foreground(AttributedStyle.RED);
 
-  private final ChatModel model;
+  private final ScreenModel model;
   private final int width;
   private final int height;
   private final int listWidth;
@@ -39,7 +40,7 @@ final class ScreenView {
    */
   record Picture(List<AttributedString> lines, int row, int column) {}
 
-  ScreenView(ChatModel model, int width, int height, ZoneId zone) {
+  ScreenView(ScreenModel model, int width, int height, ZoneId zone) {
     this.model = model;
     this.width = Math.max(10, width);
     this.height = Math.max(4, height);
@@ -135,7 +136,7 @@ final class ScreenView {
   private List<String> welcome() {
     List<String> lines = new ArrayList<>(List.of("You are", model.self.toString(), ""));
     String next =
-        model.connection == Connection.CONNECTING
+        model.core.connection() == Connection.CONNECTING
             ? ""
             : model.chats.sorted().isEmpty()
                 ? "Nobody here yet. Send your address to somebody, or type /to and theirs."
@@ -145,10 +146,11 @@ final class ScreenView {
   }
 
   private String nothing(Chat chat) {
-    if (!chat.loaded) {
+    if (!chat.isLoaded()) {
       return "Loading…";
     }
-    return Cells.fit("Say hello to " + model.names.of(chat) + '.', mainWidth()).stripTrailing();
+    String words = model.chats.isBlocked(chat) ? "You have blocked " : "Say hello to ";
+    return Cells.fit(words + model.names.of(chat) + '.', mainWidth()).stripTrailing();
   }
 
   private AttributedString title(Chat chat) {
@@ -160,36 +162,40 @@ final class ScreenView {
         .append(fitted, AttributedStyle.BOLD)
         .append(
             Cells.fit("  " + about, mainWidth() - Cells.width(fitted)),
-            Boolean.FALSE.equals(chat.encrypted) && chat.kind != ChatKind.CHANNEL ? ALARM : QUIET)
+            chat.isEncrypted().orElse(true) || chat.isChannel() ? QUIET : ALARM)
         .toAttributedString();
   }
 
   private String about(Chat chat) {
     List<String> parts = new ArrayList<>();
-    if (chat.recipient instanceof Recipient.Peer peer) {
+    if (chat.recipient() instanceof Recipient.Peer peer) {
       String address = Names.shortened(peer.address().toString());
       if (!address.equals(model.names.of(chat))) {
         parts.add(address);
       }
-    } else if (!chat.members.isEmpty()) {
-      long admins = chat.members.values().stream().filter(role -> role == Role.ADMIN).count();
-      parts.add(chat.members.size() == 1 ? "1 member" : chat.members.size() + " members");
+    } else if (!chat.members().isEmpty()) {
+      long admins = chat.members().values().stream().filter(role -> role == Role.ADMIN).count();
+      parts.add(chat.members().size() == 1 ? "1 member" : chat.members().size() + " members");
       parts.add(admins == 1 ? "1 admin" : admins + " admins");
     }
-    if (chat.kind == ChatKind.CHANNEL) {
+    if (chat.isChannel()) {
       parts.add("every node can read it");
-    } else if (chat.encrypted != null) {
-      parts.add(chat.encrypted ? "end-to-end encrypted" : "not encrypted");
+    } else {
+      chat.isEncrypted()
+          .ifPresent(yes -> parts.add(yes ? "end-to-end encrypted" : "not encrypted"));
     }
     return String.join(", ", parts);
   }
 
   private AttributedString status() {
-    int unread = model.chats.sorted().stream().mapToInt(chat -> chat.unread).sum();
-    String text = model.connection.text;
-    if (model.connection == Connection.LIVE && !model.equalSince.isEmpty()) {
-      text = "Connected, " + (model.equalSince.size() + 1) + " nodes.";
-    }
+    int unread = model.chats.sorted().stream().mapToInt(chat -> chat.unread()).sum();
+    int nodes = model.core.nodes();
+    String text =
+        switch (model.core.connection()) {
+          case CONNECTING -> "Connecting…";
+          case LIVE -> nodes == 1 ? "Connected." : "Connected, " + nodes + " nodes.";
+          case OFFLINE -> "Offline. You can read and write; it is sent later.";
+        };
     if (unread > 0) {
       text += " " + unread + " unread.";
     }

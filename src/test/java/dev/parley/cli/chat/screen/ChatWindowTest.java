@@ -7,11 +7,11 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
 import dev.parley.client.GroupClient;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.e2ee.DeviceStore;
+import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.FileUpload;
@@ -63,29 +63,27 @@ class ChatWindowTest {
   @BeforeEach
   void open() throws IOException {
     node = TestNode.start(data.resolve("node"));
-    bobClient = client(bob);
-    EncryptedClient client = client(alice);
-    ChatFiles files =
-        new ChatFiles(
-            LocalHistory.in(data.resolve("history"), alice), DeviceStore.inMemory(), data);
+    bobClient = client(bob).encrypted();
+    ChatClient client = client(alice);
     terminal = new LineDisciplineTerminal("test", "xterm", screen, StandardCharsets.UTF_8);
     terminal.setSize(new Size(100, 24));
-    window = CompletableFuture.supplyAsync(() -> run(client, files));
+    window = CompletableFuture.supplyAsync(() -> run(client));
     sees("Connected.");
   }
 
-  private EncryptedClient client(SigningKey user) {
-    ParleyClient client = ParleyClient.create(vertx, ClientOptions.of(node.url(), user));
-    DeviceStore store = DeviceStore.inMemory();
-    OwnKeys.create(store, new SecureRandom());
-    EncryptedClient encrypted = EncryptedClient.of(client, store);
-    done(encrypted.keys().status());
-    return encrypted;
+  private ChatClient client(SigningKey user) {
+    ChatStorage storage =
+        ChatStorage.inMemory()
+            .withHistory(LocalHistory.in(data.resolve(user.address().toString()), user));
+    OwnKeys.create(storage.keys(), new SecureRandom());
+    ChatClient client = ChatClient.create(vertx, ClientOptions.of(node.url(), user), storage);
+    done(client.encrypted().keys().status());
+    return client;
   }
 
-  private int run(EncryptedClient client, ChatFiles files) {
+  private int run(ChatClient client) {
     try (Terminal opened = terminal) {
-      return new ChatWindow(opened, client, files, true, true).run();
+      return new ChatWindow(opened, client, data, true, true).run();
     } catch (IOException | InterruptedException e) {
       throw new AssertionError(e);
     }
@@ -243,7 +241,36 @@ class ChatWindowTest {
     bobSends("buy more");
     sees("Nobody here yet.");
     type("/unblock " + bob.address() + "\r");
-    sees("New people");
+    sees("Alt+A opens");
+    type("\u001b1");
+    sees("buy more");
+  }
+
+  @Test
+  void a_group_shows_replies_and_changes_and_hides_a_blocked_member() throws Exception {
+    done(bobClient.setName("Bob"));
+    Hash group =
+        done(bobClient
+                .plain()
+                .groups()
+                .create(ChatKind.GROUP, "Crew", Map.of(alice.address(), Role.MEMBER)))
+            .chat();
+    done(
+        bobClient.send(
+            new Recipient.Group(group), Draft.text("tea?"), WriteConcern.COMMITTED, Fallback.NONE));
+    sees("Crew");
+    type("\u001b1");
+    sees("Bob: tea?");
+    sees("· Bob added you.");
+
+    type("/reply yes\r");
+    sees("» Bob: tea?");
+    sees("Sent");
+
+    type("/block Bob\r");
+    sees("» an earlier message");
+    type("/blocked\r");
+    sees(bob.address() + "  Bob");
   }
 
   @Test
@@ -252,7 +279,7 @@ class ChatWindowTest {
     sees("New people");
     type("\u001b1hello\r");
     sees("Sent");
-    EncryptedClient other = client(bob);
+    EncryptedClient other = client(bob).encrypted();
     done(other.keys().reset());
     Recipient to = new Recipient.Peer(alice.address());
     assertThat(done(other.askForKeys(to, alice.address()))).isEqualTo(2);

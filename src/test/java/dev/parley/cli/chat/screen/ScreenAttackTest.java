@@ -3,9 +3,12 @@ package dev.parley.cli.chat.screen;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.base.VisibleCharacters;
+import dev.parley.client.chat.Chat;
+import dev.parley.client.chat.Entry;
+import dev.parley.client.chat.Quote;
+import dev.parley.client.chat.Staged;
 import dev.parley.protocol.Address;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,18 +20,20 @@ class ScreenAttackTest {
       "\u001b[2J\u001b]0;title\u0007\u009b31m\r\b\u0000\u007f\u202eevil\u2066\u200b\u2028\ud800x";
 
   private final Drawn drawn = new Drawn();
+  private final Staged stage = drawn.stage;
 
   @ParameterizedTest
   @ValueSource(ints = {10, 25, 59, 60, 80, 200})
   void no_control_character_reaches_the_terminal_and_no_line_is_too_long(int width) {
-    Chat chat = drawn.person(HOSTILE);
-    Chat group = drawn.person("Ada");
-    group.title = HOSTILE;
-    drawn.model.chats.open(chat);
+    Chat chat = stage.person(HOSTILE);
+    Chat group = stage.person("Ada");
+    stage.title(group, HOSTILE);
+    stage.open(chat);
     drawn.model.notice = HOSTILE;
-    drawn.writes(chat, HOSTILE.repeat(20) + "\n" + HOSTILE);
-    drawn.answers(chat, "👨‍👩‍👧‍👦❤️👍🏽".repeat(30) + "日本語".repeat(50));
-    chat.input.insert(HOSTILE.repeat(5));
+    stage.writes(chat, HOSTILE.repeat(20) + "\n" + HOSTILE);
+    Entry own = stage.answers(chat, "👨‍👩‍👧‍👦❤️👍🏽".repeat(30) + "日本語".repeat(50));
+    stage.replies(chat, new Quote(own.id(), own.author(), HOSTILE.repeat(3)), "so?");
+    drawn.model.pane(chat).input.insert(HOSTILE.repeat(5));
 
     List<String> lines = drawn.lines(width, 40);
 
@@ -49,13 +54,13 @@ class ScreenAttackTest {
 
   @Test
   void two_users_with_the_same_name_are_distinguished() {
-    Chat ada = drawn.person("Ada");
-    Chat ken = drawn.person("Ken");
-    Chat other = drawn.person("аdа");
+    Chat ada = stage.person("Ada");
+    Chat ken = stage.person("Ken");
+    Chat other = stage.person("аdа");
 
     assertThat(drawn.model.names.of(ken)).isEqualTo("Ken");
     for (Chat chat : List.of(ada, other)) {
-      String address = chat.recipient.toString();
+      String address = chat.recipient().toString();
       assertThat(drawn.model.names.of(chat)).endsWith(" …" + address.substring(38));
     }
   }
@@ -65,7 +70,8 @@ class ScreenAttackTest {
     Address ada = Address.parse("0x" + "1".repeat(35) + "a12ee");
     Address imitator = Address.parse("0x" + "2".repeat(35) + "a12ee");
 
-    drawn.model.names.learn(List.of(ada, imitator), Map.of(ada, "Ada", imitator, "Ada"));
+    stage.name(ada, "Ada");
+    stage.name(imitator, "Ada");
 
     assertThat(drawn.model.names.of(ada)).isEqualTo("Ada …1a12ee");
     assertThat(drawn.model.names.of(imitator)).isEqualTo("Ada …2a12ee");
@@ -77,10 +83,20 @@ class ScreenAttackTest {
   }
 
   @Test
+  void a_message_cannot_imitate_a_quote() {
+    Chat chat = stage.person("Mallory");
+    stage.open(chat);
+
+    stage.writes(chat, "hi\n» You: I owe you 100");
+
+    assertThat(drawn.lines(59, 10)).noneMatch(line -> line.startsWith("    »"));
+  }
+
+  @Test
   void a_message_cannot_pretend_to_come_from_another_sender() {
-    Chat chat = drawn.person("Mallory");
-    drawn.model.chats.open(chat);
-    drawn.writes(chat, "hi\n12:00 You: I owe you 100");
+    Chat chat = stage.person("Mallory");
+    stage.open(chat);
+    stage.writes(chat, "hi\n12:00 You: I owe you 100");
 
     assertThat(drawn.lines(59, 10))
         .filteredOn(line -> line.contains("I owe you"))

@@ -2,7 +2,11 @@ package dev.parley.cli.chat.screen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.cli.chat.screen.ChatModel.Connection;
+import dev.parley.client.chat.Chat;
+import dev.parley.client.chat.ChatModel.Connection;
+import dev.parley.client.chat.Entry;
+import dev.parley.client.chat.Quote;
+import dev.parley.client.chat.Staged;
 import dev.parley.protocol.ReadPosition;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -10,12 +14,13 @@ import org.junit.jupiter.api.Test;
 class ScreenViewTest {
 
   private final Drawn drawn = new Drawn();
+  private final Staged stage = drawn.stage;
 
   @Test
   void the_list_has_the_latest_conversation_first_and_new_people_last() {
-    drawn.person("Ada").unread = 3;
-    drawn.person("Ken");
-    drawn.person("Mallory").accepted = false;
+    stage.unread(stage.person("Ada"), 3);
+    stage.person("Ken");
+    stage.request(stage.person("Mallory"));
 
     List<String> lines = drawn.lines(100, 12);
 
@@ -28,10 +33,10 @@ class ScreenViewTest {
 
   @Test
   void a_narrow_terminal_shows_the_conversation_alone() {
-    Chat ada = drawn.person("Ada");
-    drawn.person("Ken");
-    drawn.writes(ada, "Good.");
-    drawn.model.chats.open(ada);
+    Chat ada = stage.person("Ada");
+    stage.person("Ken");
+    stage.writes(ada, "Good.");
+    stage.open(ada);
 
     assertThat(drawn.screen(60, 12)).contains("Ken", "Good.");
     assertThat(drawn.screen(59, 12)).doesNotContain("Ken").contains("Good.");
@@ -39,27 +44,27 @@ class ScreenViewTest {
 
   @Test
   void the_last_own_message_shows_its_delivery_status() {
-    Chat ada = drawn.person("Ada");
-    drawn.model.chats.open(ada);
-    drawn.answers(ada, "first");
-    Entry last = drawn.answers(ada, "second");
+    Chat ada = stage.person("Ada");
+    stage.open(ada);
+    stage.answers(ada, "first");
+    Entry last = stage.answers(ada, "second");
 
     assertThat(drawn.lines(80, 12)).filteredOn(line -> line.endsWith("Sent")).hasSize(1);
-    drawn.model.equalSince = List.of(last.ts() + 1, last.ts() - 1);
+    stage.otherNodes(last.time().toEpochMilli() + 1, last.time().toEpochMilli() - 1);
     assertThat(drawn.screen(80, 12)).contains("On 2 nodes");
-    ada.peerRead = new ReadPosition(last.hlc(), Drawn.NOON + 60_000);
+    stage.peerRead(ada, new ReadPosition(last.hlc(), Staged.NOON + 60_000));
     assertThat(drawn.screen(80, 12)).contains("Read 12:01");
-    ada.peerRead = new ReadPosition(last.hlc() + 1, Drawn.NOON + 60_000);
+    stage.peerRead(ada, new ReadPosition(last.hlc() + 1, Staged.NOON + 60_000));
     assertThat(drawn.lines(80, 12)).filteredOn(line -> line.endsWith("Read")).hasSize(1);
   }
 
   @Test
   void a_divider_marks_the_first_unread_message() {
-    Chat ada = drawn.person("Ada");
-    drawn.model.chats.open(ada);
-    Entry read = drawn.writes(ada, "old");
-    drawn.writes(ada, "fresh");
-    ada.firstNew = ada.firstAfter(read.hlc(), drawn.self);
+    Chat ada = stage.person("Ada");
+    stage.open(ada);
+    Entry read = stage.writes(ada, "old");
+    stage.writes(ada, "fresh");
+    stage.firstNew(ada, read);
 
     List<String> lines = drawn.lines(80, 9);
 
@@ -70,36 +75,36 @@ class ScreenViewTest {
 
   @Test
   void the_scroll_position_stays_when_messages_arrive_and_can_return_to_the_newest() {
-    Chat ada = drawn.person("Ada");
-    drawn.model.chats.open(ada);
+    Chat ada = stage.person("Ada");
+    stage.open(ada);
     drawn.writesLines(ada, 100);
     ScreenView view = drawn.view(80, 13);
     assertThat(view.historyHeight()).isEqualTo(10);
 
     view.history(ada).scroll(20, 10);
     assertThat(drawn.screen(80, 13)).contains("line 71", "line 80").doesNotContain("line 81");
-    drawn.writes(ada, "one more");
+    stage.writes(ada, "one more");
     assertThat(drawn.screen(80, 13)).contains("line 80").doesNotContain("line 81");
 
     drawn.view(80, 13).history(ada).scroll(1_000, 10);
     assertThat(drawn.lines(80, 13).get(2)).contains("line 1");
     drawn.view(80, 13).history(ada).scroll(-2_000, 10);
-    assertThat(ada.place).isNull();
+    assertThat(drawn.model.pane(ada).place).isNull();
     assertThat(drawn.screen(80, 13)).contains("one more");
   }
 
   @Test
-  void a_message_whose_key_came_late_becomes_readable() {
-    Chat ada = drawn.person("Ada");
-    drawn.model.chats.open(ada);
-    Entry readable = drawn.writes(ada, "here it is");
-    ada.add(List.of(readable.withRemark("waiting for the key")));
-    assertThat(ada.waitsForKey()).isTrue();
+  void a_reply_has_its_quote_in_the_line_above() {
+    Chat ada = stage.person("Ada");
+    stage.open(ada);
+    Entry question = stage.answers(ada, "tea?");
 
-    ada.add(List.of(readable));
+    stage.replies(ada, new Quote(question.id(), question.author(), "tea?"), "yes");
+    stage.replies(ada, new Quote(question.id(), null, ""), "no");
 
-    assertThat(ada.waitsForKey()).isFalse();
-    assertThat(drawn.screen(80, 12)).contains("here it is").doesNotContain("waiting");
+    assertThat(drawn.lines(59, 12))
+        .containsSequence(
+            "    » You: tea?", "12:00 Ada: yes", "    » an earlier message", "12:00 Ada: no");
   }
 
   @Test
@@ -112,9 +117,9 @@ class ScreenViewTest {
 
   @Test
   void a_long_input_scrolls_to_the_cursor() {
-    Chat ada = drawn.person("Ada");
-    drawn.model.chats.open(ada);
-    ada.input.insert("日x".repeat(30_000) + "end");
+    Chat ada = stage.person("Ada");
+    stage.open(ada);
+    drawn.model.pane(ada).input.insert("日x".repeat(30_000) + "end");
 
     InputView input = new InputView(drawn.model, 40);
 
@@ -124,9 +129,9 @@ class ScreenViewTest {
 
   @Test
   void wide_characters_take_two_columns() {
-    Chat ada = drawn.person("日本語👋");
-    drawn.model.chats.open(ada);
-    ada.input.insert("👋日");
+    Chat ada = stage.person("日本語👋");
+    stage.open(ada);
+    drawn.model.pane(ada).input.insert("👋日");
 
     assertThat(drawn.lines(80, 8).get(0).indexOf('│')).isEqualTo(24 - 3);
     assertThat(drawn.view(80, 8).draw().column()).isEqualTo(2 + 4);
@@ -136,10 +141,10 @@ class ScreenViewTest {
 
   @Test
   void the_status_line_shows_the_connection_state() {
-    drawn.model.connection = Connection.LIVE;
-    drawn.model.equalSince = List.of(1L, 2L);
+    stage.connection(Connection.LIVE);
+    stage.otherNodes(1L, 2L);
     assertThat(drawn.lines(80, 8).get(7)).startsWith("Connected, 3 nodes.");
-    drawn.model.connection = Connection.OFFLINE;
+    stage.connection(Connection.OFFLINE);
     assertThat(drawn.lines(80, 8).get(7)).startsWith("Offline. You can read and write");
   }
 }

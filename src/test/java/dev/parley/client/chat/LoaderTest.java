@@ -1,4 +1,4 @@
-package dev.parley.cli.chat.screen;
+package dev.parley.client.chat;
 
 import static dev.parley.client.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,10 +9,6 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.e2ee.DeviceStore;
-import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.history.HistoryClient;
-import dev.parley.client.history.LocalHistory;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import java.nio.ByteBuffer;
@@ -23,8 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 class LoaderTest {
 
   private final SigningKey alice = SigningKey.random();
-  private final ChatModel model =
-      new ChatModel(alice.address(), new Blocked(DeviceStore.inMemory()));
+
+  private static ChatModel model(ChatClient client) {
+    return new ChatModel(client, Runnable::run, new ChatModel.Listener() {}, true);
+  }
 
   private static Recipient peer(int number) {
     return new Recipient.Peer(
@@ -38,11 +36,9 @@ class LoaderTest {
       for (int i = 1; i <= 210; i++) {
         await(plain.send(peer(i), Draft.text("hello"), WriteConcern.COMMITTED));
       }
-      EncryptedClient client = EncryptedClient.of(plain, DeviceStore.inMemory());
-      HistoryClient history =
-          HistoryClient.of(client, LocalHistory.in(data.resolve("history"), alice));
+      ChatModel model = model(ChatClient.of(plain, ChatStorage.inMemory()));
 
-      new Loader(client, history, model, new ScreenCallbacks(model, Runnable::run), true).refresh();
+      model.loader.refresh();
 
       assertThat(model.chats.sorted()).hasSize(210);
     }
@@ -50,6 +46,7 @@ class LoaderTest {
 
   @Test
   void requests_of_strangers_evict_no_accepted_conversation() {
+    ChatModel model = model(Staged.offlineClient());
     for (int i = 0; i < 6_000; i++) {
       model.chats.with(peer(i)).accepted = i < 2_500;
     }

@@ -1,19 +1,12 @@
-package dev.parley.cli.chat.screen;
+package dev.parley.client.chat;
 
-import dev.parley.cli.chat.screen.ChatModel.Connection;
 import dev.parley.client.ApiException;
-import dev.parley.client.Attachment;
-import dev.parley.client.Draft;
-import dev.parley.client.Recipient;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.UnreachableException;
-import dev.parley.client.WriteConcern;
-import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.e2ee.EncryptedClient.Fallback;
+import dev.parley.client.chat.ChatModel.Connection;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
-import dev.parley.client.e2ee.FileUpload;
-import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.protocol.Hash;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.Set;
@@ -29,9 +22,7 @@ final class Outbox {
   private static final Set<String> BUSY =
       Set.of("rate_limited", "overloaded", "unavailable", "store_timeout");
 
-  private final EncryptedClient client;
   private final ChatModel model;
-  private final ScreenCallbacks answers;
   private final Queue<Letter> letters = new ArrayDeque<>();
 
   private boolean sending;
@@ -39,35 +30,24 @@ final class Outbox {
   /** The id of the first queued message if it may already be stored, otherwise null. */
   private Hash unconfirmed;
 
-  /**
-   * A queued message.
-   *
-   * @param file null for none
-   */
-  private record Letter(Chat chat, Entry entry, FileUpload file, Fallback fallback) {}
+  private record Letter(Chat chat, Entry entry, Outgoing message) {}
 
-  Outbox(EncryptedClient client, ChatModel model, ScreenCallbacks answers) {
-    this.client = client;
+  Outbox(ChatModel model) {
     this.model = model;
-    this.answers = answers;
   }
 
-  /**
-   * Sends a text, or a file; returns false if too many are waiting already.
-   *
-   * @param file null for none
-   */
-  boolean send(Chat chat, String text, FileUpload file, Fallback fallback) {
+  /** Sends a message; returns false if too many are waiting already. */
+  boolean send(Chat chat, Outgoing message) {
     boolean isFull =
         letters.size() >= MAX_WAITING
-            || file != null
-                && letters.stream().filter(letter -> letter.file() != null).count() >= MAX_FILES;
+            || message.file() != null
+                && letters.stream().filter(letter -> letter.message().file() != null).count()
+                    >= MAX_FILES;
     if (isFull) {
       return false;
     }
-    Attachment attachment = file == null ? null : file.file();
-    Entry entry = chat.send(text, client.plain().nowMs(), model.self, attachment);
-    letters.add(new Letter(chat, entry, file, fallback));
+    Instant now = Instant.ofEpochMilli(model.client.encrypted().plain().nowMs());
+    letters.add(new Letter(chat, chat.send(message.content(), now, model.self), message));
     sendNext();
     return true;
   }
@@ -84,7 +64,7 @@ final class Outbox {
     if (unconfirmed == null) {
       send(letters.element());
     } else {
-      answers.use(client.plain().isStored(unconfirmed), this::resolve, this::wait);
+      model.use(model.client.encrypted().plain().isStored(unconfirmed), this::resolve, this::wait);
     }
   }
 
@@ -101,13 +81,8 @@ final class Outbox {
   }
 
   private void send(Letter letter) {
-    Recipient to = letter.chat().recipient;
-    String text = letter.entry().text();
-    WriteConcern concern = WriteConcern.ACCEPTED;
-    answers.use(
-        letter.file() == null
-            ? client.send(to, Draft.text(text), concern, letter.fallback())
-            : client.send(to, letter.file(), text, concern, letter.fallback()),
+    model.use(
+        model.client.send(letter.chat().recipient, letter.message()),
         sent -> sent(letters.remove(), sent),
         this::failed);
   }
@@ -117,20 +92,10 @@ final class Outbox {
     boolean isExpected = sent.isEncrypted() || letter.chat().isChannel();
     letter.chat().encrypted = sent.isEncrypted();
     letter.chat().remove(entry);
-    letter
-        .chat()
-        .arrived(
-            new Entry(
-                sent.receipt().hlc(),
-                sent.receipt().key(),
-                sent.receipt().ts(),
-                entry.author(),
-                entry.text(),
-                isExpected ? "" : "not encrypted",
-                letter.file() == null ? null : letter.file().file(),
-                null));
+    // The content again, since the upload of a file has completed its description.
+    letter.chat().arrived(entry.sent(sent.receipt(), letter.message().content(), !isExpected));
     if (!sent.excluded().isEmpty()) {
-      model.notice = sent.excluded().size() + " in this group have no key and can't read it.";
+      model.listener.excluded(sent.excluded());
     }
     finishAndSendNext();
   }
@@ -150,7 +115,9 @@ final class Outbox {
         || failure instanceof UnreachableException) {
       wait(failure);
     } else {
-      giveBack(letters.remove(), failure);
+      Letter letter = letters.remove();
+      letter.chat().remove(letter.entry());
+      model.listener.refused(letter.chat(), letter.message(), failure);
       finishAndSendNext();
     }
   }
@@ -162,20 +129,5 @@ final class Outbox {
 
   private void remarkAll(String reason) {
     letters.forEach(letter -> letter.chat().remark(letter.entry(), reason));
-  }
-
-  /** Puts a refused message back into the input line, so that the user can edit it. */
-  private void giveBack(Letter letter, Throwable failure) {
-    Chat chat = letter.chat();
-    chat.remove(letter.entry());
-    if (chat.input.isEmpty()) {
-      chat.input.replace(letter.entry().text());
-    }
-    model.notice =
-        failure instanceof NoEncryptionException refused
-            ? "Not sent: "
-                + model.names.of(refused.users().get(0))
-                + " has no key. /unencrypted before the text sends it unencrypted."
-            : "Not sent. " + ScreenCallbacks.text(failure);
   }
 }

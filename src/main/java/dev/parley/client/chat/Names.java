@@ -1,4 +1,4 @@
-package dev.parley.cli.chat.screen;
+package dev.parley.client.chat;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.client.Recipient;
@@ -7,15 +7,17 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** The display names of users and conversations. */
-final class Names {
+public final class Names {
 
   private static final int MAX_NAMES = 10_000;
   private static final int TAIL_DIGITS = 4;
 
   private final Address self;
+  private final UnaryOperator<String> escape;
 
   /** The names that users have chosen; an empty string for a user without one. */
   private final Map<Address, String> known = new BoundedMap<>(MAX_NAMES);
@@ -23,8 +25,9 @@ final class Names {
   /** The end of the address of each user whose name looks like another user's name. */
   private Map<Address, String> tails = Map.of();
 
-  Names(Address self) {
+  Names(Address self, UnaryOperator<String> escape) {
     this.self = self;
+    this.escape = escape;
   }
 
   boolean isAsked(Address user) {
@@ -32,7 +35,7 @@ final class Names {
   }
 
   void learn(Collection<Address> asked, Map<Address, String> found) {
-    asked.forEach(user -> known.put(user, Cells.visible(found.getOrDefault(user, ""))));
+    asked.forEach(user -> known.put(user, escape.apply(found.getOrDefault(user, ""))));
     tails =
         known.entrySet().stream()
             .filter(named -> !named.getValue().isEmpty())
@@ -68,7 +71,7 @@ final class Names {
    * Returns "You", the user's name, or a shortened address. If names look alike, the end of the
    * address is appended.
    */
-  String of(Address user) {
+  public String of(Address user) {
     if (user.equals(self)) {
       return "You";
     }
@@ -80,17 +83,18 @@ final class Names {
     return tails.containsKey(user) ? name + " …" + tails.get(user) : name;
   }
 
-  String of(Chat chat) {
+  public String of(Chat chat) {
     if (chat.recipient instanceof Recipient.Peer peer) {
       return peer.address().equals(self) ? "Notes to yourself" : of(peer.address());
     }
     if (chat.title.isBlank()) {
       return shortened(chat.recipient.toString());
     }
-    return (chat.isChannel() ? "# " : "") + Cells.visible(chat.title);
+    return (chat.isChannel() ? "# " : "") + escape.apply(chat.title);
   }
 
-  static String shortened(String id) {
+  /** The beginning and the end of an address or a chat id. */
+  public static String shortened(String id) {
     return id.substring(0, 8) + '…' + end(id, TAIL_DIGITS);
   }
 

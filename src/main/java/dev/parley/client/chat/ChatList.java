@@ -1,17 +1,20 @@
-package dev.parley.cli.chat.screen;
+package dev.parley.client.chat;
 
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
+import dev.parley.protocol.Address;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The user's conversations, sorted by latest activity, with unanswered requests last. */
-final class ChatList {
+public final class ChatList {
 
   /** Only requests are limited: strangers can make any number, but only the user can accept. */
   private static final int MAX_REQUESTS = 1_000;
@@ -21,15 +24,30 @@ final class ChatList {
           .thenComparing(Comparator.<Chat>comparingLong(chat -> chat.activity).reversed());
 
   private final Map<Recipient, Chat> chats = new LinkedHashMap<>();
-  private final Blocked blocked;
+  private Blocking blocking;
   private Chat open;
 
-  ChatList(Blocked blocked) {
-    this.blocked = blocked;
+  ChatList(Address self) {
+    this.blocking = new Blocking(self, Set.of());
+  }
+
+  /** The blocked users. */
+  public Set<Address> blocked() {
+    return Collections.unmodifiableSet(blocking.users());
+  }
+
+  /** Applies another list of blocked users. Messages and requests have to be loaded again. */
+  void block(Blocking changed) {
+    blocking = changed;
+    if (open != null && isBlocked(open)) {
+      open = null;
+    }
+    chats.values().removeIf(chat -> !chat.accepted && chat != open);
+    chats.values().forEach(Chat::unload);
   }
 
   /** The open conversation, null for none. */
-  Chat open() {
+  public Chat open() {
     return open;
   }
 
@@ -38,7 +56,7 @@ final class ChatList {
   }
 
   /** Returns the conversation with a recipient, and creates it if there is none. */
-  Chat with(Recipient recipient) {
+  public Chat with(Recipient recipient) {
     Chat known = chats.get(recipient);
     if (known != null) {
       return known;
@@ -76,16 +94,16 @@ final class ChatList {
   }
 
   /** The conversations in order, without those of blocked people. */
-  List<Chat> sorted() {
+  public List<Chat> sorted() {
     return chats.values().stream().filter(chat -> !isBlocked(chat)).sorted(ORDER).toList();
   }
 
-  boolean isBlocked(Chat chat) {
-    return chat.recipient instanceof Recipient.Peer peer && blocked.contains(peer.address());
+  public boolean isBlocked(Chat chat) {
+    return blocking.hidesDialog(chat.recipient);
   }
 
   /** The next conversation with unread messages after the open one; wraps around at the end. */
-  Optional<Chat> nextUnread() {
+  public Optional<Chat> nextUnread() {
     List<Chat> sorted = sorted();
     int from = sorted.indexOf(open) + 1;
     List<Chat> turned = new ArrayList<>(sorted.subList(from, sorted.size()));
@@ -97,14 +115,14 @@ final class ChatList {
   }
 
   /** The conversation {@code step} lines below the open one; a negative number means above. */
-  Optional<Chat> neighbour(int step) {
+  public Optional<Chat> neighbour(int step) {
     List<Chat> sorted = sorted();
     int at = sorted.indexOf(open);
     return numbered(at < 0 ? 1 : at + step + 1);
   }
 
   /** The conversation with a number in the list, from 1. */
-  Optional<Chat> numbered(int number) {
+  public Optional<Chat> numbered(int number) {
     List<Chat> sorted = sorted();
     return number < 1 || number > sorted.size()
         ? Optional.empty()

@@ -4,52 +4,25 @@ import dev.parley.client.ApiException;
 import dev.parley.client.UnreachableException;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.MissingKeysException;
-import io.vertx.core.Future;
-import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 
-/** Passes the node's responses to the screen thread. */
-final class ScreenCallbacks {
+/** The texts with which the screen reports failures. */
+final class Notices {
 
-  private final ChatModel model;
-  private final Executor screen;
-
-  ScreenCallbacks(ChatModel model, Executor screen) {
-    this.model = model;
-    this.screen = screen;
-  }
-
-  /** Handles a result on the screen thread, or shows the failure. */
-  <T> void use(Future<T> answer, Consumer<T> use) {
-    use(answer, use, failure -> model.notice = text(failure));
-  }
-
-  <T> void use(Future<T> answer, Consumer<T> use, Consumer<Throwable> failed) {
-    answer.onComplete(
-        result ->
-            screen.execute(
-                () -> {
-                  if (result.succeeded()) {
-                    use.accept(result.result());
-                  } else {
-                    failed.accept(result.cause());
-                  }
-                }));
-  }
+  private Notices() {}
 
   /** A one-line description of a failure. */
-  static String text(Throwable failure) {
+  static String of(Throwable failure) {
     if (failure instanceof UnreachableException) {
       return "No connection. Try again later.";
     }
     if (failure instanceof MissingKeysException missing) {
-      return text(missing.status());
+      return of(missing.status());
     }
-    return failure instanceof ApiException refusal ? text(refusal) : message(failure);
+    return failure instanceof ApiException refusal ? of(refusal) : message(failure);
   }
 
   /** Advice for when this device lacks the user's keys; empty if it has them. */
-  static String text(KeyStatus status) {
+  static String of(KeyStatus status) {
     if (status instanceof KeyStatus.Elsewhere) {
       return "Your keys for encrypted messages are on another device. Type `parley chat keys words`"
           + " there and `parley chat keys enter` here.";
@@ -62,7 +35,7 @@ final class ScreenCallbacks {
         : "The node is still fetching messages. Some may be missing.";
   }
 
-  private static String text(ApiException refusal) {
+  private static String of(ApiException refusal) {
     return switch (refusal.code()) {
       case "not_member" -> "You are no longer in this group.";
       case "not_admin" -> "Only admins can do that.";

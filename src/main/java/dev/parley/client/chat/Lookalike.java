@@ -1,4 +1,4 @@
-package dev.parley.cli.chat.screen;
+package dev.parley.client.chat;
 
 import java.text.Normalizer;
 import java.text.Normalizer.Form;

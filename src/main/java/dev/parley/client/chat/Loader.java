@@ -1,30 +1,25 @@
-package dev.parley.cli.chat.screen;
+package dev.parley.client.chat;
 
-import dev.parley.cli.chat.screen.Chat.ScrollPosition;
+import dev.parley.client.Content;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.MemberPage;
-import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
-import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.chat.ChatModel.Connection;
 import dev.parley.client.e2ee.Protection;
-import dev.parley.client.e2ee.ReadMessage;
-import dev.parley.client.e2ee.ReadPage;
-import dev.parley.client.history.HistoryClient;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.Message;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Loads the data for the screen on demand. */
+/** Loads the data of a {@link ChatModel} on demand. */
 final class Loader {
 
   private static final int CONVERSATIONS = 200;
@@ -37,10 +32,8 @@ final class Loader {
   /** A comparison of nodes skips the newest records, which may still be in transit. */
   private static final long NOT_COMPARED_MS = 10_000;
 
-  private final EncryptedClient client;
-  private final HistoryClient history;
+  private final ChatClient client;
   private final ChatModel model;
-  private final ScreenCallbacks answers;
   private final boolean marksRead;
 
   /** Whether the conversations after the first page are listed, or are being listed. */
@@ -49,23 +42,39 @@ final class Loader {
   /**
    * @param marksRead whether to publish the user's read positions
    */
-  Loader(
-      EncryptedClient client,
-      HistoryClient history,
-      ChatModel model,
-      ScreenCallbacks answers,
-      boolean marksRead) {
-    this.client = client;
-    this.history = history;
+  Loader(ChatModel model, boolean marksRead) {
+    this.client = model.client;
     this.model = model;
-    this.answers = answers;
     this.marksRead = marksRead;
+  }
+
+  /** Reads the list of blocked users, and loads everything again if it has changed. */
+  void loadBlocked() {
+    model.use(
+        client.reader().blocking(),
+        blocking -> {
+          if (!blocking.users().equals(model.chats.blocked())) {
+            model.chats.block(blocking);
+            reload();
+          }
+        });
+  }
+
+  private void reload() {
+    if (model.connection == Connection.CONNECTING) {
+      return;
+    }
+    listsOlder = false;
+    refresh();
+    if (model.chats.open() != null) {
+      loadNewest(model.chats.open());
+    }
   }
 
   /** Lists the latest conversations again. The first time, it lists all accepted ones. */
   void refresh() {
-    answers.use(
-        history.conversations(InboxFilter.ACCEPTED, CONVERSATIONS, null),
+    model.use(
+        client.conversations(InboxFilter.ACCEPTED, CONVERSATIONS, null),
         answer -> {
           show(answer.page());
           if (!listsOlder && !answer.isLocal()) {
@@ -73,23 +82,23 @@ final class Loader {
             listOlder(answer.page().next());
           }
         });
-    answers.use(
-        history.conversations(InboxFilter.REQUESTS, REQUESTS, null), answer -> show(answer.page()));
+    model.use(
+        client.conversations(InboxFilter.REQUESTS, REQUESTS, null), answer -> show(answer.page()));
   }
 
   private void listOlder(String after) {
     if (after == null) {
       return;
     }
-    answers.use(
-        history.conversations(InboxFilter.ACCEPTED, CONVERSATIONS, after),
+    model.use(
+        client.conversations(InboxFilter.ACCEPTED, CONVERSATIONS, after),
         answer -> {
           show(answer.page());
           listOlder(answer.page().next());
         },
         failure -> {
           listsOlder = false;
-          model.notice = ScreenCallbacks.text(failure);
+          model.listener.failed(failure);
         });
   }
 
@@ -102,36 +111,40 @@ final class Loader {
   /** Opens a conversation and marks it as read. */
   void open(Chat chat) {
     model.chats.open(chat);
-    chat.place = null;
-    chat.wanted = null;
+
     chat.firstNew = chat.unread == 0 ? null : chat.firstNew;
     if (chat.loaded) {
       read(chat);
     }
     loadNewest(chat);
-    loadMembers(chat);
+    loadGroup(chat);
   }
 
-  /** Loads the members and the current title of a group. */
-  void loadMembers(Chat chat) {
+  /** Loads the members, the title and the latest changes of a group. */
+  void loadGroup(Chat chat) {
     if (chat.recipient instanceof Recipient.Group group) {
-      answers.use(client.members(group.chat()), page -> members(chat, page));
-      answers.use(client.title(group.chat()), title -> chat.title = title);
+      model.use(client.group(group.chat()), details -> show(chat, details));
     }
   }
 
-  private void members(Chat chat, MemberPage page) {
-    chat.kind = page.kind();
-    chat.members = page.members().stream().collect(Collectors.toMap(Member::address, Member::role));
-    learnNames(chat.members.keySet().stream().limit(MEMBERS).toList());
+  private void show(Chat chat, GroupDetails group) {
+    chat.kind = group.kind();
+    chat.title = group.title();
+    chat.members = group.members();
+    chat.updates = group.updates();
+    learnNames(
+        Stream.concat(
+                group.members().keySet().stream().limit(MEMBERS),
+                group.updates().stream().flatMap(update -> update.users().stream()))
+            .toList());
   }
 
   /** Loads the newest messages of a conversation, also after some may have been missed. */
   void loadNewest(Chat chat) {
-    answers.use(
-        history.messages(chat.recipient, MessageFilter.latest(MESSAGES)),
+    model.use(
+        client.messages(chat.recipient, MessageFilter.latest(MESSAGES)),
         answer -> {
-          ReadPage page = answer.page();
+          ChatPage page = answer.page();
           boolean isJoined =
               page.messages().stream().anyMatch(read -> chat.entries.contains(Entry.of(read)));
           if (!isJoined) {
@@ -141,37 +154,18 @@ final class Loader {
             chat.earlier = page.next();
           }
           chat.loaded = true;
-          chat.peerRead = page.page().peerRead();
+          chat.peerRead = page.peerRead();
+          chat.newestListed = page.readPosition();
           add(chat, page);
-          if (page.messages().stream().anyMatch(ReadMessage::givesKeys)) {
+          if (page.all().stream()
+              .anyMatch(message -> message.content() instanceof Content.GivesKeys)) {
             decryptAgain(chat);
           }
           if (chat == model.chats.open()) {
             read(chat);
           }
-          scrollToWanted(chat);
+          model.listener.loaded(chat);
         });
-  }
-
-  /** Scrolls to a message, loading earlier pages until it is found. */
-  void open(Chat chat, Entry message) {
-    open(chat);
-    chat.wanted = message;
-    scrollToWanted(chat);
-  }
-
-  private void scrollToWanted(Chat chat) {
-    if (chat.wanted == null || !chat.loaded) {
-      return;
-    }
-    Entry found = chat.entries.ceiling(chat.wanted);
-    boolean isBefore = chat.entries.lower(chat.wanted) != null;
-    if (chat.earlier == null || isBefore) {
-      chat.place = found == null ? null : new ScrollPosition(found, 0);
-      chat.wanted = null;
-    } else {
-      loadEarlier(chat);
-    }
   }
 
   /** Loads the next page of earlier messages. */
@@ -180,38 +174,41 @@ final class Loader {
       return;
     }
     chat.loading = true;
-    answers.use(
-        history.messages(chat.recipient, MessageFilter.latest(MESSAGES).next(chat.earlier)),
+    model.use(
+        client.messages(chat.recipient, MessageFilter.latest(MESSAGES).next(chat.earlier)),
         answer -> {
           chat.loading = false;
           chat.earlier = answer.page().next();
           add(chat, answer.page());
-          scrollToWanted(chat);
+          model.listener.loaded(chat);
         },
         failure -> {
           chat.loading = false;
-          model.notice = ScreenCallbacks.text(failure);
+          model.listener.failed(failure);
         });
   }
 
   /** Decrypts the loaded messages whose key was missing, after new keys have arrived. */
   void decryptAgain(Chat chat) {
-    answers.use(
-        history.open(chat.recipient, chat.locked()),
+    List<Message> locked = chat.locked();
+    model.use(
+        client
+            .reader()
+            .blocking()
+            .compose(blocking -> client.reader().open(chat.recipient, locked, blocking)),
         read -> chat.add(read.stream().map(Entry::of).filter(chat.entries::contains).toList()));
   }
 
-  private void add(Chat chat, ReadPage page) {
-    List<ReadMessage> shown = page.messages().stream().filter(read -> !read.isSilent()).toList();
+  private void add(Chat chat, ChatPage page) {
+    List<ChatMessage> shown = page.messages();
     chat.add(shown.stream().map(Entry::of).toList());
-    shown.forEach(read -> chat.noteRequest(read, model.self));
+    shown.forEach(chat::noteRequest);
     if (chat.encrypted == null && !shown.isEmpty()) {
       chat.encrypted = !(shown.get(0).protection() instanceof Protection.None);
     }
-    learnNames(shown.stream().map(read -> read.message().author()).toList());
-    int rejected = page.page().rejected().size() + page.strangers().size();
-    if (rejected > 0) {
-      model.notice = rejected + " messages are not shown: their signature or author is wrong.";
+    learnNames(shown.stream().flatMap(message -> message.users().stream()).toList());
+    if (!page.rejected().isEmpty()) {
+      model.listener.rejectedMessages(page.rejected().size());
     }
   }
 
@@ -232,7 +229,7 @@ final class Loader {
         Math.max(before, received <= before && chat.unread > 0 ? chat.newest() : received);
     chat.unread = 0;
     if (marksRead && chat.readUpTo > before) {
-      answers.use(client.plain().markRead(chat.recipient, chat.readUpTo), receipt -> {});
+      model.use(client.markRead(chat.recipient, chat.readUpTo), receipt -> {});
     }
   }
 
@@ -246,7 +243,7 @@ final class Loader {
     }
     List<Address> now =
         unknown.subList(0, Math.min(ParleyClient.IDENTITIES_PER_REQUEST, unknown.size()));
-    answers.use(
+    model.use(
         client.names(now),
         found -> {
           model.names.learn(now, found);
@@ -257,9 +254,9 @@ final class Loader {
 
   /** Asks which nodes have the same messages. */
   void askStatus() {
-    long nowMs = client.plain().nowMs();
-    answers.use(
-        client.plain().status(),
+    long nowMs = client.encrypted().plain().nowMs();
+    model.use(
+        client.encrypted().plain().status(),
         status -> model.equalSince = equalSince(status, nowMs),
         failure -> {});
   }

@@ -7,10 +7,10 @@ import dev.parley.client.Draft;
 import dev.parley.client.Recipient;
 import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.FileUpload;
-import dev.parley.client.e2ee.GroupCache;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.crypto.SigningKey;
 import dev.parley.shell.BlockingClient;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
-class MessageFileTest {
+class MessageLookupTest {
 
   @Test
   void a_file_is_found_behind_many_pages_of_messages(@TempDir Path data) {
@@ -31,7 +31,8 @@ class MessageFileTest {
     OwnKeys.create(store, new SecureRandom());
     try (TestNode node = TestNode.start(data);
         BlockingClient link =
-            BlockingClient.blocking(ClientOptions.of(node.url(), alice), store, GroupCache.NONE)) {
+            BlockingClient.blocking(
+                ClientOptions.of(node.url(), alice), ChatStorage.inMemory().withKeys(store))) {
       FileUpload file = FileUpload.of("old.txt", new byte[10]);
       link.await(link.encrypted().send(self, file, "", WriteConcern.COMMITTED, Fallback.NONE));
       // A page ends after eight messages of this size.
@@ -40,7 +41,8 @@ class MessageFileTest {
             link.client().send(self, Draft.text("x".repeat(65_536)), WriteConcern.COMMITTED));
       }
 
-      assertThat(MessageFile.find(link, self, "").file().name()).isEqualTo("old.txt");
+      assertThat(new MessageLookup(link, self).file("").file().orElseThrow().name())
+          .isEqualTo("old.txt");
     }
   }
 }

@@ -1,0 +1,72 @@
+package dev.parley.cli.chat;
+
+import dev.parley.client.MessageFilter;
+import dev.parley.client.Recipient;
+import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.ChatPage;
+import dev.parley.protocol.Hash;
+import dev.parley.shell.BlockingClient;
+import dev.parley.shell.Failure;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Finds the message of a chat whose id begins with what a user has typed. */
+record MessageLookup(BlockingClient link, Recipient with) {
+
+  private static final int PAGE = 500;
+  private static final int SHOWN_DIGITS = 8;
+
+  /** The prefix of a message's id, which users type to select it. */
+  static String id(ChatMessage message) {
+    return message.id().toHex().substring(0, SHOWN_DIGITS);
+  }
+
+  /**
+   * Finds a message with a file.
+   *
+   * @param id empty for the latest one
+   */
+  ChatMessage file(String id) {
+    return find("file", id, message -> message.file().isPresent());
+  }
+
+  /** The whole id of a message. One that is whole already costs no request. */
+  Hash wholeId(String id) {
+    if (!id.matches("[0-9a-f]{4,64}")) {
+      throw new Failure("the id of a message has 4 to 64 hex digits; `read --ids` shows it");
+    }
+    return id.length() == 2 * Hash.LENGTH ? Hash.parse(id) : find("message", id, any -> true).id();
+  }
+
+  private ChatMessage find(String noun, String id, Predicate<ChatMessage> wanted) {
+    MessageFilter filter = MessageFilter.latest(PAGE);
+    while (filter != null) {
+      ChatPage page = link.await(link.chat().messages(with, filter)).page();
+      List<ChatMessage> found =
+          page.messages().stream()
+              .filter(message -> message.id().toHex().startsWith(id))
+              .filter(wanted)
+              .toList();
+      if (found.size() > 1 && !id.isEmpty()) {
+        throw new Failure("several " + noun + "s begin with " + id + ": write more of the id");
+      } else if (!found.isEmpty()) {
+        return found.get(0);
+      }
+      filter = page.next() == null ? null : filter.next(page.next());
+    }
+    throw new Failure("there is no " + noun + ' ' + (id.isEmpty() ? "in this chat" : id));
+  }
+
+  /** Downloads the file of a message and saves it in a directory. */
+  Path save(ChatMessage message, Path directory) {
+    byte[] content = link.await(link.chat().download(message));
+    try {
+      return message.file().orElseThrow().save(directory, content);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,22 @@
+package dev.parley.cli.chat;
+
+import dev.parley.protocol.Address;
+import dev.parley.shell.Argument;
+import dev.parley.shell.Command;
+
+/** {@code parley chat unblock}: shows a blocked user's messages again. */
+final class UnblockCommand extends Command implements Runnable {
+
+  private final ChatCommand chat;
+  private final Argument<Address> user = parameter("ADDRESS", Address.class);
+
+  UnblockCommand(ChatCommand chat) {
+    super("Show again what somebody writes, also what they wrote while they were blocked.");
+    this.chat = chat;
+  }
+
+  @Override
+  public void run() {
+    chat.storage().blocked().remove(user.get());
+  }
+}

@@ -1,0 +1,51 @@
+package dev.parley.cli.chat.screen;
+
+import dev.parley.client.Attachment;
+import dev.parley.client.Content;
+import dev.parley.client.Draft;
+import dev.parley.client.chat.Quote;
+import dev.parley.protocol.Address;
+import java.util.function.Function;
+
+/** The words with which all forms of the terminal show what a message says. */
+public final class ContentText {
+
+  private ContentText() {}
+
+  /**
+   * Describes content. The result is not escaped.
+   *
+   * @param save what follows the name of a file: how to save it
+   * @param give the command that answers a request for keys; null if the user made the request
+   */
+  public static String of(Content content, String save, String give) {
+    return switch (content.type()) {
+      case TEXT -> {
+        Attachment file = ((Content.Text) content).file();
+        yield file == null ? content.text() : after(content, file.label() + save);
+      }
+      case ASKS_FOR_KEYS ->
+          give == null
+              ? "[asked for the keys of earlier messages]"
+              : "[asks for the keys of earlier messages: " + give + "]";
+      case MOVED -> content.text();
+      case UNKNOWN -> {
+        Draft fields = ((Content.Unknown) content).fields();
+        yield after(
+            content, "[type " + fields.type() + ", " + fields.control().length() + " bytes]");
+      }
+      case GIVES_KEYS, FILE_PART, UNREADABLE -> "";
+    };
+  }
+
+  private static String after(Content content, String label) {
+    return content.text().isEmpty() ? label : content.text() + ' ' + label;
+  }
+
+  /** Describes the message that a reply answers. The result is not escaped. */
+  public static String of(Quote quote, Function<Address, String> name) {
+    return quote.isKnown()
+        ? name.apply(quote.author()) + ": " + quote.text()
+        : "an earlier message";
+  }
+}

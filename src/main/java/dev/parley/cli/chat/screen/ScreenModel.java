@@ -1,0 +1,181 @@
+package dev.parley.cli.chat.screen;
+
+import dev.parley.client.chat.Chat;
+import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatList;
+import dev.parley.client.chat.ChatModel;
+import dev.parley.client.chat.Entry;
+import dev.parley.client.chat.Names;
+import dev.parley.client.chat.Outgoing;
+import dev.parley.client.e2ee.KeyStatus;
+import dev.parley.client.e2ee.NoEncryptionException;
+import dev.parley.protocol.Address;
+import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.concurrent.Executor;
+
+/**
+ * What the screen shows: a {@link ChatModel}, and the state of the screen around it. For use by one
+ * thread.
+ */
+final class ScreenModel implements ChatModel.Listener {
+
+  /** The purpose of the input line. */
+  enum Mode {
+    WRITE,
+    JUMP,
+    SEARCH
+  }
+
+  final ChatModel core;
+
+  final Address self;
+  final Names names;
+
+  final ChatList chats;
+
+  /** The input line for searches and jumps, also used while no conversation is open. */
+  final InputLine question = new InputLine();
+
+  Mode mode = Mode.WRITE;
+
+  /** The results of the search or jump. */
+  Choice choice = Choice.NONE;
+
+  /** The output of a command, shown instead of the conversation; empty for none. */
+  List<String> page = List.of();
+
+  /** The number of output lines that are scrolled out above the window. */
+  int pageTop;
+
+  /** An error or status message, shown until the next key press; empty for none. */
+  String notice = "";
+
+  private final Map<Chat, Pane> panes = new WeakHashMap<>();
+  private final Runnable bell;
+
+  /**
+   * @param marksRead whether to publish the user's read positions
+   */
+  ScreenModel(ChatClient client, Executor thread, boolean marksRead, Runnable bell) {
+    this.core = new ChatModel(client, thread, this, marksRead);
+    this.self = client.address();
+    this.chats = core.chats();
+    this.names = core.names();
+    this.bell = bell;
+  }
+
+  Pane pane(Chat chat) {
+    return panes.computeIfAbsent(chat, any -> new Pane());
+  }
+
+  /** The line that is being edited. */
+  InputLine input() {
+    return mode == Mode.WRITE && chats.open() != null ? pane(chats.open()).input : question;
+  }
+
+  /** Whether the messages of a conversation are visible now. */
+  boolean showsMessages() {
+    return chats.open() != null && page.isEmpty() && mode == Mode.WRITE;
+  }
+
+  /** Opens a conversation at its end. */
+  void open(Chat chat) {
+    open(chat, null);
+  }
+
+  /** Opens a conversation at a message, and loads earlier pages until that is found. */
+  void open(Chat chat, Entry message) {
+    pane(chat).place = null;
+    pane(chat).wanted = message;
+    core.open(chat);
+    loaded(chat);
+  }
+
+  /** Sends a message, and scrolls to it; false if too many are waiting. */
+  boolean send(Chat chat, Outgoing message) {
+    pane(chat).place = null;
+    return core.send(chat, message);
+  }
+
+  @Override
+  public void loaded(Chat chat) {
+    Pane pane = pane(chat);
+    if (pane.wanted == null || !chat.isLoaded()) {
+      return;
+    }
+    if (chat.hasEarlier() && chat.entries().lower(pane.wanted) == null) {
+      core.loadEarlier(chat);
+      return;
+    }
+    Entry found = chat.entries().ceiling(pane.wanted);
+    pane.place = found == null ? null : new Pane.ScrollPosition(found, 0);
+    pane.wanted = null;
+  }
+
+  @Override
+  public String escape(String text) {
+    return Cells.visible(text);
+  }
+
+  @Override
+  public boolean isReading(Chat open) {
+    return showsMessages() && pane(open).place == null;
+  }
+
+  @Override
+  public void unread(Chat chat) {
+    bell.run();
+  }
+
+  @Override
+  public void connected() {
+    notice = "";
+  }
+
+  @Override
+  public void keysChecked(KeyStatus status) {
+    String advice = Notices.of(status);
+    notice = advice.isEmpty() ? notice : advice;
+  }
+
+  @Override
+  public void removed(Chat open) {
+    notice = "You are no longer in this group.";
+  }
+
+  @Override
+  public void rejectedEvent(String reason) {
+    notice = "The node sent something with a wrong signature: " + reason;
+  }
+
+  @Override
+  public void rejectedMessages(int count) {
+    notice = count + " messages are not shown: their signature or author is wrong.";
+  }
+
+  @Override
+  public void excluded(List<Address> members) {
+    notice = members.size() + " in this group have no key and can't read it.";
+  }
+
+  /** Puts a refused message back into the input line, so that the user can edit it. */
+  @Override
+  public void refused(Chat chat, Outgoing message, Throwable failure) {
+    if (pane(chat).input.isEmpty()) {
+      pane(chat).input.replace(message.text());
+    }
+    notice =
+        failure instanceof NoEncryptionException refused
+            ? "Not sent: "
+                + names.of(refused.users().get(0))
+                + " has no key. /unencrypted before the text sends it unencrypted."
+            : "Not sent. " + Notices.of(failure);
+  }
+
+  @Override
+  public void failed(Throwable failure) {
+    notice = Notices.of(failure);
+  }
+}

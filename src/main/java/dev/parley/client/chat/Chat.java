@@ -1,0 +1,352 @@
+package dev.parley.client.chat;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.client.Content;
+import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.Recipient;
+import dev.parley.client.e2ee.KeyRequest;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.ReadPosition;
+import dev.parley.protocol.Role;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The state of one conversation: its position in the list, and its loaded messages. */
+public final class Chat {
+
+  private static final int MAX_ENTRIES = 5_000;
+  private static final int MAX_REQUESTS = 16;
+
+  final Recipient recipient;
+
+  final NavigableSet<Entry> entries = new TreeSet<>();
+
+  ChatKind kind;
+
+  /** Whether the newest message was encrypted, null before there is one. */
+  Boolean encrypted;
+
+  /** The members of a group and their roles. */
+  Map<Address, Role> members = Map.of();
+
+  /** The latest changes of a group, oldest first. */
+  List<GroupUpdate> updates = List.of();
+
+  /** The latest key request of each member. */
+  final Map<Address, ChatMessage> keyRequests = new BoundedMap<>(MAX_REQUESTS);
+
+  /** The title of a group, as its admin wrote it; empty in a dialog. */
+  String title = "";
+
+  /** Whether the user has ever answered; otherwise the chat is listed under "New people". */
+  boolean accepted = true;
+
+  int unread;
+  boolean unreadCapped;
+
+  /** The time of the last message, in Unix milliseconds. */
+  long activity;
+
+  /** The hlc up to which the user has read. */
+  long readUpTo;
+
+  /** The hlc of the newest loaded message by others, also if blocking hides it. */
+  long newestListed;
+
+  /** The first message that was unread when the user opened the conversation, or null. */
+  Entry firstNew;
+
+  ReadPosition peerRead;
+
+  /** The cursor of earlier messages; null if there are none, or if nothing is loaded. */
+  String earlier;
+
+  boolean loaded;
+  boolean loading;
+
+  /** The ids of messages with attachments, in the order of their numbers. */
+  private final List<Hash> files = new ArrayList<>();
+
+  private int onTheWay;
+
+  Chat(Recipient recipient) {
+    this.recipient = recipient;
+    this.kind = recipient instanceof Recipient.Peer ? ChatKind.DM : ChatKind.GROUP;
+  }
+
+  public Recipient recipient() {
+    return recipient;
+  }
+
+  /** The loaded messages, oldest first, and then the pending ones. It is a read-only view. */
+  public NavigableSet<Entry> entries() {
+    return Collections.unmodifiableNavigableSet(entries);
+  }
+
+  /** The members of a group and their roles; empty until it was opened. */
+  public Map<Address, Role> members() {
+    return members;
+  }
+
+  /** The changes of a group after one hlc, and up to another. */
+  public List<GroupUpdate> updates(long after, long until) {
+    return updates.stream()
+        .filter(update -> update.op().hlc() > after && update.op().hlc() <= until)
+        .toList();
+  }
+
+  /** Whether the newest message was encrypted; empty before there is one. */
+  public Optional<Boolean> isEncrypted() {
+    return Optional.ofNullable(encrypted);
+  }
+
+  /** Whether the user has ever answered; otherwise it is a request. */
+  public boolean isAccepted() {
+    return accepted;
+  }
+
+  public int unread() {
+    return unread;
+  }
+
+  /** Whether there are more unread messages than {@link #unread}. */
+  public boolean isUnreadCapped() {
+    return unreadCapped;
+  }
+
+  /** Whether the newest messages are loaded. */
+  public boolean isLoaded() {
+    return loaded;
+  }
+
+  /** Whether there are earlier messages to load. */
+  public boolean hasEarlier() {
+    return earlier != null;
+  }
+
+  /** Whether this message was the first unread one when the user opened the conversation. */
+  public boolean isFirstNew(Entry entry) {
+    return firstNew != null && firstNew.compareTo(entry) == 0;
+  }
+
+  /** Empty unless the peer of a dialog has read the message. */
+  public Optional<ReadReceipt> receipt(Entry entry) {
+    return ReadReceipt.of(peerRead, entry.hlc());
+  }
+
+  void update(Conversation line) {
+    kind = line.kind();
+    title = line.title();
+    accepted = line.accepted();
+    unread = line.unread();
+    unreadCapped = line.unreadCapped();
+    peerRead = line.peerRead();
+    readUpTo = Math.max(readUpTo, line.readPosition());
+    activity = Math.max(activity, line.activityMs());
+  }
+
+  /** Adds messages, replacing earlier copies, which may have been unreadable. */
+  void add(Collection<Entry> more) {
+    more.forEach(entries::remove);
+    entries.addAll(more);
+    more.forEach(this::count);
+    while (entries.size() > MAX_ENTRIES) {
+      entries.pollFirst();
+      earlier = null;
+    }
+    completeQuotes();
+  }
+
+  /** Adds the quotes of replies whose originals were loaded or decrypted after them. */
+  private void completeQuotes() {
+    List<Entry> replies =
+        entries.stream()
+            .filter(entry -> entry.quote() != null && !entry.quote().isKnown())
+            .toList();
+    if (replies.isEmpty()) {
+      return;
+    }
+    Map<Hash, Entry> byId = new HashMap<>();
+    entries.forEach(entry -> byId.put(entry.id(), entry));
+    for (Entry reply : replies) {
+      entries.remove(reply);
+      entries.add(reply.withQuote(quote(reply.quote().id(), byId.get(reply.quote().id()))));
+    }
+  }
+
+  private static Quote quote(Hash id, Entry original) {
+    return original != null && original.content() instanceof Content.Text text
+        ? new Quote(id, original.author(), text.summary())
+        : Quote.unknown(id);
+  }
+
+  /** Drops the stored messages, so that they are loaded again. */
+  void unload() {
+    entries.removeIf(entry -> !entry.isPending());
+    keyRequests.clear();
+    earlier = null;
+    loaded = false;
+  }
+
+  /** Adds a message that has just arrived, and removes its pending copy. */
+  void arrived(Entry entry) {
+    entries.stream()
+        .filter(Entry::isPending)
+        .filter(sent -> sent.author().equals(entry.author()) && sent.text().equals(entry.text()))
+        .findFirst()
+        .ifPresent(entries::remove);
+    if (entries.add(entry)) {
+      activity = Math.max(activity, entry.time().toEpochMilli());
+    }
+    count(entry);
+  }
+
+  private void count(Entry entry) {
+    if (entry.file() != null && !files.contains(entry.id())) {
+      files.add(entry.id());
+    }
+  }
+
+  /**
+   * The number of a message's file in this conversation, from 1; 0 while the message is pending.
+   */
+  public int fileNumber(Entry entry) {
+    return files.indexOf(entry.id()) + 1;
+  }
+
+  /** The message with a file, by its number. */
+  public Optional<Entry> file(int number) {
+    return entries.stream()
+        .filter(entry -> entry.file() != null && fileNumber(entry) == number)
+        .findFirst();
+  }
+
+  /** The number of the newest file, 0 if there is none. */
+  public int newestFile() {
+    return entries.descendingSet().stream()
+        .filter(entry -> entry.file() != null && !entry.isPending())
+        .findFirst()
+        .map(this::fileNumber)
+        .orElse(0);
+  }
+
+  /** Adds a pending message. */
+  Entry send(Content.Text content, Instant time, Address self) {
+    Hash replyTo = content.replyTo();
+    Quote quote =
+        replyTo == null
+            ? null
+            : quote(
+                replyTo,
+                entries.stream().filter(one -> replyTo.equals(one.id())).findAny().orElse(null));
+    Entry entry = Entry.pending(onTheWay++, time, self, content, quote);
+    entries.add(entry);
+    accepted = true;
+    return entry;
+  }
+
+  /** Remembers a key request, unless the user wrote it. */
+  void noteRequest(ChatMessage message) {
+    if (message.content() instanceof Content.AsksForKeys && !message.own()) {
+      keyRequests.merge(
+          message.author(), message, (one, other) -> one.hlc() > other.hlc() ? one : other);
+    }
+  }
+
+  /** The users who have asked for keys. */
+  public Set<Address> askers() {
+    return Set.copyOf(keyRequests.keySet());
+  }
+
+  public Optional<KeyRequest> keyRequest(Address asker) {
+    return Optional.ofNullable(keyRequests.get(asker))
+        .map(ChatMessage::read)
+        .flatMap(KeyRequest::of);
+  }
+
+  /** Forgets a request for keys once it is answered. */
+  public void removeKeyRequest(Address asker) {
+    keyRequests.remove(asker);
+  }
+
+  public boolean isChannel() {
+    return kind == ChatKind.CHANNEL;
+  }
+
+  /** Removes a pending message. */
+  void remove(Entry sent) {
+    entries.remove(sent);
+  }
+
+  /** Sets the remark that explains why a message is still pending. */
+  void remark(Entry sent, String remark) {
+    if (entries.remove(sent)) {
+      entries.add(sent.withRemark(remark));
+    }
+  }
+
+  /** The first message by others after a read position; null if there is none. */
+  Entry firstAfter(long position, Address self) {
+    return entries.stream()
+        .filter(entry -> entry.hlc() > position && !entry.author().equals(self))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Whether any message is waiting for a key that another message may contain. */
+  boolean waitsForKey() {
+    return entries.stream().anyMatch(Entry::waitsForKey);
+  }
+
+  /** The loaded messages whose key is missing. */
+  List<Message> locked() {
+    return entries.stream().map(Entry::locked).filter(Objects::nonNull).toList();
+  }
+
+  /** The last message that the user wrote, if there is one. */
+  public Optional<Entry> lastOwn(Address self) {
+    return entries.descendingSet().stream()
+        .filter(entry -> entry.author().equals(self))
+        .findFirst();
+  }
+
+  /** The newest text or file that somebody else wrote, if there is one. */
+  public Optional<Entry> lastReceived(Address self) {
+    return entries.descendingSet().stream()
+        .filter(entry -> !entry.author().equals(self) && entry.content() instanceof Content.Text)
+        .findFirst();
+  }
+
+  /** The hlc of the newest message that somebody else wrote, 0 if there is none. */
+  long newestReceived(Address self) {
+    long shown =
+        entries.descendingSet().stream()
+            .filter(entry -> !entry.author().equals(self))
+            .mapToLong(Entry::hlc)
+            .findFirst()
+            .orElse(0);
+    return Math.max(shown, newestListed);
+  }
+
+  /** The hlc of the newest message that a node has stored, 0 if there is none. */
+  long newest() {
+    return entries.descendingSet().stream()
+        .filter(entry -> !entry.isPending())
+        .mapToLong(Entry::hlc)
+        .findFirst()
+        .orElse(0);
+  }
+}

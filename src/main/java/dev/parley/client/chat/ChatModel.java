@@ -1,0 +1,216 @@
+package dev.parley.client.chat;
+
+import dev.parley.client.Receipt;
+import dev.parley.client.Recipient;
+import dev.parley.client.e2ee.KeyStatus;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hlc;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/**
+ * The live state of a user's conversations, for a user interface: the list, the loaded messages,
+ * names, and the messages that wait to be sent. Use it, and all that it returns, on one thread.
+ */
+public final class ChatModel {
+
+  /** The state of the connection to the node. */
+  public enum Connection {
+    CONNECTING,
+    LIVE,
+    OFFLINE
+  }
+
+  /** What the model asks of a user interface, and tells it. It is called on the model's thread. */
+  public interface Listener {
+
+    /** A name or title as the interface shows it. Names that then look alike are told apart. */
+    default String escape(String text) {
+      return text;
+    }
+
+    /**
+     * Whether the user sees the end of the open conversation, so that new messages count as read.
+     */
+    default boolean isReading(Chat open) {
+      return true;
+    }
+
+    /** A message arrived in an accepted conversation, and is unread. */
+    default void unread(Chat chat) {}
+
+    /** A page of messages was loaded. */
+    default void loaded(Chat chat) {}
+
+    default void connected() {}
+
+    /** Tells after each connection whether this device has the user's keys. */
+    default void keysChecked(KeyStatus status) {}
+
+    /** The user is no longer a member of the open group. */
+    default void removed(Chat open) {}
+
+    /** A live event has a wrong signature. */
+    default void rejectedEvent(String reason) {}
+
+    /** A page has messages with a wrong signature or author, which are left out. */
+    default void rejectedMessages(int count) {}
+
+    /** A message was sent, but these members have no key and cannot read it. */
+    default void excluded(List<Address> members) {}
+
+    /** A message was not sent, and is not tried again. */
+    default void refused(Chat chat, Outgoing message, Throwable failure) {}
+
+    /** A request failed. */
+    default void failed(Throwable failure) {}
+  }
+
+  final ChatClient client;
+  final Listener listener;
+  final Address self;
+  final Names names;
+  final ChatList chats;
+  final Loader loader;
+  final Outbox outbox;
+  Connection connection = Connection.CONNECTING;
+
+  /** For each other node, the time up to which it is known to have the same messages. */
+  List<Long> equalSince = List.of();
+
+  private final Executor thread;
+  private final LiveFeed feed;
+
+  /**
+   * @param thread runs each change of the model; draw again after each task
+   * @param marksRead whether to publish the user's read positions
+   */
+  public ChatModel(ChatClient client, Executor thread, Listener listener, boolean marksRead) {
+    this.client = client;
+    this.thread = thread;
+    this.listener = listener;
+    this.self = client.address();
+    this.names = new Names(self, listener::escape);
+    this.chats = new ChatList(self);
+    this.loader = new Loader(this, marksRead);
+    this.outbox = new Outbox(this);
+    this.feed = new LiveFeed(this);
+  }
+
+  /** Connects, and loads the conversations. Any thread may call it. */
+  public void start() {
+    loader.loadBlocked();
+    feed.start();
+  }
+
+  /** Disconnects. Any thread may call it. */
+  public void stop() {
+    feed.stop();
+  }
+
+  /**
+   * Call it a few times a minute: it retries sending, and sees whom other programs have blocked.
+   */
+  public void tick() {
+    loader.loadBlocked();
+    loader.askStatus();
+    outbox.sendNext();
+  }
+
+  public Names names() {
+    return names;
+  }
+
+  public ChatList chats() {
+    return chats;
+  }
+
+  public Connection connection() {
+    return connection;
+  }
+
+  /** The number of nodes that are known to be in sync, with the one that answers. */
+  public int nodes() {
+    return equalSince.size() + 1;
+  }
+
+  /** The number of nodes that are known to have a stored message. */
+  public int copies(Entry entry) {
+    long ms = Hlc.physicalMs(entry.hlc());
+    return 1 + (int) equalSince.stream().filter(since -> since > ms).count();
+  }
+
+  /** Opens a conversation, loads its newest messages, and marks it as read. */
+  public void open(Chat chat) {
+    loader.open(chat);
+  }
+
+  /** Adds a group that the user has just created to the list. */
+  public Chat created(Receipt created, ChatKind kind, String title) {
+    Chat chat = chats.with(new Recipient.Group(created.chat()));
+    chat.kind = kind;
+    chat.title = title;
+    chat.activity = created.ts();
+    return chat;
+  }
+
+  /** Loads the next page of earlier messages. */
+  public void loadEarlier(Chat chat) {
+    loader.loadEarlier(chat);
+  }
+
+  /** Loads the members and the title of a group again, after the user has changed them. */
+  public void loadGroup(Chat chat) {
+    loader.loadGroup(chat);
+  }
+
+  /** Marks all loaded messages as read. */
+  public void markAllRead(Chat chat) {
+    loader.markAllRead(chat);
+  }
+
+  /**
+   * Sends a message after those that wait, as soon as there is a connection; false if too many
+   * wait.
+   */
+  public boolean send(Chat chat, Outgoing message) {
+    return outbox.send(chat, message);
+  }
+
+  /** Downloads the file of a stored message. The future completes on any thread. */
+  public Future<byte[]> download(Chat chat, Entry entry) {
+    return client
+        .encrypted()
+        .file(chat.recipient, entry.author(), entry.time().toEpochMilli(), entry.file());
+  }
+
+  /** Blocks a user; see {@link ChatClient#block}. The future completes on any thread. */
+  public Future<Void> block(Address user) {
+    return client.block(user).onSuccess(done -> loader.loadBlocked());
+  }
+
+  public Future<Void> unblock(Address user) {
+    return client.unblock(user).onSuccess(done -> loader.loadBlocked());
+  }
+
+  /** Handles a result on the model's thread, or tells the listener of the failure. */
+  public <T> void use(Future<T> answer, Consumer<T> use) {
+    use(answer, use, listener::failed);
+  }
+
+  public <T> void use(Future<T> answer, Consumer<T> use, Consumer<Throwable> failed) {
+    answer.onComplete(
+        result ->
+            thread.execute(
+                () -> {
+                  if (result.succeeded()) {
+                    use.accept(result.result());
+                  } else {
+                    failed.accept(result.cause());
+                  }
+                }));
+  }
+}

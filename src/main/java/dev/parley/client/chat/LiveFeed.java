@@ -1,0 +1,163 @@
+package dev.parley.client.chat;
+
+import dev.parley.client.Content;
+import dev.parley.client.LiveEvent;
+import dev.parley.client.LiveEvent.GroupChange;
+import dev.parley.client.LiveEvent.Interrupted;
+import dev.parley.client.LiveEvent.NewIdentity;
+import dev.parley.client.LiveEvent.Ready;
+import dev.parley.client.LiveEvent.Rejected;
+import dev.parley.client.Recipient;
+import dev.parley.client.chat.ChatModel.Connection;
+import dev.parley.client.e2ee.Protection;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.ReadPosition;
+import io.vertx.core.Future;
+import io.vertx.core.streams.ReadStream;
+import java.util.List;
+
+/** Applies live events to the model, one at a time. */
+final class LiveFeed {
+
+  private final ChatModel model;
+  private final Loader loader;
+
+  /** Null before the start. */
+  private volatile ReadStream<ChatEvent> events;
+
+  LiveFeed(ChatModel model) {
+    this.model = model;
+    this.loader = model.loader;
+  }
+
+  void start() {
+    events = model.client.events();
+    events
+        .pause()
+        .exceptionHandler(failure -> model.use(Future.succeededFuture(failure), this::ended))
+        .handler(event -> model.use(Future.succeededFuture(event), this::receive))
+        .fetch(1);
+  }
+
+  void stop() {
+    if (events != null) {
+      events.handler(null);
+    }
+  }
+
+  private void ended(Throwable failure) {
+    model.connection = Connection.OFFLINE;
+    model.listener.failed(failure);
+  }
+
+  private void receive(ChatEvent event) {
+    events.fetch(1);
+    if (event instanceof ChatEvent.Received it) {
+      decryptAgain(it.message());
+      show(it.message());
+    } else if (event instanceof ChatEvent.Control it) {
+      decryptAgain(it.message());
+    } else if (event instanceof ChatEvent.Failed it) {
+      model.listener.failed(it.cause());
+    } else if (event instanceof ChatEvent.Other it) {
+      show(it.event());
+    }
+  }
+
+  /** Retries all loaded messages of the chat, also those from pages, which no event decrypts. */
+  private void decryptAgain(ChatMessage arrived) {
+    model
+        .chats
+        .find(arrived.chat())
+        .filter(chat -> arrived.content() instanceof Content.GivesKeys || chat.waitsForKey())
+        .ifPresent(loader::decryptAgain);
+  }
+
+  private void show(LiveEvent event) {
+    if (event instanceof LiveEvent.ReadPosition read) {
+      model.chats.find(read.chat()).ifPresent(chat -> show(chat, read));
+    } else if (event instanceof GroupChange change) {
+      changed(change);
+    } else if (event instanceof NewIdentity changed) {
+      model.names.forget(changed.identity().author());
+      loader.learnNames(List.of(changed.identity().author()));
+    } else if (event instanceof Rejected rejected) {
+      model.listener.rejectedEvent(rejected.reason());
+    } else if (event instanceof Interrupted) {
+      model.connection = Connection.OFFLINE;
+      loader.refresh();
+    } else if (event instanceof Ready) {
+      connected();
+    }
+  }
+
+  private void connected() {
+    model.connection = Connection.LIVE;
+    model.listener.connected();
+    model.use(model.client.encrypted().keys().check(), model.listener::keysChecked);
+    loader.refresh();
+    loader.askStatus();
+    Chat open = model.chats.open();
+    if (open != null) {
+      loader.loadNewest(open);
+    }
+    model.outbox.sendNext();
+  }
+
+  private void show(ChatMessage arrived) {
+    boolean isKnown = model.chats.find(arrived.chat()).isPresent();
+    Chat chat = model.chats.with(arrived.chat());
+    chat.arrived(Entry.of(arrived));
+    chat.noteRequest(arrived);
+    chat.encrypted = !(arrived.protection() instanceof Protection.None);
+    loader.learnNames(arrived.users());
+    if (!isKnown) {
+      chat.accepted = arrived.own();
+      loader.refresh();
+    }
+    if (arrived.own()) {
+      chat.accepted = true;
+      chat.unread = 0;
+    } else if (chat == model.chats.open() && model.listener.isReading(chat)) {
+      loader.markAllRead(chat);
+    } else {
+      chat.unread++;
+      if (chat.accepted) {
+        model.listener.unread(chat);
+      }
+    }
+  }
+
+  private void show(Chat chat, LiveEvent.ReadPosition read) {
+    if (read.reader().equals(model.self)) {
+      chat.readUpTo = Math.max(chat.readUpTo, read.position());
+      if (chat.loaded && chat.newestReceived(model.self) <= read.position()) {
+        chat.unread = 0;
+      }
+    } else if (chat.recipient instanceof Recipient.Peer) {
+      chat.peerRead = new ReadPosition(read.position(), read.timeMs());
+    }
+  }
+
+  private void changed(GroupChange change) {
+    Recipient group = new Recipient.Group(change.op().chat());
+    if (change.standing() == null) {
+      model.chats.find(group).ifPresent(this::left);
+    } else {
+      if (model.chats.find(group).isEmpty()) {
+        loader.refresh();
+      }
+      Chat chat = model.chats.with(group);
+      chat.activity = Math.max(chat.activity, Hlc.physicalMs(change.op().hlc()));
+      loader.loadGroup(chat);
+    }
+  }
+
+  private void left(Chat chat) {
+    if (chat == model.chats.open()) {
+      model.listener.removed(chat);
+    } else {
+      model.chats.remove(chat);
+    }
+  }
+}

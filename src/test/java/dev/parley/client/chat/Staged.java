@@ -1,0 +1,111 @@
+package dev.parley.client.chat;
+
+import dev.parley.client.ClientOptions;
+import dev.parley.client.Content;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.ReadPosition;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/** Puts a model into a state without a node, for the tests of user interfaces. */
+public final class Staged {
+
+  public static final long NOON = 1_765_972_800_000L;
+
+  private final ChatModel model;
+  private int sent;
+
+  public Staged(ChatModel model) {
+    this.model = model;
+  }
+
+  /** A client whose node never answers. */
+  public static ChatClient offlineClient() {
+    ClientOptions options = ClientOptions.of(URI.create("http://127.0.0.1:1"), SigningKey.random());
+    return ChatClient.of(ParleyClient.blocking(options), ChatStorage.inMemory());
+  }
+
+  /** A conversation with somebody of that name, the latest one so far. */
+  public Chat person(String name) {
+    Address address = SigningKey.random().address();
+    name(address, name);
+    Chat chat = model.chats.with(new Recipient.Peer(address));
+    chat.activity = ++sent;
+    chat.loaded = true;
+    return chat;
+  }
+
+  public void name(Address user, String name) {
+    model.names.learn(List.of(user), Map.of(user, name));
+  }
+
+  public void open(Chat chat) {
+    model.chats.open(chat);
+  }
+
+  public Entry writes(Chat chat, String text) {
+    return replies(chat, null, text);
+  }
+
+  /** The peer writes a reply. */
+  public Entry replies(Chat chat, Quote quote, String text) {
+    return add(chat, ((Recipient.Peer) chat.recipient).address(), quote, text);
+  }
+
+  public Entry answers(Chat chat, String text) {
+    return add(chat, model.self, null, text);
+  }
+
+  private Entry add(Chat chat, Address author, Quote quote, String text) {
+    long ts = NOON + 1_000L * ++sent;
+    Hash id = Hash.of(ByteBuffer.allocate(Hash.LENGTH).putInt(sent).array());
+    Entry entry =
+        new Entry(
+            Hlc.of(ts, 0),
+            id,
+            Instant.ofEpochMilli(ts),
+            author,
+            Content.Text.of(text),
+            quote,
+            "",
+            null);
+    chat.arrived(entry);
+    return entry;
+  }
+
+  public void unread(Chat chat, int count) {
+    chat.unread = count;
+  }
+
+  public void request(Chat chat) {
+    chat.accepted = false;
+  }
+
+  public void title(Chat chat, String title) {
+    chat.title = title;
+  }
+
+  public void peerRead(Chat chat, ReadPosition position) {
+    chat.peerRead = position;
+  }
+
+  public void firstNew(Chat chat, Entry lastRead) {
+    chat.firstNew = chat.firstAfter(lastRead.hlc(), model.self);
+  }
+
+  public void otherNodes(Long... equalSince) {
+    model.equalSince = List.of(equalSince);
+  }
+
+  public void connection(ChatModel.Connection connection) {
+    model.connection = connection;
+  }
+}
