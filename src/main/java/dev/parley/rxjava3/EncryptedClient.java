@@ -25,6 +25,7 @@ import dev.parley.client.e2ee.ReadPage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import io.reactivex.rxjava3.core.Completable;
 import io.reactivex.rxjava3.core.Flowable;
@@ -78,6 +79,11 @@ public final class EncryptedClient {
     return single(() -> delegate.members(chat));
   }
 
+  /** The verified ops of a group. */
+  public Single<List<MemberOp>> groupOps(Hash chat) {
+    return single(() -> delegate.groupOps(chat));
+  }
+
   /** Whether adding a user makes a group too large for encryption. */
   public Single<Boolean> wouldEndEncryption(Hash group, Address user) {
     return single(() -> delegate.wouldEndEncryption(group, user));
@@ -97,6 +103,17 @@ public final class EncryptedClient {
   public Single<Sent> send(
       Recipient to, FileUpload file, String text, WriteConcern concern, Fallback fallback) {
     return single(() -> delegate.send(to, file, text, concern, fallback));
+  }
+
+  /** The same, as an answer to the message with the id {@code replyTo}. */
+  public Single<Sent> send(
+      Recipient to,
+      FileUpload file,
+      String text,
+      Hash replyTo,
+      WriteConcern concern,
+      Fallback fallback) {
+    return single(() -> delegate.send(to, file, text, replyTo, concern, fallback));
   }
 
   /** Downloads the attachment of a message, given the message's author and signed time. */

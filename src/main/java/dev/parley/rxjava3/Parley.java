@@ -13,6 +13,7 @@ import io.reactivex.rxjava3.core.Single;
 import io.reactivex.rxjava3.core.SingleEmitter;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.rxjava3.core.Vertx;
+import io.vertx.rxjava3.ext.web.Router;
 import java.util.List;
 
 /** {@link dev.parley.node.Parley} for RxJava 3: a running node. */
@@ -73,7 +74,12 @@ public final class Parley {
     return delegate.peerId();
   }
 
-  /** The HTTP port; -1 without that role and after closing. */
+  /** A new router with the node's API and pages, to mount on the application's own server. */
+  public Router router() {
+    return Router.newInstance(delegate.router());
+  }
+
+  /** The node's own HTTP port; -1 if it has none, and after closing. */
   public int httpPort() {
     return delegate.httpPort();
   }

@@ -18,6 +18,9 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.TestNode;
+import dev.parley.client.chat.ChatEvent;
+import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.FileUpload;
@@ -202,6 +205,26 @@ class ClientsTest {
         .isEqualTo(bytes);
     assertThat(reader.names(List.of(alice.address())).blockingGet())
         .isEqualTo(Map.of(alice.address(), "Alice"));
+  }
+
+  @Test
+  void a_chat_client_emits_decrypted_messages_and_lists_its_replies() {
+    ChatClient sender = ChatClient.of(alice, ChatStorage.inMemory());
+    ChatClient bot = ChatClient.of(bob, ChatStorage.inMemory());
+    sender.encrypted().keys().publish().blockingGet();
+    bot.encrypted().keys().publish().blockingGet();
+    String cursor = bot.events().blockingFirst().cursor();
+    sender.send(toBob, "ping").blockingGet();
+
+    bot.events(cursor)
+        .ofType(ChatEvent.Received.class)
+        .firstOrError()
+        .flatMap(received -> bot.reply(received.message(), received.message().text() + " pong"))
+        .blockingGet();
+
+    assertThat(sender.allMessages(toBob, MessageFilter.latest(1)).blockingIterable())
+        .extracting(ChatMessage::text)
+        .containsExactly("ping pong", "ping");
   }
 
   @Test

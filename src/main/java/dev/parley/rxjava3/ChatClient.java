@@ -1,0 +1,190 @@
+package dev.parley.rxjava3;
+
+import static dev.parley.rxjava3.Adapters.completable;
+import static dev.parley.rxjava3.Adapters.flowable;
+import static dev.parley.rxjava3.Adapters.maybe;
+import static dev.parley.rxjava3.Adapters.paged;
+import static dev.parley.rxjava3.Adapters.single;
+
+import dev.parley.client.ClientOptions;
+import dev.parley.client.ConversationPage;
+import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.LiveEvent;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.Receipt;
+import dev.parley.client.Recipient;
+import dev.parley.client.chat.ChatEvent;
+import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.ChatPage;
+import dev.parley.client.chat.ChatStorage;
+import dev.parley.client.chat.GroupDetails;
+import dev.parley.client.chat.GroupUpdate;
+import dev.parley.client.chat.Outgoing;
+import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.client.history.Answer;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.InboxFilter;
+import io.reactivex.rxjava3.core.Completable;
+import io.reactivex.rxjava3.core.Flowable;
+import io.reactivex.rxjava3.core.Maybe;
+import io.reactivex.rxjava3.core.Single;
+import io.vertx.rxjava3.core.Vertx;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * {@link dev.parley.client.chat.ChatClient} for RxJava 3: encrypts, verifies, quotes and blocks.
+ */
+public final class ChatClient {
+
+  private final dev.parley.client.chat.ChatClient delegate;
+
+  private ChatClient(dev.parley.client.chat.ChatClient delegate) {
+    this.delegate = delegate;
+  }
+
+  /** Wraps an object of the API with futures. */
+  public static ChatClient newInstance(dev.parley.client.chat.ChatClient delegate) {
+    return new ChatClient(delegate);
+  }
+
+  /** Creates a client. It connects with the first request. */
+  public static ChatClient create(Vertx vertx, ClientOptions options, ChatStorage storage) {
+    return of(ParleyClient.create(vertx, options), storage);
+  }
+
+  /** Creates a client on the connections of another one. */
+  public static ChatClient of(ParleyClient client, ChatStorage storage) {
+    return new ChatClient(dev.parley.client.chat.ChatClient.of(client.getDelegate(), storage));
+  }
+
+  /** The same object in the API with futures. */
+  public dev.parley.client.chat.ChatClient getDelegate() {
+    return delegate;
+  }
+
+  /** The user's address. */
+  public Address address() {
+    return delegate.address();
+  }
+
+  /** The client below this one, for the user's keys and name. It knows nothing of blocking. */
+  public EncryptedClient encrypted() {
+    return EncryptedClient.newInstance(delegate.encrypted());
+  }
+
+  /** Creates and changes groups and channels. */
+  public GroupClient groups() {
+    return GroupClient.newInstance(delegate.groups());
+  }
+
+  /** Sends a text. Each subscription sends a new message. */
+  public Single<Sent> send(Recipient to, String text) {
+    return single(() -> delegate.send(to, text));
+  }
+
+  /** Sends a text, a file or both. */
+  public Single<Sent> send(Recipient to, Outgoing message) {
+    return single(() -> delegate.send(to, message));
+  }
+
+  /** Answers a message in its chat. Readers see the message quoted above the answer. */
+  public Single<Sent> reply(ChatMessage to, String text) {
+    return single(() -> delegate.reply(to, text));
+  }
+
+  /** The texts and files that others write, from the subscription on. Disposing disconnects. */
+  public Flowable<ChatMessage> incoming() {
+    return flowable(() -> delegate.incoming());
+  }
+
+  /** Everything that happens in the user's chats, from the subscription on. */
+  public Flowable<ChatEvent> events() {
+    return flowable(() -> delegate.events());
+  }
+
+  /** The events after the one with this {@link ChatEvent#cursor}. */
+  public Flowable<ChatEvent> events(String after) {
+    return flowable(() -> delegate.events(after));
+  }
+
+  /** A page of messages of a chat. With a history, it comes from there if no node answers. */
+  public Single<Answer<ChatPage>> messages(Recipient with, MessageFilter filter) {
+    return single(() -> delegate.messages(with, filter));
+  }
+
+  /** The messages that people see, of that page and of all pages after it. */
+  public Flowable<ChatMessage> allMessages(Recipient with, MessageFilter filter) {
+    return paged(
+        filter.after(),
+        after -> messages(with, filter.next(after)).map(Answer::page),
+        ChatPage::next,
+        ChatPage::messages);
+  }
+
+  /** A page of conversations, without hidden ones; {@code after} is null for the first. */
+  public Single<Answer<ConversationPage>> conversations(InboxFilter only, int limit, String after) {
+    return single(() -> delegate.conversations(only, limit, after));
+  }
+
+  /** The conversations of all pages, latest activity first. */
+  public Flowable<Conversation> allConversations(InboxFilter only, int pageSize) {
+    return paged(
+        null,
+        after -> conversations(only, pageSize, after).map(Answer::page),
+        ConversationPage::next,
+        ConversationPage::conversations);
+  }
+
+  /** Searches the history for messages that contain all these words. */
+  public Single<ChatPage> search(String words, MessageFilter filter) {
+    return single(() -> delegate.search(words, filter));
+  }
+
+  /** Marks a chat as read up to a position, such as {@link ChatMessage#hlc}. */
+  public Single<Receipt> markRead(Recipient chat, long position) {
+    return single(() -> delegate.markRead(chat, position));
+  }
+
+  /** Downloads the {@link ChatMessage#file} of a message. */
+  public Single<byte[]> download(ChatMessage message) {
+    return single(() -> delegate.download(message));
+  }
+
+  /** The names of the users who have one. A name proves nothing. */
+  public Single<Map<Address, String>> names(Collection<Address> users) {
+    return single(() -> delegate.names(users));
+  }
+
+  /** The title, the members and the latest changes of a group or channel. */
+  public Single<GroupDetails> group(Hash chat) {
+    return single(() -> delegate.group(chat));
+  }
+
+  /** What a change has done to its group; empty if nothing, or if the user is not a member. */
+  public Maybe<GroupUpdate> update(LiveEvent.GroupChange change) {
+    return maybe(() -> delegate.update(change));
+  }
+
+  /** Hides a user on this device. Nobody learns of it. */
+  public Completable block(Address user) {
+    return completable(() -> delegate.block(user));
+  }
+
+  /** Shows a blocked user again. */
+  public Completable unblock(Address user) {
+    return completable(() -> delegate.unblock(user));
+  }
+
+  /** The blocked users, ordered by address. */
+  public Single<Set<Address>> blocked() {
+    return single(() -> delegate.blocked());
+  }
+
+  /** Closes the client's connections, which completes its streams. */
+  public Completable close() {
+    return completable(() -> delegate.close());
+  }
+}
