@@ -1,0 +1,26 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <!-- A web application with a node and the bot inside. It uses the BOM of Vert.x. -->
+  <parent><groupId>org.example</groupId><artifactId>embedding</artifactId><version>1.0</version></parent>
+  <artifactId>app</artifactId>
+
+  <dependencyManagement>
+    <dependencies>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-stack-depchain</artifactId><version>5.2.3</version><type>pom</type><scope>import</scope></dependency>
+    </dependencies>
+  </dependencyManagement>
+
+  <dependencies>
+    <dependency><groupId>dev.parley</groupId><artifactId>parley</artifactId><version>0.1.0</version></dependency>
+    <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId><version>5.2.3</version></dependency>
+    <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>11.8.1</version></dependency>
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>1.17.2</version></dependency>
+    <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>3.3.1</version></dependency>
+
+    <dependency><groupId>org.example</groupId><artifactId>bot</artifactId><version>1.0</version></dependency>
+  </dependencies>
+</project>

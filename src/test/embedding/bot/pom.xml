@@ -1,0 +1,16 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <!-- A bot: it needs only the client, and uses no BOM. -->
+  <parent><groupId>org.example</groupId><artifactId>embedding</artifactId><version>1.0</version></parent>
+  <artifactId>bot</artifactId>
+
+  <dependencies>
+    <dependency><groupId>dev.parley</groupId><artifactId>parley</artifactId><version>0.1.0</version></dependency>
+    <dependency><groupId>io.vertx</groupId><artifactId>vertx-rx-java3</artifactId><version>5.2.3</version></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>2.0.20</version></dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,39 @@
+package org.example.bot;
+
+import dev.parley.client.ClientOptions;
+import dev.parley.client.chat.ChatStorage;
+import dev.parley.crypto.SigningKey;
+import dev.parley.rxjava3.ChatClient;
+import io.reactivex.rxjava3.core.Completable;
+import io.vertx.rxjava3.core.Vertx;
+import java.net.URI;
+
+/** A bot that answers encrypted messages. It stores nothing, so it is a new user at each start. */
+public final class EchoBot {
+
+  private EchoBot() {}
+
+  /** Runs the bot against the node whose URL is the first argument. */
+  public static void main(String[] args) {
+    run(Vertx.vertx(), URI.create(args[0])).blockingAwait();
+  }
+
+  /** Answers messages, one after the other, until it is disposed. */
+  public static Completable run(Vertx vertx, URI node) {
+    ClientOptions options = ClientOptions.of(node, SigningKey.random());
+    ChatClient chat = ChatClient.create(vertx, options, ChatStorage.inMemory());
+    Completable answers =
+        chat.incoming()
+            .concatMapCompletable(
+                message ->
+                    chat.reply(message, "You said: " + message.text())
+                        .ignoreElement()
+                        .doOnError(Throwable::printStackTrace)
+                        .onErrorComplete());
+    return chat.encrypted()
+        .keys()
+        .publish()
+        .doOnSuccess(keys -> System.out.println("Write to the bot " + chat.address()))
+        .flatMapCompletable(keys -> answers);
+  }
+}
