@@ -292,6 +292,25 @@
               <includes><include>dev/parley/base/**</include><include>dev/parley/netty/**</include><include>dev/parley/libp2p/**</include><include>META-INF/LICENSE</include></includes>
             </configuration>
           </execution>
+          <!-- These two come after the phase package: `mvn install` makes them, and `mvn package` stays quick. -->
+          <execution>
+            <id>sources</id>
+            <phase>verify</phase>
+            <goals><goal>jar</goal></goals>
+            <configuration>
+              <classifier>sources</classifier>
+              <classesDirectory>${project.build.sourceDirectory}</classesDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>javadoc</id>
+            <phase>verify</phase>
+            <goals><goal>jar</goal></goals>
+            <configuration>
+              <classifier>javadoc</classifier>
+              <classesDirectory>${project.build.directory}/apidocs</classesDirectory>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -407,6 +426,23 @@
                   <fileset file="${project.build.directory}/parley.jar"/>
                 </concat>
                 <chmod file="${project.build.directory}/parley" perm="755"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Ant can select the files by their mark, so no second list of the stable types is needed. -->
+            <id>javadoc</id>
+            <phase>post-integration-test</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <delete dir="${project.build.directory}/apidocs"/>
+                <javadoc destdir="${project.build.directory}/apidocs" classpathref="maven.compile.classpath" access="public"
+                         windowtitle="Parley ${project.version}" doctitle="The stable API of Parley ${project.version}"
+                         encoding="UTF-8" locale="en" useexternalfile="true" failonerror="true">
+                  <fileset dir="${project.build.sourceDirectory}"><containsregexp expression="^(@Stable$|public @interface)"/></fileset>
+                  <arg line="-quiet -notimestamp -Xdoclint:all,-missing -Werror"/>
+                </javadoc>
               </target>
             </configuration>
           </execution>

@@ -1,6 +1,7 @@
 package dev.parley.base;
 
 /** Thrown for invalid external input. Cheap to throw: it has no stack trace. */
+@Stable
 public final class Malformed extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -1,9 +1,11 @@
 package dev.parley.client;
 
+import dev.parley.base.Stable;
 import java.time.Duration;
 import java.util.List;
 
 /** An error response of the node. */
+@Stable
 public final class ApiException extends RuntimeException {
 
   /** An invalid field of the request. */

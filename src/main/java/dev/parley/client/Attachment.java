@@ -1,6 +1,7 @@
 package dev.parley.client;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.Stable;
 import dev.parley.base.VisibleCharacters;
 import dev.parley.client.IdentityBlob.Item;
 import dev.parley.protocol.Bytes;
@@ -28,6 +29,7 @@ import java.util.regex.Pattern;
  * @param height of a picture, 0 of any other file
  * @param name without paths, and without characters that hide or reverse text; may be empty
  */
+@Stable
 public record Attachment(
     Bytes key, Hash sha256, int size, long since, int width, int height, String name) {
 

@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import dev.parley.base.Stable;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.SigningString;
 import java.net.URI;
@@ -20,6 +21,7 @@ import java.util.List;
  * @param maxClockCorrection the limit for correcting the signed time by the node's clock, after a
  *     node has refused it. A dishonest node can shift the user's signed times by this much.
  */
+@Stable
 public record ClientOptions(
     List<URI> nodes,
     SigningKey key,

@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import dev.parley.base.Stable;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Message;
@@ -8,6 +9,7 @@ import dev.parley.protocol.Message;
  * What a message says. Switch over its {@link #type}, so that the compiler finds every place that a
  * new type needs.
  */
+@Stable
 public sealed interface Content {
 
   /** The types of content, with their {@code msg_type}. */

@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -16,6 +17,7 @@ import java.util.List;
  *
  * @param next the cursor of the next page, null at the end
  */
+@Stable
 public record ConversationPage(List<Conversation> conversations, String next) {
 
   /**

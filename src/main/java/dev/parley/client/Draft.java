@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import dev.parley.base.Stable;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Message;
 
@@ -10,6 +11,7 @@ import dev.parley.protocol.Message;
  * @param type 0 for a regular message
  * @param control opaque bytes, empty for none
  */
+@Stable
 public record Draft(String text, int type, Bytes control) {
 
   /** A regular message. */

@@ -1,6 +1,8 @@
 package dev.parley.client;
 
 import dev.parley.base.BoundedMap;
+import dev.parley.base.Internal;
+import dev.parley.base.Stable;
 import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -32,6 +34,7 @@ import java.util.stream.Collectors;
  * Creates, changes and reads groups and channels for one user. Each op references the heads that
  * the node knows; if the heads change in the meantime, the op is signed again.
  */
+@Stable
 public final class GroupClient {
 
   private static final int CACHED = 4_096;
@@ -60,6 +63,7 @@ public final class GroupClient {
    * @param before the current state of the group
    * @param after the state after the removal
    */
+  @Internal
   public record Undo(MemberOp removal, GroupState before, GroupState after) {}
 
   /**
@@ -68,6 +72,7 @@ public final class GroupClient {
    * @param heads the heads that the node reports
    * @param cursor where the node's list ended; empty if nothing was read
    */
+  @Internal
   public record History(List<MemberOp> ops, List<Hash> heads, String cursor) {
 
     public static final History NONE = new History(List.of(), List.of(), "");
@@ -108,6 +113,7 @@ public final class GroupClient {
   }
 
   /** The ops that a device keeps, so that no node can take back a removal. */
+  @Internal
   public interface OpStore {
 
     /** The kept ops of a group, and the newer ones of the node. Fails if it withholds some. */
@@ -281,6 +287,7 @@ public final class GroupClient {
    * @param known an earlier result, so that only newer ops are downloaded. Its ops stay, even if
    *     the node no longer lists them: no node can take back a removal.
    */
+  @Internal
   public Future<History> history(Hash chat, History known) {
     Map<Hash, MemberOp> read = new LinkedHashMap<>();
     known.ops().forEach(op -> read.put(op.key(), op));
@@ -315,11 +322,13 @@ public final class GroupClient {
    * Prepares to remove an admin and revert all of the admin's changes: removed members are
    * restored, and added members are removed. Changes by others stay.
    */
+  @Internal
   public Future<Undo> prepareUndo(Hash chat, Address admin) {
     return ops(chat).compose(ops -> new UndoPlan(requests, admin, ops).sign());
   }
 
   /** Sends a prepared undo. */
+  @Internal
   public Future<Receipt> send(Undo undo) {
     return post(undo.removal(), true);
   }

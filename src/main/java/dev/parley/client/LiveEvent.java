@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.MemberOp;
@@ -10,6 +11,7 @@ import dev.parley.protocol.Role;
  * An event of {@link ParleyClient#events}. Its records are verified; all other fields are only the
  * node's claims.
  */
+@Stable
 public sealed interface LiveEvent {
 
   /**

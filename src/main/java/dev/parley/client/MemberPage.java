@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -13,6 +14,7 @@ import java.util.List;
  * @param heads the ops that the next op must reference
  * @param next the cursor of the next page, null at the end
  */
+@Stable
 public record MemberPage(
     Hash chat, ChatKind kind, String title, List<Hash> heads, List<Member> members, String next) {
 

@@ -1,5 +1,7 @@
 package dev.parley.client;
 
+import dev.parley.base.Stable;
+
 /**
  * Selects messages of a chat.
  *
@@ -9,6 +11,7 @@ package dev.parley.client;
  * @param toMs latest time of the hlc; {@link Long#MAX_VALUE} for no limit
  * @param oldestFirst the order; otherwise newest first
  */
+@Stable
 public record MessageFilter(int limit, String after, long fromMs, long toMs, boolean oldestFirst) {
 
   public static MessageFilter latest(int limit) {

@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import dev.parley.base.Stable;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadPosition;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.List;
  * @param peerRead how far the peer of a dialog has read, as the node says; null if unknown and in
  *     groups
  */
+@Stable
 public record MessagePage(
     List<Message> messages, List<Rejected> rejected, String next, ReadPosition peerRead) {
 

@@ -1,6 +1,8 @@
 package dev.parley.client;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
+import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -34,6 +36,7 @@ import java.util.function.Function;
  * invalid, and {@link Malformed} if an argument is, before anything is sent. A write whose response
  * was lost fails with {@link UnconfirmedException}.
  */
+@Stable
 public final class ParleyClient {
 
   /** The most identities that a node returns for one request. */
@@ -203,6 +206,7 @@ public final class ParleyClient {
   }
 
   /** A client on the same connections whose {@link #groups} use the ops that a device keeps. */
+  @Internal
   public ParleyClient keeping(GroupClient.OpStore ops) {
     return new ParleyClient(vertx, requests, ops);
   }
@@ -332,6 +336,7 @@ public final class ParleyClient {
    * The same, with each event replaced by what {@code mapper} makes of it. The mapper gets the next
    * event only after it has completed. If it fails, the stream fails.
    */
+  @Internal
   public <T> ReadStream<T> events(String after, Function<LiveEvent, Future<List<T>>> mapper) {
     if (vertx == null) {
       throw new UnsupportedOperationException("a blocking client has no events");
@@ -349,6 +354,7 @@ public final class ParleyClient {
   }
 
   /** Runs work that would block an event loop. */
+  @Internal
   public <T> Future<T> compute(Callable<T> work) {
     return requests.compute(work);
   }

@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import dev.parley.base.Stable;
 import dev.parley.protocol.Hash;
 
 /**
@@ -11,4 +12,5 @@ import dev.parley.protocol.Hash;
  * @param hlc the record's hybrid logical timestamp, 0 for a read position
  * @param status {@code accepted}, {@code committed} or {@code known}
  */
+@Stable
 public record Receipt(Hash key, Hash chat, long ts, long hlc, String status) {}

@@ -1,11 +1,13 @@
 package dev.parley.client;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
 
 /** The recipient of a message: a user, or a group or channel. */
+@Stable
 public sealed interface Recipient {
 
   /** One other user. */

@@ -1,11 +1,13 @@
 package dev.parley.client;
 
+import dev.parley.base.Stable;
 import dev.parley.protocol.Hash;
 
 /**
  * The response to a write was lost, so the record may or may not be stored. Repeating the write
  * could create a duplicate: {@link ParleyClient#isStored} tells whether the first one arrived.
  */
+@Stable
 public final class UnconfirmedException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

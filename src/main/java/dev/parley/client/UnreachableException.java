@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import dev.parley.base.Stable;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
@@ -8,6 +9,7 @@ import java.security.GeneralSecurityException;
 import java.util.concurrent.TimeoutException;
 
 /** The node did not respond: it does not run, or the connection failed. */
+@Stable
 public final class UnreachableException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

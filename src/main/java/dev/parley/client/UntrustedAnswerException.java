@@ -1,6 +1,9 @@
 package dev.parley.client;
 
+import dev.parley.base.Stable;
+
 /** The node's response is invalid, or does not verify. */
+@Stable
 public final class UntrustedAnswerException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

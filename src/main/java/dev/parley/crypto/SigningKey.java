@@ -1,11 +1,13 @@
 package dev.parley.crypto;
 
+import dev.parley.base.Stable;
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Signature;
 import java.security.SecureRandom;
 
 /** A user's private key. */
+@Stable
 public final class SigningKey {
 
   private final Secp256k1 curve;

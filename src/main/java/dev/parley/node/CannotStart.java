@@ -1,6 +1,9 @@
 package dev.parley.node;
 
+import dev.parley.base.Stable;
+
 /** The node cannot start. The message is for the operator. */
+@Stable
 public final class CannotStart extends RuntimeException {
 
   private static final long serialVersionUID = 1;

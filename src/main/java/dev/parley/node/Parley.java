@@ -1,5 +1,7 @@
 package dev.parley.node;
 
+import dev.parley.base.Internal;
+import dev.parley.base.Stable;
 import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
 import dev.parley.http.pages.Resources;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A running node inside a Vert.x. Several nodes can run in the same one. */
+@Stable
 public final class Parley {
 
   private static final String VERSION = Resources.text("/version.txt").strip();
@@ -54,6 +57,7 @@ public final class Parley {
   }
 
   /** The event bus addresses of the node's verticles. */
+  @Internal
   public Addresses addresses() {
     return Addresses.of(peerId());
   }
@@ -87,6 +91,7 @@ public final class Parley {
   }
 
   /** Where the servers of the extensions listen, by the name of the role; empty after closing. */
+  @Internal
   public Map<String, Extension.Listener> listeners() {
     return node.listeners();
   }

@@ -1,5 +1,7 @@
 package dev.parley.node;
 
+import dev.parley.base.Internal;
+import dev.parley.base.Stable;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.operator.LogControl;
 import dev.parley.protocol.Address;
@@ -25,18 +27,20 @@ import java.util.Set;
  * @param log changes the log level for operators; null if they cannot
  * @param clock the source of time
  */
+@Stable
 public record ParleyOptions(
     Path data,
     Path keyFile,
-    Set<NodeRole> roles,
-    HttpOptions http,
-    StoreOptions store,
-    NetworkOptions network,
-    List<Extension> extensions,
+    @Internal Set<NodeRole> roles,
+    @Internal HttpOptions http,
+    @Internal StoreOptions store,
+    @Internal NetworkOptions network,
+    @Internal List<Extension> extensions,
     List<Address> operators,
-    LogControl log,
+    @Internal LogControl log,
     InstantSource clock) {
 
+  @Internal
   public ParleyOptions {
     roles = Set.copyOf(roles);
     operators = List.copyOf(operators);
@@ -69,25 +73,30 @@ public record ParleyOptions(
   }
 
   /** The directory of the database in a data directory. */
+  @Internal
   public static Path database(Path data) {
     return data.resolve("db");
   }
 
+  @Internal
   public ParleyOptions withHttp(HttpOptions http) {
     return new ParleyOptions(
         data, keyFile, roles, http, store, network, extensions, operators, log, clock);
   }
 
+  @Internal
   public ParleyOptions withStore(StoreOptions store) {
     return new ParleyOptions(
         data, keyFile, roles, http, store, network, extensions, operators, log, clock);
   }
 
+  @Internal
   public ParleyOptions withNetwork(NetworkOptions network) {
     return new ParleyOptions(
         data, keyFile, roles, http, store, network, extensions, operators, log, clock);
   }
 
+  @Internal
   public ParleyOptions withExtensions(List<Extension> extensions) {
     return new ParleyOptions(
         data, keyFile, roles, http, store, network, extensions, operators, log, clock);
@@ -98,6 +107,7 @@ public record ParleyOptions(
         data, keyFile, roles, http, store, network, extensions, operators, log, clock);
   }
 
+  @Internal
   public ParleyOptions withLog(LogControl log) {
     return new ParleyOptions(
         data, keyFile, roles, http, store, network, extensions, operators, log, clock);
@@ -108,6 +118,7 @@ public record ParleyOptions(
         data, keyFile, roles, http, store, network, extensions, operators, log, clock);
   }
 
+  @Internal
   public ParleyOptions withRoles(Set<NodeRole> roles) {
     return new ParleyOptions(
         data, keyFile, roles, http, store, network, extensions, operators, log, clock);

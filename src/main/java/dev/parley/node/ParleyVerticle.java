@@ -1,5 +1,6 @@
 package dev.parley.node;
 
+import dev.parley.base.Stable;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.shareddata.LocalMap;
@@ -13,6 +14,7 @@ import org.slf4j.LoggerFactory;
  * <p>A deployment runs one node, whatever its number of instances: a data directory has only one
  * writer, and the node deploys an HTTP verticle for each core by itself.
  */
+@Stable
 public final class ParleyVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(ParleyVerticle.class);

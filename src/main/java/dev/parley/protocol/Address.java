@@ -1,8 +1,10 @@
 package dev.parley.protocol;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.Stable;
 
 /** A user: the last 20 bytes of Keccak-256 over an uncompressed secp256k1 public key. */
+@Stable
 public final class Address extends Bytes {
 
   public static final int LENGTH = 20;

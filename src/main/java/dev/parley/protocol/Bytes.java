@@ -1,10 +1,13 @@
 package dev.parley.protocol;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
+import dev.parley.base.Stable;
 import java.util.Arrays;
 import java.util.HexFormat;
 
 /** An immutable byte string with value equality and unsigned lexicographic order. */
+@Stable
 public class Bytes implements Comparable<Bytes> {
 
   public static final Bytes EMPTY = new Bytes(new byte[0]);
@@ -64,6 +67,7 @@ public class Bytes implements Comparable<Bytes> {
   }
 
   /** The bytes without copying, for hot paths. The caller must not change them. */
+  @Internal
   public final byte[] view() {
     return value;
   }

@@ -1,9 +1,11 @@
 package dev.parley.protocol;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.Stable;
 import java.util.Locale;
 
 /** The kind of a chat; the ordinal is its number on the wire. */
+@Stable
 public enum ChatKind {
   DM,
   GROUP,

@@ -1,6 +1,9 @@
 package dev.parley.protocol;
 
+import dev.parley.base.Stable;
+
 /** 32 bytes: a chat id, message id, op id, record key or digest. */
+@Stable
 public final class Hash extends Bytes {
 
   public static final int LENGTH = 32;

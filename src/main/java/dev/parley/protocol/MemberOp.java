@@ -1,6 +1,8 @@
 package dev.parley.protocol;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
+import dev.parley.base.Stable;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -12,6 +14,7 @@ import java.util.List;
  * @param title of a Create or SetTitle, empty otherwise
  * @param prev the newest ops that the author had seen, in ascending order; empty in a Create
  */
+@Stable
 public record MemberOp(
     Hash chat,
     Address target,
@@ -125,6 +128,7 @@ public record MemberOp(
   }
 
   @Override
+  @Internal
   public Domain domain() {
     return Domain.MEMBERS;
   }

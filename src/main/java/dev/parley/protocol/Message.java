@@ -1,10 +1,13 @@
 package dev.parley.protocol;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
+import dev.parley.base.Stable;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /** A message in a chat. Nodes don't interpret its content. */
+@Stable
 public final class Message implements SignedRecord {
 
   /** The message type of a file part. Lists of messages omit file parts. */
@@ -58,6 +61,7 @@ public final class Message implements SignedRecord {
   }
 
   /** Creates and checks a message of any kind. {@code text} is UTF-8 and isn't copied. */
+  @Internal
   public static Message checked(
       Hash chat, ChatKind kind, Address peer, int type, byte[] text, Bytes control, Signed signed) {
     check(chat, kind, peer, type, text, control, signed);
@@ -65,6 +69,7 @@ public final class Message implements SignedRecord {
   }
 
   /** Rebuilds a message that was checked before it was stored, and hashes it for its id. */
+  @Internal
   public static Message trusted(
       Hash chat, ChatKind kind, Address peer, int type, byte[] text, Bytes control, Signed signed) {
     Hash digest = digest(chat, kind, peer, type, text, control);
@@ -73,6 +78,7 @@ public final class Message implements SignedRecord {
   }
 
   /** The same without hashing it, for a message that is stored under its id. */
+  @Internal
   public static Message stored(
       Hash id,
       Hash chat,
@@ -146,6 +152,7 @@ public final class Message implements SignedRecord {
   }
 
   /** The text as UTF-8; the caller must not change it. */
+  @Internal
   public byte[] textUtf8() {
     return text;
   }
@@ -166,6 +173,7 @@ public final class Message implements SignedRecord {
   }
 
   @Override
+  @Internal
   public Domain domain() {
     return Domain.MESSAGES;
   }

@@ -1,9 +1,11 @@
 package dev.parley.protocol;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.Stable;
 import java.util.Locale;
 
 /** A member's role; the ordinal is its number on the wire. */
+@Stable
 public enum Role {
   MEMBER,
   ADMIN;

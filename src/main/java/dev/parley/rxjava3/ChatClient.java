@@ -6,6 +6,7 @@ import static dev.parley.rxjava3.Adapters.maybe;
 import static dev.parley.rxjava3.Adapters.paged;
 import static dev.parley.rxjava3.Adapters.single;
 
+import dev.parley.base.Stable;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
@@ -37,6 +38,7 @@ import java.util.Set;
 /**
  * {@link dev.parley.client.chat.ChatClient} for RxJava 3: encrypts, verifies, quotes and blocks.
  */
+@Stable
 public final class ChatClient {
 
   private final dev.parley.client.chat.ChatClient delegate;

@@ -4,6 +4,7 @@ import static dev.parley.rxjava3.Adapters.completable;
 import static dev.parley.rxjava3.Adapters.paged;
 import static dev.parley.rxjava3.Adapters.single;
 
+import dev.parley.base.Stable;
 import dev.parley.client.Attachment;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 
 /** {@link dev.parley.client.e2ee.EncryptedClient} for RxJava 3: end-to-end encryption. */
+@Stable
 public final class EncryptedClient {
 
   private final dev.parley.client.e2ee.EncryptedClient delegate;

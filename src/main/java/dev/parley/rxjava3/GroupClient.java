@@ -3,6 +3,8 @@ package dev.parley.rxjava3;
 import static dev.parley.rxjava3.Adapters.paged;
 import static dev.parley.rxjava3.Adapters.single;
 
+import dev.parley.base.Internal;
+import dev.parley.base.Stable;
 import dev.parley.client.GroupClient.Undo;
 import dev.parley.client.MemberPage;
 import dev.parley.client.MemberPage.Member;
@@ -22,6 +24,7 @@ import java.util.Set;
  * {@link dev.parley.client.GroupClient} for RxJava 3: creates, changes and reads groups and
  * channels.
  */
+@Stable
 public final class GroupClient {
 
   private final dev.parley.client.GroupClient delegate;
@@ -87,11 +90,13 @@ public final class GroupClient {
   }
 
   /** Prepares to remove an admin and revert all of the admin's changes. */
+  @Internal
   public Single<Undo> prepareUndo(Hash chat, Address admin) {
     return single(() -> delegate.prepareUndo(chat, admin));
   }
 
   /** Sends a prepared undo. */
+  @Internal
   public Single<Receipt> send(Undo undo) {
     return single(() -> delegate.send(undo));
   }

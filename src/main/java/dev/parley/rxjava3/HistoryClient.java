@@ -3,6 +3,7 @@ package dev.parley.rxjava3;
 import static dev.parley.rxjava3.Adapters.paged;
 import static dev.parley.rxjava3.Adapters.single;
 
+import dev.parley.base.Stable;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
@@ -21,6 +22,7 @@ import java.util.List;
  * {@link dev.parley.client.history.HistoryClient} for RxJava 3: keeps what it reads in encrypted
  * files.
  */
+@Stable
 public final class HistoryClient {
 
   private final dev.parley.client.history.HistoryClient delegate;

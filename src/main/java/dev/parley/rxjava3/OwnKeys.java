@@ -2,11 +2,13 @@ package dev.parley.rxjava3;
 
 import static dev.parley.rxjava3.Adapters.single;
 
+import dev.parley.base.Stable;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.crypto.Mnemonic;
 import io.reactivex.rxjava3.core.Single;
 
 /** {@link dev.parley.client.e2ee.OwnKeys} for RxJava 3: the user's keys for encryption. */
+@Stable
 public final class OwnKeys {
 
   private final dev.parley.client.e2ee.OwnKeys delegate;

@@ -3,6 +3,7 @@ package dev.parley.rxjava3;
 import static dev.parley.rxjava3.Adapters.completable;
 import static dev.parley.rxjava3.Adapters.flowable;
 
+import dev.parley.base.Stable;
 import dev.parley.bus.Committed;
 import dev.parley.node.ParleyOptions;
 import dev.parley.protocol.NodeId;
@@ -17,6 +18,7 @@ import io.vertx.rxjava3.ext.web.Router;
 import java.util.List;
 
 /** {@link dev.parley.node.Parley} for RxJava 3: a running node. */
+@Stable
 public final class Parley {
 
   /** How many commits wait for a subscriber that is slow. */

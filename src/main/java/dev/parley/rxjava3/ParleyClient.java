@@ -6,6 +6,7 @@ import static dev.parley.rxjava3.Adapters.maybe;
 import static dev.parley.rxjava3.Adapters.paged;
 import static dev.parley.rxjava3.Adapters.single;
 
+import dev.parley.base.Stable;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
@@ -37,6 +38,7 @@ import java.util.Set;
  * {@link dev.parley.client.ParleyClient} for RxJava 3: calls a node for one user, without
  * encryption.
  */
+@Stable
 public final class ParleyClient {
 
   private final dev.parley.client.ParleyClient delegate;

@@ -1,5 +1,6 @@
 package dev.parley.client.chat;
 
+import dev.parley.base.Stable;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -13,6 +14,7 @@ import java.util.function.Predicate;
  * The users whom the user has blocked. The list is stored only on this device: neither these users
  * nor the node can see it. The methods block; do not call them on event loops.
  */
+@Stable
 public final class BlockList {
 
   private final DeviceStore store;

@@ -1,6 +1,7 @@
 package dev.parley.client.chat;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.Stable;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Content;
 import dev.parley.client.ConversationPage;
@@ -12,6 +13,8 @@ import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.client.e2ee.MissingKeysException;
+import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.history.Answer;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -39,6 +42,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A user interface that keeps conversations on a screen builds a {@link ChatModel} on it.
  */
+@Stable
 public final class ChatClient {
 
   private final EncryptedClient client;

@@ -1,8 +1,10 @@
 package dev.parley.client.chat;
 
+import dev.parley.base.Stable;
 import dev.parley.client.LiveEvent;
 
 /** An event of {@link ChatClient#events}. What blocking hides causes none. */
+@Stable
 public sealed interface ChatEvent {
 
   /** The cursor for resuming after this event; see {@link LiveEvent#cursor}. */

@@ -1,5 +1,6 @@
 package dev.parley.client.chat;
 
+import dev.parley.base.Stable;
 import dev.parley.client.Attachment;
 import dev.parley.client.Content;
 import dev.parley.client.Recipient;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param quote the message that it answers; null if it is not a reply
  * @param read the record, and how it was encrypted
  */
+@Stable
 public record ChatMessage(
     Recipient chat, boolean own, Content content, Quote quote, ReadMessage read) {
 

@@ -1,5 +1,6 @@
 package dev.parley.client.chat;
 
+import dev.parley.base.Stable;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.protocol.ReadPosition;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.List;
  * @param readPosition the position that marks this page as read, also its hidden messages in a
  *     group; 0 if there is nothing to mark
  */
+@Stable
 public record ChatPage(
     List<ChatMessage> all,
     List<Rejected> rejected,

@@ -1,5 +1,6 @@
 package dev.parley.client.chat;
 
+import dev.parley.base.Stable;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedFile;
@@ -16,6 +17,7 @@ import java.util.List;
  * @param keys the secrets for encrypted messages
  * @param history the messages that the user has read; null to keep none
  */
+@Stable
 public record ChatStorage(
     DeviceStore keys, GroupCache groups, BlockList blocked, LocalHistory history) {
 

@@ -1,5 +1,6 @@
 package dev.parley.client.chat;
 
+import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.GroupState;
@@ -19,6 +20,7 @@ import java.util.stream.Collectors;
  * @param title not escaped
  * @param updates the latest changes, oldest first
  */
+@Stable
 public record GroupDetails(
     ChatKind kind, String title, Map<Address, Role> members, List<GroupUpdate> updates) {
 

@@ -1,5 +1,6 @@
 package dev.parley.client.chat;
 
+import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.MemberOp;
@@ -13,6 +14,7 @@ import java.util.function.Function;
  *
  * @param op the signed op that made it
  */
+@Stable
 public record GroupUpdate(Action action, MemberOp op) {
 
   /** What the author of the op did. */

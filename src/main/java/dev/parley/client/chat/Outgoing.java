@@ -1,5 +1,6 @@
 package dev.parley.client.chat;
 
+import dev.parley.base.Stable;
 import dev.parley.client.Content;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
@@ -13,6 +14,7 @@ import dev.parley.protocol.Hash;
  * @param replyTo the id of the message that it answers, or null
  * @param file null for none
  */
+@Stable
 public record Outgoing(
     String text, Hash replyTo, FileUpload file, WriteConcern concern, Fallback fallback) {
 

@@ -1,5 +1,6 @@
 package dev.parley.client.chat;
 
+import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 
@@ -10,6 +11,7 @@ import dev.parley.protocol.Hash;
  * @param author null if this device does not have the message, cannot read it, or hides it
  * @param text its first 140 characters, not escaped; empty if the author is null
  */
+@Stable
 public record Quote(Hash id, Address author, String text) {
 
   private static final int CHARACTERS = 140;

@@ -1,6 +1,8 @@
 package dev.parley.client.e2ee;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
+import dev.parley.base.Stable;
 import dev.parley.client.Attachment;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.Draft;
@@ -31,6 +33,7 @@ import java.util.Map;
  * <p>Channels and groups of more than {@link #MAX_MEMBERS} are not encrypted. In all other chats it
  * sends plain text only if the user agrees.
  */
+@Stable
 public final class EncryptedClient {
 
   /** Larger groups are not encrypted. Ask the user before a group grows beyond that. */
@@ -183,7 +186,7 @@ public final class EncryptedClient {
    *
    * @param author of the message
    * @param sentMs the signed time of the message
-   * @param file see {@link Content.Text#file}
+   * @param file see {@link dev.parley.client.Content.Text#file()}
    * @return fails with {@link IncompleteFileException} if the node lacks some parts, and with
    *     {@link dev.parley.base.Malformed} if its hash differs from the one in the message
    */
@@ -234,6 +237,7 @@ public final class EncryptedClient {
   }
 
   /** The state of a group or channel, from its signed ops. It is cached for a minute. */
+  @Internal
   public Future<GroupState> groupState(Hash chat) {
     return groups.find(chat).map(VerifiedGroup::state);
   }

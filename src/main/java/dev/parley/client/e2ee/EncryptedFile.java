@@ -2,6 +2,7 @@ package dev.parley.client.e2ee;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
+import dev.parley.base.Stable;
 import dev.parley.crypto.SharedRandom;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Bytes;
@@ -22,6 +23,7 @@ import java.util.function.UnaryOperator;
  * protected by a passphrase, so a stolen file reveals only its length, which is rounded up. Several
  * processes may use the file at the same time.
  */
+@Stable
 public final class EncryptedFile implements DeviceStore {
 
   private static final int NONCE_BYTES = 16;

@@ -1,6 +1,7 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.Stable;
 import dev.parley.client.Attachment;
 import dev.parley.client.media.Picture;
 import dev.parley.client.media.PictureMetadata;
@@ -14,6 +15,7 @@ import java.util.Optional;
 /**
  * A file to send. It remembers which parts were sent, so that an interrupted upload can be resumed.
  */
+@Stable
 public final class FileUpload {
 
   private static final int MAX_SIDE = 0xffff;

@@ -2,6 +2,7 @@ package dev.parley.client.e2ee;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
+import dev.parley.base.Stable;
 import dev.parley.client.GroupClient.History;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Bytes;
@@ -26,6 +27,7 @@ import java.util.List;
  * that starts again downloads and verifies only new ops. If a file is missing or damaged, the ops
  * are downloaded again. The methods block on the disk.
  */
+@Stable
 public final class GroupCache {
 
   /** Keeps nothing. */

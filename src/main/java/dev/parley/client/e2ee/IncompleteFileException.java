@@ -1,6 +1,9 @@
 package dev.parley.client.e2ee;
 
+import dev.parley.base.Stable;
+
 /** The node lacks parts of a file: they have not arrived yet, or were deleted after 30 days. */
+@Stable
 public final class IncompleteFileException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -1,11 +1,13 @@
 package dev.parley.client.e2ee;
 
+import dev.parley.base.Stable;
 import dev.parley.client.Recipient;
 import dev.parley.protocol.Address;
 import java.time.Instant;
 import java.util.List;
 
 /** Keys of a chat's old messages that are ready to be given to somebody. */
+@Stable
 public final class KeyOffer {
 
   private final Recipient chat;

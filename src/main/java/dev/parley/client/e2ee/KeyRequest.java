@@ -1,6 +1,7 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.Stable;
 import dev.parley.client.Content;
 import dev.parley.client.Draft;
 import dev.parley.protocol.Address;
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param fromMs when the first of the messages was stamped, in Unix milliseconds
  * @param toMs when the last one was stamped
  */
+@Stable
 public record KeyRequest(Address asker, long fromMs, long toMs) {
 
   public KeyRequest {

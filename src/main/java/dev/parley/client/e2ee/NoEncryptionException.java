@@ -1,5 +1,6 @@
 package dev.parley.client.e2ee;
 
+import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import java.util.List;
 
@@ -7,6 +8,7 @@ import java.util.List;
  * A message was not sent, because not all of its readers have a key for encrypted messages, and the
  * user did not agree to plain text.
  */
+@Stable
 public final class NoEncryptionException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -1,6 +1,7 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.Stable;
 import dev.parley.client.IdentityBlob;
 import dev.parley.client.ParleyClient;
 import dev.parley.crypto.Mnemonic;
@@ -22,6 +23,7 @@ import java.util.function.UnaryOperator;
  * The user's own keys for encrypted messages, shared by all of the user's devices. The public key
  * is published in the user's identity and rotated every week.
  */
+@Stable
 public final class OwnKeys {
 
   private static final long RENEWED_AFTER_MS = Duration.ofDays(7).toMillis();

@@ -1,9 +1,11 @@
 package dev.parley.client.e2ee;
 
+import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import java.util.Set;
 
 /** The encryption state of a message. */
+@Stable
 public sealed interface Protection {
 
   /** It was not encrypted: every node could read it. */

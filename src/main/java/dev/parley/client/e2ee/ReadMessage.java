@@ -1,5 +1,6 @@
 package dev.parley.client.e2ee;
 
+import dev.parley.base.Stable;
 import dev.parley.client.Content;
 import dev.parley.client.Draft;
 import dev.parley.protocol.Message;
@@ -10,6 +11,7 @@ import dev.parley.protocol.Message;
  * @param message the message with the decrypted content, which its id and signature do not cover
  * @param record the message as the node stores it
  */
+@Stable
 public record ReadMessage(Message message, Message record, Protection protection) {
 
   /** What the message says. */

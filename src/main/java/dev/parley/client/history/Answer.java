@@ -1,5 +1,7 @@
 package dev.parley.client.history;
 
+import dev.parley.base.Stable;
+
 /**
  * A page that was read through a node, or from the local history.
  *
@@ -7,6 +9,7 @@ package dev.parley.client.history;
  * @param failure why the node did not answer or why the page could not be stored; null if all went
  *     well
  */
+@Stable
 public record Answer<T>(T page, boolean isLocal, Throwable failure) {
 
   /** A copy with another page. */

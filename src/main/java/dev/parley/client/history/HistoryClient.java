@@ -1,5 +1,6 @@
 package dev.parley.client.history;
 
+import dev.parley.base.Stable;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MessageFilter;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  * A client that saves the messages it reads in a {@link LocalHistory}. It falls back to that
  * history for older messages that the node has deleted, and when no node answers. Thread-safe.
  */
+@Stable
 public final class HistoryClient {
 
   private final EncryptedClient client;

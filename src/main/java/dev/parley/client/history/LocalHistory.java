@@ -1,5 +1,6 @@
 package dev.parley.client.history;
 
+import dev.parley.base.Stable;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage;
@@ -38,6 +39,7 @@ import java.util.stream.Stream;
  *
  * <p>It keeps up to a gigabyte, then it deletes the oldest 30 days.
  */
+@Stable
 public final class LocalHistory {
 
   private static final long MAX_BYTES = 1L << 30;

@@ -1,5 +1,6 @@
 package dev.parley.client.history;
 
+import dev.parley.base.Stable;
 import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.ReadMessage;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.List;
  *
  * @param next the cursor of the next page, null at the end
  */
+@Stable
 public record SearchPage(List<Found> found, String next) {
 
   /**
