@@ -1,0 +1,229 @@
+package dev.parley;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.parley.client.ClientOptions;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import dev.parley.client.TestNode;
+import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatStorage;
+import dev.parley.client.e2ee.DeviceStore;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.crypto.SigningKey;
+import dev.parley.node.ParleyOptions;
+import dev.parley.protocol.Address;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The Java snippets of the documentation compile, run, and print what their comments say. Only
+ * their ports and directories are replaced. Whole programs are run by {@code ExamplesIT}.
+ */
+@Tag("slow")
+public class JavaExamplesTest {
+
+  private static final Path DOCS = Path.of("src/main/resources/docs");
+  private static final List<String> PAGES =
+      List.of("build/embedding.md", "build/java-client.md", "build/bots.md");
+  private static final Pattern PRINTS = Pattern.compile("// prints (.*)");
+  private static final String IMPORTS =
+      """
+      import dev.parley.client.*;
+      import dev.parley.client.chat.*;
+      import dev.parley.client.e2ee.*;
+      import dev.parley.client.history.*;
+      import dev.parley.direct.*;
+      import dev.parley.node.*;
+      import dev.parley.protocol.*;
+      import io.vertx.core.*;
+      import io.vertx.core.json.*;
+      import io.vertx.ext.web.*;
+      import java.net.URI;
+      import java.nio.file.Path;
+      import java.util.*;
+      """;
+
+  @TempDir private static Path directory;
+
+  private static TestNode node;
+  private static URLClassLoader compiled;
+
+  /** The variables that a snippet may use without declaring them. */
+  public abstract static class Given {
+
+    protected final Vertx vertx = Vertx.vertx();
+    protected final SigningKey key = SigningKey.random();
+    protected final Path home = directory.resolve(getClass().getName() + ".files");
+    protected final URI url = node.url();
+    protected final ClientOptions options = ClientOptions.of(url, key);
+    protected final ParleyClient client = ParleyClient.create(vertx, options);
+    protected final EncryptedClient encrypted = EncryptedClient.of(client, DeviceStore.inMemory());
+    protected final JsonObject settings = isolated(new JsonObject());
+
+    /** A user who has published a key. */
+    protected final Address friend;
+
+    protected final Recipient toFriend;
+
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    protected final PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
+
+    private final ChatClient friendsClient =
+        ChatClient.create(
+            vertx, ClientOptions.of(url, SigningKey.random()), ChatStorage.inMemory());
+
+    protected Given() {
+      friendsClient.encrypted().keys().publish().await();
+      friend = friendsClient.address();
+      toFriend = new Recipient.Peer(friend);
+    }
+
+    /** The same settings with free ports, and a directory of their own. */
+    protected final JsonObject isolated(JsonObject json) {
+      ParleyOptions.fromJson(json);
+      return json.copy()
+          .mergeIn(
+              JsonObject.of(
+                  "data", home.resolve("data").toString(),
+                  "http", JsonObject.of("port", 0),
+                  "p2p", JsonObject.of("listen", JsonArray.of("/ip4/127.0.0.1/tcp/0"))),
+              true);
+    }
+
+    protected abstract void run() throws Exception;
+  }
+
+  private record Snippet(String name, String code) {
+
+    String source() {
+      String imports = lines(true);
+      String ownVertx =
+          imports.contains("rxjava3.core.Vertx") ? "Vertx.newInstance(this.vertx)" : "this.vertx";
+      String body =
+          lines(false)
+              .replace("Vertx.vertx()", ownVertx)
+              .replace("System.out", "out")
+              .replace("Path.of(", "home.resolve(")
+              .replace("URI.create(\"http://127.0.0.1:3000\")", "url")
+              .replace("fromJson(settings)", "fromJson(isolated(settings))")
+              .replace("listen(8080", "listen(0")
+              .replace("5555", Integer.toString(FreePort.next()));
+      return "%s%s%npublic class %s extends %s { protected void run() throws Exception {%n%s%n}}"
+          .formatted(IMPORTS, imports, name, Given.class.getCanonicalName(), body);
+    }
+
+    private String lines(boolean imports) {
+      return code.lines()
+          .filter(line -> line.startsWith("import ") == imports)
+          .collect(Collectors.joining("\n"));
+    }
+
+    @Override
+    public String toString() {
+      return name;
+    }
+  }
+
+  static List<Snippet> snippets() throws IOException {
+    List<Snippet> snippets = new ArrayList<>();
+    for (String page : PAGES) {
+      List<String> blocks = blocks(page, "java").toList();
+      for (int i = 0; i < blocks.size(); i++) {
+        if (!blocks.get(i).contains("void main(")) {
+          snippets.add(new Snippet(page.replaceAll("\\W", "_") + "_" + (i + 1), blocks.get(i)));
+        }
+      }
+    }
+    return snippets;
+  }
+
+  private static Stream<String> blocks(String page, String language) throws IOException {
+    return Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
+        .matcher(Files.readString(DOCS.resolve(page)))
+        .results()
+        .map(block -> block.group(1));
+  }
+
+  @BeforeAll
+  static void compile() throws IOException {
+    List<String> arguments =
+        new ArrayList<>(List.of("-proc:none", "-cp", System.getProperty("java.class.path")));
+    for (Snippet snippet : snippets()) {
+      Path file = directory.resolve(snippet.name() + ".java");
+      arguments.add(Files.writeString(file, snippet.source()).toString());
+    }
+    ByteArrayOutputStream errors = new ByteArrayOutputStream();
+    int exitCode =
+        ToolProvider.getSystemJavaCompiler()
+            .run(null, errors, errors, arguments.toArray(String[]::new));
+    assertThat(exitCode).as(errors.toString(StandardCharsets.UTF_8)).isZero();
+
+    URL[] classPath = {directory.toUri().toURL()};
+    compiled = new URLClassLoader(classPath, Given.class.getClassLoader());
+    node = TestNode.start(directory.resolve("node"));
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    if (node != null) {
+      node.close();
+      compiled.close();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("snippets")
+  void a_snippet_runs_and_prints_what_it_says(Snippet snippet) throws Exception {
+    Given example = (Given) compiled.loadClass(snippet.name()).getConstructor().newInstance();
+    try {
+      Files.createDirectories(example.home);
+      example.run();
+      for (String text : PRINTS.matcher(snippet.code()).results().map(it -> it.group(1)).toList()) {
+        await()
+            .untilAsserted(
+                () -> assertThat(example.output.toString(StandardCharsets.UTF_8)).contains(text));
+      }
+    } finally {
+      example.vertx.close().await();
+    }
+  }
+
+  @Test
+  void the_dependencies_in_the_documentation_are_those_of_the_example_project() throws IOException {
+    Path project = Path.of("src/test/embedding");
+    String poms =
+        Files.readString(project.resolve("app/pom.xml"))
+            + Files.readString(project.resolve("bot/pom.xml"));
+
+    for (String page : List.of("build/embedding.md", "build/java-client.md")) {
+      assertThat(blocks(page, "xml").flatMap(String::lines).map(String::strip))
+          .isNotEmpty()
+          .allMatch(poms::contains);
+    }
+  }
+}

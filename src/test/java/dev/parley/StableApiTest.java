@@ -1,0 +1,89 @@
+package dev.parley;
+
+import static dev.parley.StableApi.stable;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Type;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** A program can use the stable API without touching anything internal. */
+class StableApiTest {
+
+  private static final Path PAGE = Path.of("src/main/resources/docs/reference/java-api.md");
+  private static final Pattern CLASS_NAME = Pattern.compile("(?:[a-z]\\w*\\.)+[A-Z][\\w$]*");
+  private static final Pattern FOREIGN_API =
+      Pattern.compile("(java|io\\.vertx|io\\.reactivex\\.rxjava3)(?!.*\\.(impl|internal)\\.).*");
+  private static final Pattern CODE = Pattern.compile("`([\\w.]+)`");
+
+  private final List<Class<?>> marked = StableApi.markedTypes();
+
+  @Test
+  void stable_signatures_name_only_stable_types_and_those_of_the_jdk_vertx_and_rxjava() {
+    List<String> leaks =
+        marked.stream()
+            .flatMap(StableApiTest::withNested)
+            .flatMap(StableApiTest::signatures)
+            .filter(signature -> !classNames(signature).allMatch(StableApiTest::isAllowed))
+            .toList();
+
+    assertThat(marked).isNotEmpty();
+    assertThat(leaks).isEmpty();
+  }
+
+  @Test
+  void the_documentation_lists_exactly_the_marked_types() throws IOException {
+    List<String> listed = new ArrayList<>();
+    for (String line : Files.readAllLines(PAGE)) {
+      if (line.startsWith("| `dev.parley.")) {
+        List<String> names = CODE.matcher(line).results().map(name -> name.group(1)).toList();
+        names.stream().skip(1).forEach(name -> listed.add(names.get(0) + "." + name));
+      }
+    }
+
+    assertThat(marked).extracting(Class::getName).containsExactlyInAnyOrderElementsOf(listed);
+  }
+
+  private static Stream<Class<?>> withNested(Class<?> type) {
+    return Stream.concat(
+        Stream.of(type),
+        Stream.of(type.getDeclaredClasses())
+            .filter(StableApi::contains)
+            .flatMap(StableApiTest::withNested));
+  }
+
+  /** The declarations of a type and its stable members, with the full names of all types. */
+  private static Stream<String> signatures(Class<?> type) {
+    return Stream.of(
+            Stream.ofNullable(type.getGenericSuperclass()).map(Type::getTypeName),
+            Stream.of(type.getGenericInterfaces()).map(Type::getTypeName),
+            Stream.ofNullable(type.getPermittedSubclasses())
+                .flatMap(Stream::of)
+                .map(Class::getName),
+            stable(type.getDeclaredFields()).map(field -> field.getGenericType().getTypeName()),
+            stable(type.getDeclaredConstructors()).map(Executable::toGenericString),
+            stable(type.getDeclaredMethods()).map(Executable::toGenericString))
+        .flatMap(some -> some)
+        .map(signature -> type.getSimpleName() + ": " + signature);
+  }
+
+  private static Stream<String> classNames(String signature) {
+    return CLASS_NAME.matcher(signature).results().map(MatchResult::group);
+  }
+
+  private static boolean isAllowed(String name) {
+    try {
+      return FOREIGN_API.matcher(name).matches() || StableApi.contains(Class.forName(name));
+    } catch (ClassNotFoundException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}
