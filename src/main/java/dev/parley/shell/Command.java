@@ -21,6 +21,7 @@ import picocli.CommandLine.ParameterException;
  * <p>Commands use picocli's programmatic API, because reading its annotations is slow: Java
  * generates a proxy class for each annotation type at every start.
  */
+@SuppressWarnings("this-escape") // The spec only stores the reference.
 public abstract class Command {
 
   /** The help for a parameter that is read with {@link #textOrInput}. */
