@@ -71,6 +71,11 @@ public sealed interface Content {
     return "";
   }
 
+  /** The id of the message that it refers to, which is then quoted; null for none. */
+  default Hash refersTo() {
+    return null;
+  }
+
   /** A short description for a list of conversations; may be empty. */
   default String summary() {
     return text();
@@ -114,6 +119,11 @@ public sealed interface Content {
     @Override
     public Type type() {
       return Type.TEXT;
+    }
+
+    @Override
+    public Hash refersTo() {
+      return replyTo;
     }
 
     @Override

@@ -29,7 +29,7 @@ public record ChatMessage(
 
   static ChatMessage of(Recipient chat, Address self, ReadMessage read) {
     Content content = read.content();
-    Hash replyTo = content instanceof Content.Text text ? text.replyTo() : null;
+    Hash replyTo = content.refersTo();
     boolean own = read.record().author().equals(self);
     return new ChatMessage(
         chat, own, content, replyTo == null ? null : Quote.unknown(replyTo), read);
