@@ -33,7 +33,7 @@ final class Chatters implements AutoCloseable {
 
   private final Vertx vertx = Vertx.vertx();
   private final Path directory;
-  private final TestNode node;
+  final TestNode node;
 
   Chatters(Path directory) {
     this.directory = directory;

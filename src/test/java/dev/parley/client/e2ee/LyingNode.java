@@ -18,7 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 
 /** A node that changes the answers of an honest one. */
-final class LyingNode implements AutoCloseable {
+public final class LyingNode implements AutoCloseable {
 
   private final Vertx vertx = Vertx.vertx();
   private final TestNode honest;
@@ -32,7 +32,7 @@ final class LyingNode implements AutoCloseable {
 
   private final List<String> requests = new CopyOnWriteArrayList<>();
 
-  LyingNode(TestNode honest) {
+  public LyingNode(TestNode honest) {
     this.honest = honest;
     server =
         await(
@@ -42,12 +42,12 @@ final class LyingNode implements AutoCloseable {
                 .listen(0, "127.0.0.1"));
   }
 
-  URI url() {
+  public URI url() {
     return URI.create("http://127.0.0.1:" + server.actualPort());
   }
 
   /** Changes all answers to the reads of a path. */
-  void change(String path, UnaryOperator<JsonObject> lie) {
+  public void change(String path, UnaryOperator<JsonObject> lie) {
     lies.put(path, lie);
   }
 
@@ -61,7 +61,7 @@ final class LyingNode implements AutoCloseable {
     return requests;
   }
 
-  void tellTheTruth() {
+  public void tellTheTruth() {
     lies.clear();
     hidden.clear();
   }
