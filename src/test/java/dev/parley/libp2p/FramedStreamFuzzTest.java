@@ -50,7 +50,7 @@ class FramedStreamFuzzTest {
   }
 
   private static String read(Prefix prefix, byte[] input, Random random, int most) {
-    HandFed fed = new HandFed();
+    ManualDuplex fed = new ManualDuplex();
     StringBuilder read = new StringBuilder();
     FramedStream framed =
         new FramedStream(new DuplexStream(fed, "/test", null, false), prefix, MAX_LENGTH);

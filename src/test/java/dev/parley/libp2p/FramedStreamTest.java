@@ -168,7 +168,7 @@ class FramedStreamTest {
     List<FramedStream> receivers = new ArrayList<>();
     long before = allocated();
     for (int i = 0; i < 1_000; i++) {
-      HandFed fed = new HandFed();
+      ManualDuplex fed = new ManualDuplex();
       receivers.add(framed(fed).handler(message -> {}));
       fed.feed(LinkPair.hex("03ffffff00000000"));
     }
@@ -178,7 +178,7 @@ class FramedStreamTest {
 
   @Test
   void a_long_message_in_many_pieces_is_copied_a_few_times_only() {
-    HandFed fed = new HandFed();
+    ManualDuplex fed = new ManualDuplex();
     List<Buffer> messages = new ArrayList<>();
     framed(fed).handler(messages::add);
     fed.feed(LinkPair.hex("03000000"));
@@ -193,7 +193,7 @@ class FramedStreamTest {
     assertThat(allocated() - before).isLessThan(512L << 20);
   }
 
-  private static FramedStream framed(HandFed fed) {
+  private static FramedStream framed(ManualDuplex fed) {
     return new FramedStream(new DuplexStream(fed, "/test", null, false), Prefix.INT32, 64 << 20);
   }
 

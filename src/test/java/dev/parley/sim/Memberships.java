@@ -26,7 +26,7 @@ final class Memberships {
 
   private Memberships() {}
 
-  static void check(SimMachine machine, Chronicle chronicle) {
+  static void check(SimMachine machine, SimulationLog chronicle) {
     Map<Hash, List<MemberOp>> groups = new LinkedHashMap<>();
     for (SignedRecord record : StoreSnapshot.records(machine.store(), Domain.MEMBERS, 0)) {
       MemberOp op = (MemberOp) record;

@@ -44,13 +44,13 @@ final class SimMachine implements MachineStore.Listener {
   private final Disk disk;
   private final boolean hostile;
   private final boolean syncAlways;
-  private final Ledger ledger;
+  private final AcknowledgedWrites ledger;
   private long skewMillis;
   private InlineStore store;
   private MachineStore records;
   private Host host;
   private Peers peers;
-  private Hostility hostility;
+  private HostileNode hostility;
 
   SimMachine(World world, int index, boolean hostile) {
     this.world = world;
@@ -60,7 +60,7 @@ final class SimMachine implements MachineStore.Listener {
     key = PrivateKey.generate(KeyType.SECP256K1, world.random);
     disk = new Disk(world.directory.resolve("node-" + index));
     syncAlways = world.random.nextInt(3) == 0;
-    ledger = new Ledger(world, "node " + index);
+    ledger = new AcknowledgedWrites(world, "node " + index);
   }
 
   /** Opens what is on the disk, and joins the network. */
@@ -96,7 +96,7 @@ final class SimMachine implements MachineStore.Listener {
     Signatures signatures = new Signatures(Secp256k1.load());
     SimWorkerPool workers = new SimWorkerPool(starting.loop());
     if (hostile) {
-      hostility = Hostility.prepare(world, this, starting, signatures, workers);
+      hostility = HostileNode.prepare(world, this, starting, signatures, workers);
       return;
     }
     peers =
@@ -225,7 +225,7 @@ final class SimMachine implements MachineStore.Listener {
     return peers;
   }
 
-  Hostility hostility() {
+  HostileNode hostility() {
     return hostility;
   }
 
@@ -241,7 +241,7 @@ final class SimMachine implements MachineStore.Listener {
     return disk;
   }
 
-  Ledger ledger() {
+  AcknowledgedWrites ledger() {
     return ledger;
   }
 

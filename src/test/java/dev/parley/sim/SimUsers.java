@@ -28,7 +28,7 @@ final class SimUsers {
 
   private final Random random;
   private final boolean large;
-  private final Authorship authorship;
+  private final SignedRecords authorship;
   private final List<SimUser> users = new ArrayList<>();
   private final List<Group> groups = new ArrayList<>();
   private int said;
@@ -38,7 +38,7 @@ final class SimUsers {
   /**
    * @param large whether some of them write much
    */
-  SimUsers(Random random, Authorship authorship, boolean large) {
+  SimUsers(Random random, SignedRecords authorship, boolean large) {
     this.random = random;
     this.large = large;
     this.authorship = authorship;

@@ -83,7 +83,7 @@ public final class Simulation {
       world.chronicle.broken(said(e));
     }
     end();
-    Chronicle chronicle = world.chronicle;
+    SimulationLog chronicle = world.chronicle;
     return new SimulationResult(
         seed,
         chronicle.hash(),

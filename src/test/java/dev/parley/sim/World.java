@@ -22,8 +22,8 @@ final class World {
   /** For what no crash of a machine ends: clients and faults. */
   final Loop loop;
 
-  final Chronicle chronicle;
-  final Authorship authorship = new Authorship();
+  final SimulationLog chronicle;
+  final SignedRecords authorship = new SignedRecords();
   final Path directory;
   final List<SimMachine> machines = new ArrayList<>();
 
@@ -40,7 +40,7 @@ final class World {
     if (plan.has(Trait.MIDNIGHT)) {
       wallOffset += DAY_MILLIS - wallClock() % DAY_MILLIS - plan.faultyMillis() / 2;
     }
-    chronicle = new Chronicle(time, network.trace());
+    chronicle = new SimulationLog(time, network.trace());
     this.directory = directory;
   }
 

@@ -68,7 +68,7 @@ class AnswerBombAttackTest {
   @Test
   void only_the_first_of_many_answers_counts_and_the_stream_is_reset() {
     byte[] frame =
-        Questions.frame(
+        RequestStream.frame(
             Liar.telling(List.of(Liar.peer(Peers.random(cluster.random()), Peers.everywhere(1)))));
     Liar.doing(
         mallory,

@@ -21,7 +21,7 @@ class KademliaServerTest {
 
   @Test
   void many_requests_on_one_stream_are_answered_in_order() {
-    Questions questions = Questions.open(cluster, asker, server);
+    RequestStream questions = RequestStream.open(cluster, asker, server);
 
     questions.ask(find(cluster.node(2).peerId())).ask(find(cluster.node(3).peerId()));
     questions.ask(new KademliaMessage(KademliaMessage.Type.PING, new byte[0], List.of()));
@@ -39,7 +39,7 @@ class KademliaServerTest {
 
   @Test
   void a_stream_that_is_half_closed_is_answered_and_ended() {
-    Questions questions = Questions.open(cluster, asker, server);
+    RequestStream questions = RequestStream.open(cluster, asker, server);
 
     questions.ask(find(cluster.node(2).peerId())).stream.end();
     cluster.run(1_000);
@@ -53,7 +53,7 @@ class KademliaServerTest {
       value = KademliaMessage.Type.class,
       names = {"GET_VALUE", "GET_PROVIDERS"})
   void a_request_for_a_value_that_is_not_stored_gets_closer_peers(KademliaMessage.Type type) {
-    Questions questions = Questions.open(cluster, asker, server);
+    RequestStream questions = RequestStream.open(cluster, asker, server);
 
     questions.ask(new KademliaMessage(type, new byte[] {1, 2, 3}, List.of()));
     cluster.run(1_000);
@@ -64,7 +64,7 @@ class KademliaServerTest {
 
   @Test
   void add_provider_gets_no_answer_and_the_next_request_does() {
-    Questions questions = Questions.open(cluster, asker, server);
+    RequestStream questions = RequestStream.open(cluster, asker, server);
 
     questions.ask(
         new KademliaMessage(KademliaMessage.Type.ADD_PROVIDER, new byte[] {1, 2, 3}, List.of()));
@@ -81,7 +81,7 @@ class KademliaServerTest {
       value = KademliaMessage.Type.class,
       names = {"PUT_VALUE", "PING"})
   void a_request_that_needs_no_peers_gets_an_empty_answer(KademliaMessage.Type type) {
-    Questions questions = Questions.open(cluster, asker, server);
+    RequestStream questions = RequestStream.open(cluster, asker, server);
 
     questions.ask(new KademliaMessage(type, new byte[] {1, 2, 3}, List.of()));
     cluster.run(1_000);
@@ -93,7 +93,7 @@ class KademliaServerTest {
 
   @Test
   void an_answer_lists_neither_the_requester_nor_the_node_itself() {
-    Questions questions = Questions.open(cluster, cluster.node(4), server);
+    RequestStream questions = RequestStream.open(cluster, cluster.node(4), server);
 
     questions.ask(KademliaMessage.findNode(network.anyName()));
     cluster.run(1_000);
@@ -105,7 +105,7 @@ class KademliaServerTest {
 
   @Test
   void a_node_that_is_asked_for_itself_returns_its_addresses() {
-    Questions questions = Questions.open(cluster, asker, server);
+    RequestStream questions = RequestStream.open(cluster, asker, server);
 
     questions.ask(find(server.peerId()));
     cluster.run(1_000);
@@ -120,7 +120,7 @@ class KademliaServerTest {
     Cluster.Node client = network.startStranger();
     cluster.await(client.host().connect(server.address()));
     cluster.run(1_000);
-    Questions questions = Questions.open(cluster, asker, server);
+    RequestStream questions = RequestStream.open(cluster, asker, server);
 
     questions.ask(find(client.peerId())).ask(KademliaMessage.findNode(network.anyName()));
     cluster.run(1_000);
@@ -135,7 +135,7 @@ class KademliaServerTest {
 
   @Test
   void an_idle_stream_is_reset_after_ten_seconds() {
-    Questions questions = Questions.open(cluster, asker, server);
+    RequestStream questions = RequestStream.open(cluster, asker, server);
     questions.ask(find(server.peerId()));
 
     cluster.run(9_500);
@@ -173,7 +173,7 @@ class KademliaServerTest {
     assertThat(answer.encode().length).isBetween(8_000, KademliaMessage.MAX_WRITTEN);
   }
 
-  private static List<PeerId> told(Questions questions) {
+  private static List<PeerId> told(RequestStream questions) {
     return questions.answers.get(0).closer().stream().map(KademliaMessage.Peer::id).toList();
   }
 

@@ -16,12 +16,12 @@ class MalformedFrameAttackTest {
   private final KadNetwork network = new KadNetwork(cluster).start(3);
   private final Cluster.Node victim = cluster.node(1);
   private final Cluster.Node mallory = network.startStranger();
-  private final Questions attack = Questions.open(cluster, mallory, victim);
+  private final RequestStream attack = RequestStream.open(cluster, mallory, victim);
 
   /** Whatever happened, others are answered. */
   @AfterEach
   void the_victim_answers_others() {
-    Questions questions = Questions.open(cluster, cluster.node(2), victim);
+    RequestStream questions = RequestStream.open(cluster, cluster.node(2), victim);
     questions.ask(KademliaMessage.findNode(victim.peerId().bytes()));
     cluster.run(1_000);
 
@@ -64,7 +64,7 @@ class MalformedFrameAttackTest {
     byte[] noise = new byte[500];
     new Random(1).nextBytes(noise);
 
-    attack.write(Questions.frame(noise));
+    attack.write(RequestStream.frame(noise));
 
     assertReset();
   }
@@ -78,7 +78,7 @@ class MalformedFrameAttackTest {
 
   @Test
   void a_frame_that_comes_byte_by_byte_times_out() {
-    byte[] frame = Questions.frame(KademliaMessage.findNode(victim.peerId().bytes()).encode());
+    byte[] frame = RequestStream.frame(KademliaMessage.findNode(victim.peerId().bytes()).encode());
     for (int i = 0; i < 15 && !attack.closed; i++) {
       attack.write(new byte[] {frame[i]});
       cluster.run(1_000);

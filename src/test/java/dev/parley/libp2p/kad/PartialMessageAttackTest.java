@@ -21,14 +21,14 @@ class PartialMessageAttackTest {
 
   @Test
   void partial_requests_stay_within_a_budget_and_others_are_answered() {
-    List<Questions> streams = new ArrayList<>();
+    List<RequestStream> streams = new ArrayList<>();
     for (int peer = 0; peer < 3; peer++) {
       Cluster.Node mallory = network.startStranger();
       for (int i = 0; i < 20; i++) {
-        streams.add(Questions.open(cluster, mallory, victim).write(partial(16 << 10)));
+        streams.add(RequestStream.open(cluster, mallory, victim).write(partial(16 << 10)));
       }
     }
-    Questions honest = Questions.open(cluster, cluster.node(2), victim);
+    RequestStream honest = RequestStream.open(cluster, cluster.node(2), victim);
     honest.ask(KademliaMessage.findNode(victim.peerId().bytes()));
     cluster.run(1_000);
 
@@ -44,7 +44,7 @@ class PartialMessageAttackTest {
             network.startStranger(),
             (stream, request) -> {
               open.add(stream.closeHandler(cause -> open.remove(stream)));
-              stream.write(Buffer.buffer(Questions.frame(Liar.telling(List.of()))));
+              stream.write(Buffer.buffer(RequestStream.frame(Liar.telling(List.of()))));
               stream.write(Buffer.buffer(partial(KademliaMessage.MAX_READ)));
             });
     cluster.await(victim.host().connect(liar.node.address()));
@@ -61,7 +61,7 @@ class PartialMessageAttackTest {
   }
 
   private static byte[] partial(int length) {
-    byte[] frame = Questions.frame(new byte[length]);
+    byte[] frame = RequestStream.frame(new byte[length]);
     return Arrays.copyOf(frame, frame.length - 1);
   }
 }

@@ -19,7 +19,7 @@ class RequestFloodAttackTest {
   void ten_thousand_requests_on_one_stream_get_a_burst_of_answers() {
     network.start(3);
     Cluster.Node victim = cluster.node(1);
-    Questions attack = Questions.open(cluster, network.startStranger(), victim);
+    RequestStream attack = RequestStream.open(cluster, network.startStranger(), victim);
     long before = answers(victim);
     KademliaMessage request = KademliaMessage.findNode(network.anyName());
 
@@ -39,7 +39,7 @@ class RequestFloodAttackTest {
     Cluster.Node mallory = network.startStranger();
     long before = answers(victim);
     for (int i = 0; i < 1_000; i++) {
-      Questions attack = Questions.open(cluster, mallory, victim);
+      RequestStream attack = RequestStream.open(cluster, mallory, victim);
       attack.ask(KademliaMessage.findNode(network.anyName()));
       attack.stream.end();
       cluster.run(5);
@@ -55,9 +55,9 @@ class RequestFloodAttackTest {
     network.start(3);
     Cluster.Node victim = cluster.node(1);
     Cluster.Node mallory = network.startStranger();
-    List<Questions> attacks = new ArrayList<>();
+    List<RequestStream> attacks = new ArrayList<>();
     for (int i = 0; i < 60; i++) {
-      attacks.add(Questions.open(cluster, mallory, victim));
+      attacks.add(RequestStream.open(cluster, mallory, victim));
       attacks.get(i).write(new byte[] {50});
     }
     cluster.run(1_000);
@@ -72,14 +72,14 @@ class RequestFloodAttackTest {
     RequestRate low = new RequestRate(20, 100, 150);
     network.with(KademliaOptions.DEFAULT.withRequests(low)).start(3);
     Cluster.Node victim = cluster.node(1);
-    List<Questions> attacks = new ArrayList<>();
+    List<RequestStream> attacks = new ArrayList<>();
     for (int i = 0; i < 10; i++) {
-      attacks.add(Questions.open(cluster, network.startStranger(), victim));
+      attacks.add(RequestStream.open(cluster, network.startStranger(), victim));
     }
     cluster.run(2_000);
     long before = answers(victim);
 
-    for (Questions attack : attacks) {
+    for (RequestStream attack : attacks) {
       for (int i = 0; i < 90; i++) {
         attack.ask(KademliaMessage.findNode(network.anyName()));
       }
@@ -94,7 +94,7 @@ class RequestFloodAttackTest {
     RequestRate generous = new RequestRate(1_000_000, 1_000_000, 1_000_000);
     network.with(KademliaOptions.DEFAULT.withRequests(generous)).start(25);
     Cluster.Node victim = cluster.node(1);
-    Questions attack = Questions.open(cluster, network.startStranger(), victim);
+    RequestStream attack = RequestStream.open(cluster, network.startStranger(), victim);
     attack.stream.pause();
     long before = network.kad(victim).stats().sentBytes();
 

@@ -46,7 +46,7 @@ class CachesTest {
   }
 
   private static MessageId id(int number) {
-    byte[] bytes = Say.bytes("id " + number);
+    byte[] bytes = RawRpcs.bytes("id " + number);
     return new MessageId(bytes, number);
   }
 
@@ -189,7 +189,8 @@ class CachesTest {
     }
 
     assertThat(hashes).hasSize(80 + 39 * 40 / 2);
-    assertThat(one.hash(Say.bytes("xxhello"), 2, 5)).isEqualTo(one.hash(Say.bytes("hello")));
+    assertThat(one.hash(RawRpcs.bytes("xxhello"), 2, 5))
+        .isEqualTo(one.hash(RawRpcs.bytes("hello")));
   }
 
   @Test
@@ -197,7 +198,9 @@ class CachesTest {
     PeerLink link = peer.link;
     PeerId[] ids = new PeerId[1_000];
     Arrays.setAll(ids, i -> PrivateKey.generate(KeyType.ED25519, node.loop.random()).peerId());
-    byte[] words = Say.all(Say.subscribe("news"), Say.subscribe("x"), Say.message("news", "hi"));
+    byte[] words =
+        RawRpcs.all(
+            RawRpcs.subscribe("news"), RawRpcs.subscribe("x"), RawRpcs.message("news", "hi"));
 
     long kept =
         Heap.keptBy(
@@ -206,7 +209,7 @@ class CachesTest {
                 Peer one = node.router.connected(id, "10.0.0.1", true, link);
                 node.router.opened(one, Protocol.MESHSUB_1_2);
                 node.router.received(one, words);
-                node.router.received(one, Say.graft("news"));
+                node.router.received(one, RawRpcs.graft("news"));
                 node.time.run(0);
               }
               return ids;

@@ -23,7 +23,7 @@ class EclipseAttackTest {
     List<TestPeer> peers = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       TestPeer peer = new TestPeer(node, Protocol.MESHSUB_1_2, false, pattern.formatted(i));
-      peer.say(Say.subscribe("news"));
+      peer.say(RawRpcs.subscribe("news"));
       peers.add(peer);
     }
     return peers;
@@ -48,7 +48,7 @@ class EclipseAttackTest {
   void a_mesh_that_one_address_fills_is_handed_over_to_others() {
     TestNode node = node(ScoreOptions.DEFAULT);
     List<TestPeer> sybils = peers(node, 40, "6.6.6.6");
-    sybils.forEach(sybil -> sybil.say(Say.graft("news")));
+    sybils.forEach(sybil -> sybil.say(RawRpcs.graft("news")));
     List<TestPeer> honest = peers(node, 6, "10.0.0.%d");
     time.run(3_000);
 

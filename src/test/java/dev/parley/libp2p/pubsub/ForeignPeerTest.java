@@ -51,7 +51,7 @@ class ForeignPeerTest {
               .handler(
                   rpc -> {
                     if (!deaf[0] && rpc.length() <= maxLength) {
-                      heard.addAll(Heard.words(rpc.getBytes()));
+                      heard.addAll(SentRpcs.words(rpc.getBytes()));
                     } else if (!deaf[0]) {
                       deaf[0] = true;
                       stream.end();
@@ -63,12 +63,12 @@ class ForeignPeerTest {
   private FramedStream speak(Connection connection) {
     Stream stream = cluster.await(connection.open(List.of(PROTOCOL)));
     FramedStream framed = new FramedStream(stream, Prefix.VARINT, 1 << 20);
-    framed.write(Buffer.buffer(Say.subscribe("news")));
+    framed.write(Buffer.buffer(RawRpcs.subscribe("news")));
     return framed;
   }
 
   private static Buffer message(String data) {
-    return Buffer.buffer(Say.message("news", data));
+    return Buffer.buffer(RawRpcs.message("news", data));
   }
 
   @Test
@@ -135,7 +135,7 @@ class ForeignPeerTest {
     cluster.run(3_000);
     topic.publish(Buffer.buffer("x".repeat(RUST_LIMIT)));
     cluster.run(5_000);
-    speaking.write(Buffer.buffer(Say.prune("news", 3_000)));
+    speaking.write(Buffer.buffer(RawRpcs.prune("news", 3_000)));
     cluster.run(100);
     heard.clear();
     topic.publish(Buffer.buffer("y".repeat(RUST_LIMIT)));
@@ -153,12 +153,12 @@ class ForeignPeerTest {
     speaking.write(message("x".repeat(1_100_000)));
     cluster.run(1_000);
     heard.clear();
-    speaking.write(Buffer.buffer(Say.have("news", "the long one")));
+    speaking.write(Buffer.buffer(RawRpcs.have("news", "the long one")));
     cluster.run(1_000);
     assertThat(heard).isEmpty();
 
     cluster.run(10_000);
-    speaking.write(Buffer.buffer(Say.have("news", "another one")));
+    speaking.write(Buffer.buffer(RawRpcs.have("news", "another one")));
     cluster.run(1_000);
     assertThat(heard).containsExactly("IWANT another one");
   }

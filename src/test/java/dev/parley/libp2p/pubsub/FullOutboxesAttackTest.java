@@ -21,7 +21,7 @@ class FullOutboxesAttackTest {
       new TestNode(
           time,
           TestNode.OPTIONS
-              .withMessageId(message -> Say.bytes(TestNode.text(message).split(" ")[0]))
+              .withMessageId(message -> RawRpcs.bytes(TestNode.text(message).split(" ")[0]))
               .withLimits(GossipLimits.DEFAULT.withBudgetBytes(BUDGET)));
 
   private final JoinedTopic topic = node.join("news");
@@ -43,7 +43,7 @@ class FullOutboxesAttackTest {
   void requests_for_announced_ids_stay_within_the_budget() {
     String[] ids =
         IntStream.range(0, 2_000).mapToObj(i -> i + "x".repeat(250)).toArray(String[]::new);
-    IntStream.range(0, 20).forEach(i -> attacker().say(Say.have("news", ids)));
+    IntStream.range(0, 20).forEach(i -> attacker().say(RawRpcs.have("news", ids)));
 
     attackers.forEach(TestPeer::drain);
 
@@ -56,7 +56,7 @@ class FullOutboxesAttackTest {
     TestPeer slow = TestPeer.of(node, "news");
     slow.news();
     slow.full = true;
-    IntStream.range(0, 10).forEach(i -> sender.say(Say.message("news", data("honest" + i))));
+    IntStream.range(0, 10).forEach(i -> sender.say(RawRpcs.message("news", data("honest" + i))));
 
     requestDifferentMessages();
     slow.drain();
@@ -70,14 +70,14 @@ class FullOutboxesAttackTest {
     requestDifferentMessages();
     TestPeer reader = TestPeer.of(node);
 
-    reader.say(Say.want(IntStream.range(0, 60).mapToObj(i -> "id" + i).toArray(String[]::new)));
+    reader.say(RawRpcs.want(IntStream.range(0, 60).mapToObj(i -> "id" + i).toArray(String[]::new)));
 
     assertThat(reader.news()).filteredOn(word -> word.startsWith("MESSAGE")).hasSize(60);
   }
 
   @Test
   void a_message_for_many_peers_counts_once() {
-    IntStream.range(0, 100).forEach(i -> attacker().say(Say.subscribe("news")));
+    IntStream.range(0, 100).forEach(i -> attacker().say(RawRpcs.subscribe("news")));
 
     TestNode.publish(topic, data("own"));
     time.run(0);
@@ -88,7 +88,7 @@ class FullOutboxesAttackTest {
   @Test
   void peers_that_disconnect_free_their_memory() {
     requestDifferentMessages();
-    attacker().say(Say.have("news", "unknown"));
+    attacker().say(RawRpcs.have("news", "unknown"));
 
     attackers.forEach(TestPeer::leave);
 
@@ -97,8 +97,8 @@ class FullOutboxesAttackTest {
 
   private void requestDifferentMessages() {
     for (int i = 0; i < 100; i++) {
-      sender.say(Say.message("other", data("id" + i)));
-      attacker().say(Say.want("id" + i));
+      sender.say(RawRpcs.message("other", data("id" + i)));
+      attacker().say(RawRpcs.want("id" + i));
     }
   }
 

@@ -61,7 +61,7 @@ public final class GossipBench {
           random.nextBytes(data);
           messages[n] = authenticity.create(topic, data).field();
         }
-        rpcs[i] = Say.all(messages);
+        rpcs[i] = RawRpcs.all(messages);
       }
       return rpcs;
     }
@@ -82,8 +82,8 @@ public final class GossipBench {
       source = peer(99);
       for (int i = 0; i < peers; i++) {
         Peer peer = peer(i);
-        node.router.received(peer, Say.subscribe(TOPIC));
-        node.router.received(peer, Say.graft(TOPIC));
+        node.router.received(peer, RawRpcs.subscribe(TOPIC));
+        node.router.received(peer, RawRpcs.graft(TOPIC));
       }
     }
 

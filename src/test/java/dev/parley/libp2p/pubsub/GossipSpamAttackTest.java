@@ -36,7 +36,7 @@ class GossipSpamAttackTest {
   void no_more_is_asked_of_a_peer_in_a_heartbeat_than_the_specification_allows() {
     time.run(100);
     for (int i = 0; i < 20; i++) {
-      peer.say(Say.have("news", ids(i * 1_000, 1_000)));
+      peer.say(RawRpcs.have("news", ids(i * 1_000, 1_000)));
     }
 
     assertThat(asked()).isEqualTo(RpcReader.MAX_IDS);
@@ -46,20 +46,20 @@ class GossipSpamAttackTest {
   void only_ten_announcements_are_read_in_a_heartbeat() {
     time.run(100);
     for (int i = 0; i < 20; i++) {
-      peer.say(Say.have("news", "id" + i));
+      peer.say(RawRpcs.have("news", "id" + i));
     }
 
     assertThat(asked()).isEqualTo(LazyPush.MAX_ANNOUNCEMENTS);
     assertThat(node.router.stats().refused()).isEqualTo(10);
     time.run(1_000);
-    peer.say(Say.have("news", "id again"));
+    peer.say(RawRpcs.have("news", "id again"));
     assertThat(asked()).isEqualTo(2);
   }
 
   @Test
   void ids_beyond_the_limit_in_one_rpc_are_not_kept() {
-    byte[] flood = Say.have("news", ids(0, 100_000));
-    peer.say(Say.have("news", "warm up"));
+    byte[] flood = RawRpcs.have("news", ids(0, 100_000));
+    peer.say(RawRpcs.have("news", "warm up"));
 
     assertThat(Heap.allocatedBy(() -> peer.say(flood))).isLessThan(4L << 20);
     assertThat(node.router.stats().refused()).isEqualTo(95_000);
@@ -69,7 +69,7 @@ class GossipSpamAttackTest {
   void a_peer_that_does_not_deliver_what_it_announced_loses_score_until_it_is_banned() {
     for (int second = 0; second < 20; second++) {
       for (int i = 0; i < 10; i++) {
-        peer.say(Say.have("news", second + " and " + i));
+        peer.say(RawRpcs.have("news", second + " and " + i));
       }
       time.run(1_000);
     }
@@ -81,8 +81,8 @@ class GossipSpamAttackTest {
   @Test
   void a_promise_is_fulfilled_by_a_delivery_from_any_peer() {
     TestPeer other = TestPeer.of(node, "news");
-    peer.say(Say.have("news", "hello"));
-    other.say(Say.message("news", "hello"));
+    peer.say(RawRpcs.have("news", "hello"));
+    other.say(RawRpcs.message("news", "hello"));
     time.run(10_000);
 
     assertThat(node.router.stats().brokenPromises()).isZero();
@@ -92,7 +92,7 @@ class GossipSpamAttackTest {
   void watched_promises_are_bounded() {
     Promises promises = new Promises(3_000);
     for (int i = 0; i < 2 * Promises.MAX_PROMISES; i++) {
-      byte[] id = Say.bytes("id" + i);
+      byte[] id = RawRpcs.bytes("id" + i);
       promises.add(peer.peer, new MessageId(id, i), 0);
     }
 
@@ -104,10 +104,10 @@ class GossipSpamAttackTest {
   @Test
   void a_message_is_sent_at_most_three_times_to_a_peer_that_asks_for_it() {
     TestPeer other = TestPeer.of(node, "news");
-    other.say(Say.message("news", "wanted"));
+    other.say(RawRpcs.message("news", "wanted"));
     peer.news();
     for (int i = 0; i < 100; i++) {
-      peer.say(Say.want("wanted"));
+      peer.say(RawRpcs.want("wanted"));
     }
 
     assertThat(peer.news())
@@ -120,7 +120,7 @@ class GossipSpamAttackTest {
         Heap.keptBy(
             () -> {
               for (int i = 0; i < 50; i++) {
-                peer.say(Say.want(ids(i * 5_000, 5_000)));
+                peer.say(RawRpcs.want(ids(i * 5_000, 5_000)));
               }
               return peer;
             });
@@ -132,7 +132,7 @@ class GossipSpamAttackTest {
   @Test
   void counting_the_requests_of_many_peers_takes_bounded_memory() {
     String[] ids = ids(0, 3_000);
-    Arrays.stream(ids).forEach(id -> peer.say(Say.message("news", id)));
+    Arrays.stream(ids).forEach(id -> peer.say(RawRpcs.message("news", id)));
     List<TestPeer> askers = IntStream.range(0, 100).mapToObj(i -> TestPeer.of(node)).toList();
 
     long kept =
@@ -140,7 +140,7 @@ class GossipSpamAttackTest {
             () -> {
               for (TestPeer asker : askers) {
                 asker.full = true;
-                asker.say(Say.want(ids));
+                asker.say(RawRpcs.want(ids));
                 asker.drain();
                 asker.news();
               }
@@ -153,9 +153,9 @@ class GossipSpamAttackTest {
   @Test
   void a_peer_with_a_low_score_gets_no_gossip_and_its_gossip_is_ignored() {
     node.router.scores().penalize(peer.peer.stats, 5);
-    TestPeer.of(node, "news").say(Say.message("news", "wanted"));
+    TestPeer.of(node, "news").say(RawRpcs.message("news", "wanted"));
     peer.news();
-    peer.say(Say.want("wanted"), Say.have("news", "other"));
+    peer.say(RawRpcs.want("wanted"), RawRpcs.have("news", "other"));
     time.run(1_200);
 
     assertThat(peer.score()).isLessThan(-10);

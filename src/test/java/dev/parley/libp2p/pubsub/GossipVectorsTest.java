@@ -163,7 +163,7 @@ class GossipVectorsTest {
   private static byte[] written(Consumer<RpcWriter> say) {
     RpcWriter writer = new RpcWriter(100);
     say.accept(writer);
-    return Heard.frames(writer.finish()).get(0);
+    return SentRpcs.frames(writer.finish()).get(0);
   }
 
   @Test

@@ -16,9 +16,9 @@ class GraftFloodAttackTest {
 
   @Test
   void a_graft_during_the_backoff_is_answered_with_prune_and_costs_a_point() {
-    peer.say(Say.prune("news", 40));
+    peer.say(RawRpcs.prune("news", 40));
     peer.news();
-    peer.say(Say.graft("news"));
+    peer.say(RawRpcs.graft("news"));
 
     assertThat(peer.news()).containsExactly("PRUNE news 60");
     assertThat(peer.peer.stats.behaviour).isEqualTo(1);
@@ -27,24 +27,24 @@ class GraftFloodAttackTest {
 
   @Test
   void a_graft_right_after_the_prune_costs_two_points() {
-    peer.say(Say.prune("news", 60), Say.graft("nothing"));
-    peer.say(Say.graft("news"));
+    peer.say(RawRpcs.prune("news", 60), RawRpcs.graft("nothing"));
+    peer.say(RawRpcs.graft("news"));
 
     assertThat(peer.peer.stats.behaviour).isEqualTo(2);
   }
 
   @Test
   void each_graft_prolongs_the_backoff() {
-    peer.say(Say.prune("news", 60));
+    peer.say(RawRpcs.prune("news", 60));
     time.run(40_000);
-    peer.say(Say.graft("news"));
+    peer.say(RawRpcs.graft("news"));
 
     assertThat(topic.mesh().backoffs().remaining(peer.peer.id, time.now())).isEqualTo(60_000);
   }
 
   @Test
   void a_flood_ends_in_a_ban_and_is_answered_once_a_turn() {
-    peer.say(Say.prune("news", 60));
+    peer.say(RawRpcs.prune("news", 60));
     peer.news();
     ProtoWriter flood = new ProtoWriter();
     for (int i = 0; i < 1_000; i++) {

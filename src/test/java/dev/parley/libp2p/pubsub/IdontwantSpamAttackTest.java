@@ -36,7 +36,7 @@ class IdontwantSpamAttackTest {
         Heap.keptBy(
             () -> {
               for (int i = 0; i < 200; i++) {
-                peer.say(Say.dontWant(ids(i * 5_000, 5_000)));
+                peer.say(RawRpcs.dontWant(ids(i * 5_000, 5_000)));
               }
               return peer;
             });
@@ -49,7 +49,7 @@ class IdontwantSpamAttackTest {
   @Test
   void the_unwanted_ids_of_300_peers_are_bounded() {
     List<TestPeer> peers = IntStream.range(0, 300).mapToObj(i -> TestPeer.of(node)).toList();
-    byte[] spam = Say.dontWant(ids(0, UnwantedIds.MAX_IDS));
+    byte[] spam = RawRpcs.dontWant(ids(0, UnwantedIds.MAX_IDS));
 
     long kept =
         Heap.keptBy(
@@ -63,11 +63,11 @@ class IdontwantSpamAttackTest {
 
   @Test
   void unwanted_ids_expire_after_some_heartbeats() {
-    peer.say(Say.dontWant("hello"));
+    peer.say(RawRpcs.dontWant("hello"));
     time.run(6_000);
     TestPeer other = TestPeer.of(node, "news");
     peer.news();
-    other.say(Say.message("news", "hello"));
+    other.say(RawRpcs.message("news", "hello"));
 
     assertThat(peer.news()).containsExactly("MESSAGE news hello");
   }
@@ -76,8 +76,8 @@ class IdontwantSpamAttackTest {
   void an_unwanted_message_is_not_forwarded() {
     TestPeer other = TestPeer.of(node, "news");
     peer.news();
-    peer.say(Say.dontWant("hello"));
-    other.say(Say.message("news", "hello"));
+    peer.say(RawRpcs.dontWant("hello"));
+    other.say(RawRpcs.message("news", "hello"));
 
     assertThat(peer.news()).isEmpty();
   }
@@ -87,9 +87,9 @@ class IdontwantSpamAttackTest {
     TestPeer other = TestPeer.of(node, "news");
     peer.news();
     peer.full = true;
-    other.say(Say.message("news", "hello"));
+    other.say(RawRpcs.message("news", "hello"));
     peer.news();
-    peer.say(Say.dontWant("hello"));
+    peer.say(RawRpcs.dontWant("hello"));
     peer.drain();
 
     assertThat(peer.news()).isEmpty();
@@ -109,11 +109,11 @@ class IdontwantSpamAttackTest {
     TestPeer one = TestPeer.of(strict, "news");
     TestPeer two = TestPeer.of(strict, "news");
     TestPeer old = new TestPeer(strict, Protocol.MESHSUB_1_1, false, "10.0.0.3");
-    old.say(Say.subscribe("news"));
+    old.say(RawRpcs.subscribe("news"));
     one.news();
     two.heard.clear();
     old.heard.clear();
-    one.say(Say.message("news", large), Say.message("news", "small"));
+    one.say(RawRpcs.message("news", large), RawRpcs.message("news", "small"));
 
     assertThat(two.news()).containsExactly("IDONTWANT " + large);
     assertThat(one.heard).isEmpty();

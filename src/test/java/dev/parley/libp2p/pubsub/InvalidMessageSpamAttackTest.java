@@ -33,7 +33,7 @@ class InvalidMessageSpamAttackTest {
     TestPeer spammer = TestPeer.of(node, "news");
     TestPeer other = TestPeer.of(node, "news");
     other.news();
-    spammer.say(Say.message("news", "bad 1"));
+    spammer.say(RawRpcs.message("news", "bad 1"));
 
     assertThat(node.received).isEmpty();
     assertThat(other.news()).isEmpty();
@@ -44,14 +44,14 @@ class InvalidMessageSpamAttackTest {
   void a_spammer_is_pruned_then_gets_no_gossip_then_is_graylisted_then_disconnected() {
     rejectBad();
     TestPeer spammer = TestPeer.of(node, "news");
-    spammer.say(Say.message("news", "bad 0"));
+    spammer.say(RawRpcs.message("news", "bad 0"));
     time.run(1_000);
     assertThat(topic.meshPeers()).isEmpty();
     for (int i = 1; i < 7; i++) {
-      spammer.say(Say.message("news", "bad " + i));
+      spammer.say(RawRpcs.message("news", "bad " + i));
     }
     assertThat(spammer.score()).isLessThan(-80);
-    spammer.say(Say.message("news", "good but late"));
+    spammer.say(RawRpcs.message("news", "good but late"));
     assertThat(node.received).isEmpty();
     assertThat(node.banned).isEmpty();
   }
@@ -62,7 +62,7 @@ class InvalidMessageSpamAttackTest {
     TestPeer spammer = TestPeer.of(node, "news");
     byte[][] spam = new byte[1_000][];
     for (int i = 0; i < spam.length; i++) {
-      spam[i] = Say.message("news", "bad " + i);
+      spam[i] = RawRpcs.message("news", "bad " + i);
     }
     spammer.say(spam);
 
@@ -76,7 +76,7 @@ class InvalidMessageSpamAttackTest {
     rejectBad();
     TestPeer spammer = TestPeer.of(node, "news");
     for (int i = 0; i < 40 && !spammer.peer.gone; i++) {
-      spammer.say(Say.message("news", "bad " + i));
+      spammer.say(RawRpcs.message("news", "bad " + i));
     }
 
     assertThat(node.banned).containsExactly(spammer.peer.id);
@@ -86,7 +86,7 @@ class InvalidMessageSpamAttackTest {
   void reconnecting_does_not_clear_the_score() {
     rejectBad();
     TestPeer spammer = TestPeer.of(node, "news");
-    spammer.say(Say.message("news", "bad 1"), Say.message("news", "bad 2"));
+    spammer.say(RawRpcs.message("news", "bad 1"), RawRpcs.message("news", "bad 2"));
     double score = spammer.score();
     spammer.leave();
     time.run(60_000);
@@ -100,8 +100,8 @@ class InvalidMessageSpamAttackTest {
     rejectBad();
     TestPeer first = TestPeer.of(node, "news");
     TestPeer second = TestPeer.of(node, "news");
-    first.say(Say.message("news", "bad"));
-    second.say(Say.message("news", "bad"));
+    first.say(RawRpcs.message("news", "bad"));
+    second.say(RawRpcs.message("news", "bad"));
 
     assertThat(second.score()).isEqualTo(first.score()).isNegative();
   }
@@ -112,8 +112,8 @@ class InvalidMessageSpamAttackTest {
     topic.validator(message -> judgement.future());
     TestPeer first = TestPeer.of(node, "news");
     TestPeer second = TestPeer.of(node, "news");
-    first.say(Say.message("news", "hello"));
-    second.say(Say.message("news", "hello"));
+    first.say(RawRpcs.message("news", "hello"));
+    second.say(RawRpcs.message("news", "hello"));
     assertThat(second.score()).isNotNegative();
     judgement.complete(Validation.REJECT);
 
@@ -124,7 +124,7 @@ class InvalidMessageSpamAttackTest {
   void an_ignored_message_costs_nothing() {
     topic.validator(message -> Future.succeededFuture(Validation.IGNORE));
     TestPeer peer = TestPeer.of(node, "news");
-    peer.say(Say.message("news", "hello"));
+    peer.say(RawRpcs.message("news", "hello"));
 
     assertThat(node.received).isEmpty();
     assertThat(peer.score()).isZero();
@@ -139,7 +139,7 @@ class InvalidMessageSpamAttackTest {
               for (int i = 0; i < 10_000; i++) {
                 TestPeer peer = TestPeer.of(node);
                 for (int n = 0; n < 10; n++) {
-                  peer.say(Say.message("news", "bad " + i + " " + n));
+                  peer.say(RawRpcs.message("news", "bad " + i + " " + n));
                 }
                 peer.leave();
                 time.run(0);

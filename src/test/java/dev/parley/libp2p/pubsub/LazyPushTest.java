@@ -20,7 +20,7 @@ class LazyPushTest {
     List<TestPeer> peers = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       TestPeer peer = TestPeer.of(node, "news");
-      peer.say(Say.prune("news", 3_000));
+      peer.say(RawRpcs.prune("news", 3_000));
       peer.news();
       peers.add(peer);
     }
@@ -35,7 +35,7 @@ class LazyPushTest {
   void a_message_is_announced_outside_of_the_mesh_for_three_heartbeats() {
     TestPeer author = TestPeer.of(node, "news");
     TestPeer outside = outside(1).get(0);
-    author.say(Say.message("news", "hello"));
+    author.say(RawRpcs.message("news", "hello"));
     time.run(10_000);
 
     assertThat(outside.heard).filteredOn("IHAVE news hello"::equals).hasSize(3);
@@ -45,14 +45,14 @@ class LazyPushTest {
   @Test
   void gossip_goes_to_six_peers_or_a_quarter_of_many() {
     List<TestPeer> few = outside(20);
-    TestPeer.of(node, "news").say(Say.message("news", "hello"));
+    TestPeer.of(node, "news").say(RawRpcs.message("news", "hello"));
     time.run(100);
     assertThat(told(few)).isEqualTo(6);
 
     TestNode other = TestNode.on(time);
     assertThat(other.received).isEmpty();
     List<TestPeer> many = outside(40);
-    TestPeer.of(node, "news").say(Say.message("news", "hello again"));
+    TestPeer.of(node, "news").say(RawRpcs.message("news", "hello again"));
     time.run(1_000);
     List<TestPeer> all = new ArrayList<>(few);
     all.addAll(many);
@@ -63,9 +63,9 @@ class LazyPushTest {
   @Test
   void a_new_announced_message_is_requested() {
     TestPeer peer = TestPeer.of(node, "news");
-    peer.say(Say.message("news", "known"));
+    peer.say(RawRpcs.message("news", "known"));
     peer.news();
-    peer.say(Say.have("news", "known", "new"));
+    peer.say(RawRpcs.have("news", "known", "new"));
 
     assertThat(peer.news()).containsExactly("IWANT new");
   }
@@ -75,16 +75,16 @@ class LazyPushTest {
     node.join("silent", TopicOptions.DEFAULT.withSubscribe(false));
     TestPeer peer = TestPeer.of(node, "silent");
     peer.news();
-    peer.say(Say.have("silent", "new"), Say.have("unheard of", "new"));
+    peer.say(RawRpcs.have("silent", "new"), RawRpcs.have("unheard of", "new"));
 
     assertThat(peer.news()).isEmpty();
   }
 
   @Test
   void a_requested_message_is_sent() {
-    TestPeer.of(node, "news").say(Say.message("news", "hello"));
+    TestPeer.of(node, "news").say(RawRpcs.message("news", "hello"));
     TestPeer outside = outside(1).get(0);
-    outside.say(Say.want("hello", "unheard of"));
+    outside.say(RawRpcs.want("hello", "unheard of"));
 
     assertThat(outside.news()).containsExactly("MESSAGE news hello");
   }
@@ -110,7 +110,7 @@ class LazyPushTest {
     author.news();
     inMesh.news();
     TestPeer outside = outside(1).get(0);
-    author.say(Say.message("news", "hello"));
+    author.say(RawRpcs.message("news", "hello"));
 
     assertThat(inMesh.news()).containsExactly("MESSAGE news hello");
     assertThat(outside.news()).isEmpty();
@@ -120,9 +120,9 @@ class LazyPushTest {
   @Test
   void floodsub_peers_get_everything() {
     TestPeer flood = new TestPeer(node, Protocol.FLOODSUB, false, "10.0.0.9");
-    flood.say(Say.subscribe("news"));
+    flood.say(RawRpcs.subscribe("news"));
     flood.news();
-    TestPeer.of(node, "news").say(Say.message("news", "hello"));
+    TestPeer.of(node, "news").say(RawRpcs.message("news", "hello"));
     TestNode.publish(topic, "own");
 
     assertThat(flood.news()).containsExactly("MESSAGE news own", "MESSAGE news hello");
@@ -135,16 +135,16 @@ class LazyPushTest {
     friend.join("news");
     Peer direct = friend.router.connected(model.peer.id, "10.0.0.9", false, model);
     friend.router.opened(direct, Protocol.MESHSUB_1_2);
-    friend.router.received(direct, Say.subscribe("news"));
+    friend.router.received(direct, RawRpcs.subscribe("news"));
     friend.router.scores().penalize(direct.stats, 100);
     model.heard.clear();
-    TestPeer.of(friend, "news").say(Say.message("news", "hello"));
+    TestPeer.of(friend, "news").say(RawRpcs.message("news", "hello"));
     time.run(0);
-    friend.router.received(direct, Say.message("news", "from a friend"));
+    friend.router.received(direct, RawRpcs.message("news", "from a friend"));
 
     assertThat(model.heard).containsExactly("MESSAGE news hello");
     assertThat(friend.received).contains("from a friend");
-    friend.router.received(direct, Say.graft("news"));
+    friend.router.received(direct, RawRpcs.graft("news"));
     time.run(0);
     assertThat(model.heard).contains("PRUNE news 60");
   }
@@ -187,7 +187,7 @@ class LazyPushTest {
   @Test
   void messages_of_topics_that_are_not_joined_are_counted_and_skipped() {
     TestPeer peer = TestPeer.of(node);
-    peer.say(Say.message("unheard of", "hello"));
+    peer.say(RawRpcs.message("unheard of", "hello"));
 
     assertThat(node.router.stats().unknownTopics()).isEqualTo(1);
     assertThat(peer.score()).isZero();
@@ -210,7 +210,7 @@ class LazyPushTest {
   void a_message_without_an_id_is_dropped() {
     TestNode picky = new TestNode(time, TestNode.OPTIONS.withMessageId(message -> null));
     JoinedTopic joined = picky.join("news");
-    TestPeer.of(picky, "news").say(Say.message("news", "hello"));
+    TestPeer.of(picky, "news").say(RawRpcs.message("news", "hello"));
 
     assertThat(picky.received).isEmpty();
     assertThat(TestNode.publish(joined, "hello").failed()).isTrue();

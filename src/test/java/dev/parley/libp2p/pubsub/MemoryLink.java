@@ -53,7 +53,8 @@ final class MemoryLink implements PeerLink {
 
   @Override
   public void write(ByteBuf frames) {
-    Heard.frames(frames).forEach(frame -> node.loop.schedule(latency, () -> remote.arrive(frame)));
+    SentRpcs.frames(frames)
+        .forEach(frame -> node.loop.schedule(latency, () -> remote.arrive(frame)));
   }
 
   private void arrive(byte[] frame) {

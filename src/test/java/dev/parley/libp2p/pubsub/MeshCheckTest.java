@@ -31,7 +31,7 @@ class MeshCheckTest {
           told.add(word);
         }
         if (answers && word.startsWith("IWANT at ")) {
-          peer.say(Say.message("news", "at " + word.split(" ")[2]));
+          peer.say(RawRpcs.message("news", "at " + word.split(" ")[2]));
         }
       }
     }
@@ -103,7 +103,7 @@ class MeshCheckTest {
   void a_peer_that_sends_nothing_of_its_own_is_reminded_of_the_subscription() {
     assertThat(talk(15, true)).contains("SUBSCRIBE news", "GRAFT news");
 
-    peer.say(Say.message("news", "my own"));
+    peer.say(RawRpcs.message("news", "my own"));
 
     assertThat(talk(10, true)).doesNotContain("SUBSCRIBE news", "GRAFT news");
   }

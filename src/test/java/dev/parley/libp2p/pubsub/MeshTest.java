@@ -21,7 +21,7 @@ class MeshTest {
     List<TestPeer> peers = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       TestPeer peer = new TestPeer(node, Protocol.MESHSUB_1_2, outbound, "10.0.1." + i);
-      peer.say(Say.subscribe("news"));
+      peer.say(RawRpcs.subscribe("news"));
       peers.add(peer);
     }
     return peers;
@@ -74,10 +74,10 @@ class MeshTest {
   void a_mesh_above_dhi_is_pruned_to_d_keeping_the_best_and_enough_outbound_peers() {
     List<TestPeer> inbound = peers(12, false);
     List<TestPeer> outbound = peers(4, true);
-    inbound.forEach(peer -> peer.say(Say.graft("news")));
-    outbound.forEach(peer -> peer.say(Say.graft("news")));
+    inbound.forEach(peer -> peer.say(RawRpcs.graft("news")));
+    outbound.forEach(peer -> peer.say(RawRpcs.graft("news")));
     for (TestPeer best : inbound.subList(0, 4)) {
-      best.say(Say.message("news", "first of " + best.peer));
+      best.say(RawRpcs.message("news", "first of " + best.peer));
     }
     time.run(100);
 
@@ -89,7 +89,7 @@ class MeshTest {
   @Test
   void pruned_peers_are_told_the_backoff() {
     List<TestPeer> outbound = peers(14, true);
-    outbound.forEach(peer -> peer.say(Say.graft("news")));
+    outbound.forEach(peer -> peer.say(RawRpcs.graft("news")));
     time.run(100);
 
     List<TestPeer> cut =
@@ -101,7 +101,7 @@ class MeshTest {
   @Test
   void a_peer_of_the_first_version_is_pruned_without_a_backoff() {
     TestPeer old = new TestPeer(node, Protocol.MESHSUB_1_0, false, "10.0.0.9");
-    old.say(Say.subscribe("news"));
+    old.say(RawRpcs.subscribe("news"));
     old.news();
     topic.leave();
 
@@ -120,7 +120,7 @@ class MeshTest {
   @Test
   void a_graft_from_anybody_is_taken_until_dhi() {
     List<TestPeer> peers = peers(13, false);
-    peers.forEach(peer -> peer.say(Say.graft("news")));
+    peers.forEach(peer -> peer.say(RawRpcs.graft("news")));
 
     assertThat(topic.meshPeers()).hasSize(12);
     assertThat(peers.get(12).news()).contains("PRUNE news 60");
@@ -128,9 +128,9 @@ class MeshTest {
 
   @Test
   void a_peer_that_this_host_dialled_is_taken_beyond_dhi() {
-    peers(12, false).forEach(peer -> peer.say(Say.graft("news")));
+    peers(12, false).forEach(peer -> peer.say(RawRpcs.graft("news")));
     TestPeer dialled = peers(1, true).get(0);
-    dialled.say(Say.graft("news"));
+    dialled.say(RawRpcs.graft("news"));
 
     assertThat(topic.mesh().peers()).contains(dialled.peer);
   }
@@ -139,7 +139,7 @@ class MeshTest {
   void a_graft_of_a_topic_that_is_not_joined_is_ignored() {
     TestPeer peer = TestPeer.of(node);
     peer.news();
-    peer.say(Say.graft("something else"));
+    peer.say(RawRpcs.graft("something else"));
 
     assertThat(peer.news()).isEmpty();
     assertThat(peer.score()).isZero();
@@ -150,7 +150,7 @@ class MeshTest {
     JoinedTopic silent = node.join("silent", TopicOptions.DEFAULT.withSubscribe(false));
     TestPeer peer = TestPeer.of(node, "silent");
     peer.news();
-    peer.say(Say.graft("silent"));
+    peer.say(RawRpcs.graft("silent"));
 
     assertThat(peer.news()).isEmpty();
     assertThat(silent.meshPeers()).isEmpty();
@@ -161,7 +161,7 @@ class MeshTest {
     TestPeer peer = TestPeer.of(node);
     node.router.scores().penalize(peer.peer.stats, 4);
     peer.news();
-    peer.say(Say.subscribe("news"), Say.graft("news"));
+    peer.say(RawRpcs.subscribe("news"), RawRpcs.graft("news"));
 
     assertThat(topic.meshPeers()).isEmpty();
     assertThat(peer.news()).containsExactly("PRUNE news 60");
@@ -180,7 +180,7 @@ class MeshTest {
   @Test
   void a_peer_that_pruned_us_is_not_grafted_before_its_backoff_and_a_heartbeat_have_passed() {
     TestPeer peer = TestPeer.of(node, "news");
-    peer.say(Say.prune("news", 20));
+    peer.say(RawRpcs.prune("news", 20));
     peer.news();
     time.run(20_100);
     assertThat(peer.heard).isEmpty();
@@ -192,7 +192,7 @@ class MeshTest {
   @Test
   void a_prune_without_a_backoff_means_one_minute() {
     TestPeer peer = TestPeer.of(node, "news");
-    peer.say(Say.control(4, new ProtoWriter().text(1, "news")));
+    peer.say(RawRpcs.control(4, new ProtoWriter().text(1, "news")));
 
     assertThat(topic.mesh().backoffs().remaining(peer.peer.id, time.now())).isEqualTo(60_000);
   }
@@ -200,7 +200,7 @@ class MeshTest {
   @Test
   void a_backoff_outlasts_the_connection() {
     TestPeer peer = TestPeer.of(node, "news");
-    peer.say(Say.prune("news", 30));
+    peer.say(RawRpcs.prune("news", 30));
     peer.leave();
 
     assertThat(topic.mesh().backoffs().isActive(peer.peer.id, time.now())).isTrue();
@@ -209,12 +209,12 @@ class MeshTest {
   @Test
   void a_restarted_peer_that_grafts_in_a_backoff_gets_the_remaining_time_and_no_penalty() {
     TestPeer peer = TestPeer.of(node, "news");
-    peer.say(Say.prune("news", 30));
+    peer.say(RawRpcs.prune("news", 30));
     peer.leave();
     time.run(9_500);
     TestPeer again = peer.again("news");
     again.news();
-    again.say(Say.graft("news"));
+    again.say(RawRpcs.graft("news"));
 
     assertThat(again.news()).containsExactly("PRUNE news 21");
     assertThat(again.peer.stats.behaviour).isZero();
@@ -224,11 +224,11 @@ class MeshTest {
   @Test
   void a_peer_that_knows_the_backoff_and_grafts_again_is_penalized() {
     TestPeer peer = TestPeer.of(node, "news");
-    peer.say(Say.prune("news", 30));
+    peer.say(RawRpcs.prune("news", 30));
     peer.leave();
     TestPeer again = peer.again("news");
-    again.say(Say.graft("news"));
-    again.say(Say.graft("news"));
+    again.say(RawRpcs.graft("news"));
+    again.say(RawRpcs.graft("news"));
 
     assertThat(again.peer.stats.behaviour).isPositive();
   }
@@ -246,7 +246,7 @@ class MeshTest {
   @Test
   void an_unsubscribing_peer_leaves_the_mesh() {
     TestPeer peer = TestPeer.of(node, "news");
-    peer.say(Say.unsubscribe("news"));
+    peer.say(RawRpcs.unsubscribe("news"));
 
     assertThat(topic.meshPeers()).isEmpty();
     assertThat(topic.peers()).isEmpty();
@@ -271,7 +271,7 @@ class MeshTest {
 
   @Test
   void a_full_mesh_adds_outbound_peers_until_there_are_dout() {
-    peers(6, false).forEach(peer -> peer.say(Say.graft("news")));
+    peers(6, false).forEach(peer -> peer.say(RawRpcs.graft("news")));
     List<TestPeer> dialled = peers(3, true);
     time.run(100);
 
@@ -281,18 +281,18 @@ class MeshTest {
   @Test
   void a_mesh_with_low_scores_adds_better_peers_once_a_minute() {
     List<TestPeer> members = peers(6, true);
-    members.forEach(peer -> peer.say(Say.graft("news")));
+    members.forEach(peer -> peer.say(RawRpcs.graft("news")));
     List<TestPeer> better = peers(3, false);
     for (TestPeer peer : better) {
       for (int i = 0; i < 40; i++) {
-        peer.say(Say.message("news", peer.peer + " " + i));
+        peer.say(RawRpcs.message("news", peer.peer + " " + i));
       }
     }
     time.run(2_000);
     assertThat(inMesh(better)).isZero();
     for (int second = 0; second < 60; second++) {
       for (TestPeer peer : better) {
-        peer.say(Say.message("news", peer.peer + " at " + second));
+        peer.say(RawRpcs.message("news", peer.peer + " at " + second));
       }
       time.run(1_000);
       members.forEach(MeshTest::answer);
@@ -306,7 +306,7 @@ class MeshTest {
     for (String word : peer.news()) {
       if (word.startsWith("IWANT ")) {
         String[] first = word.split(" ");
-        peer.say(Say.message("news", first[1] + " at " + first[3]));
+        peer.say(RawRpcs.message("news", first[1] + " at " + first[3]));
       }
     }
   }
@@ -314,7 +314,7 @@ class MeshTest {
   @Test
   void floodsub_peers_are_never_in_the_mesh() {
     TestPeer flood = new TestPeer(node, Protocol.FLOODSUB, false, "10.0.0.9");
-    flood.say(Say.subscribe("news"));
+    flood.say(RawRpcs.subscribe("news"));
     time.run(3_000);
 
     assertThat(topic.meshPeers()).isEmpty();
@@ -339,7 +339,7 @@ class MeshTest {
     List<TestPeer> peers = new ArrayList<>();
     for (int i = 0; i < 14; i++) {
       TestPeer peer = TestPeer.of(giving, "news");
-      peer.say(Say.graft("news"));
+      peer.say(RawRpcs.graft("news"));
       peers.add(peer);
     }
 
@@ -356,7 +356,7 @@ class MeshTest {
     peer.say(prune);
     assertThat(taking.discovered).isEmpty();
     for (int i = 0; i < 30; i++) {
-      peer.say(Say.message("news", "message " + i));
+      peer.say(RawRpcs.message("news", "message " + i));
     }
     peer.say(prune);
 
@@ -366,6 +366,6 @@ class MeshTest {
   private byte[] pruneWithPeer() {
     byte[] id = node.key.peerId().bytes();
     ProtoWriter hint = new ProtoWriter().bytes(1, id);
-    return Say.control(4, new ProtoWriter().text(1, "news").message(2, hint));
+    return RawRpcs.control(4, new ProtoWriter().text(1, "news").message(2, hint));
   }
 }

@@ -56,7 +56,7 @@ class PartialRpcAttackTest {
   void a_peer_whose_rpc_was_dropped_keeps_its_stream_and_its_score() {
     Stream honest = connect();
     for (int i = 0; i < 8; i++) {
-      honest.write(frame(Say.have("news", "promise " + i)));
+      honest.write(frame(RawRpcs.have("news", "promise " + i)));
     }
     begin(honest, 60_000);
     attack(FITTING + 1);
@@ -93,7 +93,7 @@ class PartialRpcAttackTest {
 
   /** Sends a message without its last byte, which is the last letter of the topic. */
   private Stream begin(Stream stream, int length) {
-    Buffer frame = frame(Say.message("news", new byte[length]));
+    Buffer frame = frame(RawRpcs.message("news", new byte[length]));
     stream.write(frame.getBuffer(0, frame.length() - 1));
     cluster.run(200);
     return stream;

@@ -23,7 +23,7 @@ class PruneBackoffAttackTest {
       longs = {-1, Long.MIN_VALUE, Long.MAX_VALUE, Long.MAX_VALUE / 1_000 + 1, 3_601, 1L << 62})
   void a_huge_backoff_is_capped_at_an_hour(long seconds) {
     TestPeer peer = TestPeer.of(node, "news");
-    peer.say(Say.prune("news", seconds));
+    peer.say(RawRpcs.prune("news", seconds));
     assertThat(topic.mesh().backoffs().remaining(peer.peer.id, time.now()))
         .isEqualTo(Backoffs.MAX_SECONDS * 1_000);
     time.run(Backoffs.MAX_SECONDS * 1_000 + 3_000);
@@ -36,7 +36,7 @@ class PruneBackoffAttackTest {
   void the_same_prune_again_and_again_changes_nothing() {
     TestPeer peer = TestPeer.of(node, "news");
     for (int i = 0; i < 10_000; i++) {
-      peer.say(Say.prune("news", 60));
+      peer.say(RawRpcs.prune("news", 60));
     }
     assertThat(topic.mesh().backoffs().size()).isEqualTo(1);
     assertThat(topic.mesh().backoffs().remaining(peer.peer.id, time.now())).isEqualTo(60_000);

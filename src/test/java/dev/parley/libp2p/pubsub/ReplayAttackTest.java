@@ -25,7 +25,7 @@ class ReplayAttackTest {
     TestPeer other = TestPeer.of(node, "news");
     other.news();
     for (int i = 0; i < 100; i++) {
-      peer.say(Say.message("news", "hello"));
+      peer.say(RawRpcs.message("news", "hello"));
       time.run(500);
     }
 
@@ -36,19 +36,19 @@ class ReplayAttackTest {
 
   @Test
   void an_id_is_remembered_for_two_minutes_at_least() {
-    peer.say(Say.message("news", "hello"));
+    peer.say(RawRpcs.message("news", "hello"));
     time.run(120_000);
-    peer.say(Say.message("news", "hello"));
+    peer.say(RawRpcs.message("news", "hello"));
 
     assertThat(node.received).hasSize(1);
   }
 
   @Test
   void replays_earn_no_score() {
-    peer.say(Say.message("news", "hello"));
+    peer.say(RawRpcs.message("news", "hello"));
     double score = peer.score();
     for (int i = 0; i < 100; i++) {
-      peer.say(Say.message("news", "hello"));
+      peer.say(RawRpcs.message("news", "hello"));
     }
 
     assertThat(peer.score()).isEqualTo(score);
@@ -57,7 +57,7 @@ class ReplayAttackTest {
   @Test
   void what_this_host_published_is_not_delivered_to_it() {
     TestNode.publish(topic, "mine");
-    peer.say(Say.message("news", "mine"));
+    peer.say(RawRpcs.message("news", "mine"));
 
     assertThat(node.received).isEmpty();
   }

@@ -55,8 +55,8 @@ class RpcFuzzTest {
     RpcWriter writer = new RpcWriter(100);
     for (int count = 1 + random.nextInt(6); count > 0; count--) {
       switch (random.nextInt(8)) {
-        case 0 -> writer.subscription(Say.bytes("t" + random.nextInt(5)), random.nextBoolean());
-        case 1 -> writer.subscription(Say.bytes("news"), random.nextBoolean());
+        case 0 -> writer.subscription(RawRpcs.bytes("t" + random.nextInt(5)), random.nextBoolean());
+        case 1 -> writer.subscription(RawRpcs.bytes("news"), random.nextBoolean());
         case 2 -> writer.message(message());
         case 3 -> writer.have(topic, ids());
         case 4 -> writer.want(ids());
@@ -65,7 +65,7 @@ class RpcFuzzTest {
         default -> writer.dontWant(ids());
       }
     }
-    return Heard.frames(writer.finish()).get(0);
+    return SentRpcs.frames(writer.finish()).get(0);
   }
 
   private EncodedMessage message() {

@@ -18,7 +18,7 @@ class RpcHandlerTest {
 
   private static byte[][] messages() {
     byte[][] messages = new byte[COUNT][];
-    Arrays.setAll(messages, i -> Say.message("news", "message " + i));
+    Arrays.setAll(messages, i -> RawRpcs.message("news", "message " + i));
     return messages;
   }
 
@@ -36,7 +36,7 @@ class RpcHandlerTest {
   @Test
   void control_entries_after_the_messages_are_handled_after_them() {
     peer.news();
-    peer.say(Say.all(messages()), Say.prune("news", 60));
+    peer.say(RawRpcs.all(messages()), RawRpcs.prune("news", 60));
     assertThat(topic.meshPeers()).isNotEmpty();
     time.run(0);
 
@@ -45,7 +45,7 @@ class RpcHandlerTest {
 
   @Test
   void a_peer_that_disconnects_in_the_middle_leaks_nothing() {
-    peer.say(Say.all(messages()), Say.graft("news"));
+    peer.say(RawRpcs.all(messages()), RawRpcs.graft("news"));
     peer.leave();
     time.run(0);
 
@@ -56,7 +56,8 @@ class RpcHandlerTest {
   @Test
   void a_handler_may_disconnect_the_peer_that_it_hears_from() {
     topic.handler(message -> node.router.disconnected(peer.peer));
-    peer.say(Say.message("news", "hello"), Say.message("news", "again"), Say.graft("news"));
+    peer.say(
+        RawRpcs.message("news", "hello"), RawRpcs.message("news", "again"), RawRpcs.graft("news"));
 
     assertThat(node.router.stats().delivered()).isEqualTo(1);
     assertThat(topic.meshPeers()).isEmpty();

@@ -49,7 +49,7 @@ class ScoresTest {
     assertThat(peer.score()).isEqualTo(4, within(0.2));
     time.run(60_000);
     assertThat(peer.score()).isEqualTo(10);
-    peer.say(Say.unsubscribe("news"));
+    peer.say(RawRpcs.unsubscribe("news"));
     assertThat(peer.score()).isZero();
   }
 
@@ -58,10 +58,10 @@ class ScoresTest {
     TestNode node =
         node(scoring(NO_TIME, new Counter(3, 0.5, 4), MeshDeliveries.OFF, NOTHING, NOTHING));
     TestPeer peer = TestPeer.of(node, "news");
-    peer.say(Say.message("news", "1"), Say.message("news", "2"));
+    peer.say(RawRpcs.message("news", "1"), RawRpcs.message("news", "2"));
     assertThat(peer.score()).isEqualTo(2 * 3 * 2);
     for (int i = 3; i < 20; i++) {
-      peer.say(Say.message("news", "" + i));
+      peer.say(RawRpcs.message("news", "" + i));
     }
     assertThat(peer.score()).isEqualTo(2 * 3 * 4);
     time.run(1_200);
@@ -82,7 +82,7 @@ class ScoresTest {
     time.run(100);
     node.router.scores().heartbeat();
     assertThat(peer.score()).isEqualTo(2 * -16.0);
-    peer.say(Say.message("news", "1"));
+    peer.say(RawRpcs.message("news", "1"));
     assertThat(peer.score()).isEqualTo(2 * -9.0);
   }
 
@@ -93,11 +93,11 @@ class ScoresTest {
     TestPeer soon = TestPeer.of(node, "news");
     TestPeer late = TestPeer.of(node, "news");
     time.run(5_150);
-    first.say(Say.message("news", "1"));
-    soon.say(Say.message("news", "1"));
-    soon.say(Say.message("news", "1"));
+    first.say(RawRpcs.message("news", "1"));
+    soon.say(RawRpcs.message("news", "1"));
+    soon.say(RawRpcs.message("news", "1"));
     time.run(120);
-    late.say(Say.message("news", "1"));
+    late.say(RawRpcs.message("news", "1"));
 
     assertThat(first.score()).isEqualTo(soon.score());
     assertThat(late.score()).isLessThan(soon.score());
@@ -108,7 +108,7 @@ class ScoresTest {
     TestNode node = node(scoring(NO_TIME, NOTHING, EXPECTED, new Counter(-1, 0.5, 100), NOTHING));
     TestPeer peer = TestPeer.of(node, "news");
     time.run(5_050);
-    peer.say(Say.prune("news", 60));
+    peer.say(RawRpcs.prune("news", 60));
 
     assertThat(peer.score()).isEqualTo(2 * -16.0);
   }
@@ -135,7 +135,7 @@ class ScoresTest {
     }
     TestPeer peer = TestPeer.of(node);
     for (int i = 0; i < 500; i++) {
-      peer.say(Say.message("topic " + i % 10, "message " + i));
+      peer.say(RawRpcs.message("topic " + i % 10, "message " + i));
     }
 
     assertThat(peer.score()).isEqualTo(100);
@@ -180,7 +180,7 @@ class ScoresTest {
     node.join("news");
     TestPeer peer = TestPeer.of(node, "news");
     for (int i = 0; i < 20; i++) {
-      peer.say(Say.message("news", "message " + i));
+      peer.say(RawRpcs.message("news", "message " + i));
     }
     assertThat(peer.score()).isPositive();
     peer.leave();
@@ -219,7 +219,7 @@ class ScoresTest {
     node.join("news");
     TestPeer peer = TestPeer.of(node, "news");
     node.router.scores().penalize(peer.peer.stats, 6.1);
-    peer.say(Say.message("news", "hello"));
+    peer.say(RawRpcs.message("news", "hello"));
 
     assertThat(peer.score()).isBetween(-200.0, -80.0);
     assertThat(node.received).isEmpty();

@@ -35,12 +35,12 @@ class SigningTest {
   }
 
   private Parts parts(PrivateKey signer, byte[] keyField) {
-    byte[] data = Say.bytes("hello");
+    byte[] data = RawRpcs.bytes("hello");
     byte[] sequence = ByteBuffer.allocate(8).putLong(7).array();
     Parts unsigned =
         new Parts(key.peerId().bytes(), data, 0, data.length, sequence, null, keyField);
     byte[] preimage =
-        new EncodedMessage(topic, unsigned, key.peerId()).preimage(Say.bytes("libp2p-pubsub:"));
+        new EncodedMessage(topic, unsigned, key.peerId()).preimage(RawRpcs.bytes("libp2p-pubsub:"));
     return unsigned.signed(signer.sign(preimage));
   }
 
@@ -114,7 +114,7 @@ class SigningTest {
   @Test
   void a_missing_or_malformed_publisher_sequence_number_or_signature_is_refused() {
     Parts right = parts(key, null);
-    byte[] data = Say.bytes("hello");
+    byte[] data = RawRpcs.bytes("hello");
     byte[] from = right.from();
     byte[] sequence = right.sequence();
     byte[] signature = right.signature();
@@ -133,7 +133,7 @@ class SigningTest {
   void a_strict_node_refuses_unsigned_messages_and_an_anonymous_one_refuses_signed_ones() {
     TestNode anonymous = node(GossipOptions.ANONYMOUS);
     TestNode strict = strict();
-    byte[] data = Say.bytes("hello");
+    byte[] data = RawRpcs.bytes("hello");
 
     assertThat(received(strict, Parts.unsigned(data))).isZero();
     assertThat(received(anonymous, parts(key, null))).isZero();
@@ -144,7 +144,7 @@ class SigningTest {
 
   @Test
   void an_anonymous_node_refuses_each_field_of_a_signed_message() {
-    byte[] data = Say.bytes("hello");
+    byte[] data = RawRpcs.bytes("hello");
     byte[] some = new byte[8];
 
     assertThat(received(node(TestNode.OPTIONS), new Parts(some, data, 0, 5, null, null, null)))
@@ -176,12 +176,13 @@ class SigningTest {
   @Test
   void sequence_numbers_of_others_need_not_increase() {
     TestNode node = strict();
-    byte[] data = Say.bytes("hello");
+    byte[] data = RawRpcs.bytes("hello");
     for (long number : new long[] {9, 3}) {
       byte[] sequence = ByteBuffer.allocate(8).putLong(number).array();
       Parts unsigned = new Parts(key.peerId().bytes(), data, 0, 5, sequence, null, null);
       byte[] preimage =
-          new EncodedMessage(topic, unsigned, key.peerId()).preimage(Say.bytes("libp2p-pubsub:"));
+          new EncodedMessage(topic, unsigned, key.peerId())
+              .preimage(RawRpcs.bytes("libp2p-pubsub:"));
       received(node, unsigned.signed(key.sign(preimage)));
     }
 
@@ -193,7 +194,7 @@ class SigningTest {
     JoinedTopic joined = author.router.topics().all().iterator().next();
     TestPeer peer = TestPeer.of(author, "news");
     Authenticity self = new Authenticity(SigningPolicy.STRICT_SIGN, author.key, author.loop);
-    peer.say(self.create(joined, Say.bytes("mine")).field());
+    peer.say(self.create(joined, RawRpcs.bytes("mine")).field());
 
     assertThat(author.received).isEmpty();
     assertThat(author.router.stats().rejected()).isZero();

@@ -43,7 +43,7 @@ class SilentPeerAttackTest {
     List<TestPeer> peers = new ArrayList<>();
     for (int i = 0; i < 200; i++) {
       TestPeer peer = TestPeer.of(node, "news");
-      peer.say(Say.graft("news"));
+      peer.say(RawRpcs.graft("news"));
       peers.add(peer);
     }
     for (int minute = 0; minute < 10; minute++) {

@@ -20,7 +20,7 @@ class SlowReaderAttackTest {
 
   private void flood(int count, int length) {
     IntStream.range(0, count)
-        .forEach(i -> sender.say(Say.message("news", i + " " + "x".repeat(length))));
+        .forEach(i -> sender.say(RawRpcs.message("news", i + " " + "x".repeat(length))));
     time.run(0);
   }
 
@@ -85,7 +85,7 @@ class SlowReaderAttackTest {
   void control_goes_first_then_own_messages_then_forwarded_ones() {
     slow.news();
     slow.full = true;
-    sender.say(Say.message("news", "of others"));
+    sender.say(RawRpcs.message("news", "of others"));
     TestNode.publish(topic, "own");
     topic.leave();
     time.run(0);
@@ -101,7 +101,7 @@ class SlowReaderAttackTest {
     TestPeer quick = TestPeer.of(node, "news");
     quick.news();
     slow.full = true;
-    sender.say(Say.message("news", "hello"));
+    sender.say(RawRpcs.message("news", "hello"));
 
     assertThat(quick.news()).containsExactly("MESSAGE news hello");
   }
@@ -109,7 +109,7 @@ class SlowReaderAttackTest {
   @Test
   void announcements_that_were_not_sent_do_not_pile_up() {
     slow.news();
-    slow.say(Say.prune("news", 3_000));
+    slow.say(RawRpcs.prune("news", 3_000));
     slow.full = true;
     for (int second = 0; second < 30; second++) {
       flood(1, second);

@@ -30,7 +30,7 @@ class SubscribeFloodAttackTest {
   @Test
   void an_rpc_with_three_hundred_thousand_subscriptions_is_refused_while_it_is_read() {
     byte[] flood = flood(300_000);
-    peer.say(Say.subscribe("warm up"));
+    peer.say(RawRpcs.subscribe("warm up"));
 
     // The test copies the RPC once; a record for each subscription would be 10 MB.
     assertThat(Heap.allocatedBy(() -> peer.say(flood))).isLessThan(flood.length + (1L << 20));

@@ -19,7 +19,7 @@ class SybilMeshAttackTest {
     for (int i = 0; i < count; i++) {
       TestPeer peer =
           new TestPeer(node, Protocol.MESHSUB_1_2, dialled, (dialled ? "10.1.1." : "66.6.6.") + i);
-      peer.say(Say.subscribe("news"));
+      peer.say(RawRpcs.subscribe("news"));
       peers.add(peer);
     }
     return peers;
@@ -32,7 +32,7 @@ class SybilMeshAttackTest {
   @Test
   void the_mesh_always_keeps_some_outbound_peers() {
     List<TestPeer> sybils = peers(200, false);
-    sybils.forEach(sybil -> sybil.say(Say.graft("news")));
+    sybils.forEach(sybil -> sybil.say(RawRpcs.graft("news")));
     List<TestPeer> honest = peers(5, true);
     for (int second = 0; second < 120; second++) {
       sybils.forEach(sybil -> keepTrying(sybil));
@@ -45,13 +45,13 @@ class SybilMeshAttackTest {
 
   private void keepTrying(TestPeer sybil) {
     if (!topic.mesh().backoffs().isActive(sybil.peer.id, time.now())) {
-      sybil.say(Say.graft("news"));
+      sybil.say(RawRpcs.graft("news"));
     }
   }
 
   @Test
   void inbound_peers_cannot_grow_a_full_mesh() {
-    peers(300, false).forEach(sybil -> sybil.say(Say.graft("news")));
+    peers(300, false).forEach(sybil -> sybil.say(RawRpcs.graft("news")));
 
     assertThat(topic.meshPeers()).hasSize(12);
   }
@@ -59,13 +59,13 @@ class SybilMeshAttackTest {
   @Test
   void peers_with_a_good_score_are_kept_before_newcomers() {
     List<TestPeer> sybils = peers(11, false);
-    sybils.forEach(sybil -> sybil.say(Say.graft("news")));
+    sybils.forEach(sybil -> sybil.say(RawRpcs.graft("news")));
     TestPeer honest = peers(1, false).get(0);
-    honest.say(Say.graft("news"));
+    honest.say(RawRpcs.graft("news"));
     for (int i = 0; i < 20; i++) {
-      honest.say(Say.message("news", "message " + i));
+      honest.say(RawRpcs.message("news", "message " + i));
     }
-    peers(2, true).forEach(dialled -> dialled.say(Say.graft("news")));
+    peers(2, true).forEach(dialled -> dialled.say(RawRpcs.graft("news")));
     time.run(1_000);
 
     assertThat(topic.meshPeers()).hasSize(6).contains(honest.peer.id);
@@ -73,7 +73,7 @@ class SybilMeshAttackTest {
 
   @Test
   void own_messages_reach_those_outside_of_the_mesh_too() {
-    peers(12, false).forEach(sybil -> sybil.say(Say.graft("news")));
+    peers(12, false).forEach(sybil -> sybil.say(RawRpcs.graft("news")));
     TestPeer outside = peers(1, false).get(0);
     outside.news();
     TestNode.publish(topic, "hello");

@@ -40,19 +40,19 @@ final class TestPeer implements PeerLink {
   /** A peer that subscribes to a topic. */
   static TestPeer of(TestNode node, String topic) {
     TestPeer peer = of(node);
-    peer.say(Say.subscribe(topic));
+    peer.say(RawRpcs.subscribe(topic));
     return peer;
   }
 
   /** The same peer on another connection, when it has left. */
   TestPeer again(String topic) {
     TestPeer again = new TestPeer(node, key, Protocol.MESHSUB_1_2, false, "10.0.0.2");
-    again.say(Say.subscribe(topic));
+    again.say(RawRpcs.subscribe(topic));
     return again;
   }
 
   void say(byte[]... rpcs) {
-    node.router.received(peer, Say.all(rpcs));
+    node.router.received(peer, RawRpcs.all(rpcs));
   }
 
   void leave() {
@@ -83,9 +83,9 @@ final class TestPeer implements PeerLink {
 
   @Override
   public void write(ByteBuf frames) {
-    for (byte[] frame : Heard.frames(frames)) {
+    for (byte[] frame : SentRpcs.frames(frames)) {
       lengths.add(frame.length);
-      heard.addAll(Heard.words(frame));
+      heard.addAll(SentRpcs.words(frame));
     }
   }
 

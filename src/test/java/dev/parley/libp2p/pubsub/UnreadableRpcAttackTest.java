@@ -75,7 +75,7 @@ class UnreadableRpcAttackTest {
     byte[] tooLong = new byte[3 + (1 << 20) + 1];
     System.arraycopy(HexFormat.of().parseHex("818040"), 0, tooLong, 0, 3);
     stream.write(Buffer.buffer(tooLong));
-    byte[] next = Say.subscribe("news");
+    byte[] next = RawRpcs.subscribe("news");
     stream.write(Buffer.buffer().appendByte((byte) next.length).appendBytes(next));
     cluster.run(5_000);
 
@@ -102,8 +102,8 @@ class UnreadableRpcAttackTest {
     TestNode node = TestNode.on(new VirtualTime(1));
     node.join("news", TopicOptions.DEFAULT.withMaxMessageSize(100));
     TestPeer peer = TestPeer.of(node, "news");
-    peer.say(Say.message("news", "x".repeat(100)));
-    peer.say(Say.message("news", "x".repeat(101)));
+    peer.say(RawRpcs.message("news", "x".repeat(100)));
+    peer.say(RawRpcs.message("news", "x".repeat(101)));
 
     assertThat(node.received).hasSize(1);
     assertThat(node.router.stats().rejected()).isEqualTo(1);
@@ -122,7 +122,7 @@ class UnreadableRpcAttackTest {
     }
     peer.news();
     TestPeer late = TestPeer.of(node, "news");
-    late.say(Say.prune("news", 60));
+    late.say(RawRpcs.prune("news", 60));
     node.time.run(3_000);
 
     assertThat(late.heard).filteredOn(word -> word.startsWith("IHAVE")).isNotEmpty();

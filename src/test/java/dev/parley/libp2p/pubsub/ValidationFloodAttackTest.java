@@ -78,7 +78,7 @@ class ValidationFloodAttackTest {
   @Test
   void only_one_decoded_rpc_waits_for_the_next_turn() {
     byte[][] copies = new byte[2 * RpcHandler.MESSAGES_IN_A_TURN][];
-    Arrays.fill(copies, Say.message("news", "again"));
+    Arrays.fill(copies, RawRpcs.message("news", "again"));
     List<TestPeer> peers = IntStream.range(0, 10).mapToObj(i -> TestPeer.of(node)).toList();
 
     peers.forEach(peer -> peer.say(copies));
@@ -98,6 +98,6 @@ class ValidationFloodAttackTest {
   }
 
   private void send(TestPeer peer, int length) {
-    peer.say(Say.message("news", ++sent + "x".repeat(length - 10)));
+    peer.say(RawRpcs.message("news", ++sent + "x".repeat(length - 10)));
   }
 }

@@ -31,7 +31,7 @@ class ValidationTest {
   private static byte[][] messages(int from, int count) {
     byte[][] messages = new byte[count][];
     for (int i = 0; i < count; i++) {
-      messages[i] = Say.message("news", "message " + (from + i));
+      messages[i] = RawRpcs.message("news", "message " + (from + i));
     }
     return messages;
   }
@@ -42,7 +42,7 @@ class ValidationTest {
     TestPeer sender = TestPeer.of(node, "news");
     TestPeer other = TestPeer.of(node, "news");
     other.news();
-    sender.say(Say.message("news", "hello"));
+    sender.say(RawRpcs.message("news", "hello"));
     assertThat(node.received).isEmpty();
     assertThat(other.news()).isEmpty();
     judgements.get(0).complete(Validation.ACCEPT);
@@ -57,8 +57,8 @@ class ValidationTest {
     TestPeer first = TestPeer.of(node, "news");
     TestPeer second = TestPeer.of(node, "news");
     second.news();
-    first.say(Say.message("news", "hello"));
-    second.say(Say.message("news", "hello"));
+    first.say(RawRpcs.message("news", "hello"));
+    second.say(RawRpcs.message("news", "hello"));
     judgements.get(0).complete(Validation.ACCEPT);
 
     assertThat(second.news()).isEmpty();
@@ -68,7 +68,7 @@ class ValidationTest {
   void a_failed_validation_drops_the_message() {
     judgeLater();
     TestPeer sender = TestPeer.of(node, "news");
-    sender.say(Say.message("news", "hello"));
+    sender.say(RawRpcs.message("news", "hello"));
     judgements.get(0).fail("no idea");
 
     assertThat(node.received).isEmpty();
@@ -83,11 +83,11 @@ class ValidationTest {
         message -> {
           throw new IllegalStateException("broken");
         });
-    sender.say(Say.message("news", "one"));
+    sender.say(RawRpcs.message("news", "one"));
     topic.validator(message -> null);
-    sender.say(Say.message("news", "two"));
+    sender.say(RawRpcs.message("news", "two"));
     topic.validator(message -> Future.succeededFuture());
-    sender.say(Say.message("news", "three"));
+    sender.say(RawRpcs.message("news", "three"));
 
     assertThat(node.received).isEmpty();
     assertThat(node.router.stats().ignored()).isEqualTo(3);
@@ -97,7 +97,7 @@ class ValidationTest {
   void a_validation_that_times_out_drops_the_message() {
     judgeLater();
     TestPeer sender = TestPeer.of(node, "news");
-    sender.say(Say.message("news", "hello"));
+    sender.say(RawRpcs.message("news", "hello"));
     time.run(31_000);
     judgements.get(0).complete(Validation.ACCEPT);
 
@@ -151,7 +151,7 @@ class ValidationTest {
     TestPeer sender = TestPeer.of(node, "news");
     TestPeer other = TestPeer.of(node, "news");
     other.news();
-    sender.say(Say.message("news", "one"), Say.message("news", "two"));
+    sender.say(RawRpcs.message("news", "one"), RawRpcs.message("news", "two"));
 
     assertThat(other.news()).containsExactly("MESSAGE news one", "MESSAGE news two");
   }
@@ -160,7 +160,7 @@ class ValidationTest {
   void a_message_accepted_after_the_topic_was_left_is_dropped() {
     judgeLater();
     TestPeer sender = TestPeer.of(node, "news");
-    sender.say(Say.message("news", "hello"));
+    sender.say(RawRpcs.message("news", "hello"));
     topic.leave();
     judgements.get(0).complete(Validation.ACCEPT);
 

@@ -336,8 +336,8 @@ class LinkContractTest {
     try (Wiring wiring = network.get()) {
       Ends ends = connect(wiring);
       Random random = new Random(3);
-      Habit there = new Habit(ends.near.link, ends.far.link, random);
-      Habit back = new Habit(ends.far.link, ends.near.link, random);
+      RandomTraffic there = new RandomTraffic(ends.near.link, ends.far.link, random);
+      RandomTraffic back = new RandomTraffic(ends.far.link, ends.near.link, random);
       for (int round = 0; round < 300; round++) {
         wiring.run(there::something);
         wiring.run(back::something);

@@ -1,7 +1,7 @@
 package dev.parley.node.interop;
 
-import static dev.parley.node.interop.WholeNode.await;
-import static dev.parley.node.interop.WholeNode.eventually;
+import static dev.parley.node.interop.JavaNode.await;
+import static dev.parley.node.interop.JavaNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.Draft;
@@ -29,11 +29,11 @@ class ForeignGossipIT {
 
   @TempDir private Path directory;
 
-  private WholeNode node;
+  private JavaNode node;
 
   @BeforeEach
   void start() {
-    node = WholeNode.start(directory);
+    node = JavaNode.start(directory);
   }
 
   @AfterEach
@@ -44,7 +44,7 @@ class ForeignGossipIT {
   @ParameterizedTest
   @EnumSource
   void a_message_of_a_js_peer_is_read_over_http(JsStack stack) {
-    try (Foreigner foreigner = Foreigner.join(stack)) {
+    try (JsNode foreigner = JsNode.join(stack)) {
       foreigner.meet(node);
       String key = foreigner.write(users.ann, Domain.MESSAGES, users.message("from far away"), 0);
       foreigner.announce(Domain.MESSAGES, key);
@@ -65,7 +65,7 @@ class ForeignGossipIT {
   @ParameterizedTest
   @EnumSource
   void a_message_sent_over_http_reaches_a_js_peer(JsStack stack) {
-    try (Foreigner foreigner = Foreigner.join(stack)) {
+    try (JsNode foreigner = JsNode.join(stack)) {
       foreigner.meet(node);
       await(
           node.client(users.ann)
@@ -81,8 +81,8 @@ class ForeignGossipIT {
   @ParameterizedTest
   @EnumSource
   void records_of_every_kind_are_relayed_between_js_peers(JsStack stack) {
-    try (Foreigner here = Foreigner.join(stack);
-        Foreigner there = Foreigner.join(stack)) {
+    try (JsNode here = JsNode.join(stack);
+        JsNode there = JsNode.join(stack)) {
       here.meet(node);
       there.meet(node);
       for (Domain domain : Domain.values()) {
@@ -98,13 +98,13 @@ class ForeignGossipIT {
   @EnumSource
   void the_node_answers_a_mesh_query_of_a_js_peer(JsStack stack) {
     String key;
-    try (Foreigner writer = Foreigner.join(stack)) {
+    try (JsNode writer = JsNode.join(stack)) {
       writer.meet(node);
       key = writer.write(users.ann, Domain.MESSAGES, users.message("asked for"), 0);
       writer.announce(Domain.MESSAGES, key);
       eventually(() -> assertThat(node.records(Domain.MESSAGES)).hasSize(1));
     }
-    try (Foreigner asker = Foreigner.join(stack)) {
+    try (JsNode asker = JsNode.join(stack)) {
       asker.meet(node);
       asker.query(Domain.MESSAGES, List.of(key));
 
@@ -115,7 +115,7 @@ class ForeignGossipIT {
   @ParameterizedTest
   @EnumSource
   void a_js_peer_answers_a_mesh_query_of_the_node(JsStack stack) {
-    try (Foreigner foreigner = Foreigner.join(stack)) {
+    try (JsNode foreigner = JsNode.join(stack)) {
       String key = foreigner.write(users.ann, Domain.MESSAGES, users.message("asked for"), 0);
       foreigner.meet(node);
       eventually(() -> assertThat(node.askMesh(Domain.MESSAGES, key)).isEqualTo(1));

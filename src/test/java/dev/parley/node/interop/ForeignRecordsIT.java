@@ -40,7 +40,7 @@ class ForeignRecordsIT {
     JsonObject author = vectors.getJsonArray("keys").getJsonObject(0);
     String origin = vectors.getJsonObject("node").getString("peer_id_hex");
     List<String> checked = new ArrayList<>();
-    try (Foreigner foreigner = Foreigner.join(stack)) {
+    try (JsNode foreigner = JsNode.join(stack)) {
       for (Object one : vectors.getJsonArray("records")) {
         JsonObject vector = (JsonObject) one;
         JsonObject made =
@@ -62,7 +62,7 @@ class ForeignRecordsIT {
     JsonObject vectors = new JsonObject(Files.readString(GROUP_VECTORS));
     String origin = vectors.getJsonObject("node").getString("peer_id_hex");
     JsonObject group = vectors.getJsonArray("groups").getJsonObject(0);
-    try (Foreigner foreigner = Foreigner.join(stack)) {
+    try (JsNode foreigner = JsNode.join(stack)) {
       for (Object one : group.getJsonArray("ops")) {
         JsonObject vector = (JsonObject) one;
         JsonObject made =
@@ -100,7 +100,7 @@ class ForeignRecordsIT {
   @EnumSource
   void every_sketch_vector_matches(JsStack stack) throws IOException {
     JsonObject vector = new JsonObject(Files.readString(SYNC_VECTORS));
-    try (Foreigner foreigner = Foreigner.join(stack)) {
+    try (JsNode foreigner = JsNode.join(stack)) {
       JsonObject made = foreigner.describeSketch(vector);
       assertThat(made.fieldNames()).hasSize(5);
       assertThat(made).allMatch(entry -> vector.getValue(entry.getKey()).equals(entry.getValue()));
@@ -111,7 +111,7 @@ class ForeignRecordsIT {
   @EnumSource
   void every_digest_vector_matches(JsStack stack) throws IOException {
     JsonObject vectors = new JsonObject(Files.readString(SYNC_VECTORS));
-    try (Foreigner foreigner = Foreigner.join(stack)) {
+    try (JsNode foreigner = JsNode.join(stack)) {
       for (Object one : vectors.getJsonArray("digests")) {
         JsonObject vector = (JsonObject) one;
         JsonObject made =

@@ -1,11 +1,11 @@
 package dev.parley.node.interop;
 
-import static dev.parley.node.interop.WholeNode.eventually;
+import static dev.parley.node.interop.JavaNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.TestSize;
 import dev.parley.libp2p.interop.JsStack;
-import dev.parley.node.interop.Foreigner.Session;
+import dev.parley.node.interop.JsNode.Session;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.SignedRecord;
 import io.vertx.core.json.JsonObject;
@@ -59,11 +59,11 @@ class ForeignSyncIT {
 
   @TempDir private Path directory;
 
-  private WholeNode node;
+  private JavaNode node;
 
   @BeforeEach
   void start() {
-    node = WholeNode.start(directory);
+    node = JavaNode.start(directory);
   }
 
   @AfterEach
@@ -74,7 +74,7 @@ class ForeignSyncIT {
   @ParameterizedTest
   @MethodSource("stacksAndVersions")
   void a_sync_started_by_a_js_peer_converges(JsStack stack, String version) {
-    try (Foreigner foreigner = Foreigner.join(stack)) {
+    try (JsNode foreigner = JsNode.join(stack)) {
       fill(foreigner, 150, 60);
       foreigner.dial(node);
 
@@ -94,7 +94,7 @@ class ForeignSyncIT {
 
   @Test
   void a_js_peer_finds_the_differences_among_thousands_of_records() {
-    try (Foreigner foreigner = Foreigner.join(JsStack.JS3)) {
+    try (JsNode foreigner = JsNode.join(JsStack.JS3)) {
       shareAllBut(foreigner, 4);
       foreigner.dial(node);
 
@@ -111,7 +111,7 @@ class ForeignSyncIT {
 
   @Test
   void a_node_finds_the_differences_among_thousands_of_records() {
-    try (Foreigner foreigner = Foreigner.join(JsStack.JS2, "2.0.0")) {
+    try (JsNode foreigner = JsNode.join(JsStack.JS2, "2.0.0")) {
       shareAllBut(foreigner, 4);
       foreigner.dial(node);
 
@@ -129,7 +129,7 @@ class ForeignSyncIT {
   @ParameterizedTest
   @CsvSource({"JS2, 1.0.0", "JS3, 1.0.0", "JS2, 2.0.0", "JS3, 2.0.0"})
   void a_sync_started_by_the_node_converges(JsStack stack, String version) {
-    try (Foreigner foreigner = Foreigner.join(stack, version)) {
+    try (JsNode foreigner = JsNode.join(stack, version)) {
       fill(foreigner, 40, 90);
       foreigner.dial(node);
 
@@ -146,7 +146,7 @@ class ForeignSyncIT {
   void an_empty_node_scans_records_that_all_have_the_same_hlc() {
     int records = 1_100;
     long ts = System.currentTimeMillis() - HOUR;
-    try (Foreigner foreigner = Foreigner.join(JsStack.JS3, "2.0.0")) {
+    try (JsNode foreigner = JsNode.join(JsStack.JS3, "2.0.0")) {
       foreigner.hold(Domain.MESSAGES, messages("number ", records, i -> ts));
       foreigner.dial(node);
 
@@ -176,7 +176,7 @@ class ForeignSyncIT {
       JsStack stack, String version, int own, int scanned) {
     int records = 80;
     String text = "x".repeat(60_000);
-    try (Foreigner foreigner = Foreigner.join(stack)) {
+    try (JsNode foreigner = JsNode.join(stack)) {
       fill(foreigner, 0, own);
       for (int i = 0; i < records; i++) {
         String numbered = text + i;
@@ -197,7 +197,7 @@ class ForeignSyncIT {
   void a_large_result_of_a_js_peer_is_split_into_several_answers(JsStack stack, String version) {
     int records = 80;
     String text = "x".repeat(60_000);
-    try (Foreigner foreigner = Foreigner.join(stack, version)) {
+    try (JsNode foreigner = JsNode.join(stack, version)) {
       for (int i = 0; i < records; i++) {
         foreigner.write(users.ann, Domain.MESSAGES, users.message(text + i), HOUR + i);
       }
@@ -212,7 +212,7 @@ class ForeignSyncIT {
   @ParameterizedTest
   @CsvSource({"JS2, 1.0.0", "JS3, 2.0.0"})
   void records_of_every_kind_go_both_ways(JsStack stack, String version) {
-    try (Foreigner foreigner = Foreigner.join(stack)) {
+    try (JsNode foreigner = JsNode.join(stack)) {
       foreigner.dial(node);
       for (Domain domain : Domain.values()) {
         foreigner.write(users.ann, domain, users.fields(domain), HOUR);
@@ -227,7 +227,7 @@ class ForeignSyncIT {
   @ParameterizedTest
   @CsvSource({"JS2, 1.0.0", "JS3, 1.0.0", "JS2, 2.0.0", "JS3, 2.0.0"})
   void both_sides_keep_the_newer_of_two_identities(JsStack stack, String version) {
-    try (Foreigner foreigner = Foreigner.join(stack)) {
+    try (JsNode foreigner = JsNode.join(stack)) {
       foreigner.write(users.ann, Domain.IDENTITY, users.fields(Domain.IDENTITY), 2 * HOUR);
       node.hold(users.ann, HOUR, signed -> users.content(Domain.IDENTITY, signed));
       List<String> newer = node.records(Domain.IDENTITY);
@@ -260,7 +260,7 @@ class ForeignSyncIT {
                 ROOTS)
             .map(HexFormat.of()::parseHex)
             .toList();
-    try (Foreigner foreigner = Foreigner.join(stack)) {
+    try (JsNode foreigner = JsNode.join(stack)) {
       foreigner.dial(node);
 
       assertThat(foreigner.exchange(node, version, frames))
@@ -286,7 +286,7 @@ class ForeignSyncIT {
       "a1654665746368a3" + domainAndRanges + "6573686f7274480102030405060708",
       "a1645363616ea266646f6d61696e006572616e6765" + EVERYTHING
     };
-    try (Foreigner foreigner = Foreigner.join(JsStack.JS3)) {
+    try (JsNode foreigner = JsNode.join(JsStack.JS3)) {
       foreigner.dial(node);
 
       assertThat(exchange(foreigner, requests)).containsExactly("order", "order", "order", "order");
@@ -297,7 +297,7 @@ class ForeignSyncIT {
 
   @Test
   void ranges_that_break_the_rules_get_an_error() {
-    try (Foreigner foreigner = Foreigner.join(JsStack.JS3)) {
+    try (JsNode foreigner = JsNode.join(JsStack.JS3)) {
       foreigner.dial(node);
 
       List<String> answers =
@@ -329,7 +329,7 @@ class ForeignSyncIT {
 
   @Test
   void hello_and_push_keep_their_wire_format() {
-    try (Foreigner foreigner = Foreigner.join(JsStack.JS3)) {
+    try (JsNode foreigner = JsNode.join(JsStack.JS3)) {
       foreigner.dial(node);
 
       assertThat(exchange(foreigner, HELLO, PUSH)).containsExactly("Hello", "Push");
@@ -338,13 +338,13 @@ class ForeignSyncIT {
     }
   }
 
-  private List<String> exchange(Foreigner foreigner, String... frames) {
+  private List<String> exchange(JsNode foreigner, String... frames) {
     return foreigner.exchange(
         node, "2.0.0", Stream.of(frames).map(HexFormat.of()::parseHex).toList());
   }
 
   /** Gives both sides the same thousands of messages, and each a few more among them. */
-  private void shareAllBut(Foreigner foreigner, int few) {
+  private void shareAllBut(JsNode foreigner, int few) {
     long now = System.currentTimeMillis();
     // A third has one hlc, a third is a millisecond apart, and a third is spread over ten days.
     long[] steps = {0, 1, 200_000};
@@ -367,7 +367,7 @@ class ForeignSyncIT {
   }
 
   /** Messages of the last days, some on both sides, some on one. */
-  private void fill(Foreigner foreigner, int here, int there) {
+  private void fill(JsNode foreigner, int here, int there) {
     for (int i = 0; i < here; i++) {
       String text = "of the node " + i;
       node.hold(users.ann, (i + 1) * HOUR, signed -> users.message(text, signed));

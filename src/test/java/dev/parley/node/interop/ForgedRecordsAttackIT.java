@@ -1,6 +1,6 @@
 package dev.parley.node.interop;
 
-import static dev.parley.node.interop.WholeNode.eventually;
+import static dev.parley.node.interop.JavaNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -30,11 +30,11 @@ class ForgedRecordsAttackIT {
 
   @TempDir private Path directory;
 
-  private WholeNode node;
+  private JavaNode node;
 
   @BeforeEach
   void start() {
-    node = WholeNode.start(directory);
+    node = JavaNode.start(directory);
   }
 
   @AfterEach
@@ -45,8 +45,8 @@ class ForgedRecordsAttackIT {
   @ParameterizedTest
   @ValueSource(strings = {"signature", "highS", "restamped", "author"})
   void forged_records_are_neither_stored_nor_forwarded_and_the_sender_is_penalized(String damage) {
-    try (Foreigner forger = Foreigner.join(JsStack.JS3);
-        Foreigner other = Foreigner.join(JsStack.JS2)) {
+    try (JsNode forger = JsNode.join(JsStack.JS3);
+        JsNode other = JsNode.join(JsStack.JS2)) {
       forger.meet(node);
       other.meet(node);
       String key = forger.write(users.ann, Domain.MESSAGES, users.message("good"), 0);
@@ -65,7 +65,7 @@ class ForgedRecordsAttackIT {
 
   @Test
   void the_sender_of_unreadable_data_is_penalized() {
-    try (Foreigner forger = Foreigner.join(JsStack.JS2)) {
+    try (JsNode forger = JsNode.join(JsStack.JS2)) {
       forger.meet(node);
       forger.say("not cbor".getBytes(StandardCharsets.UTF_8));
       eventually(() -> assertThat(node.network().gossip().rejected()).isEqualTo(1));
@@ -76,7 +76,7 @@ class ForgedRecordsAttackIT {
   @ParameterizedTest
   @CsvSource({"JS2, 1.0.0", "JS3, 2.0.0"})
   void a_peer_that_pushes_forged_records_gets_errors_and_then_a_ban(JsStack stack, String version) {
-    try (Foreigner forger = Foreigner.join(stack)) {
+    try (JsNode forger = JsNode.join(stack)) {
       String key = forger.write(users.ann, Domain.MESSAGES, users.message("good"), HOUR);
       forger.meet(node);
       for (int i = 0; i < 2; i++) {

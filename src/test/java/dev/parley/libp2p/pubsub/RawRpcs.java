@@ -4,9 +4,9 @@ import dev.parley.libp2p.wire.ProtoWriter;
 import java.nio.charset.StandardCharsets;
 
 /** RPCs as a peer would write them, by hand. */
-final class Say {
+final class RawRpcs {
 
-  private Say() {}
+  private RawRpcs() {}
 
   static byte[] subscribe(String topic) {
     return subscription(topic, true);

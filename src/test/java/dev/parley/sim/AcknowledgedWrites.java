@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Map;
 
 /** What a store has promised, and whether it keeps it. */
-final class Ledger {
+final class AcknowledgedWrites {
 
   private final World world;
   private final String who;
   private final Map<Domain, Map<Hash, SignedRecord>> promised = new LinkedHashMap<>();
   private final Map<Hash, Long> positions = new LinkedHashMap<>();
 
-  Ledger(World world, String who) {
+  AcknowledgedWrites(World world, String who) {
     this.world = world;
     this.who = who;
     for (Domain domain : Domain.values()) {

@@ -43,7 +43,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 
 /** A node with all that belongs to it, for a thread that may wait. */
-final class WholeNode implements AutoCloseable {
+final class JavaNode implements AutoCloseable {
 
   private static final long PATIENCE_SECONDS = 40;
   private static final int BUCKETS = 65_536;
@@ -52,13 +52,13 @@ final class WholeNode implements AutoCloseable {
   private final BlockedLoops loops;
   private final Parley parley;
 
-  private WholeNode(Vertx vertx, BlockedLoops loops, Parley parley) {
+  private JavaNode(Vertx vertx, BlockedLoops loops, Parley parley) {
     this.vertx = vertx;
     this.loops = loops;
     this.parley = parley;
   }
 
-  static WholeNode start(Path directory) {
+  static JavaNode start(Path directory) {
     NetworkOptions local =
         NetworkOptions.DEFAULT.withListen(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0")));
     ParleyOptions options =
@@ -67,7 +67,7 @@ final class WholeNode implements AutoCloseable {
             .withNetwork(local);
     Vertx vertx = Vertx.vertx(BlockedLoops.options());
     BlockedLoops loops = BlockedLoops.watch(vertx);
-    return new WholeNode(vertx, loops, await(Parley.create(vertx, options)));
+    return new JavaNode(vertx, loops, await(Parley.create(vertx, options)));
   }
 
   /** Where peers reach it, with its id at the end. */
@@ -130,7 +130,7 @@ final class WholeNode implements AutoCloseable {
   }
 
   /** What the node makes of a connected peer. */
-  double scoreOf(Foreigner peer) {
+  double scoreOf(JsNode peer) {
     return network().peers().stream()
         .filter(one -> one.id().equals(peer.id()))
         .mapToDouble(NetworkState.Peer::score)

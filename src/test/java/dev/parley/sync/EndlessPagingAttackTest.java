@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Peers that always say that there is more. */
 @Tag("slow")
-class EndlessMoreAttackTest {
+class EndlessPagingAttackTest {
 
   private static final int MESSAGES = 100;
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Files that are larger, smaller or other than announced, and ones that nobody asked for. */
-class FileSizeLieAttackTest {
+class FalseFileSizeAttackTest {
 
   private static final int ID = 1;
 

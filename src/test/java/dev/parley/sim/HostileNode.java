@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Random;
 
 /** A node that speaks the protocol as well as any other, and lies in it. */
-final class Hostility {
+final class HostileNode {
 
   private static final int MOST_PAUSE_MILLIS = 4_000;
 
@@ -32,7 +32,7 @@ final class Hostility {
   private final Topic commands;
   private boolean calm;
 
-  private Hostility(World world, SimMachine machine, Host host, LyingStore lies, Topic commands) {
+  private HostileNode(World world, SimMachine machine, Host host, LyingStore lies, Topic commands) {
     this.world = world;
     this.machine = machine;
     this.host = host;
@@ -41,14 +41,14 @@ final class Hostility {
     this.commands = commands;
   }
 
-  static Hostility prepare(
+  static HostileNode prepare(
       World world, SimMachine machine, Host host, Signatures signatures, WorkerPool workers) {
     LyingStore lies = new LyingStore(machine.records(), host.loop().random());
     new Sync(host, new RecordVerifier(lies, signatures, workers), SyncOptions.DEFAULT);
     PubSub pubsub =
         GossipSub.start(host, GossipOptions.ANONYMOUS.withMessageId(RecordGossip::messageId));
-    Hostility hostility =
-        new Hostility(world, machine, host, lies, pubsub.join(RecordGossip.COMMANDS));
+    HostileNode hostility =
+        new HostileNode(world, machine, host, lies, pubsub.join(RecordGossip.COMMANDS));
     hostility.next();
     return hostility;
   }

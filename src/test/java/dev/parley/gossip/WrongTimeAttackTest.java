@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Records that were signed and stamped for another time than now. */
-class DatedRecordAttackTest {
+class WrongTimeAttackTest {
 
   @TempDir Path directory;
 

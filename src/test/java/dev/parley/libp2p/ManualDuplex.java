@@ -5,7 +5,7 @@ import io.netty.buffer.Unpooled;
 import java.util.function.Consumer;
 
 /** A duplex that reads what a test feeds it, at once. */
-final class HandFed implements Duplex {
+final class ManualDuplex implements Duplex {
 
   private final ByteBuf unread = Unpooled.buffer();
   private Consumer<ByteBuf> reader;

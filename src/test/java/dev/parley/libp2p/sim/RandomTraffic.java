@@ -6,7 +6,7 @@ import io.netty.buffer.Unpooled;
 import java.util.Random;
 
 /** Writes a running number of bytes, and reads them with pauses, in parts, by changing readers. */
-final class Habit {
+final class RandomTraffic {
 
   private final Duplex from;
   private final Duplex to;
@@ -16,7 +16,7 @@ final class Habit {
   private boolean finished;
   private boolean wrong;
 
-  Habit(Duplex from, Duplex to, Random random) {
+  RandomTraffic(Duplex from, Duplex to, Random random) {
     this.from = from;
     this.to = to;
     this.random = random;

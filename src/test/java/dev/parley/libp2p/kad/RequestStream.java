@@ -9,13 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A stream on which a test asks by hand. */
-final class Questions {
+final class RequestStream {
 
   final Stream stream;
   final List<KademliaMessage> answers = new ArrayList<>();
   boolean closed;
 
-  private Questions(Stream stream) {
+  private RequestStream(Stream stream) {
     this.stream = stream;
     stream.exceptionHandler(failure -> {});
     stream.closeHandler(cause -> closed = true);
@@ -23,18 +23,18 @@ final class Questions {
         .handler(answer -> answers.add(KademliaMessage.decode(answer.getBytes())));
   }
 
-  static Questions open(Cluster cluster, Cluster.Node from, Cluster.Node to) {
+  static RequestStream open(Cluster cluster, Cluster.Node from, Cluster.Node to) {
     String protocol = KademliaOptions.DEFAULT.protocol();
     cluster.await(from.host().connect(to.address()));
-    return new Questions(cluster.await(from.host().open(to.peerId(), protocol)));
+    return new RequestStream(cluster.await(from.host().open(to.peerId(), protocol)));
   }
 
-  Questions ask(KademliaMessage request) {
+  RequestStream ask(KademliaMessage request) {
     byte[] encoded = request.encode();
     return write(frame(encoded));
   }
 
-  Questions write(byte[] bytes) {
+  RequestStream write(byte[] bytes) {
     stream.write(Buffer.buffer(bytes));
     return this;
   }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Peers that give back what retention has taken away, or what is to be born. */
 @Tag("slow")
-class AgedReplayAttackTest {
+class ExpiredReplayAttackTest {
 
   private static final long DAY = 86_400_000;
   private static final int MESSAGES = 50;

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Lengths that announce what does not come, and frames that are none. */
-class LengthLieAttackTest {
+class FalseLengthAttackTest {
 
   @Test
   void a_frame_that_is_announced_and_never_completed_ends_the_session() throws Exception {

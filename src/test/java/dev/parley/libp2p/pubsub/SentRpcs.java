@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What a router sends, in words, one for each statement; read apart from the router's reader. */
-final class Heard {
+final class SentRpcs {
 
-  private Heard() {}
+  private SentRpcs() {}
 
   /** Splits what was written into RPCs. */
   static List<byte[]> frames(ByteBuf written) {

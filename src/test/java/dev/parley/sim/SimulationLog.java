@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** What happened in a simulation, and the first thing that should not have. */
-final class Chronicle {
+final class SimulationLog {
 
   private static final int REMEMBERED = 40;
 
@@ -18,7 +18,7 @@ final class Chronicle {
   private final Map<String, Integer> faults = new TreeMap<>();
   private String failure;
 
-  Chronicle(VirtualTime time, Trace trace) {
+  SimulationLog(VirtualTime time, Trace trace) {
     this.time = time;
     this.trace = trace;
   }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
  * The attack: a peer reads all but the end of a long answer. The writer takes it for sent, but its
  * array stays alive. The answer: the short rest is copied.
  */
-class UnreadRestAttackTest {
+class RetainedAnswerAttackTest {
 
   private static final int LENGTH = 4 << 20;
   private static final int REST = 64 << 10;

@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 /** What the users have signed, whatever stamp a node gave it. */
-final class Authorship {
+final class SignedRecords {
 
   /** Without the last byte of the signature: a hint that anybody may turn, and no less signed. */
   private record Act(Domain domain, Hash digest, Signed signed) {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Who is let in, and who is turned away before anything is computed for them. */
-class DoorTest {
+class ConnectionRulesTest {
 
   private final SimHosts hosts = new SimHosts(4);
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Peers that begin the largest messages on all their streams and end none. */
-class HalfArrivedAttackTest {
+class PartialMessageAttackTest {
 
   private static final int PEERS = 4;
   private static final int BEGUN = 9 << 20;

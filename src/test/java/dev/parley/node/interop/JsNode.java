@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A member of the network on js-libp2p; {@code src/test/js/foreign} is its program. */
-final class Foreigner implements AutoCloseable {
+final class JsNode implements AutoCloseable {
 
   private final JsPeer peer;
 
@@ -32,13 +32,13 @@ final class Foreigner implements AutoCloseable {
       long bytes,
       int rounds) {}
 
-  private Foreigner(JsPeer peer) {
+  private JsNode(JsPeer peer) {
     this.peer = peer;
   }
 
   /** One that joins the network and answers these versions of sync. */
-  static Foreigner join(JsStack stack, String... versions) {
-    Foreigner joined = new Foreigner(JsPeer.start(JsOptions.of(stack)));
+  static JsNode join(JsStack stack, String... versions) {
+    JsNode joined = new JsNode(JsPeer.start(JsOptions.of(stack)));
     joined.tell("join", new JsonObject().put("versions", new JsonArray(List.of(versions))));
     return joined;
   }
@@ -48,12 +48,12 @@ final class Foreigner implements AutoCloseable {
   }
 
   /** Connects to a node and waits until both pass messages on to each other. */
-  void meet(WholeNode node) {
+  void meet(JavaNode node) {
     dial(node);
     peer.awaitInMesh("p2p-mes/commands", node.libp2pId());
   }
 
-  void dial(WholeNode node) {
+  void dial(JavaNode node) {
     peer.dial(node.address());
   }
 
@@ -134,7 +134,7 @@ final class Foreigner implements AutoCloseable {
   }
 
   /** Compares a domain with a node and moves what differs, both ways. */
-  Session sync(WholeNode node, String version, Domain domain) {
+  Session sync(JavaNode node, String version, Domain domain) {
     JsonObject session = session(node, version).put("domain", domain.ordinal());
     JsonObject report = (JsonObject) tell("sync", session);
     return new Session(
@@ -149,19 +149,19 @@ final class Foreigner implements AutoCloseable {
   }
 
   /** Sends frames over one stream; the names of the answers, or the codes of errors. */
-  List<String> exchange(WholeNode node, String version, List<byte[]> frames) {
+  List<String> exchange(JavaNode node, String version, List<byte[]> frames) {
     JsonArray hex = new JsonArray(frames.stream().map(frame -> Bytes.of(frame).toHex()).toList());
     return strings(tell("exchange", session(node, version).put("frames", hex)));
   }
 
   /** Pushes damaged copies of records that it holds; what the node says to it. */
-  JsonObject pushDamaged(WholeNode node, String version, List<String> messages, String damage) {
+  JsonObject pushDamaged(JavaNode node, String version, List<String> messages, String damage) {
     JsonObject session = session(node, version).put("domain", Domain.MESSAGES.ordinal());
     session.put("keys", new JsonArray(messages)).put("damage", damage);
     return (JsonObject) tell("pushDamaged", session);
   }
 
-  private static JsonObject session(WholeNode node, String version) {
+  private static JsonObject session(JavaNode node, String version) {
     return new JsonObject().put("peer", node.libp2pId().toString()).put("version", version);
   }
 
