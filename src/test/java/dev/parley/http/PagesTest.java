@@ -103,15 +103,27 @@ class PagesTest {
   }
 
   @Test
-  void the_compressed_page_has_its_own_etag_and_both_are_accepted() {
+  void the_compressed_page_has_its_own_etag() {
     String plain = get("/openapi.json").header("etag");
     String packed = node("/openapi.json", Map.of("Accept-Encoding", "gzip")).header("etag");
 
     assertThat(packed).isNotEqualTo(plain);
-    for (String known : List.of(plain, packed, "W/" + plain, "\"other\", " + packed, "*")) {
+    for (String known : List.of(plain, "W/" + plain, packed + ", " + plain, "*")) {
       assertThat(node("/openapi.json", Map.of("If-None-Match", known)).status()).isEqualTo(304);
     }
-    assertThat(node("/openapi.json", Map.of("If-None-Match", "\"other\"")).status()).isEqualTo(200);
+    assertThat(
+            node("/openapi.json", Map.of("Accept-Encoding", "gzip", "If-None-Match", packed))
+                .status())
+        .isEqualTo(304);
+    for (String unknown : List.of("\"other\"", ", ,", packed)) {
+      assertThat(node("/openapi.json", Map.of("If-None-Match", unknown)).status()).isEqualTo(200);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"yesterday", "Sat, 26 Dec 2099 15:00:00 GMT", "31 Dec 9999 23:59:59 GMT"})
+  void a_date_does_not_prove_that_a_cached_page_is_current(String date) {
+    assertThat(node("/style.css", Map.of("If-Modified-Since", date)).status()).isEqualTo(200);
   }
 
   @Test

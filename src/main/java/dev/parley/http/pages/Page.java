@@ -5,12 +5,15 @@ import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.ext.web.RoutingContext;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** A static file in memory, in plain and compressed form, with its ETags. */
+/**
+ * A static file in memory, in plain and compressed form, with its ETags. The {@code StaticHandler}
+ * of vertx-web does not fit: it needs the files on the disk, and opens them on the event loop.
+ */
 public final class Page {
 
   private static final int MIN_GZIP_BYTES = 1_024;
@@ -31,7 +34,6 @@ public final class Page {
   private final Buffer plain;
   private final Buffer gzipped;
   private final String tag;
-  private final String gzippedTag;
 
   private Page(String contentType, String policy, String caching, byte[] content) {
     this.contentType = contentType;
@@ -39,9 +41,7 @@ public final class Page {
     this.caching = caching;
     this.plain = Buffer.buffer(content);
     this.gzipped = content.length < MIN_GZIP_BYTES ? null : Gzip.compress(content);
-    String hash = Bytes.of(Arrays.copyOf(Blake3.hash(content), 12)).toHex();
-    this.tag = '"' + hash + '"';
-    this.gzippedTag = '"' + hash + "-gzip\"";
+    this.tag = Bytes.of(Arrays.copyOf(Blake3.hash(content), 12)).toHex();
   }
 
   static Page html(String policy, String html) {
@@ -64,10 +64,10 @@ public final class Page {
   }
 
   /** Sets the headers of the response, and returns its body; null if the client has the page. */
-  public Buffer respondTo(HttpServerRequest request) {
-    HttpServerResponse response = request.response();
-    boolean gzip = gzipped != null && Gzip.isAccepted(request);
-    response.putHeader(HttpHeaders.ETAG, gzip ? gzippedTag : tag);
+  public Buffer respondTo(RoutingContext routing) {
+    HttpServerResponse response = routing.response();
+    boolean gzip = gzipped != null && Gzip.isAccepted(routing.request());
+    routing.etag(gzip ? tag + "-gzip" : tag);
     response.putHeader(HttpHeaders.VARY, "accept-encoding");
     response.putHeader(HttpHeaders.CACHE_CONTROL, caching);
     if (policy.equals(WORKER_POLICY)) {
@@ -79,7 +79,7 @@ public final class Page {
       // The API reference is sandboxed, so browsers treat it as another origin.
       response.putHeader(HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN, "*");
     }
-    if (isKnown(request.getHeader(HttpHeaders.IF_NONE_MATCH))) {
+    if (routing.isFresh()) {
       return null;
     }
     response.putHeader(HttpHeaders.CONTENT_TYPE, contentType);
@@ -87,19 +87,5 @@ public final class Page {
       response.putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
     }
     return gzip ? gzipped : plain;
-  }
-
-  /** Whether {@code If-None-Match} names the page in either form; proxies may make tags weak. */
-  private boolean isKnown(String tags) {
-    if (tags == null) {
-      return false;
-    }
-    for (String known : tags.split(",", 32)) {
-      String strong = known.trim().replaceFirst("^W/", "");
-      if (strong.equals("*") || strong.equals(tag) || strong.equals(gzippedTag)) {
-        return true;
-      }
-    }
-    return false;
   }
 }

@@ -52,7 +52,7 @@ public record PagesApi(Vertx vertx, Pages pages, boolean isLocal) {
           if (page == null) {
             throw HttpError.because(ErrorCode.NOT_FOUND, "there is no such page");
           }
-          Buffer content = page.respondTo(call.request());
+          Buffer content = page.respondTo(call.routing());
           call.end(content == null ? 304 : 200, content);
         });
   }

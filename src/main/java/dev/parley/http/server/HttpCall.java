@@ -9,6 +9,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.ext.web.RoutingContext;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -32,6 +33,10 @@ public record HttpCall(
 
   public HttpServerRequest request() {
     return exchange.request();
+  }
+
+  public RoutingContext routing() {
+    return exchange.routed().routing();
   }
 
   public HttpServerResponse response() {
