@@ -6,13 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClient;
 import dev.parley.http.TestUser.Reply;
+import dev.parley.http.events.StreamLimits;
+import dev.parley.http.server.HttpLimits;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Message;
+import dev.parley.protocol.RandomRecords;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.Http2Settings;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
@@ -20,6 +25,7 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpVersion;
+import io.vertx.core.http.StreamResetException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -27,11 +33,13 @@ import io.vertx.ext.web.handler.BodyHandler;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
@@ -270,6 +278,64 @@ class MountedApiTest {
   }
 
   @Test
+  void an_unread_http2_stream_is_reset_and_the_connection_goes_on() {
+    node.close();
+    StreamLimits impatient =
+        StreamLimits.defaults().withTimes(Duration.ofMillis(500), Duration.ofMillis(500));
+    node =
+        TestNode.with(new FaultyStore(), TestNode.options().withoutPort().withStreams(impatient));
+    vertx = node.vertx();
+    bob = new TestUser(node);
+    Message large =
+        Message.dialog(
+            bob.address(), 0, "x".repeat(60_000), Bytes.EMPTY, new RandomRecords(1).signed());
+    node.feed().add(large, large, large, large, large, large);
+    mount(router -> {});
+    connectWithoutReading();
+    String path = "/events?after=c0";
+    HttpClientRequest unread =
+        await(request(HttpMethod.GET, "/chat" + path, bob.requestHeaders("GET", path, "", bob.ts)));
+    Promise<Throwable> reset = Promise.promise();
+    unread
+        .exceptionHandler(reset::tryComplete)
+        .response()
+        .onSuccess(head -> head.exceptionHandler(reset::tryComplete));
+    unread.end();
+
+    assertThat(await(reset.future())).isInstanceOf(StreamResetException.class);
+    Awaitility.await()
+        .until(() -> gauge("parley.http.streams") == 0 && gauge("parley.http.memory") == 0);
+    HttpClientRequest next = await(request(HttpMethod.GET, "/hello", Map.of()));
+    assertThat(next.connection()).isSameAs(unread.connection());
+    assertThat(await(next.send()).statusCode()).isEqualTo(200);
+  }
+
+  @Test
+  void unread_http2_responses_give_their_memory_to_other_clients() {
+    node.close();
+    HttpLimits small = HttpLimits.defaults().withMemoryBytes(1 << 20);
+    node =
+        TestNode.with(
+            new FaultyStore(), TestNode.options().withoutPort().withInstances(1).withLimits(small));
+    vertx = node.vertx();
+    mount(router -> {});
+    connectWithoutReading();
+    AtomicInteger resets = new AtomicInteger();
+
+    for (int i = 0; i < 5; i++) {
+      HttpClientRequest unread = await(request(HttpMethod.GET, "/chat/openapi.json", Map.of()));
+      unread.headers().remove("accept-encoding");
+      unread
+          .exceptionHandler(reset -> {})
+          .send()
+          .onSuccess(head -> head.exceptionHandler(reset -> resets.incrementAndGet()));
+    }
+
+    Awaitility.await().until(() -> resets.get() > 0);
+    assertThat(get("/chat/node").status()).isEqualTo(200);
+  }
+
+  @Test
   void undeploying_the_verticle_ends_its_streams_and_the_node_can_be_mounted_again() {
     mount(router -> {});
     try (TestStream stream = TestStream.open(port, eventsRequest())) {
@@ -311,6 +377,17 @@ class MountedApiTest {
     client =
         vertx.createHttpClient(
             new HttpClientOptions().setProtocolVersion(version).setHttp2ClearTextUpgrade(false));
+  }
+
+  /** A client of HTTP/2 whose flow control lets no byte of a body pass. */
+  private void connectWithoutReading() {
+    HttpClientOptions options =
+        new HttpClientOptions()
+            .setProtocolVersion(HttpVersion.HTTP_2)
+            .setHttp2ClearTextUpgrade(false);
+    client =
+        vertx.createHttpClient(
+            options.setInitialSettings(new Http2Settings().setInitialWindowSize(0)));
   }
 
   private Future<HttpClientRequest> request(

@@ -123,7 +123,7 @@ final class StreamedResponse {
    * @param timeoutMs how long the client may take to receive the last data
    */
   void end(Buffer last, Vertx vertx, long timeoutMs) {
-    Future<Void> sent = exchange.response().end(last);
+    Future<Void> sent = exchange.endStream(last);
     if (!sent.isComplete()) {
       long timer = vertx.setTimer(timeoutMs, late -> exchange.abort());
       sent.onComplete(done -> vertx.cancelTimer(timer));

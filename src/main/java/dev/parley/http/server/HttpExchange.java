@@ -3,6 +3,7 @@ package dev.parley.http.server;
 import dev.parley.base.Malformed;
 import dev.parley.bus.Refusal;
 import dev.parley.protocol.JsonWriter;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -79,6 +80,11 @@ public final class HttpExchange {
   /** Runs an action when the response has ended, or the client has disconnected. */
   public void onClose(Runnable action) {
     routed.routing().addEndHandler(closed -> action.run());
+  }
+
+  /** Ends a streamed response. */
+  public Future<Void> endStream(Buffer last) {
+    return ResponseWriter.end(request, last);
   }
 
   /** Stops sending to a client that is too slow. Other requests of an HTTP/2 connection go on. */

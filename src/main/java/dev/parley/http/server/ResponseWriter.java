@@ -117,14 +117,27 @@ public final class ResponseWriter {
       }
       if (content.length() > PIECE_BYTES) {
         response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(content.length()));
-        sendFrom(0, response, content, memory);
+        sendFrom(0, request, content, memory);
         return;
       }
-      sent = response.end(content);
+      sent = end(request, content);
     }
     if (memory != null) {
       sent.onComplete(taken -> memory.release());
     }
+  }
+
+  /** Ends a response in such a way that {@link #abort} works until all of it is sent. */
+  static Future<Void> end(HttpServerRequest request, Buffer last) {
+    HttpServerResponse response = request.response();
+    if (BodyReader.isHttp1(request)) {
+      return response.end(last);
+    }
+    if (!response.headWritten()) {
+      response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(last.length()));
+    }
+    // Vert.x refuses to reset a stream of HTTP/2 after end().
+    return response.write(last).compose(written -> response.end());
   }
 
   /** Drops a response with all that is unsent. With HTTP/1 that takes closing the connection. */
@@ -137,13 +150,14 @@ public final class ResponseWriter {
   }
 
   private static void sendFrom(
-      int start, HttpServerResponse response, Buffer content, MemoryBudget.Lease memory) {
+      int start, HttpServerRequest request, Buffer content, MemoryBudget.Lease memory) {
     int end = start + PIECE_BYTES;
     if (end >= content.length()) {
-      response.end(content.slice(start, content.length())).onComplete(taken -> release(memory));
+      end(request, content.slice(start, content.length())).onComplete(taken -> release(memory));
       return;
     }
-    response
+    request
+        .response()
         .write(content.slice(start, end))
         .onComplete(
             taken -> {
@@ -154,7 +168,7 @@ public final class ResponseWriter {
               if (memory != null) {
                 memory.progress();
               }
-              sendFrom(end, response, content, memory);
+              sendFrom(end, request, content, memory);
             });
   }
 
