@@ -7,6 +7,7 @@ import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
 import io.vertx.ext.web.client.WebClient;
 import io.vertx.junit5.VertxExtension;
 import io.vertx.launcher.application.VertxApplication;
@@ -41,6 +42,22 @@ class ParleyVerticleTest {
     assertThat(directory.resolve("data/node.key")).exists();
     vertx.undeploy(deployment).await();
     assertThat(vertx.deploymentIDs()).isEmpty();
+  }
+
+  @Test
+  void a_node_without_a_port_serves_on_the_router_of_the_application(Vertx vertx) {
+    ParleyVerticle verticle = new ParleyVerticle();
+    vertx
+        .deployVerticle(verticle, with(config().put("http", JsonObject.of("listen", false))))
+        .await();
+    Router router = Router.router(vertx);
+    router.route().subRouter(verticle.node().router());
+
+    int port =
+        vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1").await().actualPort();
+
+    assertThat(verticle.node().httpPort()).isEqualTo(-1);
+    assertThat(nodeInfo(vertx, port)).contains(verticle.node().peerId().toString());
   }
 
   @Test
