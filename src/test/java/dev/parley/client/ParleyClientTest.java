@@ -311,9 +311,9 @@ class ParleyClientTest {
   }
 
   @Test
-  void an_address_with_a_path_is_refused_at_once() {
+  void an_address_with_a_query_is_refused_at_once() {
     SigningKey key = SigningKey.random();
-    assertThatThrownBy(() -> ClientOptions.of(node.url().resolve("/base"), key))
+    assertThatThrownBy(() -> ClientOptions.of(node.url().resolve("/base?a=b"), key))
         .isInstanceOf(IllegalArgumentException.class);
   }
 }
