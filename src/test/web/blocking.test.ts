@@ -47,6 +47,21 @@ describe('a blocked user', { skip: nodes.length === 0 }, () => {
       [friend],
     );
 
+    await until(() => texts(cem.opened.value!).includes('buy now'), 'the message of Ben');
+    const offer = cem.opened.value!.messages.value.find(
+      ({ author, content }) => author.address !== friend && content.type === 'text',
+    )!;
+    await cem.opened.value!.send({ text: 'who would buy that', replyTo: offer.id });
+    await until(() => texts(ada.opened.value!).includes('who would buy that'), 'the reply');
+    const { content } = ada.opened.value!.messages.value.at(-1)!;
+    assert.equal(content.type === 'text' && content.replyTo?.text, '', 'a reply does not quote the blocked user');
+    ada.search('buy');
+    await until(() => ada.found.value?.searching === false, 'the end of the search');
+    assert.deepEqual(
+      ada.found.value!.messages.map(({ message }) => message.author.address),
+      [friend],
+    );
+
     await ada.people.accept(spam);
     assert.ok(
       ada.conversations.value.some(({ id }) => id === spam),

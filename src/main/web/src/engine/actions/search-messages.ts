@@ -29,9 +29,10 @@ export async function searchMessages(
     for await (const messages of store.db.pagesBack(number)) {
       if (!isCurrent()) return;
       oldest = Math.min(oldest, timeOf(messages[0]!.hlc));
-      const hits = messages.filter(
-        message => isShown(message) && !message.closed && plain(wordsOf(message)).includes(wanted),
+      const shown = messages.filter(
+        message => isShown(message) && (chat.peer || !user.people.isBlocked(message.author)),
       );
+      const hits = shown.filter(message => !message.closed && plain(wordsOf(message)).includes(wanted));
       const { messages: before, ...found } = result.peek()!;
       const all = [
         ...before,

@@ -69,10 +69,7 @@ export class ChatView implements Chat {
 
   readonly messages = computed<readonly Message[]>(() => {
     const { outgoing } = this.parts.session.store.tables;
-    const { person } = this.parts.session.store.tables;
-    const isHidden = (author: Address): boolean =>
-      this.parts.group !== undefined && person.get(author)?.blocked === true;
-    const stored = this.window.messages.value.filter(message => isShown(message) && !isHidden(message.author));
+    const stored = this.window.messages.value.filter(message => isShown(message) && !this.isHidden(message.author));
     const sent = new Set(stored.map(message => message.local));
     const past = stored.map(message => this.viewOf(message).value);
     const events =
@@ -139,6 +136,11 @@ export class ChatView implements Chat {
 
   show(message: MessageId): Promise<void> {
     return this.window.show(message);
+  }
+
+  /** A group hides blocked authors. The dialog with a blocked person is left out of the list instead. */
+  private isHidden(author: Address): boolean {
+    return this.parts.group !== undefined && this.parts.session.store.tables.person.get(author)?.blocked === true;
   }
 
   private viewOf(message: Stored): ReadonlySignal<Message> {
@@ -218,7 +220,7 @@ export class ChatView implements Chat {
   private quote(id: MessageId): Quote {
     const message = this.window.messages.value.find(one => one.id === id) ?? this.quotes.value.get(id);
     if (!message) this.parts.session.background(this.fetchQuote(id));
-    if (!message || message.closed) return { id, text: '' };
+    if (!message || message.closed || this.isHidden(message.author)) return { id, text: '' };
     const text = message.text || attachmentIn(message.control)?.name || '';
     return { id: idOf(message), author: this.parts.people.at(message.author).value, text };
   }
