@@ -128,7 +128,8 @@ class ParleyTest {
   @Test
   void a_node_whose_start_is_disposed_is_closed_again() {
     Parley.create(vertx, options).subscribe().dispose();
-    await().until(() -> Files.exists(ParleyOptions.database(options.data())));
+    // Vert.x lists a deployment only when it has started. The URL is written after most have.
+    await().until(() -> Files.exists(options.data().resolve("url")));
 
     await().until(() -> vertx.deploymentIDs().isEmpty());
   }
