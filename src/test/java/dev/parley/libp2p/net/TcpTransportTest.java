@@ -315,7 +315,7 @@ class TcpTransportTest {
 
   @Test
   void handlers_run_on_the_loops_own_context() throws Exception {
-    CompletableFuture<Object> context = new CompletableFuture<>();
+    CompletableFuture<Boolean> isOnContext = new CompletableFuture<>();
     Listener listener =
         listen(
             "/ip4/127.0.0.1/tcp/0",
@@ -323,13 +323,13 @@ class TcpTransportTest {
                 link.reader(
                     bytes -> {
                       bytes.skipBytes(bytes.readableBytes());
-                      context.complete(Vertx.currentContext());
+                      isOnContext.complete(loop.context().isCurrent());
                     }));
     Link link = dial(listener.address().toString());
 
     loop.execute(() -> link.write(text("x")));
 
-    assertThat(context.get(5, TimeUnit.SECONDS)).isSameAs(loop.context());
+    assertThat(isOnContext.get(5, TimeUnit.SECONDS)).isTrue();
   }
 
   private String echoed(String listen, String said) throws Exception {
