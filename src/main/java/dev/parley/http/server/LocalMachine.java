@@ -1,18 +1,19 @@
 package dev.parley.http.server;
 
+import io.netty.util.NetUtil;
 import io.vertx.core.net.SocketAddress;
 import java.util.Set;
 
 /** The loopback host names and addresses. */
 public final class LocalMachine {
 
-  private static final Set<String> NAMES = Set.of("127.0.0.1", "localhost", "[::1]", "::1");
+  private static final Set<String> NAMES = Set.of("localhost", "[::1]", "::1");
   private static final String IPV6 = "0:0:0:0:0:0:0:1";
 
   private LocalMachine() {}
 
   public static boolean isHost(String host) {
-    return NAMES.contains(host);
+    return NAMES.contains(host) || host.startsWith("127.") && NetUtil.isValidIpV4Address(host);
   }
 
   /** Whether a connection was made to a loopback address, which other machines cannot reach. */
