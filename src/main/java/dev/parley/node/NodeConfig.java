@@ -20,13 +20,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
@@ -132,21 +132,30 @@ public record NodeConfig(
     for (Map.Entry<String, JsonNode> field : node.properties()) {
       String name = prefix + field.getKey();
       JsonNode value = field.getValue();
-      if (value.isObject()) {
+      boolean isSetting = settings.known().contains(name);
+      boolean isKnown = isSetting || settings.isTable(name);
+      if (value.isObject() && isSetting) {
+        throw new InvalidSetting("%s (%s) must not be a table".formatted(name, source));
+      } else if (value.isObject() && (isKnown || !value.isEmpty())) {
         flatten(name + ".", value, source, settings);
-      } else if (value.isArray()) {
-        StringJoiner items = new StringJoiner(",");
-        for (JsonNode item : value) {
-          if ((item.isContainerNode() || item.isNull()) && settings.known().contains(name)) {
-            throw new InvalidSetting("%s (%s) must be a list of strings".formatted(name, source));
-          }
-          items.add(item.asText());
-        }
-        settings.put(name, items.toString(), source);
-      } else if (!value.isNull()) {
+      } else if (value.isArray() && isSetting) {
+        settings.put(name, items(name, value, source), source);
+      } else if (!(value.isNull() && isKnown)) {
         settings.put(name, value.asText(), source);
       }
     }
+  }
+
+  private static List<String> items(String name, JsonNode array, String source) {
+    List<String> items = new ArrayList<>();
+    for (JsonNode item : array) {
+      if (item.isNull() || item.asText().isBlank()) {
+        throw new InvalidSetting(
+            "%s (%s) must be a list of strings that are not empty".formatted(name, source));
+      }
+      items.add(item.asText().trim());
+    }
+    return items;
   }
 
   /**

@@ -21,7 +21,10 @@ import java.util.regex.Pattern;
  */
 public final class Settings {
 
-  private record Entry(String value, String source) {}
+  /**
+   * @param items null unless the source has a list
+   */
+  private record Entry(String value, List<String> items, String source) {}
 
   /** The source of settings that come from a JSON object. */
   static final String JSON = "JSON";
@@ -34,12 +37,19 @@ public final class Settings {
   Settings() {}
 
   void put(String name, String value, String source) {
-    entries.put(name, new Entry(value, source));
+    entries.put(name, new Entry(value, null, source));
+  }
+
+  void put(String name, List<String> items, String source) {
+    entries.put(name, new Entry(String.join(",", items), List.copyOf(items), source));
   }
 
   public String text(String name, String otherwise) {
     known.add(name);
     Entry entry = entries.get(name);
+    if (entry != null && entry.items() != null) {
+      throw wrong(name, "must not be a list");
+    }
     return entry == null ? otherwise : entry.value();
   }
 
@@ -138,6 +148,10 @@ public final class Settings {
   }
 
   public List<String> list(String name, List<String> otherwise) {
+    Entry entry = entries.get(name);
+    if (entry != null && entry.items() != null) {
+      return entry.items();
+    }
     String text = text(name, null);
     if (text == null) {
       return otherwise;
@@ -194,13 +208,18 @@ public final class Settings {
     return Set.copyOf(known);
   }
 
+  /** Whether some of the names that were read so far are in this table. */
+  boolean isTable(String name) {
+    return known.stream().anyMatch(other -> other.startsWith(name + "."));
+  }
+
   /** Rejects settings that were never read, so that no typo is ignored. */
   void refuseUnknown() {
     for (Map.Entry<String, Entry> entry : entries.entrySet()) {
       if (!known.contains(entry.getKey())) {
         String name = entry.getKey();
         String meant =
-            known.stream().anyMatch(other -> other.startsWith(name + "."))
+            isTable(name)
                 ? " but a table: " + tableAdvice(name, entry.getValue().source())
                 : SpellingSuggestion.of(name, known)
                     .map("; did you mean %s?"::formatted)

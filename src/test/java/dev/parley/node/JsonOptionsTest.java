@@ -49,6 +49,13 @@ class JsonOptionsTest {
   }
 
   @Test
+  void a_comma_does_not_split_an_item_of_a_list() {
+    JsonObject json = JsonObject.of("http.cors_origins", JsonArray.of("https://a.example,*"));
+
+    assertThat(ParleyOptions.fromJson(json).http().corsOrigins()).doesNotContain("*");
+  }
+
+  @Test
   void null_means_the_default() {
     assertThat(ParleyOptions.fromJson(new JsonObject("{\"data\": null, \"http\": null}")))
         .isEqualTo(ParleyOptions.fromJson(new JsonObject()));
@@ -63,6 +70,11 @@ class JsonOptionsTest {
           {"htpp": {"port": 1}}         | htpp.port (JSON) is not a setting; did you mean http.port?
           {"http": 8080}                | http (JSON) is not a setting but a table
           {"roles": [{"store": true}]}  | roles (JSON) must be a list of strings
+          {"htp": {}}                   | htp (JSON) is not a setting
+          {"p2p": {"alow_peers": null}} | p2p.alow_peers (JSON) is not a setting
+          {"p2p": {"allow_peers": {}}}  | p2p.allow_peers (JSON) must not be a table
+          {"p2p": {"allow_peers": [""]}} | p2p.allow_peers (JSON) must be a list of strings
+          {"data": ["a", "b"]}          | data = a,b (JSON) must not be a list
           {"log": {"level": "debug"}}   | log (JSON) is not a setting of an embedded node
           {"cluster.enabled": true}     | cluster (JSON) is not a setting of an embedded node
           """)
