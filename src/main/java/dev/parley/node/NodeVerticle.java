@@ -11,6 +11,7 @@ import dev.parley.libp2p.PrivateKey;
 import dev.parley.protocol.NodeId;
 import dev.parley.store.Store;
 import dev.parley.store.db.OpenFiles;
+import dev.parley.store.db.StoreException;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
@@ -82,7 +83,14 @@ final class NodeVerticle extends VerticleBase {
         .compose(stored -> has(NodeRole.P2P) ? deployP2p() : Future.succeededFuture())
         .compose(met -> hasExtensions() ? deployExtensions() : Future.succeededFuture())
         .compose(served -> has(NodeRole.HTTP) ? deployHttp() : Future.succeededFuture())
-        .recover(failure -> shutDown().transform(closed -> Future.failedFuture(failure)));
+        .recover(failure -> shutDown().transform(closed -> Future.failedFuture(stable(failure))));
+  }
+
+  /** An application cannot catch the store's own exception, which is internal. */
+  private static Throwable stable(Throwable failure) {
+    return failure instanceof StoreException
+        ? new CannotStart(failure.getMessage(), failure)
+        : failure;
   }
 
   @Override
@@ -166,18 +174,17 @@ final class NodeVerticle extends VerticleBase {
               p2pDeployment = deployment;
               p2p = verticle;
             })
-        .recover(
-            failure ->
-                Future.failedFuture(
-                    new CannotStart(
-                        "cannot listen for peers on %s: %s"
-                            .formatted(where(options.network().listen()), FailureText.of(failure)),
-                        failure)))
+        .recover(failure -> Future.failedFuture(explainP2p(failure)))
         .mapEmpty();
   }
 
-  private static String where(List<Multiaddr> addresses) {
-    return String.join(", ", addresses.stream().map(Multiaddr::toString).toList());
+  private static CannotStart explainP2p(Throwable failure) {
+    String text = FailureText.of(failure);
+    return new CannotStart(
+        text.startsWith("cannot listen on")
+            ? text.replaceFirst("listen on", "listen for peers on")
+            : "cannot start the role p2p: " + text,
+        failure);
   }
 
   private boolean hasExtensions() {

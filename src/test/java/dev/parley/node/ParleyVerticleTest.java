@@ -12,6 +12,9 @@ import io.vertx.ext.web.client.WebClient;
 import io.vertx.junit5.VertxExtension;
 import io.vertx.launcher.application.VertxApplication;
 import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -84,6 +87,28 @@ class ParleyVerticleTest {
     assertThatThrownBy(verticle::node).isInstanceOf(IllegalStateException.class);
     assertThat(vertx.deploymentIDs()).isEmpty();
     assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void a_port_for_peers_that_is_in_use_is_named_once(Vertx vertx) throws IOException {
+    try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      String address = "/ip4/127.0.0.1/tcp/" + other.getLocalPort();
+      JsonObject config = config().put("p2p", JsonObject.of("listen", List.of(address)));
+
+      assertThatThrownBy(vertx.deployVerticle(new ParleyVerticle(), with(config))::await)
+          .isInstanceOf(CannotStart.class)
+          .hasMessageStartingWith("cannot listen for peers on " + address + ": the port is in use");
+    }
+  }
+
+  @Test
+  void a_data_directory_that_cannot_be_opened_fails_with_a_stable_type(Vertx vertx)
+      throws IOException {
+    Files.writeString(Files.createDirectory(directory.resolve("data")).resolve("db"), "a file");
+
+    assertThatThrownBy(vertx.deployVerticle(new ParleyVerticle(), with(config()))::await)
+        .isInstanceOf(CannotStart.class)
+        .hasMessageContaining(directory.resolve("data").toString());
   }
 
   @Test

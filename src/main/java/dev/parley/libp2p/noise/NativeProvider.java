@@ -20,12 +20,17 @@ final class NativeProvider {
       return Conscrypt.newProvider();
     } catch (RuntimeException | LinkageError e) {
       LoggerFactory.getLogger(NativeProvider.class)
-          .info("links are sealed by Java alone, several times slower than native: {}", cause(e));
+          .info(
+              "connections to peers use Java's encryption, which is slower than Conscrypt's: {}",
+              cause(e));
       return null;
     }
   }
 
   private static String cause(Throwable e) {
+    if (e.getCause() instanceof ClassNotFoundException) {
+      return "that optional library is not on the class path";
+    }
     Throwable root = e;
     while (root.getCause() != null) {
       root = root.getCause();
