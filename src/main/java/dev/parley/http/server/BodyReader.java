@@ -1,5 +1,6 @@
 package dev.parley.http.server;
 
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -18,10 +19,14 @@ public final class BodyReader {
   /** Each time this many bytes have arrived, it counts as progress of the sender. */
   private static final int PROGRESS_BYTES = 16 * 1024;
 
+  private final Vertx vertx;
   private final int maxBytes;
+  private final long timeoutMs;
 
-  BodyReader(int maxBytes) {
-    this.maxBytes = maxBytes;
+  BodyReader(Vertx vertx, HttpLimits limits) {
+    this.vertx = vertx;
+    this.maxBytes = limits.bodyBytes();
+    this.timeoutMs = limits.request().toMillis();
   }
 
   /** The declared length of the body, or the limit if it comes in chunks. */
@@ -84,6 +89,11 @@ public final class BodyReader {
     request.handler(body::add);
     request.endHandler(end -> body.complete());
     request.exceptionHandler(gone -> exchange.abandon());
+    if (exchange.isMounted()) {
+      // The application's server has no RequestTimeoutHandler.
+      long timer = vertx.setTimer(timeoutMs, late -> body.expire());
+      exchange.onClose(() -> vertx.cancelTimer(timer));
+    }
   }
 
   /** The body that a {@code BodyHandler} of the application has read. */
@@ -130,6 +140,7 @@ public final class BodyReader {
     private int size;
     private int chunks;
     private int progress;
+    private boolean isComplete;
 
     Body(HttpExchange exchange, Consumer<byte[]> whenComplete) {
       this.exchange = exchange;
@@ -159,7 +170,15 @@ public final class BodyReader {
       }
     }
 
+    void expire() {
+      if (!isComplete) {
+        content = null;
+        exchange.fail(RequestTimeoutHandler.error());
+      }
+    }
+
     void complete() {
+      isComplete = true;
       if (exchange.isMounted() && size < declaredLength(exchange.request())) {
         exchange.fail(lost());
       } else if (!exchange.hasEnded()) {

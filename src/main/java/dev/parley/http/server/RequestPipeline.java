@@ -70,7 +70,7 @@ public final class RequestPipeline {
     this.foreignPages = foreignPages;
     this.metrics = metrics;
     this.responses = new ResponseWriter(vertx, cors, limits.bodyBytes(), clock);
-    this.bodies = new BodyReader(limits.bodyBytes());
+    this.bodies = new BodyReader(vertx, limits);
     this.maxInFlight = limits.inFlight();
     this.memory =
         new MemoryBudget(limits.memoryBytes(), maxInFlight, System::nanoTime, metrics.memory());
@@ -100,8 +100,8 @@ public final class RequestPipeline {
 
   public void handle(RoutedRequest routed) {
     HttpServerResponse response = routed.request().response();
-    if (response.headWritten()) {
-      // The application has responded while the request was waiting.
+    if (response.headWritten() || response.closed()) {
+      // While the request was waiting, the application has responded or the client has left.
       return;
     }
     if (response.writeQueueFull()) {

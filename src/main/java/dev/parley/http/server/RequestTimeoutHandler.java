@@ -83,10 +83,12 @@ public final class RequestTimeoutHandler {
         .addListener(ChannelFutureListener.CLOSE);
   }
 
+  static HttpError error() {
+    return HttpError.because(ErrorCode.REQUEST_TIMEOUT, "the request took too long to arrive");
+  }
+
   private static byte[] response() {
-    HttpError timeout =
-        HttpError.because(ErrorCode.REQUEST_TIMEOUT, "the request took too long to arrive");
-    String body = timeout.toJson().toString();
+    String body = error().toJson().toString();
     return ("HTTP/1.1 408 Request Timeout\r\nconnection: close\r\nx-request-id: "
             + RequestId.create()
             + "\r\n"

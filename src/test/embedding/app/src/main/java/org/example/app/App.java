@@ -36,6 +36,8 @@ public final class App {
 
   private static Single<HttpServer> serve(Vertx vertx, Parley node, int port) {
     Router router = Router.router(vertx);
+    // Without this, vertx-web logs a stack trace for each request with an invalid path.
+    router.errorHandler(400, context -> context.response().setStatusCode(400).end());
     router.get("/").handler(context -> context.end("The chat is at /chat/"));
     router.route("/chat/*").subRouter(node.router());
     return vertx.createHttpServer().requestHandler(router).listen(port, "127.0.0.1");
