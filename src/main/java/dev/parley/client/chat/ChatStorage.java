@@ -56,10 +56,11 @@ public record ChatStorage(
    * blocks; on an event loop, use {@link ChatClient#search}.
    *
    * @param words a message must contain all of them, ignoring case and accents
+   * @throws IllegalStateException if there is no history; see {@link #withHistory}
    */
   public ChatPage search(String words, MessageFilter filter) {
     if (history == null) {
-      return new ChatPage(List.of(), List.of(), null, null, 0);
+      throw new IllegalStateException("this device keeps no history to search");
     }
     Blocking blocking = new Blocking(history.user(), blocked.users());
     SearchPage page = history.search(words, filter);

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,6 +47,16 @@ class ChatClientTest {
   @AfterAll
   static void stop() {
     chatters.close();
+  }
+
+  @Test
+  void a_search_without_a_history_fails() {
+    ChatClient forgetful = chatters.user().start(ChatStorage.inMemory());
+
+    assertThat(forgetful.search("lunch", MessageFilter.latest(1)).toCompletionStage())
+        .failsWithin(30, TimeUnit.SECONDS)
+        .withThrowableThat()
+        .withMessageContaining("keeps no history");
   }
 
   @Test
