@@ -2,7 +2,9 @@ package dev.parley.client;
 
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
+import java.net.URI;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /** Tracks the failed attempts of a request, to know whether a node may have stored its record. */
@@ -11,8 +13,11 @@ final class Attempts {
   /** Errors that leave open whether a record was stored. An error of a proxy has no code. */
   private static final Set<String> INCONCLUSIVE = Set.of("", "store_timeout");
 
-  private volatile boolean unconfirmed;
-  private volatile boolean stale;
+  /** The nodes that may have stored the record. */
+  private final Set<URI> unconfirmed = ConcurrentHashMap.newKeySet();
+
+  /** The node that has refused the time in the last attempt, otherwise null. */
+  private volatile URI stale;
 
   /** Whether the failure is specific to this node, so that another node may succeed. */
   static boolean isFaultOfNode(Throwable failure) {
@@ -21,21 +26,42 @@ final class Attempts {
         || failure instanceof ApiException refusal && refusal.status() >= 500;
   }
 
-  void failed(Throwable failure) {
+  void failed(URI node, Throwable failure) {
+    if (failure instanceof ClosedException) {
+      return;
+    }
     boolean answered =
         failure instanceof ApiException refusal && !INCONCLUSIVE.contains(refusal.code());
     boolean sent = !(failure instanceof UnreachableException absent) || absent.isConnected();
-    unconfirmed |= sent && !answered;
-    stale = failure instanceof ApiException refusal && refusal.code().equals("stale_timestamp");
+    if (sent && !answered) {
+      unconfirmed.add(node);
+    }
+    boolean isStale =
+        failure instanceof ApiException refusal && refusal.code().equals("stale_timestamp");
+    stale = isStale ? node : null;
   }
 
-  /** Whether to sign with a new time: the old one was refused, and no node can have stored it. */
+  /**
+   * Whether to sign with a new time: the old one was refused, and no node can have stored it. A
+   * node does not refuse the time of a record that it has.
+   */
   boolean mayRenew() {
-    return stale && !unconfirmed;
+    return stale != null && unconfirmed.stream().allMatch(stale::equals);
+  }
+
+  /** If {@link #mayRenew}, forgets the attempts with the old time and returns true. */
+  boolean renew() {
+    if (!mayRenew()) {
+      return false;
+    }
+    unconfirmed.clear();
+    stale = null;
+    return true;
   }
 
   /** Fails with {@link UnconfirmedException} if the record may be stored. */
   <T> Future<T> fail(Supplier<Hash> id, Throwable failure) {
-    return Future.failedFuture(unconfirmed ? new UnconfirmedException(id.get(), failure) : failure);
+    return Future.failedFuture(
+        unconfirmed.isEmpty() ? failure : new UnconfirmedException(id.get(), failure));
   }
 }

@@ -86,6 +86,17 @@ final class BlockingHttp implements HttpTransport.Http {
     }
   }
 
+  @Override
+  public Future<Void> pause(long ms) {
+    try {
+      Thread.sleep(ms);
+      return Future.succeededFuture();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Future.failedFuture(e);
+    }
+  }
+
   /** The JDK closes idle connections itself. */
   @Override
   public Future<Void> close() {

@@ -20,6 +20,7 @@ import java.util.List;
  * @param clock gives the signed times
  * @param maxClockCorrection the limit for correcting the signed time by the node's clock, after a
  *     node has refused it. A dishonest node can shift the user's signed times by this much.
+ * @param retry for how long a request is repeated; see {@link #withRetry}
  */
 @Stable
 public record ClientOptions(
@@ -29,7 +30,8 @@ public record ClientOptions(
     Duration connectTimeout,
     Duration requestTimeout,
     InstantSource clock,
-    Duration maxClockCorrection) {
+    Duration maxClockCorrection,
+    Duration retry) {
 
   private static final int MAX_NODES = 16;
 
@@ -62,27 +64,72 @@ public record ClientOptions(
         Duration.ofSeconds(5),
         Duration.ofSeconds(30),
         InstantSource.system(),
-        Duration.ofHours(2));
+        Duration.ofHours(2),
+        Duration.ZERO);
   }
 
   public ClientOptions withSignatureVersion(int signatureVersion) {
     return new ClientOptions(
-        nodes, key, signatureVersion, connectTimeout, requestTimeout, clock, maxClockCorrection);
+        nodes,
+        key,
+        signatureVersion,
+        connectTimeout,
+        requestTimeout,
+        clock,
+        maxClockCorrection,
+        retry);
   }
 
   public ClientOptions withTimeouts(Duration connectTimeout, Duration requestTimeout) {
     return new ClientOptions(
-        nodes, key, signatureVersion, connectTimeout, requestTimeout, clock, maxClockCorrection);
+        nodes,
+        key,
+        signatureVersion,
+        connectTimeout,
+        requestTimeout,
+        clock,
+        maxClockCorrection,
+        retry);
   }
 
   public ClientOptions withClock(InstantSource clock) {
     return new ClientOptions(
-        nodes, key, signatureVersion, connectTimeout, requestTimeout, clock, maxClockCorrection);
+        nodes,
+        key,
+        signatureVersion,
+        connectTimeout,
+        requestTimeout,
+        clock,
+        maxClockCorrection,
+        retry);
   }
 
   public ClientOptions withMaxClockCorrection(Duration maxClockCorrection) {
     return new ClientOptions(
-        nodes, key, signatureVersion, connectTimeout, requestTimeout, clock, maxClockCorrection);
+        nodes,
+        key,
+        signatureVersion,
+        connectTimeout,
+        requestTimeout,
+        clock,
+        maxClockCorrection,
+        retry);
+  }
+
+  /**
+   * Repeats each request for up to this time while the nodes are unreachable or busy. A repeated
+   * message is not stored twice. By default, a request fails after one attempt at each node.
+   */
+  public ClientOptions withRetry(Duration retry) {
+    return new ClientOptions(
+        nodes,
+        key,
+        signatureVersion,
+        connectTimeout,
+        requestTimeout,
+        clock,
+        maxClockCorrection,
+        retry);
   }
 
   /** Each node's share of {@link #requestTimeout}. */

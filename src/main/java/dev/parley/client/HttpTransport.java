@@ -3,6 +3,7 @@ package dev.parley.client;
 import dev.parley.client.ApiException.FieldError;
 import dev.parley.protocol.Signed;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
@@ -17,8 +18,12 @@ import java.time.format.DateTimeParseException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Sends HTTP requests with signature headers, and returns the JSON of the responses. */
 final class HttpTransport {
@@ -41,6 +46,9 @@ final class HttpTransport {
 
     <T> Future<T> compute(Callable<T> work);
 
+    /** Completes after a delay. */
+    Future<Void> pause(long ms);
+
     Future<Void> close();
   }
 
@@ -53,6 +61,8 @@ final class HttpTransport {
 
   private final Http http;
   private final ClientOptions options;
+  private final Set<Runnable> closeTasks = ConcurrentHashMap.newKeySet();
+  private volatile boolean closed;
 
   HttpTransport(Http http, ClientOptions options) {
     this.http = http;
@@ -67,13 +77,19 @@ final class HttpTransport {
    */
   Future<JsonObject> send(
       URI node, String method, String pathAndQuery, Signed signed, byte[] body) {
-    return http.send(node, method, pathAndQuery, headers(signed, body), body)
-        .recover(failure -> unreachable(node, failure))
-        .map(this::interpret);
+    return ifOpen(
+        () ->
+            http.send(node, method, pathAndQuery, headers(signed, body), body)
+                .recover(failure -> unreachable(node, failure))
+                .map(answer -> interpret(node, answer)));
   }
 
   /** Opens a stream of events; the response is paused. */
   Future<HttpClientResponse> open(URI node, String pathAndQuery, Signed signed) {
+    return ifOpen(() -> openStream(node, pathAndQuery, signed));
+  }
+
+  private Future<HttpClientResponse> openStream(URI node, String pathAndQuery, Signed signed) {
     Map<String, String> headers = headers(signed, null);
     headers.put("Accept", EVENTS);
     return http.open(node, pathAndQuery, headers)
@@ -84,7 +100,7 @@ final class HttpTransport {
                     : VertxHttp.collect(response)
                         .timeout(options.nodeTimeout().toMillis(), TimeUnit.MILLISECONDS)
                         .eventually(() -> response.request().reset())
-                        .map(this::notStream))
+                        .map(answer -> notStream(node, answer)))
         .recover(failure -> unreachable(node, failure));
   }
 
@@ -93,8 +109,8 @@ final class HttpTransport {
     return response.statusCode() == 200 && type != null && type.startsWith(EVENTS);
   }
 
-  private HttpClientResponse notStream(Answer answer) {
-    interpret(answer);
+  private HttpClientResponse notStream(URI node, Answer answer) {
+    interpret(node, answer);
     throw new UntrustedAnswerException("it is not a stream of events");
   }
 
@@ -105,10 +121,46 @@ final class HttpTransport {
   }
 
   <T> Future<T> compute(Callable<T> work) {
-    return http.compute(work);
+    try {
+      return http.compute(work);
+    } catch (RejectedExecutionException e) {
+      return Future.failedFuture(new ClosedException(e));
+    }
+  }
+
+  /** Vert.x throws if it was closed; callers expect a failed future. */
+  private <T> Future<T> ifOpen(Supplier<Future<T>> request) {
+    try {
+      return closed ? Future.failedFuture(new ClosedException(null)) : request.get();
+    } catch (IllegalStateException | RejectedExecutionException e) {
+      return Future.failedFuture(new ClosedException(e));
+    }
+  }
+
+  /** Completes after a delay, or when the client is closed. */
+  Future<Void> pause(long ms) {
+    Promise<Void> paused = Promise.promise();
+    whenClosed(paused::tryComplete, paused.future());
+    ifOpen(() -> http.pause(ms)).onComplete(paused::tryComplete, paused::tryFail);
+    return paused.future();
+  }
+
+  /** Runs a task when the client is closed, in any thread, unless {@code until} completes first. */
+  void whenClosed(Runnable task, Future<?> until) {
+    closeTasks.add(task);
+    until.onComplete(done -> closeTasks.remove(task));
+    if (closed && closeTasks.remove(task)) {
+      task.run();
+    }
   }
 
   Future<Void> close() {
+    closed = true;
+    for (Runnable task : closeTasks) {
+      if (closeTasks.remove(task)) {
+        task.run();
+      }
+    }
     return http.close();
   }
 
@@ -127,14 +179,14 @@ final class HttpTransport {
     return headers;
   }
 
-  private JsonObject interpret(Answer answer) {
+  private JsonObject interpret(URI node, Answer answer) {
     boolean success = answer.status() / 100 == 2;
     JsonObject json;
     try {
       json = (JsonObject) JSON.fromString(new String(answer.body(), StandardCharsets.UTF_8));
     } catch (DecodeException | ClassCastException e) {
       if (success) {
-        throw new UntrustedAnswerException("it is not JSON");
+        throw new UntrustedAnswerException("it is not JSON; " + notNode(node));
       }
       json = new JsonObject();
     }
@@ -142,10 +194,10 @@ final class HttpTransport {
     if (success || json.containsKey("results")) {
       return json;
     }
-    throw error(answer, json);
+    throw error(node, answer, json);
   }
 
-  private ApiException error(Answer answer, JsonObject problem) {
+  private ApiException error(URI node, Answer answer, JsonObject problem) {
     try {
       List<FieldError> errors =
           problem.containsKey("errors")
@@ -155,11 +207,28 @@ final class HttpTransport {
               : List.of();
       String code = problem.getString("code", "");
       String detail = problem.getString("detail", problem.getString("title", ""));
+      if (code.isEmpty()) {
+        return foreignError(node, answer.status(), detail);
+      }
       Duration skew = code.equals("stale_timestamp") ? skew(answer.date()) : null;
       return new ApiException(answer.status(), code, detail, errors, skew);
     } catch (ClassCastException e) {
-      return new ApiException(answer.status(), "", "", List.of(), null);
+      return foreignError(node, answer.status(), "");
     }
+  }
+
+  /** An error without a code, which a node never sends. */
+  private static ApiException foreignError(URI node, int status, String detail) {
+    String hint =
+        status == 404 || status == 405
+            ? notNode(node)
+            : "this answer of " + node + " does not look like a node's; a proxy may have sent it";
+    return new ApiException(
+        status, "", detail.isEmpty() ? hint : detail + "; " + hint, List.of(), null);
+  }
+
+  private static String notNode(URI node) {
+    return node + " does not look like a Parley node; the URL may lack a prefix such as /chat";
   }
 
   private Duration skew(String date) {

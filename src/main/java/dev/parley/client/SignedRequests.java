@@ -12,6 +12,7 @@ import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -58,12 +59,16 @@ final class SignedRequests {
     return options.nodes().size();
   }
 
+  List<URI> urls() {
+    return options.nodes();
+  }
+
   Future<NodeInfo> node() {
-    return atAnyNode(this::describe);
+    return read(this::describe);
   }
 
   Future<JsonObject> status() {
-    return atAnyNode(this::status);
+    return read(this::status);
   }
 
   private Future<JsonObject> status(URI node) {
@@ -81,7 +86,17 @@ final class SignedRequests {
 
   /** Sends a GET. All parsers run on a worker thread. */
   <T> Future<T> get(String path, Function<JsonObject, T> parser) {
-    return send(new Attempts(), "GET", path, author -> get(author, path), parser);
+    return read(getting(path, parser));
+  }
+
+  /** Whether a node answers a cheap signed read right now. It is asked only once. */
+  Future<Boolean> isServed() {
+    return atAnyNode(getting("/identity/" + address(), json -> true))
+        .otherwise(failure -> failure instanceof ApiException && !Retries.isTemporary(failure));
+  }
+
+  private <T> Function<URI, Future<T>> getting(String path, Function<JsonObject, T> parser) {
+    return request(new Attempts(), "GET", path, author -> get(author, path), parser);
   }
 
   private Outgoing get(Author author, String path) {
@@ -93,7 +108,7 @@ final class SignedRequests {
     byte[] bytes = utf8(body);
     Function<Author, Outgoing> signing =
         author -> new Outgoing(author.request("POST", path, nowMs(), bytes), bytes);
-    return send(new Attempts(), "POST", path, signing, parser);
+    return read(request(new Attempts(), "POST", path, signing, parser));
   }
 
   /** Opens a stream of events at one of the nodes. */
@@ -140,19 +155,22 @@ final class SignedRequests {
     Function<Author, Outgoing> signing =
         author -> {
           R before = last.get();
-          boolean isNew = before == null || attempts.mayRenew();
+          boolean isNew = before == null || attempts.renew();
           R record =
               author.record(isNew ? tsAfter(replacedTs) : before.signed().originTs(), content);
           last.set(record);
           return new Outgoing(record.signed(), bytes);
         };
-    return send(attempts, method, path, signing, json -> parser.apply(json, last.get()))
+    Function<URI, Future<T>> request =
+        request(attempts, method, path, signing, json -> parser.apply(json, last.get()));
+    return retries()
+        .write(() -> atAnyNode(request), attempts::mayRenew)
         .recover(failure -> attempts.fail(() -> last.get().key(), failure));
   }
 
   /** Signs a record that {@link #post} will send, with a time that no other record has. */
   <R extends SignedRecord> Future<R> sign(Function<Signed, R> content) {
-    return atAnyNode(
+    return read(
         node ->
             describe(node).compose(info -> compute(() -> author(info).record(nextTs(), content))));
   }
@@ -171,28 +189,36 @@ final class SignedRequests {
           byte[] bytes = utf8(body.apply(author));
           return new Outgoing(author.request("POST", path, nowMs(), bytes), bytes);
         };
-    return send(attempts, "POST", path, signing, parser)
+    return retries()
+        .write(() -> atAnyNode(request(attempts, "POST", path, signing, parser)), () -> false)
         .recover(failure -> attempts.fail(() -> first, failure));
   }
 
-  private <T> Future<T> send(
+  private <T> Function<URI, Future<T>> request(
       Attempts attempts,
       String method,
       String path,
       Function<Author, Outgoing> signing,
       Function<JsonObject, T> parser) {
-    return atAnyNode(
-        node ->
-            signed(
-                node,
-                author ->
-                    compute(() -> signing.apply(author))
-                        .compose(
-                            request ->
-                                transport
-                                    .send(node, method, path, request.signed(), request.body())
-                                    .compose(json -> compute(() -> AnswerReader.read(json, parser)))
-                                    .onFailure(attempts::failed))));
+    return node ->
+        signed(
+            node,
+            author ->
+                compute(() -> signing.apply(author))
+                    .compose(
+                        request ->
+                            transport
+                                .send(node, method, path, request.signed(), request.body())
+                                .compose(json -> compute(() -> AnswerReader.read(json, parser)))
+                                .onFailure(failure -> attempts.failed(node, failure))));
+  }
+
+  private <T> Future<T> read(Function<URI, Future<T>> request) {
+    return retries().read(() -> atAnyNode(request));
+  }
+
+  private Retries retries() {
+    return new Retries(this, options.retry());
   }
 
   /** Tries the nodes in turn, beginning with the current one. */
@@ -249,6 +275,15 @@ final class SignedRequests {
   /** The query that asks for a page. */
   static String page(int limit, String after) {
     return "?limit=" + limit + (after == null ? "" : "&after=" + after);
+  }
+
+  /** Completes after a delay, or when the client is closed. */
+  Future<Void> pause(long ms) {
+    return ms == 0 ? Future.succeededFuture() : transport.pause(ms);
+  }
+
+  void whenClosed(Runnable task, Future<?> until) {
+    transport.whenClosed(task, until);
   }
 
   boolean isClosed() {

@@ -5,7 +5,8 @@ import dev.parley.protocol.Hash;
 
 /**
  * The response to a write was lost, so the record may or may not be stored. Repeating the write
- * could create a duplicate: {@link ParleyClient#isStored} tells whether the first one arrived.
+ * could create a duplicate: {@link ParleyClient#isStored} tells whether the first one arrived. With
+ * {@link ClientOptions#withRetry}, the client repeats writes safely by itself.
  */
 @Stable
 public final class UnconfirmedException extends RuntimeException {

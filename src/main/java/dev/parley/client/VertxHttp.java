@@ -114,6 +114,11 @@ final class VertxHttp implements HttpTransport.Http {
   }
 
   @Override
+  public Future<Void> pause(long ms) {
+    return vertx.timer(ms);
+  }
+
+  @Override
   public Future<Void> close() {
     return http.close().eventually(streams::close);
   }

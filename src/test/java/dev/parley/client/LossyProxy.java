@@ -10,6 +10,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import java.net.URI;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Passes requests on to a node. It can lose the answers to writes, which the node has done. */
 final class LossyProxy {
@@ -17,6 +18,8 @@ final class LossyProxy {
   private final URI node;
   private final HttpClient client;
   private final HttpServer server;
+  private final AtomicReference<Runnable> afterLostWrite = new AtomicReference<>();
+  private final AtomicReference<Runnable> afterLostAnswer = new AtomicReference<>();
   private volatile boolean losing;
 
   LossyProxy(Vertx vertx, URI node) {
@@ -33,7 +36,29 @@ final class LossyProxy {
     losing = true;
   }
 
+  /** Loses the next write before it reaches the node, and then runs a task. */
+  void loseNextWrite(Runnable then) {
+    afterLostWrite.set(then);
+  }
+
+  /** Loses the answer to the next write, and then runs a task. */
+  void loseNextAnswer(Runnable then) {
+    afterLostAnswer.set(then);
+  }
+
+  private static boolean loses(HttpServerRequest request, AtomicReference<Runnable> next) {
+    Runnable then = request.method() == HttpMethod.GET ? null : next.getAndSet(null);
+    if (then != null) {
+      then.run();
+      request.connection().close();
+    }
+    return then != null;
+  }
+
   private void pass(HttpServerRequest request) {
+    if (loses(request, afterLostWrite)) {
+      return;
+    }
     request
         .body()
         .compose(
@@ -49,6 +74,9 @@ final class LossyProxy {
   }
 
   private void answer(HttpServerRequest request, HttpClientResponse answer, Buffer body) {
+    if (loses(request, afterLostAnswer)) {
+      return;
+    }
     if (losing && request.method() != HttpMethod.GET) {
       request.connection().close();
       return;

@@ -205,7 +205,14 @@ class UntrustedNodeTest {
     status = 502;
     ApiException failure = (ApiException) failure(client.conversations(1, null));
     assertThat(failure.status()).isEqualTo(502);
-    assertThat(failure).hasMessage("HTTP 502");
+    assertThat(failure).hasMessageStartingWith("HTTP 502: this answer of http://127.0.0.1:");
+  }
+
+  @Test
+  void a_url_without_a_node_is_named() {
+    status = 404;
+    assertThat(failure(client.conversations(1, null)))
+        .hasMessageMatching("HTTP 404: http://127.0.0.1:\\d+ does not look like a Parley node.*");
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.parley.rxjava3.ChatClient;
 import io.reactivex.rxjava3.core.Completable;
 import io.vertx.rxjava3.core.Vertx;
 import java.net.URI;
+import java.time.Duration;
 
 /** A bot that answers encrypted messages. It stores nothing, so it is a new user at each start. */
 public final class EchoBot {
@@ -20,7 +21,9 @@ public final class EchoBot {
 
   /** Answers messages, one after the other, until it is disposed. */
   public static Completable run(Vertx vertx, URI node) {
-    ClientOptions options = ClientOptions.of(node, SigningKey.random());
+    // An answer waits while the node restarts.
+    ClientOptions options =
+        ClientOptions.of(node, SigningKey.random()).withRetry(Duration.ofHours(1));
     ChatClient chat = ChatClient.create(vertx, options, ChatStorage.inMemory());
     Completable answers =
         chat.incoming()

@@ -1,0 +1,93 @@
+package dev.parley.client;
+
+import dev.parley.base.Internal;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
+
+/** Repeats one request with backoff; see {@link ClientOptions#withRetry}. */
+@Internal
+public final class Retries {
+
+  /**
+   * How often a read may fail while the node answers other requests. Another user may have made it
+   * too expensive, for example with a huge group, and must not be able to hold up a client forever.
+   */
+  public static final int MAX_FAILURES = 5;
+
+  private final SignedRequests requests;
+  private final Duration limit;
+  private final Backoff backoff = new Backoff();
+  private final long startNanos = System.nanoTime();
+  private boolean repeated;
+  private int failures;
+
+  Retries(SignedRequests requests, Duration limit) {
+    this.requests = requests;
+    this.limit = limit;
+  }
+
+  /** Whether the same request may succeed later, because the node is away or busy. */
+  public static boolean isTemporary(Throwable failure) {
+    if (failure instanceof ApiException refusal) {
+      int status = refusal.status();
+      // An application answers 404 while the node that it embeds is not mounted.
+      boolean isAbsent = status == 404 && refusal.code().isEmpty();
+      return status >= 500 || status == 408 || status == 429 || isAbsent;
+    }
+    return failure instanceof UnconfirmedException
+        ? isTemporary(failure.getCause())
+        : failure instanceof UnreachableException;
+  }
+
+  <T> Future<T> read(Supplier<Future<T>> request) {
+    return request
+        .get()
+        .recover(
+            failure ->
+                isTemporary(failure) && hasTime()
+                    ? isHopeless(failure)
+                        .compose(
+                            hopeless ->
+                                hopeless
+                                    ? Future.failedFuture(failure)
+                                    : pause(failure).compose(paused -> read(request)))
+                    : Future.failedFuture(failure));
+  }
+
+  private Future<Boolean> isHopeless(Throwable failure) {
+    return failure instanceof ApiException refusal && refusal.status() == 429
+        ? Future.succeededFuture(false)
+        : requests.isServed().map(served -> served && ++failures == MAX_FAILURES);
+  }
+
+  /**
+   * @param isExpired whether the record has become too old during the retries, and it is safe to
+   *     sign it again
+   */
+  <T> Future<T> write(Supplier<Future<T>> request, BooleanSupplier isExpired) {
+    return request
+        .get()
+        .recover(
+            failure ->
+                (isTemporary(failure) || repeated && isExpired.getAsBoolean()) && hasTime()
+                    ? pause(failure).compose(paused -> write(request, isExpired))
+                    : Future.failedFuture(failure));
+  }
+
+  private boolean hasTime() {
+    return Duration.ofNanos(System.nanoTime() - startNanos).compareTo(limit) < 0;
+  }
+
+  private Future<Void> pause(Throwable failure) {
+    if (!repeated) {
+      LoggerFactory.getLogger(ParleyClient.class)
+          .warn("A request failed, and is repeated: {}", failure.getMessage());
+    }
+    repeated = true;
+    backoff.failed();
+    return requests.pause(backoff.delayMs());
+  }
+}
