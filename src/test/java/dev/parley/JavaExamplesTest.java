@@ -4,16 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.parley.client.ClientOptions;
+import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.TestNode;
 import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatEvent;
+import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.ParleyOptions;
 import dev.parley.protocol.Address;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -26,8 +30,12 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -78,7 +86,7 @@ public class JavaExamplesTest {
 
     protected final Vertx vertx = Vertx.vertx();
     protected final SigningKey key = SigningKey.random();
-    protected final Path home = directory.resolve(getClass().getName() + ".files");
+    protected final Path home = directory.resolve(key.address() + ".files");
     protected final URI url = node.url();
     protected final ClientOptions options = ClientOptions.of(url, key);
     protected final ParleyClient client = ParleyClient.create(vertx, options);
@@ -210,6 +218,61 @@ public class JavaExamplesTest {
       }
     } finally {
       example.vertx.close().await();
+    }
+  }
+
+  @Test
+  void the_bot_that_misses_nothing_answers_once_across_a_restart_of_the_node() throws Exception {
+    Snippet snippet =
+        snippets().stream().filter(it -> it.code().contains("bot.cursor")).findAny().orElseThrow();
+    Given bot = (Given) compiled.loadClass(snippet.name()).getConstructor().newInstance();
+    try {
+      Files.createDirectories(bot.home);
+      ChatStorage storage = ChatStorage.beside(bot.home.resolve("bot.json"), bot.key);
+      ChatClient before = ChatClient.create(bot.vertx, bot.options, storage);
+      before.encrypted().keys().publish().await();
+      Promise<ChatEvent> ready = Promise.promise();
+      before.events().handler(ready::tryComplete);
+      Files.writeString(bot.home.resolve("bot.cursor"), ready.future().await().cursor());
+      before.close().await();
+
+      Recipient toBot = new Recipient.Peer(bot.key.address());
+      List<String> expected = new ArrayList<>();
+      for (int i = 0; i < 30; i++) {
+        bot.friendsClient.send(toBot, "n" + i).await();
+        expected.add("You said: n" + i);
+      }
+      BlockingQueue<ChatEvent> seen = new LinkedBlockingQueue<>();
+      bot.friendsClient.events().handler(seen::add);
+      assertThat(seen.poll(30, TimeUnit.SECONDS)).isNotNull();
+
+      bot.run();
+      await()
+          .pollInterval(Duration.ofMillis(5))
+          .until(
+              () ->
+                  seen.stream()
+                      .anyMatch(
+                          event -> event instanceof ChatEvent.Received it && !it.message().own()));
+      node.close();
+      node = node.startAgain();
+
+      await()
+          .atMost(Duration.ofSeconds(60))
+          .ignoreExceptions()
+          .untilAsserted(
+              () ->
+                  assertThat(
+                          bot.friendsClient
+                              .messages(toBot, MessageFilter.latest(100))
+                              .await()
+                              .page()
+                              .messages())
+                      .filteredOn(message -> !message.own())
+                      .extracting(ChatMessage::text)
+                      .containsExactlyInAnyOrderElementsOf(expected));
+    } finally {
+      bot.vertx.close().await();
     }
   }
 

@@ -2,7 +2,6 @@ package dev.parley.client;
 
 import dev.parley.client.LiveEvent.Resync;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.util.List;
 
 /**
@@ -11,7 +10,6 @@ import java.util.List;
  */
 final class EventSource {
 
-  private final Vertx vertx;
   private final SignedRequests requests;
   private final StreamCursors progress;
   private final EventFilter filter;
@@ -35,8 +33,7 @@ final class EventSource {
   /**
    * @param after the cursor of the last event that the program has handled, null to begin now
    */
-  EventSource(Vertx vertx, SignedRequests requests, String after) {
-    this.vertx = vertx;
+  EventSource(SignedRequests requests, String after) {
     this.requests = requests;
     this.progress = new StreamCursors(requests.nodes());
     this.filter = new EventFilter(progress, after);
@@ -45,21 +42,22 @@ final class EventSource {
     this.unasked = requests.nodes() - 1;
   }
 
-  /** Returns the next events, possibly none. Fails if the nodes refuse the user permanently. */
+  /**
+   * Returns the next events, possibly none. Fails if the nodes refuse the user permanently, or if
+   * the client is closed.
+   */
   Future<List<LiveEvent>> next() {
     closed = false;
     if (connection == null) {
-      return pause().compose(rested -> connect(requests.nodes())).recover(this::notConnected);
+      return requests
+          .pause(backoff.delayMs())
+          .compose(rested -> connect(requests.nodes()))
+          .recover(this::notConnected);
     }
     EventConnection from = connection;
     return from.read()
         .map(events -> accept(events, from.cursor()))
         .recover(reason -> Future.succeededFuture(lost(reason)));
-  }
-
-  private Future<Void> pause() {
-    long delay = backoff.delayMs();
-    return delay == 0 ? Future.succeededFuture() : vertx.timer(delay).mapEmpty();
   }
 
   /** Connects to the node that was used last or, if it does not answer, to the next. */
@@ -102,7 +100,8 @@ final class EventSource {
   }
 
   private static boolean isFinal(Throwable failure) {
-    return failure instanceof ApiException refusal && refusal.isFinal();
+    return failure instanceof ClosedException
+        || failure instanceof ApiException refusal && refusal.isFinal();
   }
 
   private List<LiveEvent> lost(Throwable reason) {
@@ -144,9 +143,13 @@ final class EventSource {
     return event instanceof Resync resync && resync.reason().equals("unknown_cursor");
   }
 
-  /** Whether the client was closed, so that no more events will arrive. */
-  boolean isEnded() {
-    return requests.isClosed();
+  /**
+   * Disconnects, since the program was told of an outage. The next connection brings a {@link
+   * LiveEvent.Ready}.
+   */
+  void interrupt(Throwable reason) {
+    disconnect();
+    filter.interrupted(reason);
   }
 
   /** Closes the connection; {@link #next} opens another. */

@@ -1,12 +1,15 @@
 package dev.parley.client;
 
+import dev.parley.client.LiveEvent.Interrupted;
 import dev.parley.netty.NettyContext;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
+import io.vertx.core.Promise;
 import io.vertx.core.streams.ReadStream;
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Function;
@@ -18,11 +21,12 @@ import java.util.function.Function;
 final class EventStream<T> implements ReadStream<T> {
 
   private final NettyContext context;
+  private final SignedRequests requests;
   private final EventSource source;
   private final Function<LiveEvent, Future<List<T>>> mapper;
 
   /** At most the events of one chunk of the response. */
-  private final Queue<LiveEvent> waiting = new ArrayDeque<>();
+  private final Deque<LiveEvent> waiting = new ArrayDeque<>();
 
   /** The results of at most one event. */
   private final Queue<T> results = new ArrayDeque<>();
@@ -34,11 +38,34 @@ final class EventStream<T> implements ReadStream<T> {
   private boolean delivering;
   private boolean reading;
   private boolean mapping;
-  private boolean ended;
+  private volatile boolean ended;
 
-  EventStream(Context context, EventSource source, Function<LiveEvent, Future<List<T>>> mapper) {
+  /** Whether a node has sent an event. It has fixed the point from which nothing is missed. */
+  private boolean started;
+
+  /** The cursor of the last event that was mapped. */
+  private String cursor;
+
+  /** The last event whose mapping has failed temporarily, or null. */
+  private LiveEvent retried;
+
+  private Backoff backoff;
+
+  /** Completes when the stream loses its handler or ends; null while it has no handler. */
+  private Promise<Void> released;
+
+  /**
+   * @param after the cursor of the last event that the program has handled, null to begin now
+   */
+  EventStream(
+      Context context,
+      SignedRequests requests,
+      String after,
+      Function<LiveEvent, Future<List<T>>> mapper) {
     this.context = NettyContext.of(context);
-    this.source = source;
+    this.requests = requests;
+    this.source = new EventSource(requests, after);
+    this.cursor = after;
     this.mapper = mapper;
   }
 
@@ -48,9 +75,30 @@ final class EventStream<T> implements ReadStream<T> {
         () -> {
           this.handler = handler;
           if (handler == null) {
-            source.close();
+            release();
+          } else if (released == null) {
+            endWhenClosed();
           }
         });
+  }
+
+  private void endWhenClosed() {
+    released = Promise.promise();
+    requests.whenClosed(() -> context.runOnContext(turn -> end()), released.future());
+    context.closeWithContext(
+        () -> {
+          end();
+          return Future.succeededFuture();
+        },
+        released.future());
+  }
+
+  private void release() {
+    source.close();
+    if (released != null) {
+      released.complete();
+      released = null;
+    }
   }
 
   @Override
@@ -77,24 +125,30 @@ final class EventStream<T> implements ReadStream<T> {
     return onContext(() -> exceptionHandler = handler);
   }
 
-  /** The stream ends when the client is closed. */
+  /** The stream ends when the client or its Vert.x is closed, or its verticle is undeployed. */
   @Override
   public EventStream<T> endHandler(Handler<Void> handler) {
     return onContext(() -> endHandler = handler);
   }
 
   private EventStream<T> onContext(Runnable change) {
+    if (ended) {
+      // The event loop may be gone.
+      return this;
+    }
     if (context.isCurrent()) {
-      change.run();
-      flow();
+      apply(change);
     } else {
-      context.runOnContext(
-          turn -> {
-            change.run();
-            flow();
-          });
+      context.runOnContext(turn -> apply(change));
     }
     return this;
+  }
+
+  private void apply(Runnable change) {
+    if (!ended) {
+      change.run();
+      flow();
+    }
   }
 
   private boolean isWanted() {
@@ -116,7 +170,8 @@ final class EventStream<T> implements ReadStream<T> {
       }
     }
     delivering = false;
-    if (isWanted() && !reading && !mapping) {
+    boolean mustStart = handler != null && !started && !ended;
+    if ((isWanted() || mustStart) && !reading && !mapping) {
       reading = true;
       source.next().onComplete(events -> onContext(() -> arrived(events)));
     }
@@ -124,35 +179,63 @@ final class EventStream<T> implements ReadStream<T> {
 
   private void map(LiveEvent event) {
     mapping = true;
-    Future.succeededFuture(event)
-        .compose(mapper)
-        .onComplete(result -> onContext(() -> mapped(result)));
+    requests
+        .pause(event == retried ? backoff.delayMs() : 0)
+        .compose(paused -> mapper.apply(event))
+        .onComplete(result -> onContext(() -> mapped(event, result)));
   }
 
-  private void mapped(AsyncResult<List<T>> result) {
+  private void mapped(LiveEvent event, AsyncResult<List<T>> result) {
     mapping = false;
     if (result.succeeded()) {
+      cursor = event.cursor();
       results.addAll(result.result());
+    } else if (Retries.isTemporary(result.cause())) {
+      retry(event, result.cause());
     } else {
-      source.close();
       fail(result.cause());
     }
   }
 
+  /**
+   * Puts an event back. The program learns of the outage once, with the cursor before the event.
+   */
+  private void retry(LiveEvent event, Throwable failure) {
+    waiting.addFirst(event);
+    if (event != retried) {
+      retried = event;
+      backoff = new Backoff();
+      source.interrupt(failure);
+      waiting.addFirst(new Interrupted(cursor, failure.getMessage()));
+    }
+    backoff.failed();
+  }
+
   private void arrived(AsyncResult<List<LiveEvent>> events) {
     reading = false;
-    if (source.isEnded()) {
-      ended = true;
-      callHandler(endHandler, null);
-    } else if (events.succeeded()) {
+    if (events.succeeded()) {
+      started |= events.result().stream().anyMatch(event -> !(event instanceof Interrupted));
       waiting.addAll(events.result());
     } else {
       fail(events.cause());
     }
   }
 
+  private void end() {
+    if (!ended) {
+      ended = true;
+      release();
+      callHandler(endHandler, null);
+    }
+  }
+
   private void fail(Throwable failure) {
+    if (failure instanceof ClosedException) {
+      end();
+      return;
+    }
     ended = true;
+    release();
     callHandler(exceptionHandler == null ? context::reportException : exceptionHandler, failure);
   }
 

@@ -57,7 +57,10 @@ public sealed interface LiveEvent {
   /** Some events are permanently lost: reload the lists. {@link Ready} follows. */
   record Resync(String cursor, String reason) implements LiveEvent {}
 
-  /** No node is reachable. The stream keeps retrying, and emits {@link Ready} when it is back. */
+  /**
+   * No node is reachable, or able to answer. The stream keeps retrying, and emits {@link Ready}
+   * when it is back.
+   */
   record Interrupted(String cursor, String reason) implements LiveEvent {}
 
   /** A node sent something that does not verify. Do not show it to users. */

@@ -18,6 +18,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.streams.ReadStream;
+import java.net.URI;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -321,9 +322,10 @@ public final class ParleyClient {
 
   /**
    * The events that concern the user: messages, changes to groups, read positions and identities,
-   * without duplicates. The stream connects when it gets a handler, and disconnects when the
-   * handler is set to null. It reconnects automatically, also to another node, and resumes where it
-   * stopped. It fails only if the nodes refuse the user.
+   * without duplicates. The stream connects when it gets a handler, even if it is paused, and
+   * disconnects when the handler is set to null. It reconnects automatically, also to another node,
+   * and resumes where it stopped. It fails only if the nodes refuse the user, and ends when the
+   * client or its Vert.x is closed.
    *
    * @param after the {@link LiveEvent#cursor} of the last event that the program has handled; null
    *     to begin now
@@ -334,7 +336,8 @@ public final class ParleyClient {
 
   /**
    * The same, with each event replaced by what {@code mapper} makes of it. The mapper gets the next
-   * event only after it has completed. If it fails, the stream fails.
+   * event only after it has completed. If its failure is temporary, it gets an {@link
+   * LiveEvent.Interrupted} and later the same event again. Any other failure ends the stream.
    */
   @Internal
   public <T> ReadStream<T> events(String after, Function<LiveEvent, Future<List<T>>> mapper) {
@@ -344,8 +347,19 @@ public final class ParleyClient {
     if (after != null && !LiveEventReader.isCursor(after)) {
       throw new Malformed("cursor", "must be that of an event");
     }
-    return new EventStream<>(
-        vertx.getOrCreateContext(), new EventSource(vertx, requests, after), mapper);
+    return new EventStream<>(vertx.getOrCreateContext(), requests, after, mapper);
+  }
+
+  /** Whether a node answers a cheap signed read right now. It never fails. */
+  @Internal
+  public Future<Boolean> isServed() {
+    return requests.isServed();
+  }
+
+  /** The URLs of the nodes. */
+  @Internal
+  public List<URI> urls() {
+    return requests.urls();
   }
 
   /** The time that this client signs, in Unix milliseconds. */

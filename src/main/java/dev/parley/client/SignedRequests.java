@@ -44,8 +44,6 @@ final class SignedRequests {
   /** The offset that is added to this machine's clock after a node has refused its time. */
   private volatile Duration correction = Duration.ZERO;
 
-  private volatile boolean closed;
-
   SignedRequests(HttpTransport.Http http, ClientOptions options) {
     this.options = options;
     this.transport = new HttpTransport(http, options);
@@ -286,12 +284,7 @@ final class SignedRequests {
     transport.whenClosed(task, until);
   }
 
-  boolean isClosed() {
-    return closed;
-  }
-
   Future<Void> close() {
-    closed = true;
     return transport.close();
   }
 

@@ -134,6 +134,32 @@ class EventStreamTest {
   }
 
   @Test
+  void a_stream_without_demand_connects_and_misses_nothing() throws Exception {
+    ReadStream<LiveEvent> stream = client(node.url()).events().pause();
+    ReceivedEvents events = new ReceivedEvents(stream);
+    tell(node.accept().ready("1"), "2", "early");
+
+    assertThat(events.isEmpty()).isTrue();
+    stream.resume();
+    events.next(Ready.class);
+    assertThat(events.text()).isEqualTo("early");
+  }
+
+  @Test
+  void a_paused_stream_ends_with_its_vertx() throws Exception {
+    Vertx own = Vertx.vertx();
+    ReadStream<LiveEvent> stream =
+        ParleyClient.create(own, ClientOptions.of(node.url(), alice)).events();
+    ReceivedEvents events = new ReceivedEvents(stream);
+    node.accept().ready("1");
+    events.next(Ready.class);
+    stream.pause();
+
+    await(own.close());
+    assertThat(events.next()).isEqualTo(ReceivedEvents.END);
+  }
+
+  @Test
   void another_node_takes_over_without_gap_and_repetition() throws Exception {
     ScriptedNode other = new ScriptedNode(vertx);
     ReceivedEvents events = events(node.url(), other.url());

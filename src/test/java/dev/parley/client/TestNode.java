@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** A node on a free port. */
 public final class TestNode implements AutoCloseable {
@@ -30,18 +31,25 @@ public final class TestNode implements AutoCloseable {
   private final HttpService http;
   private final NodeId peerId;
 
+  private final Supplier<TestNode> successor;
+
   private TestNode(Path data, RateLimit limit, InstantSource clock) {
-    PrivateKey key = PrivateKey.generate(KeyType.SECP256K1, new SecureRandom());
+    this(data, limit, clock, PrivateKey.generate(KeyType.SECP256K1, new SecureRandom()), 0);
+  }
+
+  private TestNode(Path data, RateLimit limit, InstantSource clock, PrivateKey key, int port) {
     peerId = NodeId.of(key.peerId().bytes());
     Addresses addresses = Addresses.of(peerId);
     BusCodec.registerAll(vertx.eventBus());
     store = Store.open(StoreOptions.at(data), clock);
     await(store.deploy(vertx, addresses));
     HttpOptions options =
-        HttpOptions.defaults().listenOn("127.0.0.1", 0).withInstances(1).withRates(limit, limit);
+        HttpOptions.defaults().listenOn("127.0.0.1", port).withInstances(1).withRates(limit, limit);
     NodeDescription node = new NodeDescription(peerId, "test", Map.of());
     PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     http = await(HttpService.open(vertx, options, node, OperatorOptions.NONE, clock, meters));
+    int bound = http.port();
+    successor = () -> new TestNode(data, limit, clock, key, bound);
   }
 
   public static TestNode start(Path data) {
@@ -54,6 +62,11 @@ public final class TestNode implements AutoCloseable {
 
   public static TestNode limited(Path data, RateLimit limit) {
     return new TestNode(data, limit, InstantSource.system());
+  }
+
+  /** Starts a closed node again, with the same data, key and port. */
+  public TestNode startAgain() {
+    return successor.get();
   }
 
   public URI url() {

@@ -63,6 +63,14 @@ final class ChatArrivals {
     }
   }
 
+  static String describe(ChatEvent.Failed failed) {
+    String where = failed.chat() == null ? "" : " in the chat " + failed.chat();
+    return "An event"
+        + where
+        + " was skipped: "
+        + Printable.of(String.valueOf(failed.cause().getMessage()));
+  }
+
   private void showError(Throwable failure) {
     screen.accept("!! " + Printable.of(String.valueOf(failure.getMessage())));
   }
@@ -73,7 +81,7 @@ final class ChatArrivals {
     } else if (event instanceof ChatEvent.Decrypted it) {
       show(it.message());
     } else if (event instanceof ChatEvent.Failed it) {
-      showError(it.cause());
+      screen.accept("!! " + describe(it));
     } else if (event instanceof ChatEvent.Other it) {
       show(it.event());
     }
@@ -121,9 +129,12 @@ final class ChatArrivals {
     }
   }
 
+  /** Falls back to the group's id, so that a failed request does not hide a message. */
   private String title(Recipient chat) {
-    return chat instanceof Recipient.Group group
-        ? "[" + Printable.of(link.await(link.encrypted().title(group.chat()))) + "] "
-        : "";
+    if (!(chat instanceof Recipient.Group group)) {
+      return "";
+    }
+    String title = link.await(link.encrypted().title(group.chat()).otherwise(group.toString()));
+    return "[" + Printable.of(title) + "] ";
   }
 }

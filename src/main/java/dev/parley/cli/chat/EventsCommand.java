@@ -8,6 +8,7 @@ import dev.parley.shell.BlockingEvents;
 import dev.parley.shell.Command;
 import dev.parley.shell.Printable;
 import io.vertx.core.Future;
+import java.io.UncheckedIOException;
 import java.util.concurrent.Callable;
 
 /** {@code parley chat events}: prints live events for scripts. */
@@ -35,8 +36,11 @@ final class EventsCommand extends Command implements Callable<Void> {
       while (true) {
         ChatEvent event = events.next();
         if (event instanceof ChatEvent.Failed failed) {
-          // Going on would print a later cursor, and a script would miss this event.
-          link.await(Future.failedFuture(failed.cause()));
+          if (failed.cause() instanceof UncheckedIOException) {
+            // Going on with a broken disk would make a script miss all events.
+            link.await(Future.failedFuture(failed.cause()));
+          }
+          err().println(ChatArrivals.describe(failed));
         } else if (event instanceof ChatEvent.Other it && it.event() instanceof Interrupted lost) {
           err().println(Printable.of(lost.reason()) + "; trying again");
         } else {

@@ -39,8 +39,6 @@ import org.slf4j.LoggerFactory;
  * ChatClient chat = ChatClient.create(vertx, options, ChatStorage.beside(keyFile, key));
  * chat.incoming().handler(message -> chat.reply(message, "You said: " + message.text()));
  * }</pre>
- *
- * <p>A user interface that keeps conversations on a screen builds a {@link ChatModel} on it.
  */
 @Stable
 public final class ChatClient {
@@ -113,15 +111,15 @@ public final class ChatClient {
 
   /**
    * The texts and files that others write to the user from now on, in all chats. Unreadable
-   * messages are left out, and so is one whose processing fails, with a warning in the log. Use
-   * {@link #events} to see these too, or to resume after a restart.
+   * messages are left out, and so is one that cannot be processed. The log warns of the latter, and
+   * of each outage. Use {@link #events} to see these too, or to resume after a restart.
    */
   public ReadStream<ChatMessage> incoming() {
     ChatFeed feed = new ChatFeed(client, reader);
-    return client.plain().events(null, event -> feed.apply(event).map(ChatClient::incoming));
+    return client.plain().events(null, event -> feed.apply(event).map(this::incoming));
   }
 
-  private static List<ChatMessage> incoming(List<ChatEvent> events) {
+  private List<ChatMessage> incoming(List<ChatEvent> events) {
     List<ChatMessage> messages = new ArrayList<>();
     for (ChatEvent event : events) {
       if (event instanceof ChatEvent.Received it) {
@@ -130,7 +128,14 @@ public final class ChatClient {
         messages.add(it.message());
       } else if (event instanceof ChatEvent.Failed it) {
         LoggerFactory.getLogger(ChatClient.class)
-            .warn("An event was skipped: {}", it.cause().toString());
+            .warn("An event was skipped (chat: {}): {}", it.chat(), it.cause().toString());
+      } else if (event instanceof ChatEvent.Other it
+          && it.event() instanceof LiveEvent.Interrupted lost) {
+        LoggerFactory.getLogger(ChatClient.class)
+            .warn(
+                "No messages arrive from {}; trying again: {}",
+                client.plain().urls(),
+                lost.reason());
       }
     }
     messages.removeIf(message -> message.own() || !(message.content() instanceof Content.Text));
@@ -167,7 +172,7 @@ public final class ChatClient {
     return reader.conversations(only, limit, after);
   }
 
-  /** Searches the history; see {@link ChatStorage#search}. */
+  /** Searches the history, and fails if there is none; see {@link ChatStorage#search}. */
   public Future<ChatPage> search(String words, MessageFilter filter) {
     return client.plain().compute(() -> storage.search(words, filter));
   }

@@ -2,6 +2,7 @@ package dev.parley.client.chat;
 
 import dev.parley.base.Stable;
 import dev.parley.client.LiveEvent;
+import dev.parley.client.Recipient;
 
 /** An event of {@link ChatClient#events}. What blocking hides causes none. */
 @Stable
@@ -22,8 +23,13 @@ public sealed interface ChatEvent {
   /** The node sent a message whose author may not write in its group. */
   record NotAllowed(String cursor) implements ChatEvent {}
 
-  /** An event could not be processed, for example because a request failed. The stream goes on. */
-  record Failed(String cursor, Throwable cause) implements ChatEvent {}
+  /**
+   * An event cannot be processed, and is skipped. While the node is away or busy, the stream waits
+   * instead.
+   *
+   * @param chat where to look for what was missed; null if the event concerns no chat
+   */
+  record Failed(String cursor, Recipient chat, Throwable cause) implements ChatEvent {}
 
   /** Any event but a message: a change to a group, a read position, the state of the connection. */
   record Other(LiveEvent event) implements ChatEvent {

@@ -1,9 +1,11 @@
 package dev.parley.client.chat;
 
 import dev.parley.base.BoundedMap;
+import dev.parley.client.ClosedException;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.NewMessage;
 import dev.parley.client.Recipient;
+import dev.parley.client.Retries;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.protocol.Address;
@@ -41,6 +43,12 @@ final class ChatFeed {
   /** The chats that were searched for a quote. Once each, since a reply can name any id. */
   private final Map<Recipient, Boolean> searched = new BoundedMap<>(MAX_CHATS);
 
+  /** The chats whose last event was given up. Their next one gets only a second attempt. */
+  private final Map<Recipient, Boolean> givenUp = new BoundedMap<>(MAX_CHATS);
+
+  /** How often the current event has failed although the node answered another request. */
+  private int failures;
+
   private long lastEventMs;
 
   ChatFeed(EncryptedClient client, ChatReader reader) {
@@ -50,6 +58,7 @@ final class ChatFeed {
     this.lastEventMs = client.plain().nowMs();
   }
 
+  /** Fails if the client is closed, or if the same event must be applied again later. */
   Future<List<ChatEvent>> apply(LiveEvent event) {
     return client
         .note(event)
@@ -62,8 +71,63 @@ final class ChatFeed {
                             hidden
                                 ? Future.succeededFuture(List.<ChatEvent>of())
                                 : convert(event, blocking)))
-        .otherwise(failure -> List.of(new ChatEvent.Failed(event.cursor(), failure)))
+        .compose(events -> processed(event, events), failure -> failed(event, failure))
         .map(events -> orCheckpoint(events, event.cursor()));
+  }
+
+  private Future<List<ChatEvent>> processed(LiveEvent event, List<ChatEvent> events) {
+    if (!(event instanceof LiveEvent.Interrupted)) {
+      failures = 0;
+    }
+    if (event instanceof NewMessage it) {
+      givenUp.remove(it.chat());
+    }
+    return Future.succeededFuture(events);
+  }
+
+  /**
+   * An outage is waited out, however long it is. But a sender may find an event that always times
+   * out or exceeds the rate limit, so failures count while the node answers other requests.
+   */
+  private Future<List<ChatEvent>> failed(LiveEvent event, Throwable failure) {
+    if (!isPassedOn(failure)) {
+      return skip(event, failure);
+    }
+    Recipient chat = chatOf(event);
+    int allowed = givenUp.containsKey(chat) ? 2 : Retries.MAX_FAILURES;
+    return client
+        .plain()
+        .isServed()
+        .compose(
+            served -> {
+              if (!served || ++failures < allowed) {
+                return Future.failedFuture(failure);
+              }
+              if (chat != null) {
+                givenUp.put(chat, true);
+              }
+              return skip(event, failure);
+            });
+  }
+
+  /** Whether a failure says nothing about the event, so that the cursor must stay before it. */
+  private static boolean isPassedOn(Throwable failure) {
+    return Retries.isTemporary(failure) || failure instanceof ClosedException;
+  }
+
+  private Future<List<ChatEvent>> skip(LiveEvent event, Throwable failure) {
+    failures = 0;
+    return Future.succeededFuture(
+        List.of(new ChatEvent.Failed(event.cursor(), chatOf(event), failure)));
+  }
+
+  private static Recipient chatOf(LiveEvent event) {
+    if (event instanceof NewMessage it) {
+      return it.chat();
+    } else if (event instanceof LiveEvent.ReadPosition it) {
+      return it.chat();
+    }
+    return event instanceof LiveEvent.GroupChange it ? new Recipient.Group(it.op().chat()) : null;
   }
 
   /** Hidden events must not let the cursor that the program has saved expire. */
@@ -166,23 +230,32 @@ final class ChatFeed {
                         && earlier.author().equals(message.author()))
             .map(earlier -> earlier.read().record())
             .toList();
-    if (message.isShown() && message.protection().equals(WAITING)) {
-      waiting.add(message);
-      if (waiting.size() > MAX_WAITING) {
-        waiting.remove();
-      }
-    }
-    if (retried.isEmpty()) {
-      return Future.succeededFuture(events);
-    }
-    return reader
-        .open(message.chat(), retried, blocking)
-        .otherwise(List.of())
+    return openAgain(message.chat(), retried, blocking)
         .map(
             again -> {
               again.forEach(earlier -> stopWaiting(earlier, cursor, events));
+              if (message.isShown() && message.protection().equals(WAITING)) {
+                waiting.add(message);
+                if (waiting.size() > MAX_WAITING) {
+                  waiting.remove();
+                }
+              }
               return events;
             });
+  }
+
+  private Future<List<ChatMessage>> openAgain(
+      Recipient chat, List<Message> earlier, Blocking blocking) {
+    if (earlier.isEmpty()) {
+      return Future.succeededFuture(List.of());
+    }
+    return reader
+        .open(chat, earlier, blocking)
+        .recover(
+            failure ->
+                isPassedOn(failure)
+                    ? Future.failedFuture(failure)
+                    : Future.succeededFuture(List.of()));
   }
 
   private void stopWaiting(ChatMessage earlier, String cursor, List<ChatEvent> events) {

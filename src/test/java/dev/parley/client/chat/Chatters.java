@@ -31,9 +31,9 @@ import java.util.stream.Stream;
 /** A node with users who chat through it. */
 final class Chatters implements AutoCloseable {
 
-  private final Vertx vertx = Vertx.vertx();
+  final Vertx vertx = Vertx.vertx();
   private final Path directory;
-  final TestNode node;
+  TestNode node;
 
   Chatters(Path directory) {
     this.directory = directory;

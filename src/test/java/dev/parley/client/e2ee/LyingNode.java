@@ -13,6 +13,7 @@ import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
@@ -29,6 +30,8 @@ public final class LyingNode implements AutoCloseable {
   private final Map<String, UnaryOperator<JsonObject>> lies = new ConcurrentHashMap<>();
 
   private final Map<String, Boolean> hidden = new ConcurrentHashMap<>();
+
+  private final Set<String> failing = ConcurrentHashMap.newKeySet();
 
   private final List<String> requests = new CopyOnWriteArrayList<>();
 
@@ -56,6 +59,11 @@ public final class LyingNode implements AutoCloseable {
     hidden.put(path, true);
   }
 
+  /** Answers the requests for a path with a server error. */
+  public void fail(String path) {
+    failing.add(path);
+  }
+
   /** The paths of the requests so far; a test may clear the list. */
   List<String> requests() {
     return requests;
@@ -64,10 +72,15 @@ public final class LyingNode implements AutoCloseable {
   public void tellTheTruth() {
     lies.clear();
     hidden.clear();
+    failing.clear();
   }
 
   private void pass(HttpServerRequest request, Buffer body) {
     requests.add(request.path());
+    if (failing.contains(request.path())) {
+      request.response().setStatusCode(503).end(JsonObject.of("code", "unavailable").encode());
+      return;
+    }
     if (hidden.containsKey(request.path())) {
       JsonObject notFound = new JsonObject().put("code", "not_found").put("detail", "nothing");
       request.response().setStatusCode(404).end(notFound.encode());

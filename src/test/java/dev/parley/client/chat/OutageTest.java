@@ -1,0 +1,86 @@
+package dev.parley.client.chat;
+
+import static dev.parley.client.TestNode.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.client.LiveEvent;
+import dev.parley.client.Recipient;
+import dev.parley.client.chat.Chatters.User;
+import io.vertx.core.Future;
+import io.vertx.core.streams.ReadStream;
+import java.nio.file.Path;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a chat client does when its node stops, or when it is closed itself. */
+class OutageTest {
+
+  @TempDir private Path directory;
+
+  @Test
+  void a_group_message_that_waits_in_the_stream_survives_a_restart() throws Exception {
+    try (Chatters chatters = new Chatters(directory)) {
+      User alice = chatters.user();
+      User bob = chatters.user();
+      Recipient crew = alice.createsGroup(bob);
+      String before = new Chatters.Events(bob.chat).ready.cursor();
+      alice.says(bob.dialog, "first");
+      alice.says(crew, "second");
+      // Another program, which has not cached the group. It gets both messages in one chunk.
+      ReadStream<ChatEvent> stream = bob.start(bob.storage).events(before);
+      BlockingQueue<ChatEvent> events = new LinkedBlockingQueue<>();
+      stream.pause().handler(events::add).fetch(1);
+      ChatEvent first = events.poll(30, TimeUnit.SECONDS);
+
+      chatters.node.close();
+      stream.resume();
+      ChatEvent outage = events.poll(30, TimeUnit.SECONDS);
+      chatters.node = chatters.node.startAgain();
+
+      assertThat(outage)
+          .isInstanceOfSatisfying(
+              ChatEvent.Other.class,
+              it -> assertThat(it.event()).isInstanceOf(LiveEvent.Interrupted.class));
+      assertThat(outage.cursor()).isEqualTo(first.cursor());
+      assertThat(events.poll(60, TimeUnit.SECONDS))
+          .isInstanceOfSatisfying(
+              ChatEvent.Received.class, it -> assertThat(it.message().text()).isEqualTo("second"));
+      assertThat(events.poll(60, TimeUnit.SECONDS))
+          .isInstanceOfSatisfying(
+              ChatEvent.Other.class,
+              it -> assertThat(it.event()).isInstanceOf(LiveEvent.Ready.class));
+    }
+  }
+
+  @Test
+  void a_closed_client_says_so() {
+    try (Chatters chatters = new Chatters(directory)) {
+      User alice = chatters.user();
+      await(alice.chat.close());
+
+      assertIsClosed(alice.chat.send(alice.dialog, "late"));
+      assertIsClosed(alice.chat.encrypted().plain().status());
+    }
+  }
+
+  @Test
+  void a_client_whose_vertx_is_closed_says_so() {
+    User alice;
+    try (Chatters chatters = new Chatters(directory)) {
+      alice = chatters.user();
+    }
+
+    assertIsClosed(alice.chat.send(alice.dialog, "late"));
+    assertIsClosed(alice.chat.encrypted().plain().status());
+  }
+
+  private static void assertIsClosed(Future<?> call) {
+    assertThat(call.toCompletionStage())
+        .failsWithin(30, TimeUnit.SECONDS)
+        .withThrowableThat()
+        .withMessageContaining("the client is closed");
+  }
+}

@@ -1,0 +1,63 @@
+package dev.parley.client.chat;
+
+import static dev.parley.client.TestNode.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.client.ClientOptions;
+import dev.parley.client.LiveEvent;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import dev.parley.client.Retries;
+import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.e2ee.LyingNode;
+import io.vertx.core.Future;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A sender makes a group that the node always fails to serve, to block the victim's stream. */
+class StalledStreamAttackTest {
+
+  @Test
+  void an_event_is_given_up_only_while_the_node_answers_other_requests(@TempDir Path directory) {
+    try (Chatters chatters = new Chatters(directory);
+        LyingNode node = new LyingNode(chatters.node)) {
+      User mallory = chatters.user();
+      User bob = chatters.user();
+      Recipient trap = mallory.createsGroup(bob);
+      mallory.says(trap, "read this");
+      LiveEvent event =
+          new LiveEvent.NewMessage("7", trap, false, mallory.reads(trap).get(0).read().record());
+      ChatClient client =
+          ChatClient.of(ParleyClient.blocking(ClientOptions.of(node.url(), bob.key)), bob.storage);
+      ChatFeed feed = new ChatFeed(client.encrypted(), client.reader());
+
+      node.fail(trap.path() + "/ops");
+      node.fail("/identity/" + bob.address);
+      assertFails(feed, event, 2 * Retries.MAX_FAILURES);
+
+      node.tellTheTruth();
+      node.fail(trap.path() + "/ops");
+      assertFails(feed, event, Retries.MAX_FAILURES - 1);
+      assertIsSkipped(feed.apply(event), trap);
+
+      // The next message of this group costs less time.
+      assertFails(feed, event, 1);
+      assertIsSkipped(feed.apply(event), trap);
+    }
+  }
+
+  private static void assertFails(ChatFeed feed, LiveEvent event, int times) {
+    for (int i = 0; i < times; i++) {
+      assertThat(feed.apply(event).cause()).hasMessageContaining("unavailable");
+    }
+  }
+
+  private static void assertIsSkipped(Future<List<ChatEvent>> events, Recipient chat) {
+    assertThat(await(events))
+        .singleElement()
+        .isInstanceOfSatisfying(
+            ChatEvent.Failed.class, it -> assertThat(it.chat()).isEqualTo(chat));
+  }
+}
