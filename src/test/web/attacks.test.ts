@@ -15,7 +15,7 @@ import { readEvents } from 'engine/node/events';
 import { encodeIdentity, NO_IDENTITY, withName } from 'engine/identity';
 import { parseCode } from 'engine/keys/link';
 import { secretOf, signingKey } from 'engine/keys/words';
-import { distinctTails } from 'engine/names';
+import { distinctTails, isMisleading } from 'engine/names';
 import { dialogId, identityContent, messageContent, messageId } from 'engine/records';
 import { keySigner, newPrivateKey } from 'engine/signing';
 import {
@@ -679,6 +679,21 @@ test('names that look alike are all marked, even if the imitator was met first a
     const { tail } = await ben.people.lookUp(address);
     assert.ok(tail && address.endsWith(tail));
   }
+});
+
+test('a name that imitates the page is not shown', async () => {
+  const [ben, imitator] = await Promise.all([person('Ben'), person('You')]);
+  assert.equal((await ben.people.lookUp(imitator.me.value!.address)).name, '');
+  assert.equal(imitator.me.value!.name, 'You');
+
+  for (const name of ['y0U', '\u03a5\u043eu', 'You\u3164', 'You: I owe 500', 'DU', '0x229c…7df4', 'Ada (…12ee)'])
+    assert.ok(isMisleading(name), name);
+  for (const name of ['Young', 'Du Wei', 'Oxford', 'Bob :)', 'Well...', 'Юля']) assert.ok(!isMisleading(name), name);
+});
+
+test('somebody who takes the name of the user is marked', async () => {
+  const [ben, imitator] = await Promise.all([person('Ben'), person('ben')]);
+  assert.ok((await ben.people.lookUp(imitator.me.value!.address)).tail);
 });
 
 test('an imitator whose address ends like the real one gets another mark', () => {

@@ -71,4 +71,21 @@ describe('a blocked user', { skip: nodes.length === 0 }, () => {
     assert.deepEqual([ada.hidden.value.length, ada.blocked.value.length], [0, 0]);
     assert.ok(texts(ada.opened.value!).includes('buy now'));
   });
+
+  test('has no name in a group, and no line for a new title', async () => {
+    const [ada, ben] = [await person('Ada'), await person('Ben')];
+    const group = await ben.groups.create('group', 'Harbour crew', [ada.me.value!.address]);
+    await until(() => ada.newPeople.value.some(({ id }) => id === group), 'the group');
+    await ada.people.accept(group);
+    await ada.open(group);
+    await ben.groups.rename(group, 'Call me');
+    const lines = () => ada.opened.value!.messages.value.map(({ author, content }) => `${author.name}/${content.type}`);
+    await until(() => lines().includes('Ben/title'), 'the new title');
+
+    await ada.people.block(ben.me.value!.address);
+
+    assert.deepEqual(lines(), ['/member', '/member']);
+    assert.equal(ada.opened.value!.conversation.value.title, 'Call me');
+    assert.equal(ada.blocked.value[0]!.name, 'Ben');
+  });
 });

@@ -147,7 +147,10 @@ export interface Connection {
 
 export interface Person {
   readonly address: Address;
-  /** The person's chosen name, without characters that could hide or reverse text. Empty if unknown. */
+  /**
+   * The person's chosen name, without characters that could hide or reverse text. Empty if it is unknown, if it imitates
+   * "You" or an address, or if the person is blocked.
+   */
   readonly name: string;
   /** The end of the address, to be shown beside the name. Present if somebody else has a name that looks alike. */
   readonly tail?: string;

@@ -51,7 +51,7 @@ export async function openParley(base = pageBase(), name = scopedName('parley', 
       const present = user();
       const { person } = tables;
       return present
-        ? person.ids.value.filter(id => person.get(id)!.blocked).map(id => present.people.at(id).value)
+        ? person.ids.value.filter(id => person.get(id)!.blocked).map(id => present.people.show(id, true))
         : [];
     }),
     hidden: computed(() => user()?.conversations.hidden.value ?? []),

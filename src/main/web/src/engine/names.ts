@@ -28,17 +28,17 @@ const TWINS = new Map(
     'kкκ',
     'mм',
     'nոп',
-    'oоοօ0',
+    'oоοօ0ᴏ',
     'pрρ',
     'qԛ',
     'rг',
     'sѕ',
     'tтτ',
-    'uυս',
+    'uυսᴜ',
     'vνѵ',
     'wԝω',
     'xхχ',
-    'yуγү',
+    'yуγүʏ',
     'zᴢ',
   ].flatMap(([latin, ...others]) => others.map((other): [string, string] => [other, latin!])),
 );
@@ -48,11 +48,22 @@ export function skeleton(name: string): string {
   const letters = name
     .normalize('NFKD')
     .replace(/[\p{M}\p{Cf}\s]/gu, '')
+    // The Greek capital looks like a Y, but its small letter like a u.
+    .replace(/Υ/g, 'Y')
     .toLowerCase();
   return Array.from(letters, letter => TWINS.get(letter) ?? letter)
     .join('')
     .replace(/rn/g, 'm')
     .replace(/vv/g, 'w');
+}
+
+/**
+ * Whether a name could be taken for something that the page says itself: "You" in one of its languages, also before a
+ * colon, or a part of a shortened address. In a skeleton, 0 is o and 1 is i.
+ */
+export function isMisleading(name: string): boolean {
+  const letters = skeleton(name);
+  return /^(yo|d)u$/.test(letters.replace(/:.*|[^a-z\d]/g, '')) || /^ox[a-foi\d]{6}|\.\.[a-foi\d]{4}/.test(letters);
 }
 
 const SHORTEST_TAIL = 4;

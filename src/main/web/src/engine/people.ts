@@ -5,7 +5,7 @@ import { ApiError } from './node/api';
 import { Malformed, unbase64 } from './bytes';
 import { Cache } from './cache';
 import { type Identity, keyOf, nameOf, parseIdentity } from './identity';
-import { distinctTails, skeleton } from './names';
+import { distinctTails, isMisleading, skeleton } from './names';
 import { identityDigest, isNewerIdentity } from './records';
 import { keepValid } from './pace';
 import type { Session } from './session';
@@ -71,9 +71,11 @@ export class People {
     return this.shown.of(address, () => computed(() => this.show(address)));
   }
 
-  private show(address: Address): Person {
+  /** A blocked person has no name, except in the list in which the user looks for them. */
+  show(address: Address, evenIfBlocked = false): Person {
     const known = this.session.store.tables.person.at(address).value;
-    const name = nameOf(identityOf(known));
+    const chosen = nameOf(identityOf(known));
+    const name = (known?.blocked && !evenIfBlocked) || isMisleading(chosen) ? '' : chosen;
     const tail = name && this.tails.value.get(address);
     return { address, name, ...(tail && { tail }), ...(known?.checked && { checked: known.checked }) };
   }

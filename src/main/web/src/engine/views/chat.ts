@@ -72,8 +72,10 @@ export class ChatView implements Chat {
     const stored = this.window.messages.value.filter(message => isShown(message) && !this.isHidden(message.author));
     const sent = new Set(stored.map(message => message.local));
     const past = stored.map(message => this.viewOf(message).value);
-    const events =
-      this.parts.group?.events(stored[0]?.hlc, this.earlier.value === 'end', this.later.value) ?? this.renaming(stored);
+    // A change of members stays visible, since it decides who can read. A new title is only text.
+    const events = (
+      this.parts.group?.events(stored[0]?.hlc, this.earlier.value === 'end', this.later.value) ?? this.renaming(stored)
+    ).filter(({ author, content }) => content.type !== 'title' || !this.isHidden(author.address));
     const waiting = outgoing.ids.value
       .map(id => outgoing.get(id)!)
       .filter(one => one.chat === this.id && !sent.has(one.id));
