@@ -128,12 +128,15 @@ final class ChatFormat {
     return Printable.of(update.describe(user -> name(user, names)));
   }
 
-  /** Explains why a dialog shows nothing, if its peer is blocked. */
+  /** Explains that a dialog is hidden, if its peer is blocked. */
   Optional<String> blocked(Recipient with, String unblock) {
     return with instanceof Recipient.Peer peer
             && link.await(link.chat().blocked()).contains(peer.address())
         ? Optional.of(
-            "You have blocked this person. To see the conversation: " + unblock + ' ' + with)
+            "You have blocked this person, so their answers are hidden. To see the conversation: "
+                + unblock
+                + ' '
+                + with)
         : Optional.empty();
   }
 

@@ -66,6 +66,7 @@ final class SendCommand extends Command implements Callable<Void> {
           link.await(
               link.chat()
                   .send(to.get(), new Outgoing(words, replyTo, upload, delivery, fallback))));
+      new ChatFormat(link).blocked(to.get(), "parley chat unblock").ifPresent(err()::println);
     } catch (MissingKeysException | NoEncryptionException e) {
       throw EncryptionFormat.advise(e, "--unencrypted");
     }

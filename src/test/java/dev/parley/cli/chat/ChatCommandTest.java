@@ -167,6 +167,18 @@ class ChatCommandTest {
   }
 
   @Test
+  void sending_to_a_blocked_user_warns_that_answers_are_hidden() {
+    as("alice", "block", bob);
+
+    Result sent = as("alice", "send", bob, "stop it");
+
+    assertThat(sent.code()).isZero();
+    assertThat(sent.err()).contains("their answers are hidden", "parley chat unblock " + bob);
+    assertThat(as("alice", "send", bob, "now", "--json").err()).contains("answers are hidden");
+    assertThat(as("bob", "send", alice, "no").err()).doesNotContain("hidden");
+  }
+
+  @Test
   void files_are_sent_listed_and_saved() throws IOException {
     Path table = Files.writeString(home.resolve("tide.txt"), "high water at nine");
     as("alice", "send", bob, "for you", "--file", table.toString());
