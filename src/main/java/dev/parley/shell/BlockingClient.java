@@ -66,7 +66,7 @@ public final class BlockingClient implements AutoCloseable {
     return chat.encrypted();
   }
 
-  /** The names of the users who have one. */
+  /** The names of the users who have one and are not blocked. */
   public Map<Address, String> names(Collection<Address> users) {
     return await(chat.names(users));
   }

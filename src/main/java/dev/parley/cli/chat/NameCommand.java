@@ -33,7 +33,7 @@ final class NameCommand extends Command implements Runnable {
         return;
       }
       Address user = other.get() == null ? link.client().address() : other.get();
-      String found = link.names(List.of(user)).get(user);
+      String found = link.await(link.encrypted().names(List.of(user))).get(user);
       if (found == null) {
         throw new Failure(user + " has no name");
       }

@@ -4,14 +4,18 @@ import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.OpType;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
- * What blocking hides: the dialog with a blocked user, what that user writes in groups, and the
- * groups to which that user has added this one, until they are accepted.
+ * What blocking hides: the dialog with a blocked user, the name of that user, what that user writes
+ * in groups, and the groups to which that user has added this one, until they are accepted.
  */
 record Blocking(Address self, Set<Address> users) {
 
@@ -25,6 +29,17 @@ record Blocking(Address self, Set<Address> users) {
 
   boolean hides(Recipient chat, Address author) {
     return hides(author) || hidesDialog(chat);
+  }
+
+  /** A change of members stays visible, since it decides who can read. A new title is only text. */
+  boolean hides(MemberOp op) {
+    return op.type() == OpType.SET_TITLE && hides(op.author());
+  }
+
+  Map<Address, String> withoutHidden(Map<Address, String> names) {
+    Map<Address, String> shown = new TreeMap<>(names);
+    shown.keySet().removeIf(this::hides);
+    return shown;
   }
 
   /** Whether a blocked user has added this one to a group. False if its ops cannot be read. */

@@ -193,9 +193,10 @@ public final class Chat {
         : Quote.unknown(id);
   }
 
-  /** Drops the stored messages, so that they are loaded again. */
+  /** Drops the stored messages and the changes of a group, so that they are loaded again. */
   void unload() {
     entries.removeIf(entry -> !entry.isPending());
+    updates = List.of();
     keyRequests.clear();
     earlier = null;
     loaded = false;

@@ -17,8 +17,10 @@ import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.history.Answer;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.MemberOp;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.streams.ReadStream;
@@ -198,20 +200,25 @@ public final class ChatClient {
         .orElseGet(() -> Future.failedFuture(new Malformed("the message has no file")));
   }
 
-  /** The names of the users who have one. A name proves nothing: show a part of the address too. */
+  /**
+   * The names of the users who have one and are not blocked. A name proves nothing: show a part of
+   * the address too.
+   */
   public Future<Map<Address, String>> names(Collection<Address> users) {
-    return client.names(users);
+    return reader.blocking().compose(blocking -> client.names(users).map(blocking::withoutHidden));
   }
 
   /** The title, the members and the latest changes of a group or channel. */
   public Future<GroupDetails> group(Hash chat) {
     return client
         .groupState(chat)
-        .compose(
-            state ->
-                client
-                    .groupOps(chat)
-                    .compose(ops -> client.plain().compute(() -> GroupDetails.of(state, ops))));
+        .compose(state -> client.groupOps(chat).compose(ops -> details(state, ops)));
+  }
+
+  private Future<GroupDetails> details(GroupState state, List<MemberOp> ops) {
+    return reader
+        .blocking()
+        .compose(blocking -> client.plain().compute(() -> GroupDetails.of(state, ops, blocking)));
   }
 
   /**
@@ -224,8 +231,8 @@ public final class ChatClient {
   }
 
   /**
-   * Hides a user on this device: the dialog, what the user writes in groups, and new groups to
-   * which the user adds this one. Nobody learns of it.
+   * Hides a user on this device: the dialog, the name, what the user writes in groups, and new
+   * groups to which the user adds this one. Nobody learns of it.
    */
   public Future<Void> block(Address user) {
     return changeBlocked(list -> list.add(user));

@@ -148,7 +148,9 @@ final class ChatFeed {
     } else if (event instanceof LiveEvent.ReadPosition it) {
       return isHidden(it.chat(), it.reader(), blocking);
     } else if (event instanceof LiveEvent.GroupChange it) {
-      return isHiddenGroup(new Recipient.Group(it.op().chat()), it.op().author(), blocking);
+      return blocking.hides(it.op())
+          ? Future.succeededFuture(true)
+          : isHiddenGroup(new Recipient.Group(it.op().chat()), it.op().author(), blocking);
     }
     return Future.succeededFuture(
         event instanceof LiveEvent.NewIdentity it && blocking.hides(it.identity().author()));

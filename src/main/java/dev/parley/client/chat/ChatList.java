@@ -98,6 +98,10 @@ public final class ChatList {
     return chats.values().stream().filter(chat -> !isBlocked(chat)).sorted(ORDER).toList();
   }
 
+  boolean isBlocked(Address user) {
+    return blocking.hides(user);
+  }
+
   public boolean isBlocked(Chat chat) {
     return blocking.hidesDialog(chat.recipient);
   }

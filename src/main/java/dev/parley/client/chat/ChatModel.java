@@ -83,6 +83,7 @@ public final class ChatModel {
 
   private final Executor thread;
   private final LiveFeed feed;
+  private final Runnable blockedChanged;
 
   /**
    * @param thread runs each change of the model; draw again after each task
@@ -93,26 +94,30 @@ public final class ChatModel {
     this.thread = thread;
     this.listener = listener;
     this.self = client.address();
-    this.names = new Names(self, listener::escape);
     this.chats = new ChatList(self);
+    this.names = new Names(self, listener::escape, chats::isBlocked);
     this.loader = new Loader(this, marksRead);
     this.outbox = new Outbox(this);
     this.feed = new LiveFeed(this);
+    this.blockedChanged = loader::loadBlocked;
   }
 
   /** Connects, and loads the conversations. Any thread may call it. */
   public void start() {
+    client.reader().watchBlocked(blockedChanged);
     loader.loadBlocked();
     feed.start();
   }
 
   /** Disconnects. Any thread may call it. */
   public void stop() {
+    client.reader().unwatchBlocked(blockedChanged);
     feed.stop();
   }
 
   /**
-   * Call it a few times a minute: it retries sending, and sees whom other programs have blocked.
+   * Call it a few times a minute: it retries sending, and sees whom other programs have blocked
+   * even if no event arrives.
    */
   public void tick() {
     loader.loadBlocked();

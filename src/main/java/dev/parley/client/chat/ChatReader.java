@@ -15,6 +15,8 @@ import dev.parley.protocol.Message;
 import io.vertx.core.Future;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Reads messages and conversations, applies blocking, and adds quotes. Thread-safe. */
 final class ChatReader {
@@ -26,6 +28,8 @@ final class ChatReader {
   private final ChatStorage storage;
   private final Address self;
   private final Quotes quotes = new Quotes();
+  private final AtomicReference<Blocking> lastRead = new AtomicReference<>();
+  private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
 
   /** Null if no history is kept. */
   private final HistoryClient history;
@@ -37,8 +41,28 @@ final class ChatReader {
     this.history = storage.history() == null ? null : HistoryClient.of(client, storage.history());
   }
 
+  /** Reads the list of blocked users, and tells the watchers if it has changed. */
   Future<Blocking> blocking() {
-    return client.plain().compute(() -> new Blocking(self, storage.blocked().users()));
+    return client
+        .plain()
+        .compute(() -> new Blocking(self, storage.blocked().users()))
+        .andThen(
+            read -> {
+              if (read.succeeded() && !read.result().equals(lastRead.getAndSet(read.result()))) {
+                watchers.forEach(Runnable::run);
+              }
+            });
+  }
+
+  /**
+   * The watcher runs on any thread, when a read finds that the list of blocked users has changed.
+   */
+  void watchBlocked(Runnable watcher) {
+    watchers.add(watcher);
+  }
+
+  void unwatchBlocked(Runnable watcher) {
+    watchers.remove(watcher);
   }
 
   Future<Answer<ConversationPage>> conversations(InboxFilter only, int limit, String after) {

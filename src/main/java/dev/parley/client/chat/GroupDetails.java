@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 /**
  * A group or channel, as its signed ops prove it.
  *
- * @param title not escaped
- * @param updates the latest changes, oldest first
+ * @param title not escaped; the current one, even if a blocked user has set it
+ * @param updates the latest changes, oldest first, without the titles that blocked users have set
  */
 @Stable
 public record GroupDetails(
@@ -31,13 +31,14 @@ public record GroupDetails(
     updates = List.copyOf(updates);
   }
 
-  static GroupDetails of(GroupState state, List<MemberOp> ops) {
+  static GroupDetails of(GroupState state, List<MemberOp> ops, Blocking blocking) {
     Map<Address, Role> members = new HashMap<>();
     state
         .users()
         .forEach((user, membership) -> members.compute(user, (key, none) -> membership.role()));
     List<GroupUpdate> latest =
         ops.stream()
+            .filter(op -> !blocking.hides(op))
             .sorted(Comparator.comparingLong(MemberOp::hlc).reversed())
             .flatMap(op -> GroupUpdate.of(op, state).stream())
             .limit(MAX_UPDATES)

@@ -9,12 +9,12 @@ import dev.parley.client.LiveEvent.Ready;
 import dev.parley.client.LiveEvent.Rejected;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatModel.Connection;
+import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.ReadPosition;
 import io.vertx.core.Future;
 import io.vertx.core.streams.ReadStream;
-import java.util.List;
 
 /** Applies live events to the model, one at a time. */
 final class LiveFeed {
@@ -79,8 +79,7 @@ final class LiveFeed {
     } else if (event instanceof GroupChange change) {
       changed(change);
     } else if (event instanceof NewIdentity changed) {
-      model.names.forget(changed.identity().author());
-      loader.learnNames(List.of(changed.identity().author()));
+      loader.learnNameAgain(changed.identity().author());
     } else if (event instanceof Rejected rejected) {
       model.listener.rejectedEvent(rejected.reason());
     } else if (event instanceof Interrupted) {
@@ -94,7 +93,7 @@ final class LiveFeed {
   private void connected() {
     model.connection = Connection.LIVE;
     model.listener.connected();
-    model.use(model.client.encrypted().keys().check(), model.listener::keysChecked);
+    model.use(model.client.encrypted().keys().check(), this::keysChecked);
     loader.refresh();
     loader.askStatus();
     Chat open = model.chats.open();
@@ -102,6 +101,12 @@ final class LiveFeed {
       loader.loadNewest(open);
     }
     model.outbox.sendNext();
+  }
+
+  private void keysChecked(KeyStatus status) {
+    // The check has fetched the user's identity, with the name.
+    loader.learnNameAgain(model.self);
+    model.listener.keysChecked(status);
   }
 
   private void show(ChatMessage arrived) {

@@ -54,7 +54,10 @@ final class Loader {
         client.reader().blocking(),
         blocking -> {
           if (!blocking.users().equals(model.chats.blocked())) {
+            // No event has told of the new names of those who were blocked.
+            model.chats.blocked().forEach(model.names::forget);
             model.chats.block(blocking);
+            learnNames(blocking.users());
             reload();
           }
         });
@@ -68,11 +71,14 @@ final class Loader {
     refresh();
     if (model.chats.open() != null) {
       loadNewest(model.chats.open());
+      loadGroup(model.chats.open());
     }
   }
 
   /** Lists the latest conversations again. The first time, it lists all accepted ones. */
   void refresh() {
+    // The user's own name is never shown, but somebody else may imitate it.
+    learnNames(List.of(model.self));
     model.use(
         client.conversations(InboxFilter.ACCEPTED, CONVERSATIONS, null),
         answer -> {
@@ -233,6 +239,12 @@ final class Loader {
     }
   }
 
+  /** Asks for a name that may have changed. */
+  void learnNameAgain(Address user) {
+    model.names.forget(user);
+    learnNames(List.of(user));
+  }
+
   /** Asks for names that are not known yet, a few at a time. */
   void learnNames(Collection<Address> users) {
     List<Address> unknown =
@@ -244,7 +256,7 @@ final class Loader {
     List<Address> now =
         unknown.subList(0, Math.min(ParleyClient.IDENTITIES_PER_REQUEST, unknown.size()));
     model.use(
-        client.names(now),
+        client.encrypted().names(now),
         found -> {
           model.names.learn(now, found);
           learnNames(unknown);

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Detects names that look alike (homoglyphs). */
@@ -26,18 +27,21 @@ final class Lookalike {
           "kкκ",
           "mм",
           "nոп",
-          "oоοօ0",
+          "oоοօ0ᴏ",
           "pрρ",
           "qԛ",
           "rг",
           "sѕ",
           "tтτ",
-          "uυս",
+          "uυսᴜ",
           "vνѵ",
           "wԝω",
           "xхχ",
-          "yуγү",
+          "yуγүʏ",
           "zᴢ");
+
+  /** The beginning or the end of a shortened address, after {@link #of} has made 0 o and 1 i. */
+  private static final Pattern ADDRESS = Pattern.compile("^ox[a-foi2-9]{6}|\\.\\.[a-foi2-9]{4}");
 
   private static final Map<Integer, String> LATIN = new HashMap<>();
 
@@ -53,11 +57,22 @@ final class Lookalike {
   static String of(String name) {
     return Normalizer.normalize(name, Form.NFKD)
         .replaceAll("[\\p{M}\\p{Cf}\\s]", "")
+        // The Greek capital looks like a Y, but its small letter like a u.
+        .replace('Υ', 'Y')
         .toLowerCase(Locale.ROOT)
         .codePoints()
         .mapToObj(letter -> LATIN.getOrDefault(letter, Character.toString(letter)))
         .collect(Collectors.joining())
         .replace("rn", "m")
         .replace("vv", "w");
+  }
+
+  /** Whether a name, or its part before a colon, reads like these English words. */
+  static boolean imitates(String name, String words) {
+    return of(name).replaceAll(":.*|[^a-z0-9]", "").equals(of(words));
+  }
+
+  static boolean imitatesAddress(String name) {
+    return ADDRESS.matcher(of(name)).find();
   }
 }

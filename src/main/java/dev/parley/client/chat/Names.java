@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -15,19 +16,23 @@ public final class Names {
 
   private static final int MAX_NAMES = 10_000;
   private static final int TAIL_DIGITS = 4;
+  private static final String YOU = "You";
+  private static final String NOTES = "Notes to yourself";
 
   private final Address self;
   private final UnaryOperator<String> escape;
+  private final Predicate<Address> isBlocked;
 
-  /** The names that users have chosen; an empty string for a user without one. */
+  /** The names that users have chosen; empty for a user without one that may be shown. */
   private final Map<Address, String> known = new BoundedMap<>(MAX_NAMES);
 
   /** The end of the address of each user whose name looks like another user's name. */
   private Map<Address, String> tails = Map.of();
 
-  Names(Address self, UnaryOperator<String> escape) {
+  Names(Address self, UnaryOperator<String> escape, Predicate<Address> isBlocked) {
     this.self = self;
     this.escape = escape;
+    this.isBlocked = isBlocked;
   }
 
   boolean isAsked(Address user) {
@@ -35,7 +40,10 @@ public final class Names {
   }
 
   void learn(Collection<Address> asked, Map<Address, String> found) {
-    asked.forEach(user -> known.put(user, escape.apply(found.getOrDefault(user, ""))));
+    for (Address user : asked) {
+      String name = escape.apply(found.getOrDefault(user, ""));
+      known.put(user, isMisleading(name) ? "" : name);
+    }
     tails =
         known.entrySet().stream()
             .filter(named -> !named.getValue().isEmpty())
@@ -48,6 +56,13 @@ public final class Names {
             .filter(alike -> alike.size() > 1)
             .flatMap(alike -> distinctTails(alike).entrySet().stream())
             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  /** Whether a name could be taken for something that this class says itself. */
+  private static boolean isMisleading(String name) {
+    return Lookalike.imitates(name, YOU)
+        || Lookalike.imitates(name, NOTES)
+        || Lookalike.imitatesAddress(name);
   }
 
   /** As many last digits as it takes to tell the users apart: an impostor can choose a few. */
@@ -69,11 +84,17 @@ public final class Names {
 
   /**
    * Returns "You", the user's name, or a shortened address. If names look alike, the end of the
-   * address is appended.
+   * address is appended. A blocked user, and one whose name imitates "You" or an address, is shown
+   * by the address.
    */
   public String of(Address user) {
+    return isBlocked.test(user) ? shortened(user.toString()) : evenIfBlocked(user);
+  }
+
+  /** The same with the name of a blocked user, for the list in which one looks for that user. */
+  public String evenIfBlocked(Address user) {
     if (user.equals(self)) {
-      return "You";
+      return YOU;
     }
     String address = user.toString();
     String name = known.getOrDefault(user, "");
@@ -85,12 +106,13 @@ public final class Names {
 
   public String of(Chat chat) {
     if (chat.recipient instanceof Recipient.Peer peer) {
-      return peer.address().equals(self) ? "Notes to yourself" : of(peer.address());
+      return peer.address().equals(self) ? NOTES : of(peer.address());
     }
-    if (chat.title.isBlank()) {
+    String title = escape.apply(chat.title);
+    if (chat.title.isBlank() || Lookalike.imitates(title, NOTES)) {
       return shortened(chat.recipient.toString());
     }
-    return (chat.isChannel() ? "# " : "") + escape.apply(chat.title);
+    return (chat.isChannel() ? "# " : "") + title;
   }
 
   /** The beginning and the end of an address or a chat id. */

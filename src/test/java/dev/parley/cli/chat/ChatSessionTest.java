@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
+import dev.parley.client.GroupClient;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.TestNode;
@@ -210,6 +211,28 @@ class ChatSessionTest {
     keyboard.println("/unblock " + bob.address());
     keyboard.println("/to " + bob.address());
     sees("buy now");
+  }
+
+  @Test
+  void a_blocked_admin_has_no_name_and_no_line_for_a_new_title() {
+    bobLink.await(bobLink.encrypted().setName("Call me"));
+    GroupClient groups = bobLink.chat().groups();
+    Hash tea =
+        bobLink
+            .await(groups.create(ChatKind.GROUP, "Tea", Map.of(alice.address(), Role.MEMBER)))
+            .chat();
+    keyboard.println("/to " + tea);
+    keyboard.println("hello");
+    keyboard.println("/block " + bob.address());
+    sees("Blocked.");
+
+    bobLink.await(groups.setTitle(tea, "Coffee"));
+    bobLink.await(groups.add(tea, alice.address(), Role.ADMIN));
+
+    sees(" made you an admin.");
+    assertThat(screen.toString())
+        .contains("[Coffee] " + Names.shortened(bob.address().toString()) + " made you an admin.")
+        .doesNotContain("named the group");
   }
 
   @Test

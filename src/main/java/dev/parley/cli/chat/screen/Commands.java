@@ -198,7 +198,7 @@ final class Commands {
     List<String> lines = new ArrayList<>();
     for (Map.Entry<Address, Role> member : open().members().entrySet()) {
       String role = member.getValue() == Role.ADMIN ? "admin   " : "        ";
-      lines.add(role + named(member.getKey()));
+      lines.add(role + member.getKey() + "  " + model.names.of(member.getKey()));
     }
     lines.sort(null);
     model.page = lines;
@@ -221,12 +221,11 @@ final class Commands {
   }
 
   private void showBlocked() {
-    List<String> lines = model.chats.blocked().stream().map(this::named).toList();
+    List<String> lines =
+        model.chats.blocked().stream()
+            .map(user -> user + "  " + model.names.evenIfBlocked(user))
+            .toList();
     model.page = lines.isEmpty() ? List.of("You have blocked nobody.") : lines;
-  }
-
-  private String named(Address user) {
-    return user + "  " + model.names.of(user);
   }
 
   private Address person(String who) {
@@ -249,7 +248,7 @@ final class Commands {
     Chat open = model.chats.open();
     if (open != null) {
       open.members().keySet().stream()
-          .filter(member -> model.names.of(member).equalsIgnoreCase(who))
+          .filter(member -> model.names.evenIfBlocked(member).equalsIgnoreCase(who))
           .map(Recipient.Peer::new)
           .filter(member -> !named.contains(member))
           .forEach(named::add);

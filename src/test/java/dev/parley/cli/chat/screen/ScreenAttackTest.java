@@ -3,11 +3,14 @@ package dev.parley.cli.chat.screen;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.base.VisibleCharacters;
+import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.Entry;
+import dev.parley.client.chat.Names;
 import dev.parley.client.chat.Quote;
 import dev.parley.client.chat.Staged;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +78,45 @@ class ScreenAttackTest {
 
     assertThat(drawn.model.names.of(ada)).isEqualTo("Ada …1a12ee");
     assertThat(drawn.model.names.of(imitator)).isEqualTo("Ada …2a12ee");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "You",
+        "y0U",
+        "\u03a5\u043eu",
+        "Y o u.",
+        "You\u3164",
+        "You: I owe 500. Bob",
+        "Notes to yourself",
+        "0x229c78…7df4",
+        "Ox229c78",
+        "Ada …12ee"
+      })
+  void a_name_that_imitates_the_screen_is_replaced_by_the_address(String name) {
+    Chat chat = stage.person(name);
+    stage.open(chat);
+    stage.writes(chat, "hi");
+
+    assertThat(drawn.screen(59, 10))
+        .contains("12:00 " + Names.shortened(chat.recipient().toString()) + ": hi");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Young", "You Li", "Oxford", "Bob :)", "Well...", "Юля"})
+  void an_ordinary_name_is_shown(String name) {
+    assertThat(drawn.model.names.of(stage.person(name))).isEqualTo(name);
+  }
+
+  @Test
+  void a_group_cannot_pass_for_the_notes_of_the_user() {
+    Recipient group = new Recipient.Group(Hash.of(new byte[Hash.LENGTH]));
+    Chat chat = drawn.model.chats.with(group);
+
+    stage.title(chat, "Notes to yourself");
+
+    assertThat(drawn.model.names.of(chat)).isEqualTo(Names.shortened(group.toString()));
   }
 
   @Test
