@@ -1,7 +1,7 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.chat.screen.GroupChanges;
 import dev.parley.cli.chat.screen.LocalFile;
-import dev.parley.cli.chat.screen.MemberLimit;
 import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MessageFilter;
@@ -278,7 +278,7 @@ final class ChatSession implements Callable<Integer> {
   }
 
   private void add(Address member, Role role) {
-    link.await(MemberLimit.add(link.encrypted(), group(), member, role));
+    link.await(GroupChanges.add(link.encrypted(), group(), member, role));
   }
 
   private void create(ChatKind kind, String title) {

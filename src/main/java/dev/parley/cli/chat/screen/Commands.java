@@ -163,8 +163,8 @@ final class Commands {
     switch (words[0]) {
       case "create" -> create(ChatKind.GROUP, rest);
       case "channel" -> create(ChatKind.CHANNEL, rest);
-      case "add" -> change(MemberLimit.add(client, openGroup(), person(rest), Role.MEMBER));
-      case "admin" -> change(MemberLimit.add(client, openGroup(), person(rest), Role.ADMIN));
+      case "add" -> change(GroupChanges.add(client, openGroup(), person(rest), Role.MEMBER));
+      case "admin" -> change(GroupChanges.add(client, openGroup(), person(rest), Role.ADMIN));
       case "remove" -> change(groups.remove(openGroup(), person(rest)));
       case "title" -> change(groups.setTitle(openGroup(), rest));
       case "leave" -> change(groups.leave(openGroup()));
@@ -189,7 +189,7 @@ final class Commands {
       throw new Malformed("give it a title");
     }
     model.core.use(
-        MemberLimit.create(client, kind, title, members),
+        GroupChanges.create(client, kind, title, members),
         made -> model.open(model.core.created(made, kind, title)));
   }
 

@@ -11,9 +11,9 @@ import io.vertx.core.Future;
 import java.util.Map;
 
 /** Keeps the interactive chats from making a group too large for encryption. */
-public final class MemberLimit {
+public final class GroupChanges {
 
-  private MemberLimit() {}
+  private GroupChanges() {}
 
   /** Adds a member or changes a role; fails if that would end the group's encryption. */
   public static Future<Receipt> add(EncryptedClient client, Hash group, Address user, Role role) {
