@@ -2,6 +2,8 @@ package dev.parley.cli.chat;
 
 import dev.parley.cli.chat.screen.GroupChanges;
 import dev.parley.cli.chat.screen.LocalFile;
+import dev.parley.cli.chat.screen.Notices;
+import dev.parley.cli.chat.screen.TypedLine;
 import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MessageFilter;
@@ -19,7 +21,6 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.InboxFilter;
-import dev.parley.protocol.Role;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.BlockingEvents;
 import dev.parley.shell.Failure;
@@ -165,13 +166,13 @@ final class ChatSession implements Callable<Integer> {
   }
 
   private void execute(String line) {
-    String[] words = line.split("\\s+", 2);
-    String rest = words.length > 1 ? words[1] : "";
-    switch (words[0]) {
+    TypedLine typed = TypedLine.of(line);
+    String rest = typed.rest();
+    switch (typed.command()) {
       case "" -> {}
       case "/to" -> switchTo(Recipient.parse(rest));
       case "/inbox" -> format.inbox(inbox()).forEach(this::say);
-      case "/group" -> group(rest);
+      case "/group" -> group(TypedLine.of(rest));
       case "/reply" -> reply(rest);
       case "/unencrypted" -> send(Outgoing.of(rest).withFallback(Fallback.PLAIN_TEXT));
       case "/file" -> send(LocalFile.parse(rest));
@@ -180,12 +181,7 @@ final class ChatSession implements Callable<Integer> {
       case "/blocked" -> showBlocked();
       case "/unblock" -> unblock(rest);
       case "/help" -> say(HELP);
-      default -> {
-        if (line.startsWith("/")) {
-          throw new Failure("there is no " + words[0] + "; /help lists the commands");
-        }
-        send(Outgoing.of(line));
-      }
+      default -> send(Outgoing.of(TypedLine.message(line)));
     }
   }
 
@@ -204,7 +200,7 @@ final class ChatSession implements Callable<Integer> {
 
   private void block(Address user) {
     link.await(link.chat().block(user));
-    say("Blocked. They don't learn of it. To undo it: /unblock " + user);
+    say(Notices.blocked(user));
   }
 
   private void unblock(String who) {
@@ -218,7 +214,7 @@ final class ChatSession implements Callable<Integer> {
 
   private void showBlocked() {
     Set<Address> users = link.await(link.chat().blocked());
-    say(users.isEmpty() ? "You have blocked nobody." : "You have blocked:");
+    say(users.isEmpty() ? Notices.NOBODY_BLOCKED : "You have blocked:");
     users.forEach(user -> say(user.toString()));
   }
 
@@ -258,27 +254,16 @@ final class ChatSession implements Callable<Integer> {
     }
   }
 
-  private void group(String order) {
-    String[] words = order.split("\\s+", 2);
-    String rest = words.length > 1 ? words[1] : "";
-    switch (words[0]) {
-      case "create" -> create(ChatKind.GROUP, rest);
-      case "channel" -> create(ChatKind.CHANNEL, rest);
-      case "add" -> add(Address.parse(rest), Role.MEMBER);
-      case "admin" -> add(Address.parse(rest), Role.ADMIN);
-      case "remove" -> link.await(link.chat().groups().remove(group(), Address.parse(rest)));
-      case "title" -> link.await(link.chat().groups().setTitle(group(), rest));
-      case "leave" -> link.await(link.chat().groups().leave(group()));
+  private void group(TypedLine order) {
+    switch (order.command()) {
+      case "create" -> create(ChatKind.GROUP, order.rest());
+      case "channel" -> create(ChatKind.CHANNEL, order.rest());
       case "members" ->
           format
               .members(link.await(link.encrypted().members(group())).members())
               .forEach(this::say);
-      default -> throw new Failure("unknown /group command; /help lists them");
+      default -> link.await(GroupChanges.run(link.encrypted(), order, this::group, Address::parse));
     }
-  }
-
-  private void add(Address member, Role role) {
-    link.await(GroupChanges.add(link.encrypted(), group(), member, role));
   }
 
   private void create(ChatKind kind, String title) {

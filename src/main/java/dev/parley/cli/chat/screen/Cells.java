@@ -1,6 +1,6 @@
 package dev.parley.cli.chat.screen;
 
-import dev.parley.base.VisibleCharacters;
+import dev.parley.shell.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import org.jline.utils.WCWidth;
@@ -25,15 +25,8 @@ final class Cells {
   static String visible(String text) {
     StringBuilder safe = new StringBuilder(text.length());
     int marks = 0;
-    for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
-      int point = text.codePointAt(i);
-      if (point == '\n') {
-        safe.append('⏎');
-      } else if (point == '\t') {
-        safe.append(' ');
-      } else if (!VisibleCharacters.contains(point)) {
-        safe.append("\\u{").append(Integer.toHexString(point)).append('}');
-      } else if (!isLeftOut(point)) {
+    for (int point : Printable.of(text).codePoints().toArray()) {
+      if (!isLeftOut(point)) {
         marks = width(point) == 0 ? marks + 1 : 0;
         if (marks <= MAX_MARKS) {
           safe.appendCodePoint(point);

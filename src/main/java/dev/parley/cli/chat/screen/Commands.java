@@ -1,7 +1,6 @@
 package dev.parley.cli.chat.screen;
 
 import dev.parley.base.Malformed;
-import dev.parley.client.GroupClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chat;
@@ -87,17 +86,17 @@ final class Commands {
 
   /** Runs a line; returns false if it ends the program. */
   boolean run(String line) {
-    String[] words = line.strip().split("\\s+", 2);
-    String rest = words.length > 1 ? words[1].strip() : "";
+    TypedLine typed = TypedLine.of(line);
+    String rest = typed.rest();
     try {
-      switch (words[0]) {
+      switch (typed.command()) {
         case "" -> {}
         case "/quit" -> {
           return false;
         }
         case "/to" -> model.open(model.chats.with(recipient(rest)));
         case "/reply" -> reply(rest);
-        case "/group" -> group(rest);
+        case "/group" -> group(TypedLine.of(rest));
         case "/members" -> showMembers();
         case "/block" -> block(rest);
         case "/blocked" -> showBlocked();
@@ -111,12 +110,7 @@ final class Commands {
         case "/save" -> files.save(open(), rest);
         case "/unencrypted" -> send(Outgoing.of(rest).withFallback(Fallback.PLAIN_TEXT));
         case "/help" -> model.page = HELP;
-        default -> {
-          if (line.startsWith("/")) {
-            throw new Malformed("there is no " + words[0] + "; /help lists the commands");
-          }
-          send(Outgoing.of(line));
-        }
+        default -> send(Outgoing.of(TypedLine.message(line)));
       }
     } catch (Malformed e) {
       model.notice = e.getMessage();
@@ -156,19 +150,11 @@ final class Commands {
     throw new Malformed("this is not a group");
   }
 
-  private void group(String order) {
-    String[] words = order.split("\\s+", 2);
-    String rest = words.length > 1 ? words[1] : "";
-    GroupClient groups = client.plain().groups();
-    switch (words[0]) {
-      case "create" -> create(ChatKind.GROUP, rest);
-      case "channel" -> create(ChatKind.CHANNEL, rest);
-      case "add" -> change(GroupChanges.add(client, openGroup(), person(rest), Role.MEMBER));
-      case "admin" -> change(GroupChanges.add(client, openGroup(), person(rest), Role.ADMIN));
-      case "remove" -> change(groups.remove(openGroup(), person(rest)));
-      case "title" -> change(groups.setTitle(openGroup(), rest));
-      case "leave" -> change(groups.leave(openGroup()));
-      default -> throw new Malformed("/group create, channel, add, admin, remove, title or leave");
+  private void group(TypedLine order) {
+    switch (order.command()) {
+      case "create" -> create(ChatKind.GROUP, order.rest());
+      case "channel" -> create(ChatKind.CHANNEL, order.rest());
+      default -> change(GroupChanges.run(client, order, this::openGroup, this::person));
     }
   }
 
@@ -206,9 +192,7 @@ final class Commands {
 
   private void block(String who) {
     Address user = person(who.isEmpty() ? open().recipient().toString() : who);
-    model.core.use(
-        model.core.block(user),
-        done -> model.notice = "Blocked. They don't learn of it. To undo it: /unblock " + user);
+    model.core.use(model.core.block(user), done -> model.notice = Notices.blocked(user));
   }
 
   /** Unblocks a user, or lists the blocked users if none is named. */
@@ -225,7 +209,7 @@ final class Commands {
         model.chats.blocked().stream()
             .map(user -> user + "  " + model.names.evenIfBlocked(user))
             .toList();
-    model.page = lines.isEmpty() ? List.of("You have blocked nobody.") : lines;
+    model.page = lines.isEmpty() ? List.of(Notices.NOBODY_BLOCKED) : lines;
   }
 
   private Address person(String who) {

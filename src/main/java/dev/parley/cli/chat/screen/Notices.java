@@ -4,11 +4,18 @@ import dev.parley.client.ApiException;
 import dev.parley.client.UnreachableException;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.MissingKeysException;
+import dev.parley.protocol.Address;
 
-/** The texts with which the screen reports failures. */
-final class Notices {
+/** The texts with which the interactive chats report what has happened. */
+public final class Notices {
+
+  public static final String NOBODY_BLOCKED = "You have blocked nobody.";
 
   private Notices() {}
+
+  public static String blocked(Address user) {
+    return "Blocked. They don't learn of it. To undo it: /unblock " + user;
+  }
 
   /** A one-line description of a failure. */
   static String of(Throwable failure) {
