@@ -76,6 +76,8 @@ async function build(directory) {
     absWorkingDir: home,
     bundle: true,
     minify: true,
+    // Smaller than the default, which lists the path of each file that has a licence notice.
+    legalComments: 'inline',
     format: 'esm',
     target: 'es2022',
     metafile: true,
