@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { ChatPane } from './chat/chat';
 import { useParley } from './shared/context';
-import { Logo } from './shared/flag';
+import { Logo } from './components/flag';
 import { lazy } from './shared/lazy';
 import { List } from './list/list';
 import { route } from './shared/route';

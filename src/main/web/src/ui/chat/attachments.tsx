@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { NewFile } from '../../model';
-import { Icon } from '../shared/icon';
+import { Icon } from '../components/icon';
 import { t } from '../shared/texts';
 import { bytes } from '../shared/units';
 import { usePicture } from './use-picture';

@@ -5,7 +5,7 @@ import { replyTarget } from './reply-target';
 import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
 import { focusComposer, focusLastMessage, hasMouse } from '../shared/focus';
-import { Icon } from '../shared/icon';
+import { Icon } from '../components/icon';
 import { lazy } from '../shared/lazy';
 import { nameOf, titleOf } from '../shared/person';
 import { t } from '../shared/texts';

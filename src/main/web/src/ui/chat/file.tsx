@@ -5,7 +5,7 @@ import type { Attachment, Chat, FileState, Message } from '../../model';
 import { useParley } from '../shared/context';
 import { Dialog } from '../shared/dialog';
 import { download } from '../shared/download';
-import { Icon } from '../shared/icon';
+import { Icon } from '../components/icon';
 import { t } from '../shared/texts';
 import { bytes } from '../shared/units';
 import { usePicture } from './use-picture';

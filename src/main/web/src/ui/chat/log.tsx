@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Chat, Message } from '../../model';
 import { focusComposer, messageToFocus } from '../shared/focus';
-import { Icon } from '../shared/icon';
+import { Icon } from '../components/icon';
 import { Entry } from './message';
 import { titleOf } from '../shared/person';
 import { t } from '../shared/texts';

@@ -3,7 +3,7 @@ import type { Message, Problem } from '../../model';
 import { useParley } from '../shared/context';
 import { CopyButton } from '../shared/copy-button';
 import { Dialog } from '../shared/dialog';
-import { FlagRow } from '../shared/flag';
+import { FlagRow } from '../components/flag';
 import { Name } from '../shared/person';
 import { t } from '../shared/texts';
 import { exact } from '../shared/time';

@@ -5,7 +5,7 @@ import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
 import { Dialog } from '../shared/dialog';
 import { GiveKeys } from '../chat/earlier-keys';
-import { FlagOf } from '../shared/flag';
+import { FlagOf } from '../components/flag';
 import { RecreateGroup } from './recreate-group';
 import { Name, nameOf, short } from '../shared/person';
 import { go } from '../shared/route';

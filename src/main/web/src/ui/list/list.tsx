@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useParley } from '../shared/context';
-import { Logo, FlagOf } from '../shared/flag';
-import { Icon } from '../shared/icon';
+import { Logo, FlagOf } from '../components/flag';
+import { Icon } from '../components/icon';
 import { lazy } from '../shared/lazy';
 import { go, route } from '../shared/route';
 import { Rows } from './rows';

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { Conversation } from '../../model';
-import { FlagOf } from '../shared/flag';
+import { FlagOf } from '../components/flag';
 import { flagOf, nameOf, TitleOf } from '../shared/person';
 import { go } from '../shared/route';
 import { t } from '../shared/texts';

@@ -4,7 +4,7 @@ import type { Address } from '../../model';
 import { ErrorMessage, useAction } from '../shared/action';
 import { PeoplePicker } from '../shared/people-picker';
 import { useParley } from '../shared/context';
-import { Page } from '../shared/page';
+import { Page } from '../components/page';
 import { replace } from '../shared/route';
 import { t } from '../shared/texts';
 

@@ -4,15 +4,15 @@ import type { Address, Me } from '../../model';
 import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
 import { CopyButton } from '../shared/copy-button';
-import { FlagOf, FlagRow } from '../shared/flag';
+import { FlagOf, FlagRow } from '../components/flag';
 import { lazy } from '../shared/lazy';
-import { Page } from '../shared/page';
+import { Page } from '../components/page';
 import { Name, short } from '../shared/person';
 import { go, replace } from '../shared/route';
 import { t } from '../shared/texts';
 import { usePerson } from '../shared/use-person';
 
-const QrCode = lazy(async () => (await import('../shared/qr-code')).QrCode);
+const QrCode = lazy(async () => (await import('../components/qr-code')).QrCode);
 
 /** The page for starting a conversation: others' invitations, the user's own, new groups and channels. */
 export function NewChat(): JSX.Element {

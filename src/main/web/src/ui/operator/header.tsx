@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { Logo } from '../shared/flag';
+import { Logo } from '../components/flag';
 import { replace } from '../shared/route';
 import { t } from './texts';
 

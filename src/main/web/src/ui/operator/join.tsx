@@ -5,7 +5,7 @@ import { lazy } from '../shared/lazy';
 import { t as common } from '../shared/texts';
 import { t } from './texts';
 
-const QrCode = lazy(async () => (await import('../shared/qr-code')).QrCode);
+const QrCode = lazy(async () => (await import('../components/qr-code')).QrCode);
 
 const ONLY_HERE = /^\/ip4\/127\.|^\/ip6\/::1\//;
 

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { FlagOf } from '../shared/flag';
+import { FlagOf } from '../components/flag';
 
 const BASE58 = '123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz';
 const TAIL = 8;

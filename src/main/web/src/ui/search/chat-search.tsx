@@ -1,9 +1,9 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Chat, Message } from '../../model';
-import { FlagOf } from '../shared/flag';
+import { FlagOf } from '../components/flag';
 import { messageToFocus } from '../shared/focus';
-import { Icon } from '../shared/icon';
+import { Icon } from '../components/icon';
 import { Name } from '../shared/person';
 import { HitRow, NoResults } from './results';
 import { t } from '../shared/texts';

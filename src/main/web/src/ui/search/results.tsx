@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import type { Found, Message } from '../../model';
 import { useParley } from '../shared/context';
-import { FlagOf } from '../shared/flag';
+import { FlagOf } from '../components/flag';
 import { messageToFocus } from '../shared/focus';
 import { flagOf, nameOf, TitleOf } from '../shared/person';
 import { go } from '../shared/route';

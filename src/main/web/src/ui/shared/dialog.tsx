@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useId, useRef, useState } from 'preact/hooks';
-import { Icon } from './icon';
+import { Icon } from '../components/icon';
 import { t } from './texts';
 
 interface Props {

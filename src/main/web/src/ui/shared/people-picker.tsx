@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useId, useState } from 'preact/hooks';
 import type { Address, Person } from '../../model';
 import { useParley } from './context';
-import { FlagOf } from './flag';
+import { FlagOf } from '../components/flag';
 import { Name } from './person';
 import { t } from './texts';
 

@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import type { Person } from '../../model';
 import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
-import { FlagRow } from '../shared/flag';
+import { FlagRow } from '../components/flag';
 import { lazy } from '../shared/lazy';
 import { Name } from '../shared/person';
 import { replace, route } from '../shared/route';

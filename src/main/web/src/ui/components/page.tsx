@@ -1,8 +1,8 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { Icon } from './icon';
-import { back, route } from './route';
-import { t } from './texts';
+import { back, route } from '../shared/route';
+import { t } from '../shared/texts';
 
 /** A page beside the list, with its title above and a way back. */
 export function Page({ title, children }: { title: string; children: ComponentChildren }): JSX.Element {
