@@ -15,7 +15,7 @@ import { readEvents } from 'engine/node/events';
 import { encodeIdentity, NO_IDENTITY, withName } from 'engine/identity';
 import { parseCode } from 'engine/keys/link';
 import { secretOf, signingKey } from 'engine/keys/words';
-import { distinctTails, isMisleading } from 'engine/names';
+import { distinctTags, isMisleading } from 'engine/names';
 import { dialogId, identityContent, messageContent, messageId } from 'engine/records';
 import { keySigner, newPrivateKey } from 'engine/signing';
 import {
@@ -108,7 +108,7 @@ test('a lying node cannot alter, repeat, redirect or forge a message', async con
 
   await until(() => texts(chat).includes('the end'), 'the last message');
   assert.deepEqual(texts(chat), ['pay 10', 'the end']);
-  const listed = [...ada.conversations.value, ...ada.newPeople.value];
+  const listed = [...ada.conversations.value, ...ada.requests.value];
   assert.deepEqual(
     listed.filter(({ id }) => id !== real.chat_id),
     [],
@@ -390,7 +390,7 @@ test('the identity is published again when the node serves an older one', async 
   tell('identity', JSON.stringify(old));
   tell('message', JSON.stringify(await signed(stranger(), address, 'the end')));
 
-  await until(() => ada.newPeople.value.some(({ last }) => last), 'the message');
+  await until(() => ada.requests.value.some(({ last }) => last), 'the message');
   const again = await published();
   assert.equal(again.blob, reset.blob);
   assert.ok(again.ts > reset.ts);
@@ -522,7 +522,7 @@ async function groupAndDialog(context: TestContext) {
   await say(stranger(), node.address, 'first');
   assert.equal(await send(await openGroup(eve, id), 'hello'), 'sent');
   const hasLast = (text: string) =>
-    node.ada.newPeople.value.some(({ last }) => last?.content.type === 'text' && last.content.text === text);
+    node.ada.requests.value.some(({ last }) => last?.content.type === 'text' && last.content.text === text);
   const resync = () => ['resync', 'ready'].forEach(type => node.tell(type, '{}'));
   return { ...node, id, hasLast, resync };
 }
@@ -566,8 +566,8 @@ test('a message that is prefetched before its event arrives becomes the preview 
 
   ['resync', 'ready'].forEach(type => tell(type, '{}'));
 
-  await until(() => ada.newPeople.value[0]?.unread === 2, 'the second message');
-  assert.deepEqual(ada.newPeople.value[0]!.last!.content, { type: 'text', text: 'second' });
+  await until(() => ada.requests.value[0]?.unread === 2, 'the second message');
+  assert.deepEqual(ada.requests.value[0]!.last!.content, { type: 'text', text: 'second' });
 });
 
 test('an event that keeps failing does not hold up the events of other chats', async context => {
@@ -589,7 +589,7 @@ test('an event that keeps failing does not hold up the events of other chats', a
   events = [await signedIn(chat, stranger(), 'fails'), await signed(stranger(), addressOf(ada), 'still here')];
   stream!.end();
 
-  await until(() => ada.newPeople.value.some(({ last }) => last), 'the second message');
+  await until(() => ada.requests.value.some(({ last }) => last), 'the second message');
 });
 
 for (const kind of ['dialog', 'group']) {
@@ -612,7 +612,7 @@ for (const kind of ['dialog', 'group']) {
 
     assert.equal(await send(ada.opened.value!, 'after'), 'sent');
 
-    const lines = () => [...phone.conversations.value, ...phone.newPeople.value].map(({ last }) => last?.content);
+    const lines = () => [...phone.conversations.value, ...phone.requests.value].map(({ last }) => last?.content);
     await until(
       () => lines().some(content => content?.type === 'text' && content.text === 'after'),
       'the readable message',
@@ -648,8 +648,8 @@ test('malformed events are skipped, and the next message arrives', async context
   for (const type of ['message', 'member', 'read', 'identity', 'unknown']) malformed.forEach(data => tell(type, data));
   tell('message', JSON.stringify(await signed(stranger(), address, 'still here')));
 
-  await until(() => ada.newPeople.value.some(({ last }) => last), 'the message');
-  assert.equal(ada.conversations.value.length + ada.newPeople.value.length, 1);
+  await until(() => ada.requests.value.some(({ last }) => last), 'the message');
+  assert.equal(ada.conversations.value.length + ada.requests.value.length, 1);
   assert.equal(ada.connection.value.state, 'live');
 });
 
@@ -672,12 +672,12 @@ for (const [what, piece] of [
 test('names that look alike are all marked, even if the imitator was met first and is verified', async () => {
   const [ben, ada, imitator] = await Promise.all([person('Ben'), person('Ada'), person('\u0410d\u0430')]);
   const [real, other] = [ada.me.value!.address, imitator.me.value!.address];
-  assert.equal((await ben.people.lookUp(other)).tail, undefined);
-  await ben.people.setChecked(other, true);
+  assert.equal((await ben.people.lookUp(other)).tag, undefined);
+  await ben.people.setVerified(other, true);
 
   for (const address of [real, other]) {
-    const { tail } = await ben.people.lookUp(address);
-    assert.ok(tail && address.endsWith(tail));
+    const { tag } = await ben.people.lookUp(address);
+    assert.ok(tag && BigInt(address).toString().endsWith(tag));
   }
 });
 
@@ -693,12 +693,12 @@ test('a name that imitates the page is not shown', async () => {
 
 test('somebody who takes the name of the user is marked', async () => {
   const [ben, imitator] = await Promise.all([person('Ben'), person('ben')]);
-  assert.ok((await ben.people.lookUp(imitator.me.value!.address)).tail);
+  assert.ok((await ben.people.lookUp(imitator.me.value!.address)).tag);
 });
 
 test('an imitator whose address ends like the real one gets another mark', () => {
   assert.deepEqual(
-    distinctTails(['0x11a12ee', '0x22a12ee']).map(([, tail]) => tail),
-    ['1a12ee', '2a12ee'],
+    distinctTags([1_154_821, 2_254_821].map(n => `0x${n.toString(16)}`)).map(([, tag]) => tag),
+    ['154821', '254821'],
   );
 });

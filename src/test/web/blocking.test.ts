@@ -18,10 +18,10 @@ describe('a blocked user', { skip: nodes.length === 0 }, () => {
 
     const spam = await ben.groups.create('group', 'Bargains', [me]);
     await until(() => ada.hidden.value.some(({ id }) => id === spam), 'the group');
-    assert.ok(![...ada.conversations.value, ...ada.newPeople.value].some(({ id }) => id === spam));
+    assert.ok(![...ada.conversations.value, ...ada.requests.value].some(({ id }) => id === spam));
 
     await until(
-      () => [ben, cem].every(one => one.newPeople.value.some(({ id }) => id === together)),
+      () => [ben, cem].every(one => one.requests.value.some(({ id }) => id === together)),
       'the group of all',
     );
     for (const [one, text] of [
@@ -75,7 +75,7 @@ describe('a blocked user', { skip: nodes.length === 0 }, () => {
   test('has no name in a group, and no line for a new title', async () => {
     const [ada, ben] = [await person('Ada'), await person('Ben')];
     const group = await ben.groups.create('group', 'Harbour crew', [ada.me.value!.address]);
-    await until(() => ada.newPeople.value.some(({ id }) => id === group), 'the group');
+    await until(() => ada.requests.value.some(({ id }) => id === group), 'the group');
     await ada.people.accept(group);
     await ada.open(group);
     await ben.groups.rename(group, 'Call me');

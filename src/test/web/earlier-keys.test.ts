@@ -23,7 +23,7 @@ async function withoutOldKeys(user: Parley): Promise<Parley> {
 
 async function opened(user: Parley, chat: string): Promise<Chat> {
   await until(
-    () => [...user.conversations.value, ...user.newPeople.value].some(({ id }) => id === chat),
+    () => [...user.conversations.value, ...user.requests.value].some(({ id }) => id === chat),
     'the conversation',
   );
   await user.open(chat);
@@ -81,7 +81,7 @@ describe('the keys of earlier messages', { skip: nodes.length === 0 }, () => {
     await until(() => texts(atBen).includes('two'), 'the keys');
     assert.deepEqual(texts(atBen), ['one', 'two', 'keys', 'keys']);
     assert.equal(atAda.asking.value.length, 0);
-    assert.equal(again.conversations.value.concat(again.newPeople.value)[0]!.unread, 2, 'what was opened counts once');
+    assert.equal(again.conversations.value.concat(again.requests.value)[0]!.unread, 2, 'what was opened counts once');
   });
 
   test('are shared with a new member of a group, but not with one who has left', async () => {

@@ -77,8 +77,8 @@ test('a file arrives complete, and its parts are not shown as messages', async (
   const chat = await dialog(ada, ben);
   const bytes = pattern(130_000);
   await chat.send({ text: 'the tide table', file: { name: '../tide.txt', bytes, width: 0, height: 0 } });
-  await until(() => ben.newPeople.value[0]?.last, 'the message');
-  const [request] = ben.newPeople.value;
+  await until(() => ben.requests.value[0]?.last, 'the message');
+  const [request] = ben.requests.value;
   assert.equal(request!.unread, 1);
   const file = { name: 'tide.txt', size: 130_000, width: 0, height: 0 };
   assert.deepEqual(request!.last!.content, { type: 'text', text: 'the tide table', file });

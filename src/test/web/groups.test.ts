@@ -14,7 +14,7 @@ const addressOf = (one: Parley): string => one.me.value!.address;
 
 async function openGroup(one: Parley, id: string): Promise<Chat> {
   await until(
-    () => [...one.conversations.value, ...one.newPeople.value].some(chat => chat.id === id && chat.role),
+    () => [...one.conversations.value, ...one.requests.value].some(chat => chat.id === id && chat.role),
     'the group',
   );
   await one.open(id);
@@ -140,10 +140,10 @@ test('a new device accepts the groups to which a contact added the user, whether
 
   for (const device of [ada, await restored(ada)]) {
     await until(
-      () => device.conversations.value.length === 3 && device.newPeople.value.length === 1,
+      () => device.conversations.value.length === 3 && device.requests.value.length === 1,
       'three accepted chats',
     );
-    assert.equal(device.newPeople.value[0]!.title, 'Of a stranger');
+    assert.equal(device.requests.value[0]!.title, 'Of a stranger');
   }
 });
 
@@ -230,7 +230,7 @@ test('a key is found behind a full page of later messages', async () => {
   const device = await restored(ben);
 
   const preview = () =>
-    [...device.conversations.value, ...device.newPeople.value].find(chat => chat.id === id)?.last?.content;
+    [...device.conversations.value, ...device.requests.value].find(chat => chat.id === id)?.last?.content;
   await until(preview, 'the preview');
   assert.deepEqual(preview(), { type: 'text', text: 'last' });
 });

@@ -106,7 +106,7 @@ describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
     const copy = await second.account.readCopy(file, 'six words');
     assert.equal(copy.address, ben.me.value!.address);
     await copy.use();
-    await until(() => second.newPeople.value[0]?.last, 'the conversation');
+    await until(() => second.requests.value[0]?.last, 'the conversation');
     await until(() => second.me.value!.name === 'Ben', 'the name');
     assert.deepEqual(texts(await dialog(second, ada)), ['to Ben']);
     assert.deepEqual(second.problems.value, []);
@@ -129,7 +129,7 @@ describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
     const says = async (from: Parley, to: Parley, text: string): Promise<void> => {
       await (await dialog(from, to)).send({ text });
       const lines = (device: Parley) =>
-        [...device.conversations.value, ...device.newPeople.value].map(({ last }) => last?.content);
+        [...device.conversations.value, ...device.requests.value].map(({ last }) => last?.content);
       await until(
         () => devices.every(device => lines(device).some(line => line?.type === 'text' && line.text === text)),
         text,
@@ -203,7 +203,7 @@ describe('a wallet', { skip: nodes.length === 0 }, () => {
     await first.account.startWithWallet('Ada');
     await until(() => first.connection.value.state === 'live', 'Ada is connected');
     await (await dialog(ben, first)).send({ text: 'for Ada' });
-    await until(() => first.newPeople.value[0]?.last, 'the message');
+    await until(() => first.requests.value[0]?.last, 'the message');
 
     await second.account.startWithWallet('');
 

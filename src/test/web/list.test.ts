@@ -199,7 +199,7 @@ describe('the list of conversations', { skip: nodes.length === 0 }, () => {
 
     await ada.groups.add(id, [ben.me.value!.address], 'member');
 
-    await until(() => ben.newPeople.value.some(row => textOf(row) === 'Before Ben came'), 'the preview');
+    await until(() => ben.requests.value.some(row => textOf(row) === 'Before Ben came'), 'the preview');
   });
 });
 

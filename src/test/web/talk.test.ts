@@ -10,8 +10,8 @@ test('two people exchange encrypted messages live', async () => {
   await until(() => chat.conversation.value.encryption.state === 'encrypted', 'Ben has a key');
   await chat.send({ text: 'hello, wörld 👋' });
 
-  await until(() => ben.newPeople.value[0]?.last, 'the message');
-  const [request] = ben.newPeople.value;
+  await until(() => ben.requests.value[0]?.last, 'the message');
+  const [request] = ben.requests.value;
   assert.equal(request!.peer!.name, 'Ada');
   assert.deepEqual(request!.last!.content, { type: 'text', text: 'hello, wörld 👋' });
 

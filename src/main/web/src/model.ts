@@ -22,10 +22,17 @@ export interface Parley {
   readonly phase: ReadonlySignal<'loading' | 'welcome' | 'locked' | 'ready' | 'removed'>;
   readonly me: ReadonlySignal<Me | undefined>;
   readonly connection: ReadonlySignal<Connection>;
-  /** Latest activity first. */
+  /** Without archived ones. Pinned ones come first, in the order of pinning; then the latest activity. */
   readonly conversations: ReadonlySignal<readonly Conversation[]>;
-  /** Conversations that others began and the user has neither accepted nor blocked. They cause no notifications. */
-  readonly newPeople: ReadonlySignal<readonly Conversation[]>;
+  /** Latest activity first. */
+  readonly archived: ReadonlySignal<readonly Conversation[]>;
+  /** Conversations that strangers began and the user has neither accepted nor blocked. They cause no notifications. */
+  readonly requests: ReadonlySignal<readonly Conversation[]>;
+  /**
+   * People with an accepted dialog, and the members of the accepted groups (not channels) that the user is in. Sorted by
+   * name, without the user and blocked people.
+   */
+  readonly contacts: ReadonlySignal<readonly Person[]>;
   readonly blocked: ReadonlySignal<readonly Person[]>;
   /** Groups to which a blocked person has added the user, until the user accepts them. */
   readonly hidden: ReadonlySignal<readonly Conversation[]>;
@@ -39,6 +46,7 @@ export interface Parley {
   readonly update: ReadonlySignal<(() => void) | undefined>;
 
   readonly account: Account;
+  readonly chats: Chats;
   readonly people: People;
   readonly groups: Groups;
   /** The node as its operators see it. */
@@ -127,6 +135,8 @@ export interface Me {
   /** Where the keys come from. A wallet signs once, and the keys are derived from that signature. */
   readonly key: 'browser' | 'wallet';
   readonly locked: boolean;
+  /** Whether the user has saved a copy of the current keys, or written down their words. */
+  readonly saved: boolean;
   /** Why the user should back up the keys now: others have answered, or the browser may delete its data. */
   readonly copyDue?: 'answered' | 'may_forget';
   /** The id of this browser's push subscription at the node; undefined if push is off. */
@@ -149,13 +159,17 @@ export interface Person {
   readonly address: Address;
   /**
    * The person's chosen name, without characters that could hide or reverse text. Empty if it is unknown, if it imitates
-   * "You" or an address, or if the person is blocked.
+   * a word of the page (such as "You"), an address or a tag, or if the person is blocked.
    */
   readonly name: string;
-  /** The end of the address, to be shown beside the name. Present if somebody else has a name that looks alike. */
-  readonly tail?: string;
+  /**
+   * Four or more decimal digits that derive from the address, to be shown beside the name. All people whose names look
+   * alike have one, and their tags differ.
+   */
+  readonly tag?: string;
   /** When the user has compared the safety number. */
-  readonly checked?: Time;
+  readonly verified?: Time;
+  readonly blocked?: true;
 }
 
 export type Role = 'member' | 'admin';
@@ -175,7 +189,12 @@ export interface Conversation {
   /** There are more than `unread`. */
   readonly unreadCapped: boolean;
   readonly encryption: Encryption;
+  readonly pinned: boolean;
+  readonly archived: boolean;
+  /** Turns false by itself at `mutedUntil`. */
   readonly muted: boolean;
+  /** Set while it is muted; `Infinity` for always. */
+  readonly mutedUntil?: Time;
   readonly draft: string;
 }
 
@@ -185,6 +204,29 @@ export interface Line {
   readonly own: boolean;
   readonly content: Content;
   readonly time: Time;
+  /** Set only for the user's own message. */
+  readonly delivery?: Delivery;
+}
+
+/** Organizes the list of conversations on this device. */
+export interface Chats {
+  /** Pinning also takes a chat out of the archive. */
+  pin(chat: ChatId, pinned: boolean): void;
+  /** Archiving also unpins. A new message takes a chat out of the archive, unless it is muted. */
+  archive(chat: ChatId, archived: boolean): void;
+  /** @param until 0 unmutes, `Infinity` is always */
+  mute(chat: ChatId, until: Time): void;
+  /** Marks all messages as read. */
+  markRead(chat: ChatId): void;
+  /** Hides a chat from the lists and the search at once. A new message brings it back, without the older ones. */
+  delete(chat: ChatId): Deletion;
+}
+
+/** Call exactly one of the two. If the page closes before that, the deletion is completed at a later start. */
+export interface Deletion {
+  undo(): void;
+  /** Erases the chat's messages and files from this device. */
+  commit(): Promise<void>;
 }
 
 export type Encryption =
@@ -239,9 +281,8 @@ export interface Chat {
   /** Dismisses a key request without an answer. */
   refuseKeys(to: Address): Promise<void>;
   saveDraft(text: string): void;
-  /** Marks all messages up to this one as read. New people get no read receipt before `people.accept`. */
+  /** Marks all messages up to this one as read. A request gets no read receipt before `people.accept`. */
   markRead(message: MessageId): void;
-  mute(muted: boolean): void;
 }
 
 /** Keys of earlier messages. Only `give` sends them. */
@@ -304,12 +345,13 @@ export interface Message {
 export type Content =
   | { readonly type: 'text'; readonly text: string; readonly replyTo?: Quote; readonly file?: Attachment }
   /**
-   * `waiting`: the key may still arrive. `no_key`: encrypted for a key that this device does not have. `ask`: a person
-   * who may have the key, and whether the user has asked already.
+   * `waiting`: the key may still arrive. `no_key`: encrypted for a key that this device does not have.
+   * `before_joining`: the same, because it was written before the user joined the group. `ask`: a person who may have the
+   * key, and whether the user has asked already.
    */
   | {
       readonly type: 'closed';
-      readonly reason: 'waiting' | 'no_key' | 'newer_version' | 'damaged';
+      readonly reason: 'waiting' | 'no_key' | 'before_joining' | 'newer_version' | 'damaged';
       readonly ask?: { readonly person: Person; readonly asked: boolean };
     }
   /** The author asked for the keys of earlier messages, or gave them. */
@@ -365,6 +407,8 @@ export interface Found {
   readonly text: string;
   readonly searching: boolean;
   readonly conversations: readonly Conversation[];
+  /** Matching contacts whose dialog is not among `conversations`. */
+  readonly people: readonly Person[];
   readonly messages: readonly { readonly chat: Conversation; readonly message: Message }[];
   /** The time of the oldest message on this device. */
   readonly since?: Time;
@@ -385,6 +429,10 @@ export interface Settings {
   readonly notifyWithText: boolean;
   /** Whether to send read receipts. */
   readonly tellReads: boolean;
+  /** Whether the page has offered to turn on notifications. */
+  readonly notificationsOffered: boolean;
+  /** The reminder to save the recovery words is put off until then. */
+  readonly remindAfter: Time;
 }
 
 /** Creates, imports, exports and locks the user's keys. */
@@ -399,6 +447,8 @@ export interface Account {
   readCopy(file: string, passphrase: string): Promise<Copy>;
   /** A file with the keys, encrypted with `passphrase`. */
   saveCopy(passphrase: string): Promise<Blob>;
+  /** Notes that the user has written down the words. Like `saveCopy`, it ends `copyDue`. */
+  markSaved(): Promise<void>;
   /** Six random words. */
   proposePassphrase(): Promise<string>;
 
@@ -461,14 +511,16 @@ export interface People {
   lookUp(address: Address): Promise<Person>;
   /** The conversation with this person, which may have no message yet. */
   dialog(address: Address): Promise<ChatId>;
-  /** Moves a conversation from `newPeople` to the others. */
+  /** Moves a conversation from `requests` to the others. */
   accept(chat: ChatId): Promise<void>;
   /** Hides this person's messages, and moves groups to which the person adds the user to `hidden`. */
   block(address: Address): Promise<void>;
   unblock(address: Address): Promise<void>;
   /** 12 groups of 5 digits, the same on both sides. */
   safetyNumber(address: Address): string;
-  setChecked(address: Address, checked: boolean): Promise<void>;
+  setVerified(address: Address, verified: boolean): Promise<void>;
+  /** The accepted groups (not channels) that the user shares with this person. It reads signals, so it is reactive. */
+  commonGroups(address: Address): readonly Conversation[];
 }
 
 export interface Groups {

@@ -1,10 +1,10 @@
-import type { Address, Content, Conversation, Member, Message, Person } from 'model';
+import type { Address, Content, Conversation, Line, Member, Message, Person } from 'model';
 
 export const MINUTE = 60_000;
 export const HOUR = 60 * MINUTE;
 export const DAY = 24 * HOUR;
 
-const person = (address: Address, name: string, more: Partial<Person> = {}): Person => ({
+export const person = (address: Address, name: string, more: Partial<Person> = {}): Person => ({
   address,
   name,
   ...more,
@@ -12,7 +12,8 @@ const person = (address: Address, name: string, more: Partial<Person> = {}): Per
 
 export const mara = person('0x5f56b30a87cf29f36038f3b04701dbe96bf54e02', 'Mara');
 export const ada = person('0xc4bad3c248edcf608bbd5652139374456583616f', 'Ada Ferreira', {
-  checked: Date.UTC(2026, 4, 12),
+  verified: Date.UTC(2026, 4, 12),
+  tag: '4821',
 });
 export const ken = person('0x424eb2aa70c9994ef9db14b3b4ed1f0c3a91c46a', 'Ken Ōta');
 export const noor = person('0x91ce03f1b64db87ef964ecc611a327be1f60aa38', 'نور الدين');
@@ -21,7 +22,7 @@ export const long = person(
   'Wilhelmina-Charlotte von und zu Hohenlohe-Langenburg-Donaudampfschifffahrt',
 );
 export const unnamed = person('0xd70377aa41b28c852ee9808bb7666d2b9d6b391e', '');
-export const imitator = person('0xc4ba6de5b04ff39077e15e02358e6d1e4a5d0b16', 'Аda Ferreira', { tail: '0b16' });
+export const imitator = person('0xc4ba6de5b04ff39077e15e02358e6d1e4a5d0b16', 'Аda Ferreira', { tag: '0937' });
 
 export interface Scene {
   readonly conversation: Conversation;
@@ -47,6 +48,14 @@ export function message(author: Person, time: number, content: Content | string,
   };
 }
 
+export const lineOf = ({ author, own, content, time, delivery }: Message): Line => ({
+  author,
+  own,
+  content,
+  time,
+  ...(delivery && { delivery }),
+});
+
 export function scene(
   about: Partial<Conversation> & { id: string },
   messages: Message[],
@@ -63,9 +72,11 @@ export function scene(
       unread: 0,
       unreadCapped: false,
       encryption: { state: 'encrypted', without: [] },
+      pinned: false,
+      archived: false,
       muted: false,
       draft: '',
-      ...(last && { last: { author: last.author, own: last.own, content: last.content, time: last.time } }),
+      ...(last && { last: lineOf(last) }),
       ...about,
     },
   };
@@ -74,7 +85,7 @@ export function scene(
 /** Of a dialog in this sample. */
 export const chatWith = (peer: Person): string => peer.address.slice(2).padEnd(64, '0');
 
-function member(who: Person, addedBy: Person, rank?: number): Member {
+export function member(who: Person, addedBy: Person, rank?: number): Member {
   const self = who === mara;
   return {
     person: who,
@@ -140,10 +151,19 @@ export function harbour(now: number): { known: Scene[]; strangers: Scene[] } {
   const plain = { state: 'plain', reason: 'channel' } as const;
   return {
     known: [
-      scene({ id: chatWith(ada), peer: ada }, dialog),
+      scene({ id: chatWith(ada), peer: ada, pinned: true }, dialog),
       scene({ id: crewId, kind: 'group', title: 'Harbour crew', role: 'admin', unread: 3 }, crew, members),
       scene(
-        { id: newsId, kind: 'channel', title: 'Node news', role: 'member', unread: 1, muted: true, encryption: plain },
+        {
+          id: newsId,
+          kind: 'channel',
+          title: 'Node news',
+          role: 'member',
+          unread: 1,
+          muted: true,
+          mutedUntil: Infinity,
+          encryption: plain,
+        },
         news,
         members.slice(2),
       ),

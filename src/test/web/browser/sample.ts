@@ -1,9 +1,10 @@
-import { type Signal, signal } from '@preact/signals';
+import { computed, type Signal, signal } from '@preact/signals';
 import {
   type Account,
   type Arrival,
   type Attachment,
   type Chat,
+  type Chats,
   type Connection,
   type Content,
   type Conversation,
@@ -20,6 +21,7 @@ import {
   Refusal,
   type Settings,
 } from 'model';
+import { club, ROWERS } from './club';
 import { operatorOf } from './node-state';
 import {
   ada,
@@ -28,6 +30,7 @@ import {
   harbour,
   imitator,
   ken,
+  lineOf,
   long,
   mara,
   message,
@@ -38,7 +41,7 @@ import {
   unnamed,
 } from './people';
 
-const PEOPLE = [mara, ada, ken, noor, long, unnamed, imitator];
+const PEOPLE = [mara, ada, ken, noor, long, unnamed, imitator, ...ROWERS];
 const WORDS =
   'abandon ability able about above absent absorb abstract absurd abuse access accident account accuse achieve acid acoustic acquire across act action actor actress actual'.split(
     ' ',
@@ -89,10 +92,15 @@ function view(file: Attachment | undefined): Signal<FileState> {
 
 export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
   const { known, strangers } = harbour(Date.now());
+  known.push(...club(Date.now()));
   const scenes = new Map([...known, ...strangers].map(one => [one.conversation.id, one]));
   const accepted = new Set(known.map(one => one.conversation.id));
   const conversations = signal<readonly Conversation[]>([]);
-  const newPeople = signal<readonly Conversation[]>([]);
+  const archived = signal<readonly Conversation[]>([]);
+  /** In the order of pinning. */
+  const pins = new Set(known.flatMap(({ conversation }) => (conversation.pinned ? [conversation.id] : [])));
+  const deleted = new Set<string>();
+  const requests = signal<readonly Conversation[]>([]);
   const blocked = signal<readonly Person[]>([]);
   const hidden = signal<readonly Conversation[]>([]);
   const opened = signal<Chat | undefined>(undefined);
@@ -105,6 +113,8 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     notify: false,
     notifyWithText: false,
     tellReads: true,
+    notificationsOffered: false,
+    remindAfter: 0,
   });
   const listeners = new Set<(arrival: Arrival) => void>();
   const windows = new Map<
@@ -115,11 +125,24 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
   const files = new Map<string, Signal<FileState>>();
   const called = (name: string, ...values: unknown[]): void => void calls.push([name, ...values].join(' '));
 
+  const isBlocked = (address?: string): boolean => blocked.value.some(person => person.address === address);
+  const joined = computed(() => [...conversations.value, ...archived.value]);
+  const fellowsIn = ({ id, kind, role }: Conversation): Person[] =>
+    kind === 'group' && role ? scenes.get(id)!.members.map(({ person }) => person) : [];
+  const contacts = computed(() =>
+    [...new Map(joined.value.flatMap(chat => chat.peer ?? fellowsIn(chat)).map(one => [one.address, one])).values()]
+      .filter(({ address }) => address !== mara.address && !isBlocked(address))
+      .sort((a, b) => a.name.localeCompare(b.name)),
+  );
   const list = (): void => {
     const all = [...scenes.values()].map(one => one.conversation).sort((a, b) => b.time - a.time);
-    const visible = all.filter(chat => !blocked.value.some(person => person.address === chat.peer?.address));
-    conversations.value = visible.filter(chat => accepted.has(chat.id));
-    newPeople.value = visible.filter(chat => !accepted.has(chat.id));
+    const visible = all.filter(chat => !deleted.has(chat.id) && !isBlocked(chat.peer?.address));
+    const rank = ({ id, pinned }: Conversation): number => (pinned ? [...pins].indexOf(id) : pins.size);
+    conversations.value = visible
+      .filter(chat => accepted.has(chat.id) && !chat.archived)
+      .sort((a, b) => rank(a) - rank(b));
+    archived.value = visible.filter(chat => accepted.has(chat.id) && chat.archived);
+    requests.value = visible.filter(chat => !accepted.has(chat.id));
   };
   const put = (next: Scene): void => {
     const { id } = next.conversation;
@@ -134,8 +157,52 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
   const change = (id: string, about: Partial<Conversation>, messages = scenes.get(id)!.messages): void =>
     put({ ...scenes.get(id)!, messages, conversation: { ...scenes.get(id)!.conversation, ...about } });
   const append = (id: string, next: Message, unread: number): void => {
-    const { author, own, content, time } = next;
-    change(id, { last: { author, own, content, time }, time, unread }, [...scenes.get(id)!.messages, next]);
+    const { conversation, messages } = scenes.get(id)!;
+    deleted.delete(id);
+    const archived = conversation.archived && conversation.muted;
+    change(id, { last: lineOf(next), time: next.time, unread, archived }, [...messages, next]);
+  };
+
+  const chats: Chats = {
+    pin: (id, pinned) => {
+      called('pin', id, pinned);
+      pins[pinned ? 'add' : 'delete'](id);
+      change(id, { pinned, ...(pinned && { archived: false }) });
+    },
+    archive: (id, archived) => {
+      called('archive', id, archived);
+      if (archived) pins.delete(id);
+      change(id, { archived, pinned: pins.has(id) });
+    },
+    mute: (id, until) => {
+      called('mute', id, until);
+      const muted = until > Date.now();
+      change(id, { muted, mutedUntil: muted ? until : undefined });
+    },
+    markRead: id => {
+      called('markRead', id);
+      change(id, { unread: 0 });
+    },
+    delete: id => {
+      called('delete', id);
+      const count = scenes.get(id)!.messages.length;
+      deleted.add(id);
+      list();
+      return {
+        undo: () => {
+          called('undoDelete', id);
+          deleted.delete(id);
+          list();
+        },
+        commit: async () => {
+          called('commitDelete', id);
+          pins.delete(id);
+          const left = scenes.get(id)!.messages.slice(count);
+          const last = left.at(-1);
+          change(id, { last: last && lineOf(last), unread: left.length, draft: '', pinned: false }, left);
+        },
+      };
+    },
   };
 
   const chat = (id: string): Chat => {
@@ -209,7 +276,6 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       excess: words => Math.max(0, words.length - 1000),
       saveDraft: draft => change(id, { draft }),
       markRead: () => scenes.get(id)!.conversation.unread > 0 && change(id, { unread: 0 }),
-      mute: muted => change(id, { muted }),
       asking,
       found: foundHere,
       search: words => {
@@ -220,7 +286,14 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
           );
         const all = hits.reverse().map(hit => ({ chat: conversation, message: hit }));
         foundHere.value = words
-          ? { text: words, searching: false, since: Date.UTC(2026, 10, 17), conversations: [], messages: all }
+          ? {
+              text: words,
+              searching: false,
+              since: Date.UTC(2026, 10, 17),
+              conversations: [],
+              people: [],
+              messages: all,
+            }
           : undefined;
       },
       askForKeys: async of => called('askForKeys', of),
@@ -241,6 +314,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
           name: mara.name,
           key: 'browser',
           locked: false,
+          saved: false,
           invitation: `https://parley.example/#${mara.address}`,
         }
       : undefined,
@@ -253,10 +327,13 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       name,
       key: 'browser',
       locked: false,
+      saved: false,
       invitation: `https://parley.example/#${mara.address}`,
     };
     now.value = 'ready';
   };
+
+  const saved = (): void => void (me.value = { ...me.value!, saved: true, copyDue: undefined });
 
   const account: Account = {
     start: begin,
@@ -269,7 +346,12 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     },
     saveCopy: async passphrase => {
       called('saveCopy', passphrase);
+      saved();
       return new Blob(['{}']);
+    },
+    markSaved: async () => {
+      called('markSaved');
+      saved();
     },
     proposePassphrase: async () => 'harbour lantern copper thistle seven quay',
     words: async () => ({ address: WORDS, encryption: [...WORDS].reverse() }),
@@ -302,7 +384,11 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     lookUp: async address => PEOPLE.find(one => one.address === address) ?? { address, name: '' },
     dialog: async address => {
       const there = [...scenes.values()].find(one => one.conversation.peer?.address === address);
-      if (there) return there.conversation.id;
+      if (there) {
+        deleted.delete(there.conversation.id);
+        list();
+        return there.conversation.id;
+      }
       const peer = await people.lookUp(address);
       const id = chatWith(peer);
       accepted.add(id);
@@ -316,7 +402,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     },
     block: async address => {
       called('block', address);
-      blocked.value = [...blocked.value, await people.lookUp(address)];
+      blocked.value = [...blocked.value, { ...(await people.lookUp(address)), blocked: true }];
       hidden.value = [
         scene({ id: 'b10c'.repeat(16), kind: 'group', title: 'Bargains' }, [message(unnamed, Date.now(), 'Only today')])
           .conversation,
@@ -329,7 +415,8 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     },
     safetyNumber: () =>
       Array.from({ length: 12 }, (_, i) => String((i * 48_271 + 10_007) % 100_000).padStart(5, '0')).join(' '),
-    setChecked: async (address, checked) => called('setChecked', address, checked),
+    setVerified: async (address, verified) => called('setVerified', address, verified),
+    commonGroups: address => joined.value.filter(chat => fellowsIn(chat).some(one => one.address === address)),
   };
 
   const groups: Groups = {
@@ -359,7 +446,9 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     me,
     connection,
     conversations,
-    newPeople,
+    archived,
+    contacts,
+    requests,
     blocked,
     hidden,
     opened,
@@ -367,6 +456,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     settings,
     problems: signal<readonly Problem[]>([]),
     account,
+    chats,
     people,
     groups,
     operate: async () => node,
@@ -378,7 +468,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     close: () => void (opened.value = undefined),
     search: words => {
       const wanted = words.toLowerCase();
-      const all = [...scenes.values()];
+      const all = [...scenes.values()].filter(one => !deleted.has(one.conversation.id));
       found.value = wanted
         ? {
             text: words,
@@ -387,6 +477,10 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
             conversations: all
               .map(one => one.conversation)
               .filter(one => (one.peer?.name ?? one.title).toLowerCase().includes(wanted)),
+            people: contacts.value.filter(
+              ({ name, address }) =>
+                name.toLowerCase().includes(wanted) && !all.some(one => one.conversation.peer?.address === address),
+            ),
             messages: all.flatMap(({ conversation, messages }) =>
               messages
                 .filter(({ content }) => content.type === 'text' && content.text.toLowerCase().includes(wanted))
@@ -429,7 +523,8 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     },
     deliver: (id, delivery) => {
       const all = scenes.get(id)!.messages;
-      change(id, {}, [...all.slice(0, -1), { ...all.at(-1)!, ...(delivery && { delivery }) }]);
+      const last = { ...all.at(-1)!, ...(delivery && { delivery }) };
+      change(id, { last: lineOf(last) }, [...all.slice(0, -1), last]);
     },
   };
 }

@@ -3,6 +3,7 @@ import { computed } from '@preact/signals';
 import { pageBase, scopedName } from '../base-url';
 import type { Arrival, Connection, Parley, Settings } from '../model';
 import { AccountActions } from './actions/account';
+import { ChatActions } from './actions/chats';
 import { PeopleActions } from './actions/people';
 import { Search } from './actions/search';
 import { Device } from './device';
@@ -18,6 +19,8 @@ const DEFAULTS: Settings = {
   notify: false,
   notifyWithText: false,
   tellReads: true,
+  notificationsOffered: false,
+  remindAfter: 0,
 };
 
 /**
@@ -45,8 +48,10 @@ export async function openParley(base = pageBase(), name = scopedName('parley', 
       const { state, catchingUp, equal } = status.value;
       return { state, catchingUp, nodes: 1 + equal.length, origin: originOf(base) };
     }),
-    conversations: computed(() => user()?.conversations.accepted.value ?? []),
-    newPeople: computed(() => user()?.conversations.requests.value ?? []),
+    conversations: computed(() => user()?.conversations.main.value ?? []),
+    archived: computed(() => user()?.conversations.archived.value ?? []),
+    contacts: computed(() => user()?.contacts.all.value ?? []),
+    requests: computed(() => user()?.conversations.requests.value ?? []),
     blocked: computed(() => {
       const present = user();
       const { person } = tables;
@@ -65,6 +70,7 @@ export async function openParley(base = pageBase(), name = scopedName('parley', 
     ]),
     update: installWorker(computed(() => status.value.state === 'live')),
     account: new AccountActions(device),
+    chats: new ChatActions(user),
     people: new PeopleActions(user, base),
     groups: {
       create: async (...args) => (await groups()).create(...args),

@@ -66,14 +66,15 @@ export function isMisleading(name: string): boolean {
   return /^(yo|d)u$/.test(letters.replace(/:.*|[^a-z\d]/g, '')) || /^ox[a-foi\d]{6}|\.\.[a-foi\d]{4}/.test(letters);
 }
 
-const SHORTEST_TAIL = 4;
+const SHORTEST_TAG = 4;
 
-/**
- * Pairs different addresses with their last digits, as many as it takes to tell them apart: an impostor can choose a
- * few of his.
- */
-export function distinctTails(addresses: readonly Address[]): [Address, string][] {
-  let digits = SHORTEST_TAIL;
-  while (new Set(addresses.map(address => address.slice(-digits))).size < new Set(addresses).size) digits++;
-  return addresses.map(address => [address, address.slice(-digits)]);
+/** The last digits of an address as a decimal number. */
+const tagOf = (address: Address, digits: number): string =>
+  BigInt(address).toString().padStart(digits, '0').slice(-digits);
+
+/** Gives different addresses tags with as many digits as it takes to tell them apart: an impostor can choose a few. */
+export function distinctTags(addresses: readonly Address[]): [Address, string][] {
+  let digits = SHORTEST_TAG;
+  while (new Set(addresses.map(address => tagOf(address, digits))).size < new Set(addresses).size) digits++;
+  return addresses.map(address => [address, tagOf(address, digits)]);
 }

@@ -5,7 +5,7 @@ import { ApiError } from './node/api';
 import { Malformed, unbase64 } from './bytes';
 import { Cache } from './cache';
 import { type Identity, keyOf, nameOf, parseIdentity } from './identity';
-import { distinctTails, isMisleading, skeleton } from './names';
+import { distinctTags, isMisleading, skeleton } from './names';
 import { identityDigest, isNewerIdentity } from './records';
 import { keepValid } from './pace';
 import type { Session } from './session';
@@ -48,10 +48,10 @@ export class People {
   private readonly shown = new Cache<Address, ReadonlySignal<Person>>(10_000);
 
   /**
-   * The address tails of all people whose name looks like another name. All of them get one: a device cannot know who
+   * The tags of all people whose name looks like another name. All of them get one: a device cannot know who
    * had the name first, and even a verified person can take the name of another.
    */
-  private readonly tails = computed(() => {
+  private readonly tags = computed(() => {
     const { person } = this.session.store.tables;
     const bySkeleton = new Map<string, Address[]>();
     for (const address of person.ids.value) {
@@ -61,7 +61,7 @@ export class People {
       if (!bySkeleton.has(key)) bySkeleton.set(key, []);
       bySkeleton.get(key)!.push(address);
     }
-    return new Map([...bySkeleton.values()].filter(alike => alike.length > 1).flatMap(distinctTails));
+    return new Map([...bySkeleton.values()].filter(alike => alike.length > 1).flatMap(distinctTags));
   });
 
   constructor(private readonly session: Session) {}
@@ -76,8 +76,14 @@ export class People {
     const known = this.session.store.tables.person.at(address).value;
     const chosen = nameOf(identityOf(known));
     const name = (known?.blocked && !evenIfBlocked) || isMisleading(chosen) ? '' : chosen;
-    const tail = name && this.tails.value.get(address);
-    return { address, name, ...(tail && { tail }), ...(known?.checked && { checked: known.checked }) };
+    const tag = name && this.tags.value.get(address);
+    return {
+      address,
+      name,
+      ...(tag && { tag }),
+      ...(known?.checked && { verified: known.checked }),
+      ...(known?.blocked && { blocked: true }),
+    };
   }
 
   isBlocked(address: Address): boolean {

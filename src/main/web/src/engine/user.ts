@@ -24,6 +24,7 @@ import type { Account } from './store/documents';
 import type { Store } from './store/store';
 import { Sync } from './node/sync';
 import { ChatView } from './views/chat';
+import { Contacts } from './views/contacts';
 import { Conversations } from './views/conversations';
 import { GroupView } from './views/group';
 
@@ -36,6 +37,7 @@ export class User {
   readonly earlierKeys: () => Promise<EarlierKeys>;
   readonly identity: OwnIdentity;
   readonly conversations: Conversations;
+  readonly contacts: Contacts;
   readonly opened: Signal<ChatView | undefined> = signal(undefined);
   readonly status: Signal<Status> = signal(CONNECTING);
   /** False after a storage error. */
@@ -62,6 +64,7 @@ export class User {
     this.earlierKeys = async () => new (await import('./e2ee/earlier-keys')).EarlierKeys(session, opener, this.history);
     this.identity = new OwnIdentity(session, this.people);
     this.conversations = new Conversations(session, this.people, this.groups);
+    this.contacts = new Contacts(session, this.people, this.groups);
     const outbox = new Outbox(session, new Sealer(session, this.people, this.groups), this.chats);
     const arrivals = new Arrivals(session.self, session.store.tabs, this.people, this.conversations, arrived);
     const list = async () =>
@@ -103,6 +106,7 @@ export class User {
       key: wallet ? 'wallet' : 'browser',
       locked: false,
       push,
+      saved: copied !== undefined,
       ...(!copied && this.copyDue()),
       invitation: invitationOf(address, this.base),
     };

@@ -67,6 +67,10 @@ export class AccountActions implements Account {
     await this.device.user.peek()!.identity.rename(clean(name));
   }
 
+  async markSaved(): Promise<void> {
+    await this.device.store.tables.account.change('me', old => old && { ...old, copied: Date.now() });
+  }
+
   lock(passphrase: string): Promise<void> {
     return this.device.lock(passphrase);
   }

@@ -60,12 +60,8 @@ export class KeyActions {
     const line = secrets.at(-1);
     const secret = line && { epoch: line.epoch, secret: unhex(line.secret) };
     const file = await writeCopy({ key: unhex(key), secret }, passphrase);
-    await this.copied();
+    await this.account.markSaved();
     return new Blob([file], { type: 'application/json' });
-  }
-
-  private copied(): Promise<unknown> {
-    return this.device.store.tables.account.change('me', old => old && { ...old, copied: Date.now() });
   }
 
   async proposePassphrase(): Promise<string> {

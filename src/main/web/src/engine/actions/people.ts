@@ -1,4 +1,4 @@
-import type { Address, ChatId, People, Person } from '../../model';
+import type { Address, ChatId, Conversation, People, Person } from '../../model';
 import { Api } from '../node/api';
 import { safetyNumber } from '../e2ee/safety';
 import { nameOf } from '../identity';
@@ -70,11 +70,16 @@ export class PeopleActions implements People {
     await this.present.people.change(address, old => ({ ...old, blocked: false }));
   }
 
+  commonGroups(address: Address): Conversation[] {
+    const { contacts, conversations } = this.present;
+    return contacts.groupsWith(address).map(id => conversations.at(id).value);
+  }
+
   safetyNumber(address: Address): string {
     return safetyNumber(this.present.session.self, address);
   }
 
-  async setChecked(address: Address, checked: boolean): Promise<void> {
-    await this.present.people.change(address, old => ({ ...old, checked: checked ? Date.now() : undefined }));
+  async setVerified(address: Address, verified: boolean): Promise<void> {
+    await this.present.people.change(address, old => ({ ...old, checked: verified ? Date.now() : undefined }));
   }
 }

@@ -35,7 +35,11 @@ export class Search {
     const conversations = (this.only ? [] : this.among(user)).filter(({ title, peer }) =>
       plain(`${title} ${peer?.name ?? ''} ${peer?.address ?? ''}`).includes(wanted),
     );
-    this.found.value = { text, searching: true, conversations, messages: [] };
+    const listed = new Set(conversations.map(({ peer }) => peer?.address));
+    const people = (this.only ? [] : user.contacts.all.peek()).filter(
+      ({ name, address }) => !listed.has(address) && plain(name).includes(wanted),
+    );
+    this.found.value = { text, searching: true, conversations, people, messages: [] };
     const isCurrent = (): boolean => run === this.run;
     setTimeout(() => {
       if (!isCurrent()) return;

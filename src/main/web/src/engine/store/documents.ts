@@ -96,7 +96,13 @@ export interface Chat {
   readonly reads: { readonly [address: Address]: Reading };
   /** The local history is complete from this cursor on; valid only in this era. */
   readonly complete?: { readonly era: string; readonly from: string | null } | undefined;
-  readonly muted: boolean;
+  /** True for always, or until when. */
+  readonly muted: boolean | Time;
+  /** When the user pinned it. */
+  readonly pinned?: Time | undefined;
+  readonly archived?: boolean | undefined;
+  /** The hlc up to which the user has deleted the chat. */
+  readonly deleted?: string | undefined;
   readonly draft: string;
   /** The user agreed to write here without encryption. */
   readonly plain: boolean;

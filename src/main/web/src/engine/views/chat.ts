@@ -337,10 +337,6 @@ export class ChatView implements Chat {
     return (await this.parts.earlierKeys()).refuse(this.id, to);
   }
 
-  mute(muted: boolean): void {
-    this.change(old => ({ ...old, muted }));
-  }
-
   private change(edit: (old: StoredChat) => StoredChat): void {
     this.parts.session.background(this.chats.change(this.id, old => old && edit(old)));
   }

@@ -18,6 +18,12 @@ export class Conversations {
 
   /** Conversations that the user takes part in, the latest first. */
   readonly accepted = computed(() => this.sorted(chat => chat.accepted));
+  /** The accepted ones that are not archived, the pinned ones first. */
+  readonly main = computed(() => {
+    const rank = ({ id }: Conversation): number => this.chats.get(id)!.pinned ?? Number.MAX_SAFE_INTEGER;
+    return this.accepted.value.filter(({ archived }) => !archived).sort((a, b) => rank(a) - rank(b));
+  });
+  readonly archived = computed(() => this.accepted.value.filter(({ archived }) => archived));
   /** Conversations that others began and the user has not accepted. */
   readonly requests = computed(() =>
     this.sorted(chat => !chat.accepted && (chat.last !== undefined || chat.role !== undefined)),
@@ -45,6 +51,7 @@ export class Conversations {
   private sorted(wanted: (chat: Chat) => boolean, blocked = false): Conversation[] {
     return this.chats.ids.value
       .filter(id => wanted(this.chats.get(id)!) && this.isBlocked(this.chats.get(id)!) === blocked)
+      .filter(id => this.chats.get(id)!.deleted !== (this.chats.get(id)!.last?.hlc ?? '0'))
       .map(id => this.at(id).value)
       .sort((a, b) => b.time - a.time);
   }
@@ -64,6 +71,7 @@ export class Conversations {
 
   private show(chat: Chat): Conversation {
     const { id, kind, peer, title, role, unread, unreadCapped, muted, draft } = chat;
+    const mutedUntil = muted === true ? Infinity : muted || 0;
     const line = this.lineOf(chat);
     return {
       id,
@@ -76,7 +84,10 @@ export class Conversations {
       unread,
       unreadCapped,
       encryption: this.encryptionOf(chat),
-      muted,
+      pinned: chat.pinned !== undefined,
+      archived: chat.archived === true,
+      muted: mutedUntil > Date.now(),
+      ...(mutedUntil > Date.now() && { mutedUntil }),
       draft,
     };
   }

@@ -88,7 +88,7 @@ function size(chat: Chat, { kind, encryption: now }: Conversation): string {
 function ContactRequest({ chat }: { chat: Chat }): JSX.Element | null {
   const parley = useParley();
   const isHidden = parley.hidden.value.some(other => other.id === chat.id);
-  if (!isHidden && !parley.newPeople.value.some(other => other.id === chat.id)) return null;
+  if (!isHidden && !parley.requests.value.some(other => other.id === chat.id)) return null;
   const { peer } = chat.conversation.value;
   const me = parley.me.value?.address;
   const who = peer ?? chat.members.value.find(member => member.person.address === me)?.addedBy;

@@ -28,7 +28,7 @@ export function File({ chat, message, file, text }: Props): JSX.Element {
   const [saving, setSaving] = useState(false);
   const load = (): void => setState(chat.file(message.id));
   // Pictures from new people are loaded only on request.
-  const shows = file.width > 0 && (message.own || !parley.newPeople.value.some(other => other.id === chat.id));
+  const shows = file.width > 0 && (message.own || !parley.requests.value.some(other => other.id === chat.id));
   useEffect(() => {
     if (shows) load();
   }, [shows]);

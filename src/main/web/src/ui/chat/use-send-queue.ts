@@ -29,7 +29,7 @@ export function useSendQueue(chat: Chat, giveBack: (unsent: Unsent) => void): Se
     // The chosen files could not be read.
     if (!text.trim() && files.length === 0) return;
     try {
-      if (parley.newPeople.value.some(other => other.id === chat.id)) await parley.people.accept(chat.id);
+      if (parley.requests.value.some(other => other.id === chat.id)) await parley.people.accept(chat.id);
       await chat.send({ text, ...(replyTo && { replyTo }), ...(files[0] && { file: files[0] }) });
       text = '';
       for (files.shift(); files[0]; files.shift()) await chat.send({ text: '', file: files[0] });

@@ -14,6 +14,7 @@ import { encryption } from '../shared/descriptions';
 
 /** The details and settings of a conversation. */
 export function Details({ chat }: { chat: Chat }): JSX.Element {
+  const parley = useParley();
   const conversation = chat.conversation.value;
   return (
     <Page title={t('details')}>
@@ -27,7 +28,7 @@ export function Details({ chat }: { chat: Chat }): JSX.Element {
           <input
             type="checkbox"
             checked={conversation.muted}
-            onChange={event => chat.mute(event.currentTarget.checked)}
+            onChange={event => parley.chats.mute(chat.id, event.currentTarget.checked ? Infinity : 0)}
           />
           {t('mute')}
         </label>
@@ -47,7 +48,7 @@ function Identity({ person }: { person: Person }): JSX.Element {
   const parley = useParley();
   const number = parley.people.safetyNumber(person.address);
   const { busy, problem, run } = useAction();
-  const set = (checked: boolean): void => void run(() => parley.people.setChecked(person.address, checked));
+  const set = (checked: boolean): void => void run(() => parley.people.setVerified(person.address, checked));
   const block = async (): Promise<void> => {
     await parley.people.block(person.address);
     replace({ at: 'list' });
@@ -58,9 +59,9 @@ function Identity({ person }: { person: Person }): JSX.Element {
         <h2>{t('safety')}</h2>
         <p>{t('safety.text', { name: nameOf(person) })}</p>
         <Digits of={number} />
-        {person.checked ? (
+        {person.verified ? (
           <p>
-            <span class="calm">{t('safety.checked', { date: date(person.checked) })}</span>{' '}
+            <span class="calm">{t('safety.checked', { date: date(person.verified) })}</span>{' '}
             <button type="button" class="link" disabled={busy} onClick={() => set(false)}>
               {t('safety.undo')}
             </button>

@@ -60,7 +60,7 @@ export function List(): JSX.Element {
 function Conversations(): JSX.Element {
   const parley = useParley();
   const conversations = parley.conversations.value;
-  const strangers = parley.newPeople.value;
+  const strangers = parley.requests.value;
   const open = 'chat' in route.value ? route.value.chat : undefined;
   return (
     <>

@@ -20,7 +20,7 @@ export function Row({ chat, current }: { chat: Conversation; current: boolean })
         <FlagOf address={flagOf(chat)} shape={chat.kind} />
         <span class="title">
           <TitleOf chat={chat} />
-          {chat.peer?.checked && <span class="calm mark">{t('checked')}</span>}
+          {chat.peer?.verified && <span class="calm mark">{t('checked')}</span>}
         </span>
         <time class="quiet">{brief(chat.time)}</time>
         <span class="preview quiet">

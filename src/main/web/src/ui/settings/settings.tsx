@@ -106,7 +106,7 @@ function Profile({ me }: { me: Me }): JSX.Element {
   );
 }
 
-type Switch = { [K in keyof UserSettings]: UserSettings[K] extends boolean ? K : never }[keyof UserSettings];
+type Switch = 'enterSends' | 'singleKeys' | 'notify' | 'notifyWithText' | 'tellReads';
 
 function Switches({ of }: { of: readonly Switch[] }): JSX.Element {
   const parley = useParley();

@@ -62,7 +62,10 @@ export function encryption({ kind, peer, encryption: now }: Conversation): { tex
   if (now.without.length > 0) {
     return { text: t('withoutKey', { names: names(now.without), count: now.without.length }), warns: true };
   }
-  return { text: peer?.checked ? t('encrypted.checked', { date: date(peer.checked) }) : t('encrypted'), warns: false };
+  return {
+    text: peer?.verified ? t('encrypted.checked', { date: date(peer.verified) }) : t('encrypted'),
+    warns: false,
+  };
 }
 
 const MINUTE = 60_000;

@@ -6,10 +6,10 @@ const TAIL = 4;
 
 export const short = (address: Address): string => `${address.slice(0, HEAD)}…${address.slice(-TAIL)}`;
 
-/** A person's name as plain text. For a lookalike name, the end of the address is added. */
+/** A person's name as plain text. For a lookalike name, its tag is added. */
 export function nameOf(person: Person): string {
   if (!person.name) return short(person.address);
-  return person.tail ? `${person.name} (…${person.tail})` : person.name;
+  return person.tag ? `${person.name} #${person.tag}` : person.name;
 }
 
 export const titleOf = (chat: Conversation): string => (chat.peer ? nameOf(chat.peer) : chat.title);
@@ -22,7 +22,7 @@ export function Name({ person }: { person: Person }): JSX.Element {
   return (
     <>
       <bdi class="name">{person.name}</bdi>
-      {person.tail && <span class="tail"> …{person.tail}</span>}
+      {person.tag && <span class="tail"> #{person.tag}</span>}
     </>
   );
 }
