@@ -1,4 +1,7 @@
 import { show } from 'ui/app';
+import { openMenu } from 'ui/components/menu';
+import { showToast } from 'ui/components/toast';
+import { go } from 'ui/shared/route';
 import * as nodes from './node-state';
 import * as people from './people';
 import { sample } from './sample';
@@ -6,5 +9,9 @@ import { sample } from './sample';
 /** The interface with sample people. `?welcome` and `?locked` begin before the first screen. */
 const phase = (['welcome', 'locked'] as const).find(one => location.search === `?${one}`) ?? 'ready';
 const parley = sample(phase);
-Object.assign(window, { parley, people, nodes });
+const chatNamed = (name: string) =>
+  [parley.conversations, parley.archived, parley.requests]
+    .flatMap(list => list.value)
+    .find(chat => (chat.peer?.name ?? chat.title).includes(name))?.id;
+Object.assign(window, { parley, people, nodes, go, chatNamed, openMenu, showToast });
 show(parley, document.getElementById('parley')!);

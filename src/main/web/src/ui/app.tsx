@@ -2,11 +2,15 @@ import { effect } from '@preact/signals';
 import { type JSX, render } from 'preact';
 import type { Parley } from '../model';
 import { Announcer } from './announcer';
+import { FlagShapes } from './components/flag';
+import { PresentedLayers } from './components/modal';
+import { Toaster } from './components/toast';
 import { ParleyContext } from './shared/context';
 import { MainLayout } from './main-layout';
 import { lazy } from './shared/lazy';
 import { replace } from './shared/route';
 import { preferred, setLanguage, t } from './shared/texts';
+import { followKeyboard } from './shared/viewport';
 import { Welcome } from './welcome/welcome';
 
 const Unlock = lazy(async () => (await import('./welcome/unlock')).Unlock);
@@ -59,11 +63,15 @@ export function show(parley: Parley, root: HTMLElement): void {
     document.documentElement.dataset['theme'] = theme;
     void setLanguage(preferred(language ? [language] : navigator.languages));
   });
+  followKeyboard();
   openLink(parley);
   addEventListener('hashchange', () => openLink(parley));
   render(
     <ParleyContext.Provider value={parley}>
       <App parley={parley} />
+      <Toaster />
+      <PresentedLayers />
+      <FlagShapes />
     </ParleyContext.Provider>,
     root,
   );

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect } from 'preact/hooks';
 import { ChatPane } from './chat/chat';
 import { useParley } from './shared/context';
 import { Logo } from './components/flag';
@@ -7,6 +7,8 @@ import { lazy } from './shared/lazy';
 import { List } from './list/list';
 import { route } from './shared/route';
 import { listenToKeys } from './shortcuts';
+import { present } from './components/modal';
+import { columns } from './shared/viewport';
 import { t } from './shared/texts';
 
 const NewChat = lazy(async () => (await import('./new-chat/new-chat')).NewChat);
@@ -17,12 +19,11 @@ const Settings = lazy(async () => (await import('./settings/settings')).Settings
 const Operator = lazy(async () => (await import('./operator')).Operator);
 const ShortcutHelp = lazy(async () => (await import('./shortcut-help')).ShortcutHelp);
 
-/** List and conversation side by side, or one of them where there is no room for two. */
+/** The page of a user who has an account. */
 export function MainLayout(): JSX.Element {
   const parley = useParley();
-  const [help, setHelp] = useState(false);
   const open = 'chat' in route.value ? route.value.chat : undefined;
-  useEffect(() => listenToKeys(parley, () => setHelp(true)), []);
+  useEffect(() => listenToKeys(parley, () => present(close => <ShortcutHelp onClose={close} />)), []);
   useEffect(() => {
     if (open) void parley.open(open);
     else parley.close();
@@ -31,20 +32,32 @@ export function MainLayout(): JSX.Element {
   useEffect(() => {
     document.title = unread > 0 ? `(${unread}) Parley` : 'Parley';
   }, [unread]);
+  return route.value.at === 'operator' ? <Operator /> : <Panes />;
+}
+
+/** The list, the chat and its details. Where they do not fit side by side, each covers the one before it. */
+function Panes(): JSX.Element {
+  const opened = useParley().opened.value;
+  const at = route.value;
+  const details = at.at === 'details' && opened?.id === at.chat ? opened : undefined;
+  const showsList = at.at === 'list' || at.at === 'joining';
+  const isNarrow = columns.value === 1;
   return (
-    <>
-      {route.value.at === 'operator' ? (
-        <Operator />
-      ) : (
-        <main class={`layout at-${route.value.at}`}>
-          <List />
-          <div class="pane">
-            <Pane />
-          </div>
-        </main>
+    <main class={`layout columns-${columns.value} at-${at.at}`}>
+      <div class={isNarrow && !showsList ? 'list-pane covered' : 'list-pane'}>
+        <List />
+      </div>
+      {!(isNarrow && showsList) && (
+        <div class={details && columns.value < 3 ? 'main-pane covered' : 'main-pane'}>
+          <Pane />
+        </div>
       )}
-      {help && <ShortcutHelp onClose={() => setHelp(false)} />}
-    </>
+      {details && (
+        <div class="details-pane">
+          <Details chat={details} />
+        </div>
+      )}
+    </main>
   );
 }
 
@@ -57,15 +70,14 @@ function Pane(): JSX.Element | null {
     case 'joining':
       if (parley.conversations.value.length === 0) return <NewChat />;
       return (
-        <div class="idle quiet">
-          <Logo />
+        <div class="idle centered quiet">
+          <Logo size={56} />
           <p>{t('idle')}</p>
         </div>
       );
     case 'chat':
-      return opened?.id === at.chat ? <ChatPane chat={opened} /> : null;
     case 'details':
-      return opened?.id === at.chat ? <Details chat={opened} /> : null;
+      return opened?.id === at.chat ? <ChatPane chat={opened} /> : null;
     case 'begin':
       return <NewChat />;
     case 'create':

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { Dialog } from './shared/dialog';
+import { Sheet } from './components/sheet';
 import { type Key, t } from './shared/texts';
 
 const KEYS: readonly (readonly [keys: readonly string[], does: Key])[] = [
@@ -12,13 +12,15 @@ const KEYS: readonly (readonly [keys: readonly string[], does: Key])[] = [
   [['R'], 'keys.reply'],
   [['C'], 'keys.copy'],
   [['I'], 'keys.details'],
+  [['Shift F10'], 'keys.menu'],
+  [['Ctrl Z'], 'keys.undo'],
   [['?'], 'keys.help'],
 ];
 
 export function ShortcutHelp({ onClose }: { onClose: () => void }): JSX.Element {
   return (
-    <Dialog title={t('keys')} onClose={onClose}>
-      <dl class="keys">
+    <Sheet title={t('keys')} onClose={onClose}>
+      <dl class="shortcuts">
         {KEYS.map(([keys, does]) => (
           <div key={does}>
             <dt>
@@ -30,6 +32,6 @@ export function ShortcutHelp({ onClose }: { onClose: () => void }): JSX.Element 
           </div>
         ))}
       </dl>
-    </Dialog>
+    </Sheet>
   );
 }

@@ -1,4 +1,5 @@
 import type { ChatId, Parley } from '../model';
+import { undoToast } from './components/toast';
 import { focusSearch } from './shared/focus';
 import { back, go, replace, route } from './shared/route';
 
@@ -13,6 +14,8 @@ function neighbour(parley: Parley, step: 1 | -1, unread: boolean): ChatId | unde
 
 const isField = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement && target.matches('input, textarea, select, [contenteditable]');
+
+const hasText = (target: EventTarget | null): boolean => isField(target) && (target as HTMLInputElement).value !== '';
 
 /** Global keyboard shortcuts. Single-letter ones work only outside of input fields, and can be switched off. */
 export function listenToKeys(parley: Parley, help: () => void): () => void {
@@ -31,6 +34,8 @@ export function listenToKeys(parley: Parley, help: () => void): () => void {
       if (chat) replace({ at: 'chat', chat });
     } else if ((event.ctrlKey || event.metaKey) && key.toLowerCase() === 'k') {
       focusSearch();
+    } else if ((event.ctrlKey || event.metaKey) && key === 'z' && !hasText(event.target)) {
+      if (!undoToast()) return;
     } else if (key === 'Escape') {
       escape();
     } else {

@@ -4,7 +4,7 @@ import type { Chat, Conversation } from '../../model';
 import { Composer } from './composer';
 import { useParley } from '../shared/context';
 import { FlagOf } from '../components/flag';
-import { hasMouse } from '../shared/focus';
+import { hasMouse } from '../shared/viewport';
 import { Icon } from '../components/icon';
 import { lazy } from '../shared/lazy';
 import { Log } from './log';
@@ -13,7 +13,7 @@ import { back, go } from '../shared/route';
 import { t } from '../shared/texts';
 import { encryption } from '../shared/descriptions';
 
-const KeyRequestPrompt = lazy(async () => (await import('./earlier-keys')).KeyRequestPrompt);
+const KeyRequestPrompt = lazy(async () => (await import('../details/earlier-keys')).KeyRequestPrompt);
 
 const ChatSearch = lazy(async () => (await import('../search/chat-search')).ChatSearch);
 
@@ -69,7 +69,7 @@ function Head({
         </p>
       </div>
       <button type="button" class="bare square" aria-label={t('findHere')} title={t('findHere')} onClick={onFind}>
-        <Icon name="find" />
+        <Icon name="search" />
       </button>
       <button type="button" class="bare square" aria-label={t('details')} title={t('details')} onClick={details}>
         <Icon name="more" />

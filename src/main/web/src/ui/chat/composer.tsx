@@ -4,16 +4,17 @@ import type { Chat, Conversation } from '../../model';
 import { replyTarget } from './reply-target';
 import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
-import { focusComposer, focusLastMessage, hasMouse } from '../shared/focus';
+import { focusComposer, focusLastMessage } from '../shared/focus';
+import { hasMouse } from '../shared/viewport';
 import { Icon } from '../components/icon';
 import { lazy } from '../shared/lazy';
 import { nameOf, titleOf } from '../shared/person';
 import { t } from '../shared/texts';
-import { useFiles } from './use-files';
+import { useFiles } from '../files/use-files';
 import { useSendQueue } from './use-send-queue';
 import { line } from '../shared/descriptions';
 
-const Attachments = lazy(async () => (await import('./attachments')).Attachments);
+const Attachments = lazy(async () => (await import('../files/attachments')).Attachments);
 
 const MOST_LINES = 8;
 

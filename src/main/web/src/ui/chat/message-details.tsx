@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import type { Message, Problem } from '../../model';
 import { useParley } from '../shared/context';
 import { CopyButton } from '../shared/copy-button';
-import { Dialog } from '../shared/dialog';
+import { Sheet } from '../components/sheet';
 import { FlagRow } from '../components/flag';
 import { Name } from '../shared/person';
 import { t } from '../shared/texts';
@@ -13,7 +13,7 @@ import { delivery, names, describeProblem } from '../shared/descriptions';
 export function MessageDetails({ message, onClose }: { message: Message; onClose: () => void }): JSX.Element {
   const { author, delivery: state } = message;
   return (
-    <Dialog title={t('details')} onClose={onClose}>
+    <Sheet title={t('details')} onClose={onClose}>
       <dl>
         <dt>{t('message.author')}</dt>
         <dd>
@@ -40,7 +40,7 @@ export function MessageDetails({ message, onClose }: { message: Message; onClose
           <code>{message.id}</code>
         </dd>
       </dl>
-    </Dialog>
+    </Sheet>
   );
 }
 

@@ -16,7 +16,7 @@ import { t } from '../shared/texts';
 import { clock } from '../shared/time';
 import { delivery, event, names } from '../shared/descriptions';
 
-const File = lazy(async () => (await import('./file')).File);
+const File = lazy(async () => (await import('../files/file')).File);
 const MessageDetails = lazy(async () => (await import('./message-details')).MessageDetails);
 
 interface Props {

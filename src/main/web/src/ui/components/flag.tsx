@@ -57,48 +57,65 @@ function flags(address: string, count: number): Flag[] {
   });
 }
 
-/** People have square flags, groups forked ones, channels tapered ones, and nodes round ones. */
+/** People have square flags, groups swallow-tailed ones, channels tapered ones, and nodes round ones. */
 const SHAPES = {
-  dialog: 'M0 0h12v12H0z',
-  group: 'M0 0h12L9 6l3 6H0z',
-  channel: 'M0 0l12 3v6L0 12z',
+  dialog: 'M2.6 0h6.8Q12 0 12 2.6v6.8Q12 12 9.4 12H2.6Q0 12 0 9.4V2.6Q0 0 2.6 0z',
+  group: 'M2.6 0H12v.5L9.6 6l2.4 5.5v.5H2.6Q0 12 0 9.4V2.6Q0 0 2.6 0z',
+  channel: 'M1 0l11 2.6v6.8L1 12q-1 0-1-1V1q0-1 1-1z',
   node: 'M6 0a6 6 0 0 0 0 12A6 6 0 0 0 6 0z',
 } as const;
 
 export type FlagShape = keyof typeof SHAPES;
 
-function FlagSvg({ flag, shape = 'dialog' }: { flag: Flag; shape?: FlagShape }): JSX.Element {
+/** The outlines that cut flags to their shapes. The page renders them once. */
+export function FlagShapes(): JSX.Element {
   return (
-    <svg class={`flag ${shape}`} viewBox="0 0 12 12" aria-hidden="true">
-      <path fill={flag.ground} d={SHAPES[shape]} />
-      <path fill={flag.figure} fill-rule="evenodd" d={flag.pattern} />
-      <path class="hem" d={SHAPES[shape]} />
+    <svg class="visually-hidden" aria-hidden="true">
+      {Object.entries(SHAPES).map(([shape, outline]) => (
+        <clipPath id={`${shape}-flag`}>
+          <path d={outline} />
+        </clipPath>
+      ))}
     </svg>
   );
 }
 
-/** The flag of a person, a group or a channel. */
-export function FlagOf({ address, shape }: { address: string; shape?: FlagShape }): JSX.Element {
-  return <FlagSvg flag={flags(address, 1)[0]!} shape={shape} />;
+function FlagSvg({ flag, shape, size }: { flag: Flag; shape: FlagShape; size: number }): JSX.Element {
+  return (
+    <svg class="flag" width={size} height={size} viewBox="0 0 12 12" aria-hidden="true">
+      <g clip-path={`url(#${shape}-flag)`}>
+        <path fill={flag.ground} d="M0 0h12v12H0z" />
+        <path fill={flag.figure} fill-rule="evenodd" d={flag.pattern} />
+        <path class="hem" d={SHAPES[shape]} />
+      </g>
+    </svg>
+  );
+}
+
+interface Props {
+  address: string;
+  shape?: FlagShape;
+  /** In pixels. */
+  size?: number;
+}
+
+/** The flag of a person, a group, a channel or a node. */
+export function FlagOf({ address, shape = 'dialog', size = 48 }: Props): JSX.Element {
+  return <FlagSvg flag={flags(address, 1)[0]!} shape={shape} size={size} />;
 }
 
 /** Six flags in a row: 40 bits of the address. */
-export function FlagRow({ address }: { address: string }): JSX.Element {
+export function FlagRow({ address, size = 20 }: Omit<Props, 'shape'>): JSX.Element {
   return (
-    <span class="hoist">
+    <span class="flag-row">
       {flags(address, 6).map(flag => (
-        <FlagSvg flag={flag} />
+        <FlagSvg flag={flag} shape="dialog" size={size} />
       ))}
     </span>
   );
 }
 
 /** Parley's logo: the signal flag P, called the Blue Peter. */
-export function Logo(): JSX.Element {
-  return (
-    <svg class="flag peter" viewBox="0 0 12 12" aria-hidden="true">
-      <path fill={BLUE} d="M0 0h12v12H0z" />
-      <path fill={WHITE} d="M3.5 3.5h5v5h-5z" />
-    </svg>
-  );
+export function Logo({ size = 28 }: { size?: number }): JSX.Element {
+  return <FlagSvg flag={{ ground: BLUE, figure: WHITE, pattern: PATTERNS[0] }} shape="dialog" size={size} />;
 }

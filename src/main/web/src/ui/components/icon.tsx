@@ -1,27 +1,90 @@
 import type { JSX } from 'preact';
 
-/** SVG paths on a square of 24 by 24. Directional icons are mirrored in right-to-left languages. */
+/** SVG paths on a square of 24 by 24. */
 const ICONS = {
-  back: 'M15 4l-8 8 8 8',
-  add: 'M12 4v16M4 12h16',
-  find: 'M10.5 4a6.5 6.5 0 1 0 0 13 6.5 6.5 0 1 0 0-13zM15.5 15.5L21 21',
-  more: 'M5 12h.01M12 12h.01M19 12h.01',
-  close: 'M5 5l14 14M19 5L5 19',
-  reply: 'M10 5l-6 6 6 6M4 11h16v8',
-  copy: 'M8 8h12v12H8zM16 8V4H4v12h4',
-  info: 'M12 4a8 8 0 1 0 0 16 8 8 0 1 0 0-16zM12 11v5M12 8h.01',
-  down: 'M12 4v15M5 12l7 7 7-7',
-  attach: 'M19 11l-8 8a4 4 0 0 1-6-6l9-9a3 3 0 0 1 4 4l-9 9',
-  file: 'M6 3h8l4 4v14H6zM14 3v4h4',
+  add: 'M12 5v14M5 12h14',
+  addPerson: 'M5.8 8a3.7 3.7 0 1 0 7.4 0a3.7 3.7 0 1 0-7.4 0M2.5 20q.8-5 7-5t7 5M19 8v6M16 11h6',
+  addToHome: 'M7.5 4h9q3.5 0 3.5 3.5v9q0 3.5-3.5 3.5h-9q-3.5 0-3.5-3.5v-9q0-3.5 3.5-3.5zM12 8.5v7M8.5 12h7',
+  alert: 'M12 3.8L21.5 20h-19zM12 10v4.5M12 17.2v.1',
+  archive:
+    'M4.5 4h15q1.5 0 1.5 1.5v2q0 1.5-1.5 1.5h-15q-1.5 0-1.5-1.5v-2q0-1.5 1.5-1.5zM5 9v9q0 2 2 2h10q2 0 2-2V9M10 13h4',
+  attach: 'M19.5 11.5L12 19a4.9 4.9 0 0 1-7-7l7.7-7.7a3.3 3.3 0 0 1 4.7 4.7l-7.6 7.6a1.6 1.6 0 0 1-2.3-2.3l7-7',
+  back: 'M14.5 5l-7 7 7 7',
+  ban: 'M3.5 12a8.5 8.5 0 1 0 17 0a8.5 8.5 0 1 0-17 0M6 6l12 12',
+  bell: 'M4.5 17.5h15L18 14.5V10a6 6 0 0 0-12 0v4.5zM10 20.5h4',
+  buoy: 'M3 12a9 9 0 1 0 18 0a9 9 0 1 0-18 0M8 12a4 4 0 1 0 8 0a4 4 0 1 0-8 0M5.7 5.7l3.4 3.4M18.3 5.7l-3.4 3.4M5.7 18.3l3.4-3.4M18.3 18.3l-3.4-3.4',
+  channel: 'M4 9.5v5h4l10 4.5V5L8 9.5zM8 14.5l1.5 5.5H12l-1-4M20.5 10.5v3',
+  chat: 'M6.5 4.5h11q3 0 3 3v6q0 3-3 3H10l-4 3.5v-3.5q-2.5 0-2.5-3v-6q0-3 3-3z',
+  check: 'M5 12.5l4.5 4.5L19 7.5',
+  checks: 'M1.5 12.5L6 17l9.5-9.5M11.5 16l1 1L22 7.5',
+  clock: 'M4 12a8 8 0 1 0 16 0a8 8 0 1 0-16 0M12 7.5V12l3 2',
+  close: 'M6 6l12 12M18 6L6 18',
+  copy: 'M11 8.5h7q2.5 0 2.5 2.5v7q0 2.5-2.5 2.5h-7q-2.5 0-2.5-2.5v-7q0-2.5 2.5-2.5zM15.5 5.5q0-2-2-2h-7.5q-2.5 0-2.5 2.5v7.5q0 2 2 2',
+  disk: 'M4.5 6.5c0-4 15-4 15 0v11c0 4-15 4-15 0zM4.5 6.5c0 4 15 4 15 0M4.5 12c0 4 15 4 15 0',
+  dots: 'M4.7 12a.8 .8 0 1 0 1.6 0a.8 .8 0 1 0-1.6 0M11.2 12a.8 .8 0 1 0 1.6 0a.8 .8 0 1 0-1.6 0M17.7 12a.8 .8 0 1 0 1.6 0a.8 .8 0 1 0-1.6 0',
+  down: 'M6 9.5l6 6 6-6',
+  download: 'M12 3.5v12M7 11l5 5 5-5M4.5 20h15',
+  edit: 'M4 20l1-4.5L16 4.5a2.4 2.4 0 0 1 3.5 3.5L8.5 19zM14 6.5l3.5 3.5',
+  eye: 'M2.5 12q3.5-6.5 9.5-6.5t9.5 6.5q-3.5 6.5-9.5 6.5T2.5 12zM9.3 12a2.7 2.7 0 1 0 5.4 0a2.7 2.7 0 1 0-5.4 0',
+  file: 'M14 3H8q-2.5 0-2.5 2.5v13Q5.5 21 8 21h8q2.5 0 2.5-2.5v-11zM13.5 3.5V8H18',
+  globe: 'M3 12a9 9 0 1 0 18 0a9 9 0 1 0-18 0M3 12h18M12 3q-7.5 9 0 18 7.5-9 0-18',
+  group:
+    'M5.5 8a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0-7 0M2.5 19.5q.7-4.8 6.5-4.8t6.5 4.8M15.5 4.8a3.5 3.5 0 0 1 0 6.4M18 15.2q3 1.1 3.5 4.3',
+  help: 'M3 12a9 9 0 1 0 18 0a9 9 0 1 0-18 0M9.5 9.5a2.5 2.5 0 1 1 3.7 2.2Q12 12.4 12 13.6M12 16.7v.1',
+  history: 'M4 12a8 8 0 1 0 2.5-5.8L4 8.5M4 4v4.5h4.5M12 8v4.3l3 1.7',
+  image:
+    'M6.5 4h11q3 0 3 3v10q0 3-3 3h-11q-3 0-3-3v-10q0-3 3-3zM7.6 9.5a1.4 1.4 0 1 0 2.8 0a1.4 1.4 0 1 0-2.8 0M4 17.5l4.5-3.5 3 2 4-4.5 5 5',
+  info: 'M3 12a9 9 0 1 0 18 0a9 9 0 1 0-18 0M12 11v5.5M12 7.6v.2',
+  keyboard: 'M5 6h14q2 0 2 2v8q0 2-2 2H5q-2 0-2-2V8q0-2 2-2zM7 10h.1M10.3 10h.1M13.6 10h.1M17 10h.1M8 14.5h8',
+  laptop: 'M4.5 16V7q0-2 2-2h11q2 0 2 2v9M2 16h20q0 3-3 3H5q-3 0-3-3',
+  leave: 'M10 4H7Q4.5 4 4.5 6.5v11Q4.5 20 7 20h3M15.5 7.5L20 12l-4.5 4.5M20 12H9.5',
+  link: 'M10 14a4 4 0 0 0 5.7 0l3.3-3.3A4 4 0 0 0 13.3 5L12 6.3M14 10a4 4 0 0 0-5.7 0L5 13.3A4 4 0 0 0 10.7 19l1.3-1.3',
+  lock: 'M7.5 10.5h9q2.5 0 2.5 2.5v5q0 2.5-2.5 2.5h-9q-2.5 0-2.5-2.5v-5q0-2.5 2.5-2.5zM8 10.5V7.5a4 4 0 0 1 8 0v3',
+  mobile: 'M9 2.5h6q2.5 0 2.5 2.5v14q0 2.5-2.5 2.5h-6q-2.5 0-2.5-2.5v-14q0-2.5 2.5-2.5zM10.5 18.3h3',
+  moon: 'M20 14.5A8.5 8.5 0 1 1 9.5 4 7 7 0 0 0 20 14.5z',
+  more: 'M11.2 5.5a.8 .8 0 1 0 1.6 0a.8 .8 0 1 0-1.6 0M11.2 12a.8 .8 0 1 0 1.6 0a.8 .8 0 1 0-1.6 0M11.2 18.5a.8 .8 0 1 0 1.6 0a.8 .8 0 1 0-1.6 0',
+  mute: 'M4.5 17.5h15L18 14.5V10a6 6 0 0 0-12 0v4.5zM10 20.5h4M4 3.5l16 17',
+  next: 'M9.5 6l6 6-6 6',
+  offline: 'M7 18.5a4.5 4.5 0 0 1-.6-9A6 6 0 0 1 18 10.5a4 4 0 0 1-.5 8zM4 3.5l16 17',
+  pane: 'M6 4.5h12q3 0 3 3v9q0 3-3 3h-12q-3 0-3-3v-9q0-3 3-3zM15 4.5v15',
+  person: 'M8.2 8a3.8 3.8 0 1 0 7.6 0a3.8 3.8 0 1 0-7.6 0M5 20q.8-5 7-5t7 5',
+  pin: 'M14.5 3.5l6 6-2.5 1-3 3-.5 4.5L6 9.5l4.5-.5 3-3zM10 14l-6 6',
+  print: 'M7 8V3.5h10V8M7 17H5.5q-2 0-2-2v-5q0-2 2-2h13q2 0 2 2v5q0 2-2 2H17M7 13.5h10v7H7z',
+  qr: 'M5 4h4q1 0 1 1v4q0 1-1 1h-4q-1 0-1-1v-4q0-1 1-1zM15 4h4q1 0 1 1v4q0 1-1 1h-4q-1 0-1-1v-4q0-1 1-1zM5 14h4q1 0 1 1v4q0 1-1 1h-4q-1 0-1-1v-4q0-1 1-1zM14 14h2.5v3H20v3M14 20h2M20 14v.1',
+  refresh: 'M4.5 10.5a7.7 7.7 0 0 1 14-2.7M19 3.5V8h-4.5M19.5 13.5a7.7 7.7 0 0 1-14 2.7M5 20.5V16h4.5',
+  reply: 'M9.5 5.5l-6 6 6 6M4 11.5h9q7 0 7.5 7.5',
+  search: 'M4.5 11a6.5 6.5 0 1 0 13 0a6.5 6.5 0 1 0-13 0M16 16l4.5 4.5',
+  send: 'M5 4.5L21 12 5 19.5 8 12zM8 12h6',
+  share: 'M12 15V3M8 6.5L12 2.8l4 3.7M8 10H7q-2 0-2 2v7q0 2 2 2h10q2 0 2-2v-7q0-2-2-2h-1',
+  shield: 'M12 3l7.5 2.7V12q0 6-7.5 9-7.5-3-7.5-9V5.7zM8.8 12l2.3 2.3 4.2-4.5',
+  sliders:
+    'M4 7.5h8M17 7.5h3M4 16.5h3M12 16.5h8M12 7.5a2.5 2.5 0 1 0 5 0a2.5 2.5 0 1 0-5 0M7 16.5a2.5 2.5 0 1 0 5 0a2.5 2.5 0 1 0-5 0',
+  trash: 'M4 6.5h16M9 6.5V4h6v2.5M6 6.5l.8 12q.2 2 2 2h6.4q1.8 0 2-2l.8-12M10 10.5v6M14 10.5v6',
+  unlock: 'M7.5 10.5h9q2.5 0 2.5 2.5v5q0 2.5-2.5 2.5h-9q-2.5 0-2.5-2.5v-5q0-2.5 2.5-2.5zM8 10.5V7.5a4 4 0 0 1 7.7-1.5',
 } as const;
-
-const MIRRORED = new Set<keyof typeof ICONS>(['back', 'reply']);
 
 export type IconName = keyof typeof ICONS;
 
-export function Icon({ name }: { name: IconName }): JSX.Element {
+/** These point in the direction of reading, so right-to-left languages mirror them. */
+const MIRRORED = new Set<IconName>(['back', 'next', 'reply', 'send', 'leave', 'pane']);
+
+interface Props {
+  name: IconName;
+  /** What a screen reader says. Without it, the icon is decoration. */
+  label?: string;
+  /** Of the size of the text around it. */
+  inline?: boolean;
+}
+
+export function Icon({ name, label, inline }: Props): JSX.Element {
   return (
-    <svg class={MIRRORED.has(name) ? 'icon mirrored' : 'icon'} viewBox="0 0 24 24" aria-hidden="true">
+    <svg
+      class={`icon${inline ? ' inline' : ''}${MIRRORED.has(name) ? ' mirrored' : ''}`}
+      viewBox="0 0 24 24"
+      role={label ? 'img' : undefined}
+      aria-label={label}
+      aria-hidden={label ? undefined : 'true'}
+    >
       <path d={ICONS[name]} />
     </svg>
   );

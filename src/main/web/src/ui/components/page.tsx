@@ -1,26 +1,33 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { Icon } from './icon';
-import { back, route } from '../shared/route';
+import { back } from '../shared/route';
 import { t } from '../shared/texts';
+import { IconButton } from './button';
 
-/** A page beside the list, with its title above and a way back. */
-export function Page({ title, children }: { title: string; children: ComponentChildren }): JSX.Element {
+interface Props {
+  title: string;
+  /** Buttons at the end of the bar. */
+  tools?: ComponentChildren;
+  /** Buttons that stay at the bottom while the content scrolls. */
+  footer?: ComponentChildren;
+  children: ComponentChildren;
+}
+
+/** A page of cards, below a bar with its title and the way back. */
+export function Page({ title, tools, footer, children }: Props): JSX.Element {
   const heading = useRef<HTMLHeadingElement>(null);
-  useEffect(() => heading.current?.focus(), []);
+  useEffect(() => heading.current?.focus(), [title]);
   return (
     <section class="page" aria-label={title}>
-      <header class="head">
-        {route.value.at !== 'list' && (
-          <button type="button" class="bare square" aria-label={t('back')} onClick={back}>
-            <Icon name="back" />
-          </button>
-        )}
+      <header class="bar">
+        <IconButton icon="back" label={t('back')} onClick={back} />
         <h1 ref={heading} tabIndex={-1}>
           {title}
         </h1>
+        {tools}
       </header>
-      <div class="content">{children}</div>
+      <div class="page-content stack">{children}</div>
+      {footer && <footer class="page-footer stack">{footer}</footer>}
     </section>
   );
 }

@@ -4,7 +4,7 @@ import type { Address, Chat, Conversation } from '../../model';
 import { ErrorMessage, useAction } from '../shared/action';
 import { PeoplePicker } from '../shared/people-picker';
 import { useParley } from '../shared/context';
-import { Dialog } from '../shared/dialog';
+import { Sheet } from '../components/sheet';
 import { MemberRow } from './member';
 import { t } from '../shared/texts';
 
@@ -72,7 +72,7 @@ function Add({ chat, onClose }: { chat: Chat; onClose: () => void }): JSX.Elemen
     if (await run(() => parley.groups.add(chat.id, chosen))) onClose();
   };
   return (
-    <Dialog title={t('members.add')} onClose={onClose}>
+    <Sheet title={t('members.add')} onClose={onClose}>
       <PeoplePicker
         chosen={chosen}
         onChange={setChosen}
@@ -82,7 +82,7 @@ function Add({ chat, onClose }: { chat: Chat; onClose: () => void }): JSX.Elemen
         {t('members.add')}
       </button>
       <ErrorMessage of={problem} />
-    </Dialog>
+    </Sheet>
   );
 }
 
@@ -102,13 +102,13 @@ function Leave({ chat }: { chat: Chat }): JSX.Element {
         {t('leave')}
       </button>
       {asking && (
-        <Dialog title={t('leave')} onClose={() => setAsking(false)}>
+        <Sheet title={t('leave')} onClose={() => setAsking(false)}>
           <p>{t(isLast ? 'leave.last' : 'leave.text')}</p>
           <button type="button" class="danger" disabled={busy} onClick={() => void leave()}>
             {t('leave')}
           </button>
           <ErrorMessage of={problem} />
-        </Dialog>
+        </Sheet>
       )}
     </section>
   );

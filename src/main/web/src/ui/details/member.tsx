@@ -3,8 +3,8 @@ import { useState } from 'preact/hooks';
 import type { Address, Chat, Member } from '../../model';
 import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
-import { Dialog } from '../shared/dialog';
-import { GiveKeys } from '../chat/earlier-keys';
+import { Sheet } from '../components/sheet';
+import { GiveKeys } from './earlier-keys';
 import { FlagOf } from '../components/flag';
 import { RecreateGroup } from './recreate-group';
 import { Name, nameOf, short } from '../shared/person';
@@ -116,7 +116,7 @@ function Remove({ chat, member, onClose }: { chat: Chat; member: Member; onClose
     if (done) onClose();
   };
   return (
-    <Dialog title={t('remove.title', { name })} onClose={onClose}>
+    <Sheet title={t('remove.title', { name })} onClose={onClose}>
       <p>{t('remove.text', { name })}</p>
       {others.length > 0 && (
         <fieldset>
@@ -146,6 +146,6 @@ function Remove({ chat, member, onClose }: { chat: Chat; member: Member; onClose
         {also.length > 0 ? t('remove.all', { count: also.length + 1 }) : t('remove')}
       </button>
       <ErrorMessage of={problem} />
-    </Dialog>
+    </Sheet>
   );
 }

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import type { Chat, Member } from '../../model';
 import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
-import { Dialog } from '../shared/dialog';
+import { Sheet } from '../components/sheet';
 import { nameOf } from '../shared/person';
 import { replace } from '../shared/route';
 import { t } from '../shared/texts';
@@ -23,12 +23,12 @@ export function RecreateGroup({
   const found = async (): Promise<void> =>
     replace({ at: 'chat', chat: await parley.groups.recreate(chat.id, [member.person.address]) });
   return (
-    <Dialog title={t('goOn.title', { name })} onClose={onClose}>
+    <Sheet title={t('goOn.title', { name })} onClose={onClose}>
       <p>{t('goOn.text', { name })}</p>
       <button type="button" class="main" disabled={busy} onClick={() => void run(found)}>
         {t('goOn.now')}
       </button>
       <ErrorMessage of={problem} />
-    </Dialog>
+    </Sheet>
   );
 }

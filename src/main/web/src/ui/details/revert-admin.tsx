@@ -3,7 +3,7 @@ import { useId, useState } from 'preact/hooks';
 import type { Chat, Member, Undo } from '../../model';
 import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
-import { Dialog } from '../shared/dialog';
+import { Sheet } from '../components/sheet';
 import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { names } from '../shared/descriptions';
@@ -32,7 +32,7 @@ export function RevertAdmin({
     if (undo && (await run(() => undo.apply()))) onClose();
   };
   return (
-    <Dialog title={t('undo.title', { name })} onClose={onClose}>
+    <Sheet title={t('undo.title', { name })} onClose={onClose}>
       <p>{t('undo.text', { name })}</p>
       <label for={id}>{t('undo.since')}</label>
       <input
@@ -54,6 +54,6 @@ export function RevertAdmin({
         {t('undo.apply')}
       </button>
       <ErrorMessage of={problem} />
-    </Dialog>
+    </Sheet>
   );
 }

@@ -13,7 +13,7 @@ export function Row({ chat, current }: { chat: Conversation; current: boolean })
     <li>
       <button
         type="button"
-        class="row"
+        class="chat-row"
         aria-current={current || undefined}
         onClick={() => go({ at: 'chat', chat: chat.id })}
       >

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Comparison, NodeState, Operator, Peer } from '../../operator';
 import { useAction } from '../shared/action';
-import { Dialog } from '../shared/dialog';
+import { Sheet } from '../components/sheet';
 import { ComparisonResult } from './comparison';
 import { milliseconds, moment } from './figures';
 import { shortId } from './node-name';
@@ -28,7 +28,7 @@ export function PeerDetails({ controls, state, peer, onClose }: Props): JSX.Elem
     if (await blocking.run(() => controls.block(id))) onClose();
   };
   return (
-    <Dialog title={`${t('node')} ${shortId(id)}`} onClose={onClose}>
+    <Sheet title={`${t('node')} ${shortId(id)}`} onClose={onClose}>
       {clock && <p class="alarm">{clock}</p>}
       {explain(peer, state).map(sentence => (
         <p key={sentence}>{sentence}</p>
@@ -51,7 +51,7 @@ export function PeerDetails({ controls, state, peer, onClose }: Props): JSX.Elem
         {t('block')}
       </button>
       <Refused of={blocking.problem} />
-    </Dialog>
+    </Sheet>
   );
 }
 

@@ -74,7 +74,7 @@ interface RowProps {
 export function HitRow({ message, text, onClick, children }: RowProps): JSX.Element {
   return (
     <li>
-      <button type="button" class="row" onClick={onClick}>
+      <button type="button" class="chat-row" onClick={onClick}>
         {children}
         <time class="quiet">{brief(message.time)}</time>
         <span class="preview quiet">

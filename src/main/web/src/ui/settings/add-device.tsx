@@ -3,7 +3,8 @@ import { useEffect, useState } from 'preact/hooks';
 import type { DeviceOffer } from '../../model';
 import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
-import { Dialog, useClickGuard } from '../shared/dialog';
+import { Sheet } from '../components/sheet';
+import { useClickGuard } from '../shared/click-guard';
 import { Digits } from '../components/digits';
 import { QrCode } from '../components/qr-code';
 import { t } from '../shared/texts';
@@ -25,10 +26,10 @@ export function AddDevice({ onClose }: { onClose: () => void }): JSX.Element {
       );
   }, []);
   return (
-    <Dialog title={t('device.add')} onClose={onClose}>
+    <Sheet title={t('device.add')} onClose={onClose}>
       {offer && <Offer offer={offer} onClose={onClose} />}
       <ErrorMessage of={problem} />
-    </Dialog>
+    </Sheet>
   );
 }
 

@@ -4,7 +4,8 @@ import type { Me } from '../../model';
 import { ErrorMessage, useAction } from '../shared/action';
 import { AddDevice } from './add-device';
 import { useParley } from '../shared/context';
-import { Dialog, useClickGuard } from '../shared/dialog';
+import { Sheet } from '../components/sheet';
+import { useClickGuard } from '../shared/click-guard';
 import { SaveCopy } from './save-copy';
 import { t } from '../shared/texts';
 import { Words } from './show-words';
@@ -56,7 +57,7 @@ function Lock({ locked, onClose }: { locked: boolean; onClose: () => void }): JS
     if (await run(() => parley.account.lock(next))) onClose();
   };
   return (
-    <Dialog title={t('lock')} onClose={onClose}>
+    <Sheet title={t('lock')} onClose={onClose}>
       <form
         onSubmit={event => {
           event.preventDefault();
@@ -86,7 +87,7 @@ function Lock({ locked, onClose }: { locked: boolean; onClose: () => void }): JS
         </div>
         <ErrorMessage of={problem} />
       </form>
-    </Dialog>
+    </Sheet>
   );
 }
 
@@ -96,7 +97,7 @@ function Forget({ onClose, onCopy }: { onClose: () => void; onCopy: () => void }
   const clickable = useClickGuard();
   const { busy, problem, run } = useAction();
   return (
-    <Dialog title={t('forget')} onClose={onClose}>
+    <Sheet title={t('forget')} onClose={onClose}>
       <p>{t('forget.text')}</p>
       <div class="pair">
         <button type="button" class="main" onClick={onCopy}>
@@ -112,6 +113,6 @@ function Forget({ onClose, onCopy }: { onClose: () => void; onCopy: () => void }
         </button>
       </div>
       <ErrorMessage of={problem} />
-    </Dialog>
+    </Sheet>
   );
 }

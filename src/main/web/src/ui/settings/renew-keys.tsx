@@ -2,7 +2,8 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
-import { Dialog, useClickGuard } from '../shared/dialog';
+import { Sheet } from '../components/sheet';
+import { useClickGuard } from '../shared/click-guard';
 import { t } from '../shared/texts';
 import { WordField } from '../shared/word-field';
 
@@ -19,7 +20,7 @@ export function RenewKeys({ onClose }: { onClose: () => void }): JSX.Element {
     if (await run(work)) onClose();
   };
   return (
-    <Dialog title={t('renew')} onClose={onClose}>
+    <Sheet title={t('renew')} onClose={onClose}>
       <form
         onSubmit={event => {
           event.preventDefault();
@@ -42,6 +43,6 @@ export function RenewKeys({ onClose }: { onClose: () => void }): JSX.Element {
         {t('renew.anew')}
       </button>
       <ErrorMessage of={problem} />
-    </Dialog>
+    </Sheet>
   );
 }

@@ -2,7 +2,8 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
-import { Dialog, useClickGuard } from '../shared/dialog';
+import { Sheet } from '../components/sheet';
+import { useClickGuard } from '../shared/click-guard';
 import { download } from '../shared/download';
 import { t } from '../shared/texts';
 
@@ -20,7 +21,7 @@ export function SaveCopy({ onClose }: { onClose: () => void }): JSX.Element {
     if (await run(async () => download(await parley.account.saveCopy(passphrase), FILE))) setSaved(true);
   };
   return (
-    <Dialog title={t('copy.keep')} onClose={onClose}>
+    <Sheet title={t('copy.keep')} onClose={onClose}>
       {saved ? (
         <>
           <p>{t('copy.saved')}</p>
@@ -56,6 +57,6 @@ export function SaveCopy({ onClose }: { onClose: () => void }): JSX.Element {
           <ErrorMessage of={problem} />
         </form>
       )}
-    </Dialog>
+    </Sheet>
   );
 }

@@ -5,7 +5,7 @@ import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
 import { CopyButton } from '../shared/copy-button';
 import { FlagOf, FlagRow } from '../components/flag';
-import { hasMouse } from '../shared/focus';
+import { hasMouse } from '../shared/viewport';
 import { Keys } from './keys';
 import { Page } from '../components/page';
 import { Name } from '../shared/person';

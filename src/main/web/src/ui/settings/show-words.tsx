@@ -2,7 +2,8 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
-import { Dialog, useClickGuard } from '../shared/dialog';
+import { Sheet } from '../components/sheet';
+import { useClickGuard } from '../shared/click-guard';
 import { t } from '../shared/texts';
 
 type Lists = Awaited<ReturnType<ReturnType<typeof useParley>['account']['words']>>;
@@ -21,7 +22,7 @@ export function Words({ onClose }: { onClose: () => void }): JSX.Element {
     return () => removeEventListener('blur', hide);
   }, []);
   return (
-    <Dialog title={t('words.show')} onClose={onClose}>
+    <Sheet title={t('words.show')} onClose={onClose}>
       <p>{t('words.text')}</p>
       {words ? (
         <div translate={false}>
@@ -46,7 +47,7 @@ export function Words({ onClose }: { onClose: () => void }): JSX.Element {
         </button>
       )}
       <ErrorMessage of={problem} />
-    </Dialog>
+    </Sheet>
   );
 }
 

@@ -5,9 +5,6 @@ import type { MessageId } from '../../model';
 /** The message to focus as soon as it is rendered. */
 export const messageToFocus = signal<MessageId>('');
 
-/** Devices without a mouse mostly have a keyboard on the screen, which hides half of a conversation. */
-export const hasMouse = matchMedia('(pointer: fine)').matches;
-
 export const focusComposer = (): void => document.getElementById('composer')?.focus();
 
 export const focusSearch = (): void => document.getElementById('search')?.focus();

@@ -1,6 +1,7 @@
 import { signal } from '@preact/signals';
 import type { ComponentType, JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { Strip } from '../components/strip';
 import { t } from './texts';
 
 /** A component whose script is loaded when it is shown for the first time. */
@@ -19,10 +20,6 @@ export function lazy<Props extends object>(
     }, []);
     const Component = loaded.value;
     if (Component) return <Component {...props} />;
-    return failed ? (
-      <p class="notice" role="alert">
-        {t('problem.offline')}
-      </p>
-    ) : null;
+    return failed ? <Strip urgent>{t('load.failed')}</Strip> : null;
   };
 }

@@ -1,32 +1,53 @@
 import type { JSX } from 'preact';
 import type { Address, Conversation, Person } from '../../model';
+import { FlagOf, FlagRow } from '../components/flag';
+import { Icon } from '../components/icon';
+import { t } from './texts';
 
 const HEAD = 6;
 const TAIL = 4;
 
 export const short = (address: Address): string => `${address.slice(0, HEAD)}…${address.slice(-TAIL)}`;
 
+const plainName = ({ name, blocked }: Person): string => name || t(blocked ? 'person.blocked' : 'person.unknown');
+
 /** A person's name as plain text. For a lookalike name, its tag is added. */
-export function nameOf(person: Person): string {
-  if (!person.name) return short(person.address);
-  return person.tag ? `${person.name} #${person.tag}` : person.name;
-}
+export const nameOf = (person: Person): string =>
+  person.tag ? `${plainName(person)} #${person.tag}` : plainName(person);
 
 export const titleOf = (chat: Conversation): string => (chat.peer ? nameOf(chat.peer) : chat.title);
 
-/** The address or id from which a conversation's flag is derived. */
-export const flagOf = (chat: Conversation): string => chat.peer?.address ?? chat.id;
+const COLOURS = 8;
 
-export function Name({ person }: { person: Person }): JSX.Element {
-  if (!person.name) return <bdi class="name">{short(person.address)}</bdi>;
+/** A class that sets `--name-colour`. The same person always has the same one. */
+export const colourOf = ({ address }: Person): string => `colour-${parseInt(address.slice(-2), 16) % COLOURS}`;
+
+/** A person's name. People with the same name show their six flags. `marks` adds the shield of a verified person. */
+export function Name({ person, marks }: { person: Person; marks?: boolean }): JSX.Element {
   return (
-    <>
-      <bdi class="name">{person.name}</bdi>
-      {person.tag && <span class="tail"> #{person.tag}</span>}
-    </>
+    <span class="person-name">
+      <bdi class="name">{plainName(person)}</bdi>
+      {person.tag && (
+        <span class="lookalike" title={`#${person.tag}`}>
+          <FlagRow address={person.address} size={10} />
+          <span class="visually-hidden"> #{person.tag}</span>
+        </span>
+      )}
+      {marks && person.verified && (
+        <span class="calm">
+          <Icon name="shield" inline label={t('person.verified')} />
+        </span>
+      )}
+    </span>
   );
 }
 
 export function TitleOf({ chat }: { chat: Conversation }): JSX.Element {
-  return chat.peer ? <Name person={chat.peer} /> : <bdi class="name">{chat.title}</bdi>;
+  return chat.peer ? <Name person={chat.peer} marks /> : <bdi class="name">{chat.title}</bdi>;
+}
+
+export const flagOf = (chat: Conversation): string => chat.peer?.address ?? chat.id;
+
+export function ChatFlag({ chat, size }: { chat: Conversation; size?: number }): JSX.Element {
+  return <FlagOf address={flagOf(chat)} shape={chat.kind} size={size} />;
 }

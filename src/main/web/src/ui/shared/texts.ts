@@ -1,4 +1,5 @@
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
+import type { ComponentChildren } from 'preact';
 import en from '../../texts/en.json';
 
 type Plural = { one: string; other: string };
@@ -58,3 +59,10 @@ export const createTranslator =
   };
 
 export const t = createTranslator(texts);
+
+/** A text with elements in it: `richText(t('invites', { name: ELEMENT }), <b>Ada</b>)`. */
+export const richText = (text: string, ...elements: ComponentChildren[]): ComponentChildren[] =>
+  text.split(ELEMENT).flatMap((part, index) => [part, elements[index]]);
+
+/** Stands for an element in `richText`. Names cannot contain it, because it is a control character. */
+export const ELEMENT = '\0';

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Attachment, Chat, FileState, Message } from '../../model';
 import { useParley } from '../shared/context';
-import { Dialog } from '../shared/dialog';
+import { Sheet } from '../components/sheet';
 import { download } from '../shared/download';
 import { Icon } from '../components/icon';
 import { t } from '../shared/texts';
@@ -99,12 +99,12 @@ function Picture({ now, box, name, text, onSave }: PictureProps): JSX.Element {
         <img src={address} width={width} height={height} alt={label} />
       </button>
       {open && (
-        <Dialog title={name || t('picture')} onClose={() => setOpen(false)}>
+        <Sheet title={name || t('picture')} onClose={() => setOpen(false)}>
           <img class="whole" src={address} alt={label} />
           <button type="button" onClick={onSave}>
             {t('save')}
           </button>
-        </Dialog>
+        </Sheet>
       )}
     </>
   );

@@ -2,7 +2,8 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Chat, KeyOffer, Person } from '../../model';
 import { type Action, ErrorMessage, useAction } from '../shared/action';
-import { Dialog, useClickGuard } from '../shared/dialog';
+import { Sheet } from '../components/sheet';
+import { useClickGuard } from '../shared/click-guard';
 import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { date } from '../shared/time';
@@ -50,7 +51,7 @@ export function GiveKeys({ chat, person, onClose }: { chat: Chat; person: Person
     if (offer && (await run(() => offer.give()))) onClose();
   };
   return (
-    <Dialog title={t('keys.let.title', { name })} onClose={onClose}>
+    <Sheet title={t('keys.let.title', { name })} onClose={onClose}>
       <p role="status">
         {offer &&
           (offer.messages > 0
@@ -61,6 +62,6 @@ export function GiveKeys({ chat, person, onClose }: { chat: Chat; person: Person
         {t('keys.give')}
       </button>
       <ErrorMessage of={problem} />
-    </Dialog>
+    </Sheet>
   );
 }

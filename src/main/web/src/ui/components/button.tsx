@@ -1,0 +1,41 @@
+import type { ButtonHTMLAttributes, ComponentChildren, JSX } from 'preact';
+import { Icon, type IconName } from './icon';
+
+type Attributes = Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'class' | 'icon' | 'label' | 'role'>;
+
+interface Props extends Attributes {
+  /** A screen has at most one filled button: `main`, or `danger` if it destroys something. `link` is part of a text. */
+  look?: 'main' | 'danger' | 'soft' | 'plain' | 'link';
+  icon?: IconName;
+  /** As wide as its label, for a place beside other things. */
+  compact?: boolean;
+  children: ComponentChildren;
+}
+
+export function Button({ look = 'plain', icon, compact, children, ...attributes }: Props): JSX.Element {
+  return (
+    <button
+      type="button"
+      class={look === 'link' ? 'link' : `button ${look}${compact ? ' compact' : ''}`}
+      {...attributes}
+    >
+      {icon && <Icon name={icon} />}
+      {children}
+    </button>
+  );
+}
+
+interface IconProps extends Attributes {
+  icon: IconName;
+  label: string;
+  look?: 'main' | 'soft';
+}
+
+/** A button without a visible label. */
+export function IconButton({ icon, label, look, ...attributes }: IconProps): JSX.Element {
+  return (
+    <button type="button" class={`icon-button ${look ?? ''}`} aria-label={label} title={label} {...attributes}>
+      <Icon name={icon} />
+    </button>
+  );
+}

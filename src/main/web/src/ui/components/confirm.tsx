@@ -1,0 +1,68 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { ErrorMessage, useAction } from '../shared/action';
+import { useClickGuard } from '../shared/click-guard';
+import { t } from '../shared/texts';
+import { Button } from './button';
+import { Field } from './field';
+import { Sheet, type SheetProps } from './sheet';
+
+interface Props extends SheetProps {
+  /** The label of the button, which names the action. */
+  action: string;
+  danger?: boolean;
+  disabled?: boolean;
+  /** The sheet closes when this succeeds, and shows the error when it fails. */
+  onConfirm: () => Promise<unknown>;
+}
+
+/** A sheet that asks before something that cannot be undone. It takes no click in its first half second. */
+export function Confirm({ action, danger, disabled, onConfirm, children, ...sheet }: Props): JSX.Element {
+  const { busy, problem, run } = useAction();
+  const clickable = useClickGuard();
+  const confirm = async (): Promise<void> => {
+    if (await run(onConfirm)) sheet.onClose();
+  };
+  return (
+    <Sheet {...sheet}>
+      {children}
+      <ErrorMessage of={problem} />
+      <Button
+        look={danger ? 'danger' : 'main'}
+        disabled={disabled || busy || !clickable}
+        onClick={() => void confirm()}
+      >
+        {action}
+      </Button>
+      <Button onClick={sheet.onClose}>{t('cancel')}</Button>
+    </Sheet>
+  );
+}
+
+interface RenameProps extends SheetProps {
+  label: string;
+  name: string;
+  onRename: (name: string) => Promise<unknown>;
+}
+
+/** A sheet with one field for a name. */
+export function Rename({ label, name, onRename, ...sheet }: RenameProps): JSX.Element {
+  const [typed, setTyped] = useState(name);
+  const { busy, problem, run } = useAction();
+  const next = typed.trim();
+  const submit = async (event: Event): Promise<void> => {
+    event.preventDefault();
+    if (next === name || (await run(() => onRename(next)))) sheet.onClose();
+  };
+  return (
+    <Sheet {...sheet}>
+      <form class="stack" onSubmit={event => void submit(event)}>
+        <Field label={label} required autofocus maxLength={64} value={typed} onInput={setTyped} />
+        <ErrorMessage of={problem} />
+        <Button type="submit" look="main" disabled={busy || !next}>
+          {t('save')}
+        </Button>
+      </form>
+    </Sheet>
+  );
+}

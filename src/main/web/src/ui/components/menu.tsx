@@ -1,0 +1,138 @@
+import type { JSX, TargetedKeyboardEvent, TargetedMouseEvent } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { columns, hasMouse } from '../shared/viewport';
+import { Icon, type IconName } from './icon';
+import { Modal, present } from './modal';
+import { Card, Row } from './row';
+import { Sheet } from './sheet';
+
+export interface MenuItem {
+  readonly icon: IconName;
+  readonly label: string;
+  /** A short text at the end, such as "Read by 9". */
+  readonly value?: string;
+  /** A letter that selects the item. */
+  readonly key?: string;
+  /** The item destroys something. Such items come last. */
+  readonly danger?: boolean;
+  readonly select: () => void;
+}
+
+/** The button below which a menu opens, or the place of a right click. */
+export type Anchor = Element | { readonly x: number; readonly y: number };
+
+interface Options {
+  /** What the menu is about. */
+  readonly title: string;
+  /** Shows the title on a phone, where the sheet may cover what it is about. */
+  readonly showTitle?: boolean;
+  /** Items that are false are left out. */
+  readonly items: readonly (MenuItem | false | undefined)[];
+  readonly anchor: Anchor;
+  readonly onClose?: () => void;
+}
+
+interface Props extends Omit<Options, 'items' | 'onClose'> {
+  readonly items: readonly MenuItem[];
+  readonly onClose: () => void;
+}
+
+/** Opens a list of actions: a sheet on phones, and a menu at the anchor on desktops. */
+export function openMenu(options: Options): void {
+  const Menu = hasMouse && columns.peek() > 1 ? PopupMenu : SheetMenu;
+  const items = options.items.filter(item => !!item);
+  present(close => (
+    <Menu
+      {...options}
+      items={items}
+      onClose={() => {
+        close();
+        options.onClose?.();
+      }}
+    />
+  ));
+}
+
+/** Closes the dialog first: the action may move the focus, and nothing outside an open dialog can take it. */
+function select(item: MenuItem, { currentTarget }: { currentTarget: Element }, onClose: () => void): void {
+  currentTarget.closest('dialog')!.close();
+  onClose();
+  item.select();
+}
+
+function SheetMenu({ title, showTitle, items, onClose }: Props): JSX.Element {
+  const groups = [items.filter(item => !item.danger), items.filter(item => item.danger)];
+  return (
+    <Sheet title={title} hideTitle={!showTitle} onClose={onClose}>
+      {groups.map(
+        group =>
+          group.length > 0 && (
+            <Card>
+              {group.map(item => (
+                <Row
+                  icon={item.icon}
+                  label={item.label}
+                  danger={item.danger}
+                  onClick={event => select(item, event, onClose)}
+                >
+                  {item.value}
+                </Row>
+              ))}
+            </Card>
+          ),
+      )}
+    </Sheet>
+  );
+}
+
+function PopupMenu({ title, items, anchor, onClose }: Props): JSX.Element {
+  const menu = useRef<HTMLDivElement>(null);
+  // The menu has a size only after its dialog has opened, which the child's effect does.
+  useLayoutEffect(() => place(menu.current!, anchor), []);
+  const press = (event: TargetedKeyboardEvent<HTMLElement>): void => {
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    const buttons = [...event.currentTarget.querySelectorAll('button')];
+    const at = buttons.indexOf(document.activeElement as HTMLButtonElement);
+    const next = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: -1 }[event.key];
+    const item = items.find(({ key }) => key === event.key.toUpperCase());
+    if (next !== undefined) buttons.at(next % buttons.length)?.focus();
+    else if (item) select(item, event, onClose);
+    else if (event.key === 'Tab') onClose();
+    else return;
+    event.preventDefault();
+  };
+  const hover = ({ currentTarget }: TargetedMouseEvent<HTMLElement>): void => currentTarget.focus();
+  return (
+    <Modal class="menu-layer" label={title} onClose={onClose}>
+      <div ref={menu} class="menu" role="menu" aria-label={title} onKeyDown={press}>
+        {items.map((item, index) => (
+          <button
+            type="button"
+            role="menuitem"
+            class={item.danger ? 'alarm' : undefined}
+            autofocus={index === 0}
+            aria-keyshortcuts={item.key}
+            onMouseMove={hover}
+            onClick={event => select(item, event, onClose)}
+          >
+            <Icon name={item.icon} />
+            <span>{item.label}</span>
+            {item.key && <kbd aria-hidden="true">{item.key}</kbd>}
+          </button>
+        ))}
+      </div>
+    </Modal>
+  );
+}
+
+const MARGIN_PX = 8;
+
+/** Puts the menu below its anchor, or above it where there is no room, and always inside the window. */
+function place(menu: HTMLElement, anchor: Anchor): void {
+  const box = anchor instanceof Element ? anchor.getBoundingClientRect() : new DOMRect(anchor.x, anchor.y);
+  const { offsetWidth: width, offsetHeight: height } = menu;
+  const left = box.left + width + MARGIN_PX > innerWidth ? box.right - width : box.left;
+  const top = box.bottom + height + MARGIN_PX > innerHeight ? box.top - height - 4 : box.bottom + 4;
+  menu.style.left = `${Math.max(MARGIN_PX, left)}px`;
+  menu.style.top = `${Math.max(MARGIN_PX, top)}px`;
+}

@@ -1,0 +1,80 @@
+import { signal } from '@preact/signals';
+import { type ComponentChildren, Fragment, type JSX } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useParley } from '../shared/context';
+import { addLayer } from '../shared/route';
+import { Toaster } from './toast';
+
+/** While the component is shown, Back calls `onClose` instead of leaving the route. So does a change of the route. */
+export function useLayer(onClose: () => void): void {
+  const latest = useRef(onClose);
+  latest.current = onClose;
+  useLayoutEffect(() => addLayer(() => latest.current()), []);
+}
+
+interface Props {
+  class: string;
+  label: string;
+  onClose: () => void;
+  children: ComponentChildren;
+}
+
+/**
+ * A layer that covers the page and keeps the focus: the base of sheets, menus and the photo viewer. Escape, Back and a
+ * click beside its content call `onClose`.
+ */
+export function Modal({ class: kind, label, onClose, children }: Props): JSX.Element {
+  const dialog = useRef<HTMLDialogElement>(null);
+  const isShown = useRef(true);
+  const pressedBeside = useRef(false);
+  useLayer(onClose);
+  useLayoutEffect(() => {
+    const element = dialog.current!;
+    element.showModal();
+    if (!element.querySelector('[autofocus]')) element.focus();
+    return () => {
+      isShown.current = false;
+      // Returns the focus to where it was.
+      element.close();
+    };
+  }, []);
+  return (
+    <dialog
+      ref={dialog}
+      class={`modal ${kind}`}
+      aria-label={label}
+      tabIndex={-1}
+      onClose={() => isShown.current && onClose()}
+      // A selection that is dragged out of a field ends in a click too.
+      onPointerDown={event => (pressedBeside.current = event.target === event.currentTarget)}
+      onClick={event => pressedBeside.current && event.target === event.currentTarget && onClose()}
+    >
+      {children}
+      <Toaster />
+    </dialog>
+  );
+}
+
+type Render = (close: () => void) => ComponentChildren;
+
+const presented = signal<readonly Render[]>([]);
+
+/** Opens a layer from an event handler: `present(close => <Sheet title="…" onClose={close}>…</Sheet>)`. */
+export function present(render: Render): void {
+  presented.value = [...presented.peek(), render];
+}
+
+/** Renders what `present` has opened. */
+export function PresentedLayers(): JSX.Element {
+  // Nothing of an account stays on the screen when it is locked or removed.
+  const phase = useParley().phase.value;
+  useLayoutEffect(() => () => void (presented.value = []), [phase]);
+  const close = (layer: Render): void => void (presented.value = presented.peek().filter(other => other !== layer));
+  return (
+    <>
+      {presented.value.map(render => (
+        <Fragment key={render}>{render(() => close(render))}</Fragment>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,86 @@
+/** What the user can do with a whole chat. The list, the chat's menu and its details offer the same. */
+import type { Conversation, Parley, Time } from '../../model';
+import { type Anchor, type MenuItem, openMenu } from '../components/menu';
+import { showToast } from '../components/toast';
+import { replace, route } from './route';
+import { t } from './texts';
+import { clock, date, isSameDay } from './time';
+
+const HOUR = 3_600_000;
+
+export function describeMute(until: Time): string {
+  if (until === Infinity) return t('mute.muted');
+  return t('mute.until', { time: isSameDay(until, Date.now()) ? clock(until) : `${date(until)}, ${clock(until)}` });
+}
+
+export const pinAction = ({ chats }: Parley, { id, pinned }: Conversation): MenuItem => ({
+  icon: 'pin',
+  label: t(pinned ? 'chat.unpin' : 'chat.pin'),
+  select: () => chats.pin(id, !pinned),
+});
+
+/** Unmutes at once. To mute, it asks for how long, in a menu at `anchor`. */
+export function muteAction({ chats }: Parley, { id, muted }: Conversation, anchor: Anchor): MenuItem {
+  const duration = (label: string, hours: number): MenuItem => ({
+    icon: hours === Infinity ? 'mute' : 'clock',
+    label,
+    select: () => {
+      const until = Date.now() + hours * HOUR;
+      chats.mute(id, until);
+      showToast(describeMute(until), { undo: () => chats.mute(id, 0) });
+    },
+  });
+  const askHowLong = (): void =>
+    openMenu({
+      title: t('mute.title'),
+      showTitle: true,
+      anchor,
+      items: [
+        duration(t('mute.hours', { count: 1 }), 1),
+        duration(t('mute.hours', { count: 8 }), 8),
+        duration(t('mute.day'), 24),
+        duration(t('mute.week'), 7 * 24),
+        duration(t('mute.always'), Infinity),
+      ],
+    });
+  const unmute = (): void => {
+    chats.mute(id, 0);
+    showToast(t('mute.ended'));
+  };
+  return muted
+    ? { icon: 'bell', label: t('mute.end'), select: unmute }
+    : { icon: 'mute', label: t('mute'), select: askHowLong };
+}
+
+export const archiveAction = ({ chats }: Parley, chat: Conversation): MenuItem => ({
+  icon: 'archive',
+  label: t(chat.archived ? 'chat.unarchive' : 'chat.archive'),
+  select: () => {
+    const { id, archived, pinned } = chat;
+    if (!archived) leave(chat);
+    chats.archive(id, !archived);
+    showToast(t(archived ? 'chat.unarchived' : 'chat.archived'), {
+      undo: () => (pinned ? chats.pin(id, true) : chats.archive(id, archived)),
+    });
+  },
+});
+
+export const deleteAction = ({ chats }: Parley, chat: Conversation): MenuItem => ({
+  icon: 'trash',
+  label: t('chat.delete'),
+  danger: true,
+  select: () => {
+    leave(chat);
+    const deletion = chats.delete(chat.id);
+    showToast(t(chat.role ? 'chat.deletedGroup' : 'chat.deleted'), {
+      undo: () => deletion.undo(),
+      commit: () => void deletion.commit(),
+    });
+  },
+});
+
+/** Returns to the list if this chat is open. */
+function leave({ id }: Conversation): void {
+  const at = route.peek();
+  if ('chat' in at && at.chat === id) replace({ at: 'list' });
+}

@@ -1,0 +1,35 @@
+/** The size of the window, and the kind of pointer. */
+import { signal } from '@preact/signals';
+
+const TWO_COLUMNS = matchMedia('(width >= 45rem)');
+const THREE_COLUMNS = matchMedia('(width >= 68.75rem)');
+
+const countColumns = (): 1 | 2 | 3 => (THREE_COLUMNS.matches ? 3 : TWO_COLUMNS.matches ? 2 : 1);
+
+/** How many of list, chat and details fit side by side. */
+export const columns = signal(countColumns());
+
+for (const query of [TWO_COLUMNS, THREE_COLUMNS]) {
+  query.addEventListener('change', () => (columns.value = countColumns()));
+}
+
+/** Devices without a mouse mostly have a keyboard on the screen, which hides half of a chat. */
+export const hasMouse = matchMedia('(pointer: fine)').matches;
+
+/**
+ * Keeps the page above the keyboard of an iPhone. Other browsers shrink the page by themselves; Safari only shrinks the
+ * visual viewport, and scrolls the page's header out of sight.
+ */
+export function followKeyboard(): void {
+  const viewport = window.visualViewport;
+  if (!viewport) return;
+  const { style } = document.documentElement;
+  const update = (): void => {
+    // Zooming shrinks the visual viewport too, and must not move anything.
+    const isCovered = viewport.scale < 1.01 && viewport.height < document.documentElement.clientHeight - 1;
+    style.setProperty('--viewport-top', isCovered ? `${viewport.offsetTop}px` : '');
+    style.setProperty('--viewport-height', isCovered ? `${viewport.height}px` : '');
+  };
+  viewport.addEventListener('resize', update);
+  viewport.addEventListener('scroll', update);
+}

@@ -1,0 +1,43 @@
+// Every screen fits its window, and axe finds no problem on it. PARLEY_SCREENS is a pattern for the names of screens.
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
+import { test } from 'node:test';
+import { ALL_LOOKS } from '../browser.mjs';
+import { applyLook, LOOKS, overflowing } from '../looks.mjs';
+import { SCREENS } from '../screens/all.mjs';
+import { visit } from './visit.mjs';
+
+const axe = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+
+async function violations(page) {
+  const { violations, passes } = await page.evaluate(async source => {
+    if (!window.axe) (0, eval)(source);
+    return window.axe.run(document, { resultTypes: ['violations'] });
+  }, axe);
+  assert.ok(passes.length > 5);
+  return violations.map(({ id, nodes }) => `${id}: ${nodes.map(node => `${node.html} ${node.failureSummary}`)}`);
+}
+
+/** Axe is slow, and finds the same whatever the size of the text and its direction. */
+const FOR_AXE = ['phone', 'phone-night', 'desktop', 'desktop-night'];
+const EVERY = 5;
+
+const wanted = new RegExp(process.env.PARLEY_SCREENS ?? '');
+
+for (const [index, { name, query, steps }] of SCREENS.entries()) {
+  if (!wanted.test(name) || (!ALL_LOOKS && index % EVERY !== 0)) continue;
+  for (const phone of ALL_LOOKS ? [true, false] : [index % (2 * EVERY) === 0]) {
+    test(`${name}: fits a ${phone ? 'phone' : 'desktop'} and is accessible`, () =>
+      visit(query, { phone, bypassCSP: true, reducedMotion: 'reduce' }, async page => {
+        await steps(page);
+        for (const [lookName, look] of Object.entries(LOOKS)) {
+          if (Boolean(look.phone) !== phone) continue;
+          await applyLook(page, look);
+          assert.deepEqual(await overflowing(page), [], lookName);
+          const checks = ALL_LOOKS ? FOR_AXE.includes(lookName) : ['phone-night', 'desktop'].includes(lookName);
+          if (checks) assert.deepEqual(await violations(page), [], lookName);
+        }
+      }));
+  }
+}

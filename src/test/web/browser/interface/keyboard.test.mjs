@@ -1,0 +1,23 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { calls, visit } from './visit.mjs';
+
+test('the keyboard can search, switch chats, select a message and reply to it', async () => {
+  await visit('', {}, async page => {
+    await page.keyboard.press('/');
+    await page.keyboard.type('tide');
+    await page.locator('.chat-row', { has: page.locator('mark') }).click();
+    await page.locator('.message:focus', { hasText: 'The tide table is in the group.' }).waitFor();
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('Alt+Shift+ArrowDown');
+    await page.getByRole('heading', { name: 'Harbour crew' }).waitFor();
+    await page.locator('#composer:focus').waitFor();
+    await page.keyboard.press('ArrowUp');
+    await page.keyboard.press('ArrowUp');
+    await page.keyboard.press('r');
+    await page.locator('.answered', { hasText: 'Right.' }).waitFor();
+    await page.keyboard.type('Fine.');
+    await page.keyboard.press('Enter');
+    assert.match((await calls(page)).join('\n'), /send Fine\. [0-9a-f]{64}/);
+  });
+});

@@ -1,0 +1,121 @@
+// Sheets, menus, toasts, and what Back does with them.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { chat, details } from '../screens/steps.mjs';
+import { swipe } from '../touch.mjs';
+import { visit } from './visit.mjs';
+
+/** Opens a menu whose items note their label in `window.selected`. */
+async function openMenu(page, title, anchor = { x: 400, y: 300 }) {
+  await page.evaluate(
+    ([title, anchor]) => {
+      const item = (label, more) => ({ icon: 'info', label, select: () => (window.selected = label), ...more });
+      const items = [item('First'), item('Second', { key: 'S' }), false, item('Last', { danger: true })];
+      window.openMenu({ title, showTitle: true, anchor, items });
+    },
+    [title, anchor],
+  );
+  const dialog = page.getByRole('dialog', { name: title });
+  await dialog.waitFor();
+  return dialog;
+}
+
+const goBack = page => page.evaluate(() => history.back());
+const isAt = (page, route) => page.locator(`.layout.at-${route}`).waitFor();
+
+test('Back closes only the top layer, then the details, then the chat', () =>
+  visit('', { phone: true }, async page => {
+    await details('Ada')(page);
+    const lower = await openMenu(page, 'Lower');
+    const upper = await openMenu(page, 'Upper');
+
+    await goBack(page);
+    await upper.waitFor({ state: 'detached' });
+    assert.ok(await lower.isVisible());
+    await goBack(page);
+    await lower.waitFor({ state: 'detached' });
+    assert.equal(await page.locator('.at-details').count(), 1);
+    await goBack(page);
+    await isAt(page, 'chat');
+    await goBack(page);
+    await isAt(page, 'list');
+  }));
+
+test('layers that were closed in other ways cost no extra Back', () =>
+  visit('', { phone: true, reducedMotion: 'reduce' }, async page => {
+    await chat('Ada')(page);
+    for (const close of [
+      () => page.keyboard.press('Escape'),
+      () => page.touchscreen.tap(180, 100),
+      dialog => dialog.getByRole('button', { name: 'Close' }).tap(),
+      dialog => dialog.getByRole('button', { name: 'First' }).tap(),
+      dialog => swipe(dialog.getByRole('heading'), 0, 120),
+    ]) {
+      const dialog = await openMenu(page, 'Menu');
+      await close(dialog);
+      await dialog.waitFor({ state: 'detached' });
+    }
+
+    await goBack(page);
+    await isAt(page, 'list');
+  }));
+
+test('a route that is opened from a layer closes it, and Back returns to the route below', () =>
+  visit('', { phone: true }, async page => {
+    await chat('Ada')(page);
+    await openMenu(page, 'Lower');
+    await openMenu(page, 'Upper');
+    await page.evaluate(() => window.go({ at: 'settings' }));
+    await isAt(page, 'settings');
+    assert.equal(await page.locator('dialog').count(), 0);
+
+    await goBack(page);
+    await isAt(page, 'chat');
+    await goBack(page);
+    await isAt(page, 'list');
+  }));
+
+test('a menu stays in the window, works by keyboard, and returns the focus', () =>
+  visit('', {}, async page => {
+    await page.locator('#search').focus();
+    await openMenu(page, 'Menu', { x: 1275, y: 795 });
+    const box = await page.getByRole('menu').boundingBox();
+    assert.ok(box.x + box.width <= 1280 && box.y + box.height <= 800 && box.x > 900);
+
+    await page.keyboard.press('ArrowUp');
+    await page.keyboard.press('Enter');
+    await page.locator('#search:focus').waitFor();
+    assert.equal(await page.evaluate(() => window.selected), 'Last');
+
+    await openMenu(page, 'Menu');
+    await page.keyboard.press('s');
+    await page.locator('#search:focus').waitFor();
+    assert.equal(await page.evaluate(() => window.selected), 'Second');
+    assert.equal(await page.locator('#search').inputValue(), '');
+  }));
+
+test('a toast is either undone or committed, exactly once', () =>
+  visit('', {}, async page => {
+    await page.clock.install();
+    const show = text =>
+      page.evaluate(text => {
+        const note = what => () => (window.ends ??= []).push(`${what} ${text}`);
+        window.showToast(text, { undo: note('undo'), commit: note('commit') });
+      }, text);
+    await page.clock.pauseAt(Date.now() + 600_000);
+    await show('replaced');
+    await show('by key');
+    await page.keyboard.press('Control+z');
+    await show('waited');
+    await page.clock.runFor(5_000);
+
+    assert.deepEqual(await page.evaluate(() => window.ends), ['commit replaced', 'undo by key', 'commit waited']);
+  }));
+
+test('a toast is shown in the top layer, where it can be heard', () =>
+  visit('', { phone: true }, async page => {
+    const dialog = await openMenu(page, 'Menu');
+    await page.evaluate(() => window.showToast('Link copied'));
+    await dialog.getByRole('status').getByText('Link copied').waitFor();
+    assert.equal(await page.locator('.toast').count(), 1);
+  }));

@@ -1,0 +1,22 @@
+// One browser and one sample server for all tests of the interface.
+import assert from 'node:assert/strict';
+import { after } from 'node:test';
+import { launch, open } from '../browser.mjs';
+import { serveSample } from '../sample-server.mjs';
+
+const [server, browser] = await Promise.all([serveSample(), launch()]);
+after(async () => {
+  await browser.close();
+  server.close();
+});
+
+/** Runs `steps` in a page of its own, which must not report an error. */
+export async function visit(query, options, steps) {
+  const page = await open(browser, server.address + query, options);
+  await page.locator('#parley > *').first().waitFor();
+  await steps(page);
+  assert.deepEqual(page.errors, []);
+  await page.context().close();
+}
+
+export const calls = page => page.evaluate(() => window.parley.calls);

@@ -1,0 +1,42 @@
+// The sizes, colours and languages in which every screen must work.
+
+export const LOOKS = {
+  phone: { phone: true, width: 390 },
+  'phone-night': { phone: true, width: 390, night: true },
+  'small-german': { phone: true, width: 320, language: 'de' },
+  'right-to-left': { phone: true, width: 390, direction: 'rtl' },
+  'large-text': { phone: true, width: 390, textSize: '200%' },
+  desktop: { width: 1280 },
+  'desktop-night': { width: 1280, night: true },
+};
+
+/** Changes the look of a page. Whether it has a touch screen is decided when it is opened. */
+export async function applyLook(page, { phone, width, night, language = 'en', direction = 'ltr', textSize = '' }) {
+  await page.setViewportSize({ width, height: phone ? Math.round(width * 2.05) : 800 });
+  await page.emulateMedia({ colorScheme: night ? 'dark' : 'light' });
+  await page.evaluate(
+    async ({ language, direction, textSize }) => {
+      const root = document.documentElement;
+      root.dir = direction;
+      root.style.fontSize = textSize;
+      window.parley.change({ language });
+      do await new Promise(requestAnimationFrame);
+      while (root.lang !== language);
+      await new Promise(requestAnimationFrame);
+    },
+    { language, direction, textSize },
+  );
+}
+
+/** The controls and texts that stick out of the side of the window. What moves sideways is marked `data-sideways`. */
+export const overflowing = page =>
+  page.evaluate(() => {
+    return [...document.querySelectorAll('button, a, input, textarea, p, h1, h2')]
+      .filter(element => element.checkVisibility({ visibilityProperty: true }))
+      .filter(element => !element.closest('[data-sideways], .visually-hidden'))
+      .filter(element => {
+        const { left, right } = element.getBoundingClientRect();
+        return left < -1 || right > innerWidth + 1;
+      })
+      .map(element => element.outerHTML.slice(0, 100));
+  });

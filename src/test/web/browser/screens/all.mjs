@@ -1,0 +1,16 @@
+// Every screen of the interface, and how to get there from the sample's first page.
+import chat from './chat.mjs';
+import details from './details.mjs';
+import files from './files.mjs';
+import list from './list.mjs';
+import notifications from './notifications.mjs';
+import operator from './operator.mjs';
+import settings from './settings.mjs';
+import welcome from './welcome.mjs';
+
+const AREAS = { welcome, list, chat, files, details, settings, notifications, operator };
+
+/** Each area lists its screens as `[name, query of the sample, steps]`. The steps work on phones and on desktops. */
+export const SCREENS = Object.entries(AREAS).flatMap(([area, screens]) =>
+  screens.map(([name, query, steps]) => ({ name: `${area}: ${name}`, query, steps })),
+);

@@ -1,0 +1,3 @@
+import { chat } from './steps.mjs';
+
+export default [['files', '', chat('نور')]];

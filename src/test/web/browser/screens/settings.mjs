@@ -1,0 +1,3 @@
+import { goTo } from './steps.mjs';
+
+export default [['settings', '', goTo({ at: 'settings' })]];

@@ -1,0 +1,30 @@
+// Steps that lead to a screen of the sample. A step is a function of the page.
+
+export const steps =
+  (...all) =>
+  async page => {
+    for (const step of all) await step(page);
+  };
+
+/** Opens the chat whose name contains `name`. */
+export const chat = name => async page => {
+  await page.evaluate(name => window.go({ at: 'chat', chat: window.chatNamed(name) }), name);
+  await page.locator('.log').waitFor();
+};
+
+export const details = name => async page => {
+  await chat(name)(page);
+  await page.evaluate(name => window.go({ at: 'details', chat: window.chatNamed(name) }), name);
+  await page.locator('.details-pane > *').waitFor();
+};
+
+export const goTo = route => async page => {
+  await page.evaluate(route => window.go(route), route);
+  await page.locator('.page').waitFor();
+};
+
+export const press = name => page => page.getByRole('button', { name }).last().click();
+
+export const see = text => page => page.getByText(text).last().waitFor();
+
+export const dialog = page => page.locator('dialog[open]').last().waitFor();
