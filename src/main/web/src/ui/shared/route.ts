@@ -12,10 +12,12 @@ export type Route =
   | { readonly at: 'begin' }
   | { readonly at: 'create'; readonly kind: 'group' | 'channel' }
   | { readonly at: 'invited'; readonly by: Address }
-  | { readonly at: 'settings' }
+  | { readonly at: 'settings'; readonly page?: SettingsPage }
   | { readonly at: 'operator' }
   /** The link that another device of the user shows. */
   | { readonly at: 'joining'; readonly link: string };
+
+export type SettingsPage = 'words' | 'devices' | 'blocked' | 'backup' | 'advanced' | 'help';
 
 /** An entry of the browser's history. */
 interface Place {
