@@ -7,7 +7,7 @@ import { FlagRow } from '../components/flag';
 import { Name } from '../shared/person';
 import { t } from '../shared/texts';
 import { exact } from '../shared/time';
-import { delivery, names, describeProblem } from '../shared/descriptions';
+import { describeDelivery, names, describeProblem } from '../shared/descriptions';
 
 /** The author, time and delivery state of a message. */
 export function MessageDetails({ message, onClose }: { message: Message; onClose: () => void }): JSX.Element {
@@ -27,7 +27,7 @@ export function MessageDetails({ message, onClose }: { message: Message; onClose
           <>
             <dt>{t('message.state')}</dt>
             <dd>
-              {delivery(state, false)}
+              {describeDelivery(state, false)}
               {state.state === 'read' && state.by.length > 0 && <p>{names(state.by)}</p>}
               {state.state === 'failed' && <Reason problem={state.problem} />}
             </dd>

@@ -14,7 +14,7 @@ import { LinkifiedText } from './linkified-text';
 import { go } from '../shared/route';
 import { t } from '../shared/texts';
 import { clock } from '../shared/time';
-import { delivery, event, names } from '../shared/descriptions';
+import { describeDelivery, event, names } from '../shared/descriptions';
 
 const File = lazy(async () => (await import('../files/file')).File);
 const MessageDetails = lazy(async () => (await import('./message-details')).MessageDetails);
@@ -103,7 +103,7 @@ function MessageBubble({ chat, kind, message, active, follows, followed, newestO
               {message.delivery.state === 'failed' ? (
                 <SendFailure chat={chat} message={message} problem={message.delivery.problem} />
               ) : (
-                delivery(message.delivery, kind !== 'dialog')
+                describeDelivery(message.delivery, kind !== 'dialog')
               )}
               {hasFile && ['sending', 'waiting'].includes(message.delivery.state) && (
                 <>

@@ -1,7 +1,7 @@
 import type { Content, Conversation, Delivery, Person, Problem } from '../../model';
 import { nameOf } from './person';
 import { language, t } from './texts';
-import { clock, date, isSameDay } from './time';
+import { date } from './time';
 
 /** Names in a row: "Ada, Ken and Mara". */
 export const names = (people: readonly Person[]): string =>
@@ -33,24 +33,16 @@ export function line(content: Content, author: string, own: boolean): string {
   return event(content, author, own) ?? '';
 }
 
-const when = (time: number): string => (isSameDay(time, Date.now()) ? clock(time) : date(time));
-
-export function delivery(state: Delivery, inGroup: boolean): string {
-  switch (state.state) {
+export function describeDelivery(delivery: Delivery, inGroup: boolean): string {
+  switch (delivery.state) {
     case 'waiting':
-      return t(state.offline ? 'delivery.offline' : 'delivery.waiting');
-    case 'sending':
-      return t('delivery.sending', { parts: state.parts, of: state.of });
-    case 'sent':
-      return t('delivery.sent');
+      return t(delivery.offline ? 'delivery.offline' : 'delivery.sending');
     case 'on_nodes':
-      return t('delivery.onNodes', { count: state.nodes });
-    case 'read': {
-      const read = inGroup ? t('delivery.readBy', { count: state.by.length }) : t('delivery.read');
-      return state.time === undefined ? read : `${read}${inGroup ? ',' : ''} ${when(state.time)}`;
-    }
-    case 'failed':
-      return t('delivery.failed');
+      return t('delivery.sent');
+    case 'read':
+      return inGroup ? t('delivery.readBy', { count: delivery.by.length }) : t('delivery.read');
+    default:
+      return t(`delivery.${delivery.state}`);
   }
 }
 
