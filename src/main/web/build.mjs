@@ -12,6 +12,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { drawIcons } from './icons.mjs';
 import { bundleLazyModules } from './lazy-bundle.mjs';
 
 const home = dirname(fileURLToPath(import.meta.url));
@@ -62,9 +63,15 @@ function licences({ inputs }) {
 
 async function build(directory) {
   const list = join(directory, 'files.txt');
-  const sources = ['src', 'public', 'package-lock.json', 'build.mjs', 'lazy-bundle.mjs', 'tsconfig.json'].map(name =>
-    join(home, name),
-  );
+  const sources = [
+    'src',
+    'public',
+    'package-lock.json',
+    'build.mjs',
+    'icons.mjs',
+    'lazy-bundle.mjs',
+    'tsconfig.json',
+  ].map(name => join(home, name));
   if (existsSync(list) && Math.max(...sources.map(newest)) < statSync(list).mtimeMs) return;
   install();
   checkTypes(home);
@@ -102,7 +109,9 @@ async function build(directory) {
   const built = source => outputs.find(output => output.source === source).name;
   writeFileSync(join(directory, 'licences.txt'), licences(metafile));
   const others = readdirSync(join(home, 'public')).filter(name => name !== 'index.html');
-  const names = [...outputs.map(output => output.name), ...others].sort();
+  const icons = drawIcons();
+  for (const [name, bytes] of Object.entries(icons)) writeFileSync(join(directory, name), bytes);
+  const names = [...outputs.map(output => output.name), ...others, ...Object.keys(icons)].sort();
   await bundle({
     ...options,
     entryPoints: ['src/worker.ts'],

@@ -21,3 +21,9 @@ export const titleCache = (base: URL): string => scopedName('notification', base
 
 /** The key of the title in that cache. It is relative, so the page and the worker resolve it alike. */
 export const TITLE_KEY = 'notification';
+
+/** The pictures of a notification: one beside its text, and one for the status bar. */
+export const notificationIcons = ({ href }: URL) => ({
+  icon: `${href}client/icon-192.png`,
+  badge: `${href}client/icon-badge.png`,
+});

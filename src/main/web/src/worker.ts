@@ -1,5 +1,5 @@
 /** The service worker: it caches the page and its files for offline use. It never intercepts or caches API requests. */
-import { filesCache, scopedName, TITLE_KEY, titleCache } from './base-url';
+import { filesCache, notificationIcons, scopedName, TITLE_KEY, titleCache } from './base-url';
 
 /** The page's files, relative to the node's base URL. The build fills it in. */
 declare const FILES: readonly string[];
@@ -137,7 +137,7 @@ async function announce(): Promise<void> {
   if (pages.some(({ visibilityState }) => visibilityState === 'visible')) return;
   const title = await caches.match(TITLE_KEY, { cacheName: titleCache(BASE) });
   // Replaces the previous notification, and alerts the user again.
-  const options = { tag: SOMETHING_NEW, renotify: true };
+  const options = { tag: SOMETHING_NEW, renotify: true, ...notificationIcons(BASE) };
   await scope.registration.showNotification(title ? await title.text() : 'New messages', options);
 }
 

@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { drawIcons } from '../../../main/web/icons.mjs';
 
 const here = dirname(fileURLToPath(import.meta.url));
 const client = join(here, '../../../main/web');
@@ -25,6 +26,7 @@ export const POLICY = [
 const TYPES = {
   js: 'text/javascript',
   css: 'text/css',
+  png: 'image/png',
   svg: 'image/svg+xml',
   webmanifest: 'application/manifest+json',
 };
@@ -56,6 +58,7 @@ export async function serveSample() {
   files.set('/', await readFile(join(client, 'public/index.html')));
   files.set('/client/manifest.webmanifest', await readFile(join(client, 'public/manifest.webmanifest')));
   files.set('/favicon.svg', await readFile(join(client, '../resources/web/favicon.svg')));
+  for (const [name, bytes] of Object.entries(drawIcons())) files.set(`/client/${name}`, bytes);
   const server = createServer((request, response) => {
     const path = new URL(request.url, 'http://localhost').pathname;
     const file = files.get(path);

@@ -113,7 +113,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     notify: false,
     notifyWithText: false,
     tellReads: true,
-    notificationsOffered: false,
+    notificationsOffered: true,
     remindAfter: 0,
   });
   const listeners = new Set<(arrival: Arrival) => void>();

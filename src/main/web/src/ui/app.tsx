@@ -1,7 +1,7 @@
 import { effect } from '@preact/signals';
 import { type JSX, render } from 'preact';
 import type { Parley } from '../model';
-import { Announcer } from './announcer';
+import { Announcer } from './notifications/announcer';
 import { FlagShapes } from './components/flag';
 import { PresentedLayers } from './components/modal';
 import { Toaster } from './components/toast';

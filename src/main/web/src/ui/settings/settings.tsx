@@ -11,7 +11,7 @@ import { Page } from '../components/page';
 import { Name } from '../shared/person';
 import { Rows } from '../list/rows';
 import { languages, t } from '../shared/texts';
-import { PushSettings } from './push-settings';
+import { NotificationRows } from '../notifications/settings-rows';
 
 /** The user's name, keys and preferences. */
 export function Settings(): JSX.Element {
@@ -23,8 +23,7 @@ export function Settings(): JSX.Element {
       {me && <Keys me={me} />}
       <section>
         <h2>{t('notifications')}</h2>
-        <Switches of={['notify', 'notifyWithText']} />
-        <PushSettings />
+        <NotificationRows />
       </section>
       <Preferences />
       <Blocked />

@@ -1,18 +1,22 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { pageBase } from '../base-url';
-import type { Arrival, ChatId, Parley } from '../model';
-import { useParley } from './shared/context';
-import { nameOf, titleOf } from './shared/person';
-import { go } from './shared/route';
-import { t } from './shared/texts';
-import { line } from './shared/descriptions';
+import { notificationIcons, pageBase, TITLE_KEY, titleCache } from '../../base-url';
+import type { Arrival, ChatId, Parley } from '../../model';
+import { useParley } from '../shared/context';
+import { nameOf, titleOf } from '../shared/person';
+import { go } from '../shared/route';
+import { t } from '../shared/texts';
+import { line } from '../shared/descriptions';
+import { canPush } from './permission';
+import { useNotificationOffer } from './use-offer';
 
 /** On phones the service worker must show notifications, and open the conversation when one is pressed. */
 async function showNotification(title: string, body: string, chat: ChatId): Promise<void> {
   const worker = await navigator.serviceWorker?.getRegistration();
-  if (worker?.scope === pageBase().href) return worker.showNotification(title, { body, tag: chat });
-  const notification = new Notification(title, { body, tag: chat });
+  // `renotify` alerts again when it replaces the chat's previous notification.
+  const options = { body, tag: chat, renotify: true, ...notificationIcons(pageBase()) };
+  if (worker?.scope === pageBase().href) return worker.showNotification(title, options);
+  const notification = new Notification(title, options);
   notification.onclick = () => {
     window.focus();
     go({ at: 'chat', chat });
@@ -29,7 +33,8 @@ function notify(parley: Parley, { chat, message }: Arrival): void {
   if (!wanted || chat.muted || document.visibilityState === 'visible') return;
   if (!('Notification' in window) || Notification.permission !== 'granted') return;
   const author = nameOf(message.author);
-  const body = notifyWithText ? line(message.content, author, false) : t('notify.body');
+  const text = notifyWithText ? line(message.content, author, false) : t('notifications.body');
+  const body = chat.peer ? text : `${author}: ${text}`;
   void showNotification(titleOf(chat), body, chat.id);
 }
 
@@ -37,6 +42,17 @@ function notify(parley: Parley, { chat, message }: Arrival): void {
 export function Announcer(): JSX.Element {
   const parley = useParley();
   const [said, setSaid] = useState('');
+  useNotificationOffer();
+  const pushTitle = t('notifications.pushed');
+  // The service worker has no texts, and cannot read which language the user has chosen.
+  useEffect(() => {
+    if (!canPush()) return;
+    caches
+      .open(titleCache(pageBase()))
+      .then(cache => cache.put(TITLE_KEY, new Response(pushTitle)))
+      // The worker then uses the English title.
+      .catch(() => undefined);
+  }, [pushTitle]);
   useEffect(
     () =>
       parley.onArrival(arrival => {

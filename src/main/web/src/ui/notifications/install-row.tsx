@@ -1,0 +1,12 @@
+import type { JSX } from 'preact';
+import { present } from '../components/modal';
+import { Row } from '../components/row';
+import { t } from '../shared/texts';
+import { HomeScreenSheet } from './home-screen-sheet';
+import { install, needsHomeScreen } from './install';
+
+/** The row of the settings that installs the page as an app, where that is possible. */
+export function InstallRow(): JSX.Element | null {
+  const start = needsHomeScreen() ? () => present(close => <HomeScreenSheet onClose={close} />) : install.value;
+  return start ? <Row icon="addToHome" label={t('install')} arrow onClick={start} /> : null;
+}

@@ -1,0 +1,27 @@
+/** Whether and how the page can be installed as an app. */
+import { signal } from '@preact/signals';
+
+/** An iPad calls itself a Macintosh. */
+const isIphone = (): boolean =>
+  /iPhone|iPad/.test(navigator.userAgent) ||
+  (navigator.userAgent.includes('Macintosh') && navigator.maxTouchPoints > 1);
+
+const isInstalled = (): boolean => matchMedia('(display-mode: standalone)').matches;
+
+/** In an iPhone's browser a page gets no notifications, and loses its data after a week without a visit. */
+export const needsHomeScreen = (): boolean => isIphone() && !isInstalled();
+
+/** An app on an iPhone's Home Screen has storage of its own: it starts without the account from the browser. */
+export const isHomeScreenApp = (): boolean => isIphone() && isInstalled();
+
+/** Shows the browser's dialog for installing. Only some browsers offer it, and only while the page is not installed. */
+export const install = signal<(() => void) | undefined>(undefined);
+
+addEventListener('beforeinstallprompt', event => {
+  install.value = () => {
+    // The event can be used once. The browser sends another one if the user declines.
+    install.value = undefined;
+    void (event as Event & { prompt(): Promise<unknown> }).prompt();
+  };
+});
+addEventListener('appinstalled', () => (install.value = undefined));
