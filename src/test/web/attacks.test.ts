@@ -412,9 +412,10 @@ test('a key reset replaces an identity from a device whose clock is ahead', asyn
 
 test('a change of a group that the node cannot apply fails with its reason', async context => {
   let code = '';
+  let detail = '';
   const link = await startProxy(nodes[0]!, ({ method, url = '' }, response) => {
     if (method !== 'POST' || !url.endsWith('/ops') || !code) return false;
-    response.writeHead(code === 'group_frozen' ? 409 : 503).end(JSON.stringify({ code }));
+    response.writeHead(code === 'group_frozen' ? 409 : 503).end(JSON.stringify({ code, detail }));
     return true;
   });
   context.after(() => link.close());
@@ -423,6 +424,10 @@ test('a change of a group that the node cannot apply fails with its reason', asy
 
   for (code of ['group_frozen', 'group_busy'])
     await assert.rejects(ada.groups.rename(id, 'Crew'), { problem: { code } });
+  [code, detail] = ['unavailable', 'the disk is nearly full'];
+  await assert.rejects(ada.groups.rename(id, 'Crew'), { problem: { code: 'node_full' } });
+  detail = 'the node is stopping';
+  await assert.rejects(ada.groups.rename(id, 'Crew'), { problem: { code: 'node_unavailable' } });
 });
 
 test('a lying node cannot forge the newest message in the list of conversations', async context => {

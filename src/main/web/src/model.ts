@@ -82,6 +82,7 @@ export type Problem =
       readonly code:
         | 'offline'
         | 'node_unavailable'
+        | 'node_full'
         | 'not_member'
         | 'not_admin'
         | 'group_changed'
@@ -112,7 +113,9 @@ export type Problem =
   | { readonly code: 'node_withholds'; readonly chat: ChatId }
   /** Secrets can be entered only over HTTPS or on this machine. */
   | { readonly code: 'exposed' }
-  | { readonly code: 'file_too_large' | 'file_unreadable' }
+  /** `limit` is in bytes. */
+  | { readonly code: 'file_too_large'; readonly limit: number }
+  | { readonly code: 'file_unreadable' }
   /**
    * In order: the browser forbids notifications, its push service failed, the node does not know that service, or the
    * node's limit is reached.

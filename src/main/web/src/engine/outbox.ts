@@ -151,6 +151,9 @@ export const isRetryable = (e: ApiError): boolean =>
 export const isTemporary = (e: unknown): boolean =>
   e instanceof Unreachable || (e instanceof ApiError && isRetryable(e));
 
+/** What the node says in `detail` when it refuses a write for lack of space. */
+const DISK_FULL = 'the disk is nearly full';
+
 /** Converts an error to a problem that the page can show. */
 export function problemOf(e: unknown): Problem {
   if (e instanceof Refusal) return e.problem;
@@ -161,6 +164,7 @@ export function problemOf(e: unknown): Problem {
     case 'overloaded':
       return { code: 'busy', until: Date.now() + e.retryAfterMs };
     case 'unavailable':
+      return { code: e.detail.includes(DISK_FULL) ? 'node_full' : 'node_unavailable' };
     case 'store_timeout':
       return { code: 'node_unavailable' };
     case 'not_member':

@@ -288,7 +288,7 @@ export class Sync {
     while (this.sendAgain) {
       this.sendAgain = false;
       const outcome = await this.parts.outbox.send();
-      this.report(undefined, 'busy', 'node_unavailable', 'clock');
+      this.report(undefined, 'busy', 'node_unavailable', 'node_full', 'clock');
       if (outcome === 'unreachable') this.connection.renew();
       if (typeof outcome === 'object') {
         this.report(outcome.problem);

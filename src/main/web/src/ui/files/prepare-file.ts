@@ -17,7 +17,7 @@ const ENDINGS: Record<string, string> = { 'image/jpeg': '.jpg', 'image/png': '.p
 
 /** Pictures are scaled down and re-encoded. That also strips their metadata, such as when and where they were taken. */
 export async function prepareFile(file: File): Promise<NewFile> {
-  if (file.size > MAX_PICTURE_BYTES) throw new Refusal({ code: 'file_too_large' });
+  if (file.size > MAX_PICTURE_BYTES) throw new Refusal({ code: 'file_too_large', limit: limitFor(file) });
   const bytes = await read(file);
   const picture = pictureIn(bytes, MAX_PIXELS);
   if (picture?.type === 'image/gif' && bytes.length <= MAX_BYTES) {
@@ -26,9 +26,11 @@ export async function prepareFile(file: File): Promise<NewFile> {
   const drawn =
     picture || (file.type.startsWith('image/') && file.type !== 'image/svg+xml') ? await draw(file) : undefined;
   if (drawn) return drawn;
-  if (bytes.length > MAX_BYTES) throw new Refusal({ code: 'file_too_large' });
+  if (bytes.length > MAX_BYTES) throw new Refusal({ code: 'file_too_large', limit: MAX_BYTES });
   return { name: file.name, bytes, width: 0, height: 0 };
 }
+
+const limitFor = ({ type }: File): number => (type.startsWith('image/') ? MAX_PICTURE_BYTES : MAX_BYTES);
 
 async function read(file: File): Promise<Uint8Array> {
   // A folder cannot be read either.

@@ -2,6 +2,7 @@ import type { Content, Conversation, Delivery, Person, Problem } from '../../mod
 import { nameOf } from './person';
 import { language, t } from './texts';
 import { date } from './time';
+import { bytes } from './units';
 
 /** Names in a row: "Ada, Ken and Mara". */
 export const names = (people: readonly Person[]): string =>
@@ -74,6 +75,8 @@ export function describeProblem(problem: Problem): string {
       return t('problem.too_long', { count: problem.bytes - problem.limit });
     case 'no_key':
       return t(problem.withdrawn ? 'problem.key_withdrawn' : 'problem.no_key', { names: names(problem.people) });
+    case 'file_too_large':
+      return t('problem.file_too_large', { size: bytes(problem.limit) });
     case 'keys_replaced':
       return t('problem.keys_replaced', { date: date(problem.time) });
     default:

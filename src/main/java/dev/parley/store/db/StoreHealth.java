@@ -44,7 +44,10 @@ public final class StoreHealth {
     return lowDisk == null;
   }
 
-  /** Why writes are refused, without the paths that the operator sees. */
+  /**
+   * Why writes are refused, without the paths that the operator sees. The web client recognizes a
+   * full disk by this wording.
+   */
   String reasonForClients() {
     if (missingFiles != null) {
       return "the database's files were moved, deleted or replaced";
