@@ -40,6 +40,7 @@ import {
   scene,
   unnamed,
 } from './people';
+import { paintPhoto } from './scenery';
 
 const PEOPLE = [mara, ada, ken, noor, long, unnamed, imitator, ...ROWERS];
 const WORDS =
@@ -68,27 +69,13 @@ export interface Sample extends Parley {
   crowd(dialogs: number, messages: number): void;
 }
 
-/** A picture of the size that was announced, or another file. */
-function view(file: Attachment | undefined): Signal<FileState> {
-  const state = signal<FileState>({ state: 'loading' });
-  if (!file?.width) {
-    state.value = { state: 'here', file: new Blob(['...'], { type: 'application/octet-stream' }) };
-    return state;
-  }
-  const canvas = document.createElement('canvas');
-  [canvas.width, canvas.height] = [file.width, file.height];
-  const context = canvas.getContext('2d')!;
-  for (const [from, colour] of [
-    [0, '#bcd2ea'],
-    [0.55, '#2d5d86'],
-    [0.8, '#d9c49a'],
-  ] as const) {
-    context.fillStyle = colour;
-    context.fillRect(0, from * file.height, file.width, file.height);
-  }
-  canvas.toBlob(blob => (state.value = { state: 'here', file: blob!, picture: file }));
-  return state;
-}
+/** A photo of the size that was announced, or another file. */
+const view = (file: Attachment | undefined): Signal<FileState> =>
+  signal<FileState>(
+    file?.width
+      ? { state: 'here', file: paintPhoto(file), picture: file }
+      : { state: 'here', file: new Blob(['...'], { type: 'application/octet-stream' }) },
+  );
 
 export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
   const { known, strangers } = harbour(Date.now());
