@@ -253,7 +253,10 @@ public final class InboxReads {
       return null;
     }
     long position = read == null ? 0 : read.position();
-    Unread unread = summaries.unread(user, chat, group, messages, position, budget);
+    long since = isDialog ? 0 : InboxKeys.sinceOf(entry.value());
+    // Messages from before the user joined are not unread.
+    long counted = Math.max(position, since - 1);
+    Unread unread = summaries.unread(user, chat, group, messages, counted, budget);
     return new Conversation(
         chat,
         isDialog ? ChatKind.DM : group.kind(),

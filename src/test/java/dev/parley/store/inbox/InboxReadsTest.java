@@ -19,6 +19,8 @@ import dev.parley.protocol.Ids;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.Membership;
 import dev.parley.protocol.Message;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.store.History;
 import dev.parley.store.Records;
@@ -132,6 +134,18 @@ class InboxReadsTest {
     assertThat(store.inbox(alice)).singleElement().returns(1, Conversation::unread);
     // It stopped counting after some thousand rows, so it cannot promise that this is all.
     assertUnread(alice, 1, true);
+  }
+
+  @Test
+  void messages_from_before_a_user_joined_are_not_unread() {
+    Hash group = Records.group(bob, 1);
+    store.local(Records.create(bob, 1, ChatKind.GROUP, "Crew", NOW));
+    store.local(Records.toGroup(bob, group, ChatKind.GROUP, "before", NOW));
+    store.local(Records.op(bob, group, OpType.ADD, alice, Role.MEMBER, ChatKind.GROUP, NOW));
+    assertUnread(alice, 0, false);
+
+    store.local(Records.toGroup(bob, group, ChatKind.GROUP, "welcome", NOW));
+    assertUnread(alice, 1, false);
   }
 
   @Test
@@ -258,7 +272,7 @@ class InboxReadsTest {
     long unread =
         messages.stream()
             .filter(message -> message.hlc() > position && message.type() == 0)
-            .filter(message -> !message.author().equals(user))
+            .filter(message -> message.hlc() >= since && !message.author().equals(user))
             .count();
     boolean accepted = history.accepted(user, chat);
     long place = place(accepted, last == null ? 0 : last.hlc(), since);
