@@ -4,11 +4,13 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.InboxFilter;
+import java.util.List;
 
 /** A query to the store. */
 public sealed interface Query
     permits Query.Messages,
         Query.Conversations,
+        Query.ShouldNotify,
         Query.Members,
         Query.GroupOps,
         Query.KindOf,
@@ -35,6 +37,12 @@ public sealed interface Query
    * @param after the cursor of an earlier page, null for the first
    */
   record Conversations(Address user, InboxFilter only, int limit, Bytes after) implements Query {}
+
+  /**
+   * Whether anything that has arrived for a user deserves a notification, answered by a {@link
+   * Boolean}.
+   */
+  record ShouldNotify(Address user, List<News> news) implements Query {}
 
   /**
    * The members of a group by address, answered by {@link MembersPage}. Fails with {@link

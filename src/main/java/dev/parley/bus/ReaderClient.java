@@ -49,6 +49,10 @@ public final class ReaderClient {
     return ask(query);
   }
 
+  public Future<Boolean> shouldNotify(Query.ShouldNotify query) {
+    return ask(query);
+  }
+
   public Future<MembersPage> members(Query.Members query) {
     return ask(query);
   }

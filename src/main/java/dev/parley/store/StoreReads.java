@@ -17,6 +17,7 @@ import dev.parley.protocol.RecordCodec;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.StoreHealth;
 import dev.parley.store.inbox.InboxReads;
+import dev.parley.store.inbox.NotificationReads;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.GroupKeys;
 import dev.parley.store.rows.GroupRow;
@@ -54,6 +55,7 @@ public final class StoreReads {
   private final ReadPositions positions;
   private final MessageReads messages;
   private final InboxReads inbox;
+  private final NotificationReads notifications;
   private final OpCursors opCursors = new OpCursors();
 
   StoreReads(
@@ -71,6 +73,7 @@ public final class StoreReads {
     NodeIdCache origins = new NodeIdCache();
     messages = new MessageReads(database, groups, origins);
     inbox = new InboxReads(database, groups, origins, recentMessages);
+    notifications = new NotificationReads(database, groups, origins, recentMessages);
   }
 
   public Object answer(Query query) {
@@ -78,6 +81,8 @@ public final class StoreReads {
       return messages.page(asked);
     } else if (query instanceof Query.Conversations asked) {
       return inbox.page(asked);
+    } else if (query instanceof Query.ShouldNotify asked) {
+      return notifications.shouldNotify(asked.user(), asked.news());
     } else if (query instanceof Query.Members asked) {
       return members(asked);
     } else if (query instanceof Query.GroupOps asked) {

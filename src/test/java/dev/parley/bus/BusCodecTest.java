@@ -54,6 +54,11 @@ class BusCodecTest {
         new Query.Conversations(random.address(), InboxFilter.ALL, 50, null),
         new Query.Members(random.address(), random.hash(), 50, random.address()),
         new Query.Members(random.address(), random.hash(), 50, null),
+        new Query.ShouldNotify(
+            random.address(),
+            List.of(
+                new News(random.hash(), random.address(), false),
+                new News(random.hash(), null, true))),
         new Query.KindOf(random.hash()),
         new Query.IdentityOf(random.address()),
         new Query.Stats(),

@@ -14,6 +14,7 @@ import dev.parley.protocol.Role;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,10 +133,7 @@ class PushTest {
     Notified alice = Notified.at(service, node, "/alice");
     Notified marker = Notified.at(service, node, "/marker");
     TestUser admin = new TestUser(node);
-    Bytes nonce = Bytes.of(new byte[16]);
-    Hash chat = Ids.groupChat(admin.address(), ChatKind.GROUP, nonce);
-    JsonObject create = admin.create(chat, nonce, ChatKind.GROUP, "Hiking");
-    assertThat(admin.ops(chat, create).status()).isLessThan(300);
+    Hash chat = createGroup(admin, 1);
     alice.getsNoneBy(() -> add(admin, chat, alice), marker);
 
     assertThat(alice.user().sendTo(chat, ChatKind.GROUP, "hello").status()).isEqualTo(202);
@@ -143,6 +141,31 @@ class PushTest {
     long before = alice.count();
     add(admin, chat, alice);
     await().until(() -> alice.count() > before);
+  }
+
+  @Test
+  void the_first_message_and_the_invitation_of_a_fellow_member_notify() {
+    Notified alice = Notified.at(service, node, "/alice");
+    Notified marker = Notified.at(service, node, "/marker");
+    Hash shared = createGroup(bob, 1);
+    add(bob, shared, alice);
+    Runnable bobWrites = () -> bob.send(alice.user().address(), "hi");
+    alice.getsNoneBy(bobWrites, marker);
+    alice.getsNoneBy(() -> alice.user().sendTo(shared, ChatKind.GROUP, "hello"), marker);
+
+    long before = alice.count();
+    bobWrites.run();
+    await().until(() -> alice.count() == before + 1);
+    add(bob, createGroup(bob, 2), alice);
+    await().until(() -> alice.count() == before + 2);
+  }
+
+  private static Hash createGroup(TestUser admin, int number) {
+    Bytes nonce = Bytes.of(ByteBuffer.allocate(16).putInt(number).array());
+    Hash chat = Ids.groupChat(admin.address(), ChatKind.GROUP, nonce);
+    JsonObject create = admin.create(chat, nonce, ChatKind.GROUP, "Hiking");
+    assertThat(admin.ops(chat, create).status()).isLessThan(300);
+    return chat;
   }
 
   private static void add(TestUser admin, Hash chat, Notified user) {

@@ -1,13 +1,15 @@
 package dev.parley.http.push;
 
-import dev.parley.bus.Conversation;
 import dev.parley.bus.Event;
+import dev.parley.bus.News;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.OpType;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The chats in which a user has received something in the last few seconds. */
@@ -20,8 +22,7 @@ final class PendingNotification {
 
   final Address user;
 
-  /** For each chat, whether the user was invited to it. An invitation does not count as unread. */
-  private final Map<Hash, Boolean> chats = new HashMap<>();
+  private final Map<Hash, News> chats = new HashMap<>();
 
   PendingNotification(Address user) {
     this.user = user;
@@ -43,9 +44,10 @@ final class PendingNotification {
 
   void add(Event event) {
     if (event.record() instanceof Message message) {
-      chats.putIfAbsent(message.chat(), false);
+      Address peer = message.kind() == ChatKind.DM ? message.author() : null;
+      chats.putIfAbsent(message.chat(), new News(message.chat(), peer, false));
     } else if (event.record() instanceof MemberOp op) {
-      chats.put(op.chat(), true);
+      chats.put(op.chat(), new News(op.chat(), null, true));
     }
   }
 
@@ -53,9 +55,7 @@ final class PendingNotification {
     return chats.size() >= MAX_CHATS;
   }
 
-  /** Whether something is new in a conversation, and was not read on another device. */
-  boolean concerns(Conversation conversation) {
-    Boolean invitation = chats.get(conversation.chat());
-    return invitation != null && (invitation || conversation.unread() > 0);
+  List<News> news() {
+    return List.copyOf(chats.values());
   }
 }

@@ -7,7 +7,6 @@ import dev.parley.bus.EventsClient;
 import dev.parley.bus.Query;
 import dev.parley.bus.ReaderClient;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.InboxFilter;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.WorkerExecutor;
@@ -20,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notifies users whose page is closed of messages in conversations that they have accepted.
- * Messages from strangers cause no notification.
+ * Notifies users whose page is closed of messages in conversations that they have accepted, or that
+ * a fellow member of one of their groups has begun. Messages from strangers cause no notification.
  */
 public final class PushVerticle extends VerticleBase {
 
@@ -31,9 +30,6 @@ public final class PushVerticle extends VerticleBase {
   private static final long SAVE_MS = 5_000;
   private static final int MAX_QUERIES = 8;
   private static final int WORKERS = 4;
-
-  /** Conversations to look through, latest activity first. */
-  private static final int LATEST = 64;
 
   /**
    * @param until when the user may get the next notification, by a monotonic clock
@@ -139,10 +135,10 @@ public final class PushVerticle extends VerticleBase {
 
   private Future<?> decide(PendingNotification latest) {
     return reader
-        .conversations(new Query.Conversations(latest.user, InboxFilter.ACCEPTED, LATEST, null))
+        .shouldNotify(new Query.ShouldNotify(latest.user, latest.news()))
         .onSuccess(
-            page -> {
-              if (page.conversations().stream().anyMatch(latest::concerns)) {
+            yes -> {
+              if (yes) {
                 notify(latest.user);
               }
             });

@@ -147,6 +147,15 @@ final class ChatSummaries {
   }
 
   /**
+   * The position after which messages are unread. Those from before the user joined are not.
+   *
+   * @param since when the user joined, 0 for a dialog
+   */
+  static long unreadAfter(long readPosition, long since) {
+    return Math.max(readPosition, since - 1);
+  }
+
+  /**
    * Counts the messages after {@code position} that {@code user} has not read.
    *
    * @param group null for a dialog

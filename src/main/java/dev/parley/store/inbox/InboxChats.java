@@ -5,8 +5,10 @@ import dev.parley.protocol.Hash;
 import dev.parley.store.db.Database;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.Keys;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.rocksdb.RocksIterator;
@@ -42,6 +44,13 @@ public final class InboxChats {
             groups.add(chat);
           }
         });
+    return groups;
+  }
+
+  /** The groups and channels that the user has accepted and is in, the latest joined first. */
+  List<Hash> acceptedGroups(Address user, int limit) {
+    List<Hash> groups = new ArrayList<>();
+    read(user, InboxKeys.GROUPS, limit, (chat, value) -> groups.add(chat));
     return groups;
   }
 

@@ -254,8 +254,7 @@ public final class InboxReads {
     }
     long position = read == null ? 0 : read.position();
     long since = isDialog ? 0 : InboxKeys.sinceOf(entry.value());
-    // Messages from before the user joined are not unread.
-    long counted = Math.max(position, since - 1);
+    long counted = ChatSummaries.unreadAfter(position, since);
     Unread unread = summaries.unread(user, chat, group, messages, counted, budget);
     return new Conversation(
         chat,

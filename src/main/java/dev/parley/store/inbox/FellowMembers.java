@@ -1,0 +1,79 @@
+package dev.parley.store.inbox;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Group;
+import dev.parley.protocol.Hash;
+import dev.parley.store.db.Database;
+import dev.parley.store.rows.Column;
+import dev.parley.store.rows.GroupKeys;
+import dev.parley.store.rows.GroupRows;
+import dev.parley.store.rows.Keys;
+import dev.parley.store.rows.MemberRow;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import org.rocksdb.RocksIterator;
+
+/**
+ * Finds a user's fellow members: the current members of the groups that the user has accepted and
+ * is in. Channels don't count. Strangers can't make it read more groups, since only the user can
+ * accept one.
+ */
+final class FellowMembers {
+
+  /** The most accepted groups and channels to search, the latest joined first. */
+  static final int MAX_GROUPS = 256;
+
+  private final Database database;
+  private final GroupRows groups;
+  private final InboxChats chats;
+
+  FellowMembers(Database database, GroupRows groups) {
+    this.database = database;
+    this.groups = groups;
+    this.chats = new InboxChats(database);
+  }
+
+  /** Those of the candidates who are fellow members of {@code user}. */
+  Set<Address> among(Collection<Address> candidates, Address user) {
+    Set<Address> found = new HashSet<>();
+    if (candidates.isEmpty()) {
+      return found;
+    }
+    NavigableSet<Address> sorted = new TreeSet<>(candidates);
+    try (RocksIterator rows = database.within(Column.MEMBERS)) {
+      for (Hash chat : chats.acceptedGroups(user, MAX_GROUPS)) {
+        Group group = groups.group(chat);
+        if (group != null && group.kind() == ChatKind.GROUP) {
+          addMembers(rows, chat, sorted, found);
+        }
+      }
+    }
+    return found;
+  }
+
+  /**
+   * Adds the candidates who are members of a group. Each seek skips the members before the next
+   * candidate, and each row skips the candidates before it. So many strangers cost little in a
+   * small group, and a large group costs at most one seek for each candidate.
+   */
+  private static void addMembers(
+      RocksIterator rows, Hash chat, NavigableSet<Address> candidates, Set<Address> found) {
+    byte[] prefix = GroupKeys.prefix(chat, GroupKeys.MEMBER);
+    Address next = candidates.first();
+    while (next != null) {
+      rows.seek(GroupKeys.member(chat, next));
+      if (!rows.isValid() || !Keys.startsWith(rows.key(), prefix)) {
+        return;
+      }
+      Address member = GroupKeys.userOf(rows.key());
+      if (candidates.contains(member) && MemberRow.isMember(rows.value())) {
+        found.add(member);
+      }
+      next = candidates.higher(member);
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package dev.parley.store.inbox;
+
+import dev.parley.bus.News;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Group;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.ReadPosition;
+import dev.parley.store.db.Database;
+import dev.parley.store.inbox.ChatSummaries.Budget;
+import dev.parley.store.rows.GroupRows;
+import dev.parley.store.rows.MemberRow;
+import dev.parley.store.rows.NodeIdCache;
+import dev.parley.store.rows.ReadPositions;
+import dev.parley.store.rows.RecentMessages;
+import dev.parley.store.rows.RecentMessagesCache;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Decides whether news deserves a notification: it must be an invitation or still unread, in a chat
+ * that the user has accepted or that one of the {@link FellowMembers} has begun. The messages of
+ * strangers are never read.
+ */
+public final class NotificationReads {
+
+  /** The most messages to read for one decision. */
+  private static final int MAX_COUNTED = 40_000;
+
+  /**
+   * @param starter the peer of a dialog, or who added the user to a group
+   * @param since when the user joined, 0 for a dialog
+   */
+  private record Chat(News news, boolean accepted, Address starter, long since) {}
+
+  private final GroupRows groups;
+  private final InboxChats inbox;
+  private final FellowMembers fellowMembers;
+  private final ChatSummaries summaries;
+  private final ReadPositions positions;
+
+  public NotificationReads(
+      Database database, GroupRows groups, NodeIdCache origins, RecentMessagesCache recent) {
+    this.groups = groups;
+    this.inbox = new InboxChats(database);
+    this.fellowMembers = new FellowMembers(database, groups);
+    this.summaries = new ChatSummaries(database, groups, origins, recent);
+    this.positions = new ReadPositions(database);
+  }
+
+  public boolean shouldNotify(Address user, List<News> news) {
+    List<Chat> chats = chats(user, news);
+    Set<Address> fellows =
+        fellowMembers.among(
+            chats.stream().filter(chat -> !chat.accepted()).map(Chat::starter).toList(), user);
+    Budget budget = new Budget(MAX_COUNTED);
+    return chats.stream()
+        .filter(chat -> chat.accepted() || fellows.contains(chat.starter()))
+        .anyMatch(chat -> chat.news().invited() || hasUnread(user, chat, budget));
+  }
+
+  /** The chats of the news, without groups that the user is no longer in. */
+  private List<Chat> chats(Address user, List<News> news) {
+    List<Chat> chats = new ArrayList<>();
+    for (News one : news) {
+      boolean accepted = inbox.isAccepted(user, one.chat());
+      if (one.peer() != null) {
+        chats.add(new Chat(one, accepted, one.peer(), 0));
+        continue;
+      }
+      MemberRow member = groups.member(one.chat(), user);
+      if (member.isMember()) {
+        chats.add(new Chat(one, accepted, member.by(), member.since()));
+      }
+    }
+    return chats;
+  }
+
+  private boolean hasUnread(Address user, Chat chat, Budget budget) {
+    Hash id = chat.news().chat();
+    boolean isDialog = chat.news().peer() != null;
+    Group group = isDialog ? null : groups.group(id);
+    RecentMessages recent = isDialog ? summaries.recentInDialog(id) : summaries.recentInGroup(id);
+    ReadPosition read = positions.of(user, id);
+    long after = ChatSummaries.unreadAfter(read == null ? 0 : read.position(), chat.since());
+    return summaries.unread(user, id, group, recent, after, budget).count() > 0;
+  }
+}

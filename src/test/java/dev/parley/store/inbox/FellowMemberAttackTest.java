@@ -1,0 +1,130 @@
+package dev.parley.store.inbox;
+
+import static dev.parley.store.Records.user;
+import static dev.parley.store.inbox.Inboxes.invitation;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.bus.News;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.PerfLevel;
+import org.rocksdb.RocksDB;
+
+/** Strangers who want to pass as fellow members, to hide one, or to make the search expensive. */
+class FellowMemberAttackTest {
+
+  private final Address alice = user(1);
+  private final Address bob = user(2);
+  private final Address mallory = user(3);
+  private Inboxes inboxes;
+
+  @BeforeEach
+  void open(@TempDir Path directory) {
+    inboxes = new Inboxes(directory);
+  }
+
+  @AfterEach
+  void close() {
+    inboxes.close();
+  }
+
+  @Test
+  void adding_the_victim_to_a_group_makes_nobody_a_fellow_member() {
+    inboxes.group(alice, bob);
+    Hash trap = inboxes.group(mallory, alice, bob);
+
+    assertThat(
+            inboxes.notifies(
+                alice,
+                invitation(trap),
+                inboxes.writesIn(mallory, trap),
+                inboxes.writesIn(bob, trap),
+                inboxes.writes(mallory, alice)))
+        .isFalse();
+  }
+
+  @Test
+  void a_group_from_a_fellow_member_makes_no_further_fellow_members() {
+    inboxes.group(alice, bob);
+    inboxes.group(bob, alice, mallory);
+    Hash trap = inboxes.group(mallory, alice);
+
+    assertThat(inboxes.notifies(alice, inboxes.writes(mallory, alice), invitation(trap))).isFalse();
+  }
+
+  @Test
+  void sharing_a_channel_is_not_enough() {
+    inboxes.create(ChatKind.CHANNEL, alice, mallory);
+
+    assertThat(inboxes.notifies(alice, inboxes.writes(mallory, alice))).isFalse();
+  }
+
+  @Test
+  void a_removed_member_is_a_stranger_again() {
+    Hash group = inboxes.group(alice, mallory);
+    News news = inboxes.writes(mallory, alice);
+    assertThat(inboxes.notifies(alice, news)).isTrue();
+
+    inboxes.remove(alice, group, mallory);
+    assertThat(inboxes.notifies(alice, news)).isFalse();
+  }
+
+  @Test
+  void many_groups_and_messages_of_strangers_hide_no_fellow_member() {
+    // Addresses are random, so those of strangers lie between those of the members.
+    Address[] members =
+        IntStream.range(0, 10).mapToObj(i -> user(100 + 7 * i)).toArray(Address[]::new);
+    inboxes.group(alice, members);
+    inboxes.store.nowMs += 600_000;
+    for (int i = 0; i <= FellowMembers.MAX_GROUPS; i++) {
+      inboxes.group(mallory, alice);
+    }
+    List<News> flood =
+        IntStream.range(0, 70)
+            .filter(i -> i % 7 != 0)
+            .mapToObj(i -> inboxes.writes(user(100 + i), alice))
+            .toList();
+    assertThat(inboxes.notifies(alice, flood.toArray(News[]::new))).isFalse();
+
+    for (Address member : members) {
+      List<News> news = new ArrayList<>(flood);
+      news.add(inboxes.writes(member, alice));
+      assertThat(inboxes.notifies(alice, news.toArray(News[]::new))).isTrue();
+    }
+  }
+
+  @Test
+  void a_flood_of_strangers_costs_little_more_than_one_stranger() {
+    for (int i = 0; i < 100; i++) {
+      inboxes.group(alice, bob);
+    }
+    News[] flood =
+        IntStream.range(0, 64)
+            .mapToObj(i -> inboxes.writes(user(100 + i), alice))
+            .toArray(News[]::new);
+
+    assertThat(comparedKeys(flood)).isLessThan(5 * comparedKeys(flood[0]));
+  }
+
+  /** The number of keys that RocksDB compares for a decision. */
+  private long comparedKeys(News... news) {
+    RocksDB rocks = inboxes.store.database.rocks();
+    try {
+      rocks.setPerfLevel(PerfLevel.ENABLE_COUNT);
+      rocks.getPerfContext().reset();
+      inboxes.notifies(alice, news);
+      return rocks.getPerfContext().getUserKeyComparisonCount();
+    } finally {
+      rocks.setPerfLevel(PerfLevel.DISABLE);
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package dev.parley.store.inbox;
+
+import dev.parley.bus.News;
+import dev.parley.bus.Query;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Ids;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
+import dev.parley.store.Records;
+import dev.parley.store.TestStore;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A store in which users write to each other, for the tests of notifications. */
+final class Inboxes implements AutoCloseable {
+
+  final TestStore store;
+  private int groups;
+
+  Inboxes(Path directory) {
+    store = new TestStore(directory);
+  }
+
+  Hash group(Address creator, Address... members) {
+    return create(ChatKind.GROUP, creator, members);
+  }
+
+  Hash create(ChatKind kind, Address creator, Address... members) {
+    Bytes nonce = Bytes.of(ByteBuffer.allocate(16).putInt(groups++).array());
+    Hash chat = Ids.groupChat(creator, kind, nonce);
+    store.local(MemberOp.create(kind, nonce, "Crew", Records.signed(creator, store.nowMs)));
+    for (Address member : members) {
+      store.local(Records.op(creator, chat, OpType.ADD, member, Role.MEMBER, kind, store.nowMs));
+    }
+    return chat;
+  }
+
+  void remove(Address author, Hash group, Address member) {
+    store.local(
+        Records.op(author, group, OpType.REMOVE, member, Role.MEMBER, ChatKind.GROUP, store.nowMs));
+  }
+
+  News writes(Address from, Address to) {
+    Message message = Records.dialog(from, to, "hi", store.nowMs);
+    store.local(message);
+    return new News(message.chat(), from, false);
+  }
+
+  News writesIn(Address from, Hash group) {
+    store.local(Records.toGroup(from, group, ChatKind.GROUP, "hi", store.nowMs));
+    return new News(group, null, false);
+  }
+
+  static News invitation(Hash group) {
+    return new News(group, null, true);
+  }
+
+  boolean notifies(Address user, News... news) {
+    return (Boolean) store.reads.answer(new Query.ShouldNotify(user, List.of(news)));
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+}
