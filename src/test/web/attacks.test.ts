@@ -13,7 +13,7 @@ import { agree, derive } from 'engine/e2ee/keys';
 import { parse } from 'engine/e2ee/sealed';
 import { readEvents } from 'engine/node/events';
 import { encodeIdentity, NO_IDENTITY, withName } from 'engine/identity';
-import { parseCode } from 'engine/keys/link';
+import { parseCode } from 'engine/keys/device-code';
 import { secretOf, signingKey } from 'engine/keys/words';
 import { distinctTags, isMisleading } from 'engine/names';
 import { dialogId, identityContent, messageContent, messageId } from 'engine/records';

@@ -5,7 +5,7 @@ import { keccak_256 } from '@noble/hashes/sha3.js';
 import { signal } from '@preact/signals';
 import { concat, hex, unhex, utf8 } from 'engine/bytes';
 import { readCopy, writeCopy } from 'engine/keys/copy';
-import { parseCode, showCode } from 'engine/keys/link';
+import { codeLink, parseCode, showCode } from 'engine/keys/device-code';
 import { newPassphrase, secretOf, signingKey, wordsOf } from 'engine/keys/words';
 import { addressOf, newPrivateKey } from 'engine/signing';
 import { type Parley, Refusal } from 'model';
@@ -87,11 +87,37 @@ describe('a key backup', () => {
   });
 });
 
-test('a code for another device can be typed, or followed as a link', () => {
+describe('a code for another device', () => {
   const code = unhex('000102030405060708090a0b0c0d0e0f');
-  assert.deepEqual(parseCode(showCode(code)), code);
-  assert.deepEqual(parseCode(`https://parley.example/#device=${hex(code)}`), code);
-  assert.throws(() => parseCode('0001'), refuses('not_a_code'));
+  const shown = '0004 1061 050R 3GG2 8A1C 60T3 GF';
+
+  test('is shown in groups, and can be typed or followed as a link', () => {
+    const link = codeLink(new URL('https://parley.example/chat/'), code);
+    assert.equal(showCode(code), shown);
+    assert.equal(link, 'https://parley.example/chat/#device=00041061050R3GG28A1C60T3GF');
+    assert.deepEqual(parseCode(shown), code);
+    assert.deepEqual(parseCode(` ${link}\n`), code);
+  });
+
+  test('keeps all 128 bits', () => {
+    for (const byte of [0x00, 0x5a, 0xa5, 0xff]) {
+      const other = new Uint8Array(16).fill(byte);
+      assert.deepEqual(parseCode(showCode(other)), other);
+    }
+  });
+
+  test('is read in any case, with hyphens, and with letters for the digits that they look like', () => {
+    assert.deepEqual(parseCode(shown.toLowerCase().replaceAll(' ', '-')), code);
+    assert.deepEqual(parseCode(shown.replaceAll('0', 'O').replaceAll('1', 'I')), code);
+    assert.deepEqual(parseCode(shown.replaceAll('0', 'o').replaceAll('1', 'l')), code);
+  });
+
+  test('is refused if it is too short, too long, too large, or has another character', () => {
+    const rest = shown.slice(1);
+    for (const text of ['', rest, `${shown}0`, `8${rest}`, `${rest}U`, `${rest}?`, hex(code), '#device=']) {
+      assert.throws(() => parseCode(text), refuses('not_a_code'), text);
+    }
+  });
 });
 
 describe('somebody with a second device', { skip: nodes.length === 0 }, () => {

@@ -9,7 +9,7 @@ import { signal } from '@preact/signals';
 import type { Address, DeviceOffer, OfferState, Problem } from '../../model';
 import { Refusal } from '../../model';
 import { Api } from '../node/api';
-import { base64, concat, equal, hex, unbase64, unhex, utf8 } from '../bytes';
+import { base64, concat, equal, unbase64, unhex, utf8 } from '../bytes';
 import { agree, derive, isUsable } from '../e2ee/keys';
 import { digitGroups } from '../e2ee/safety';
 import { isTemporary, problemOf } from '../outbox';
@@ -17,8 +17,8 @@ import { originOf } from '../browser/location';
 import { dialogId, messageContent } from '../records';
 import { addressOf, keySigner, newPrivateKey } from '../signing';
 import type { WireConversation, WireMessage } from '../wire';
+import { CODE_BYTES, codeLink, showCode } from './device-code';
 
-const CODE_BYTES = 16;
 const KEY_BYTES = 32;
 const LIFETIME_MS = 5 * 60_000;
 const POLL_MS = 2_000;
@@ -45,15 +45,6 @@ function boxCipher(code: Uint8Array, shared: Uint8Array, from: Uint8Array, to: U
   const key = derive(code, shared, 'device keys', [from, to], 44);
   return chacha20poly1305(key.subarray(0, 32), key.subarray(32));
 }
-
-/** Reads a code as it is shown, or the link with it. */
-export function parseCode(text: string): Uint8Array {
-  const digits = /[#&]device=([0-9a-f]{32})$/i.exec(text.trim())?.[1] ?? text.replace(/[\s-]/g, '');
-  if (!/^[0-9a-f]{32}$/i.test(digits)) throw new Refusal({ code: 'not_a_code' });
-  return unhex(digits.toLowerCase());
-}
-
-export const showCode = (code: Uint8Array): string => hex(code).replace(/(.{4})(?=.)/g, '$1 ');
 
 /** A throwaway user for one transfer. */
 class TemporaryUser {
@@ -140,7 +131,7 @@ export class Offer implements DeviceOffer {
     private readonly keys: string,
   ) {
     this.rendezvous = new TemporaryUser(base, rendezvousKey(this.secret));
-    if (originOf(base) === 'https') this.link = `${base.href}#device=${hex(this.secret)}`;
+    if (originOf(base) === 'https') this.link = codeLink(base, this.secret);
   }
 
   /** Fails if the node does not answer: a code would be useless then. */
