@@ -140,6 +140,11 @@ public final class ChatClient {
         ConversationPage::conversations);
   }
 
+  /** Those of the given requests that a member of one of the user's accepted groups has begun. */
+  public Single<Set<Recipient>> fromFellowMembers(Collection<Recipient> requests) {
+    return single(() -> delegate.fromFellowMembers(requests));
+  }
+
   /** Searches the history for messages that contain all these words. */
   public Single<ChatPage> search(String words, MessageFilter filter) {
     return single(() -> delegate.search(words, filter));

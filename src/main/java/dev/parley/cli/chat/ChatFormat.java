@@ -28,7 +28,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TimeZone;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Formats chats for people. Text from others is made {@link Printable}. */
@@ -175,18 +177,30 @@ final class ChatFormat {
         + Printable.of(rejected.id() + " " + rejected.reason());
   }
 
-  /** The lines of an inbox. Requests come last, under a heading. */
+  /** The lines of an inbox. The chats of strangers come last, under a heading. */
   List<String> inbox(List<Conversation> conversations) {
+    List<Recipient> unanswered =
+        conversations.stream()
+            .filter(line -> !line.accepted())
+            .map(Conversation::recipient)
+            .toList();
+    // Without a node, they are all shown as message requests.
+    Set<Recipient> known =
+        link.await(link.chat().fromFellowMembers(unanswered).otherwise(Set.of()));
+    Map<Boolean, List<Conversation>> byRequest =
+        conversations.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    line -> !line.accepted() && !known.contains(line.recipient())));
+    List<Conversation> chats = byRequest.get(false);
+    List<Conversation> requests = byRequest.get(true);
+    Map<Address, String> names = link.names(chats.stream().flatMap(ChatFormat::users).toList());
     List<String> lines = new ArrayList<>();
-    List<Conversation> accepted = conversations.stream().filter(Conversation::accepted).toList();
-    Map<Address, String> names = link.names(accepted.stream().flatMap(ChatFormat::users).toList());
-    accepted.forEach(line -> lines.add(inbox(line, names)));
-    if (lines.size() < conversations.size()) {
-      lines.add("Not answered yet:");
+    chats.forEach(line -> lines.add(inbox(line, names)));
+    if (!requests.isEmpty()) {
+      lines.add("Message requests:");
       // No names are shown: a stranger could use the name of a friend.
-      conversations.stream()
-          .filter(line -> !line.accepted())
-          .forEach(line -> lines.add(inbox(line, Map.of())));
+      requests.forEach(line -> lines.add(inbox(line, Map.of())));
     }
     return lines;
   }

@@ -20,12 +20,12 @@ final class InboxCommand extends Command implements Runnable {
   private final ChatCommand chat;
   private final PageOptions paging = new PageOptions(this, "conversations");
   private final Argument<Boolean> requests =
-      flag("--requests", "Only requests: chats that you have not answered yet.");
+      flag("--requests", "Only the chats that you have not answered yet.");
 
   InboxCommand(ChatCommand chat) {
     super(
         "List your conversations, latest activity first.",
-        "The newest ten requests come last: chats that you have not answered yet.");
+        "The newest ten chats that you have not answered yet come last. Those of strangers are under \"Message requests\".");
     this.chat = chat;
   }
 

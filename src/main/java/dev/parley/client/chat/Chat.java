@@ -51,8 +51,14 @@ public final class Chat {
   /** The title of a group, as its admin wrote it; empty in a dialog. */
   String title = "";
 
-  /** Whether the user has ever answered; otherwise the chat is listed under "New people". */
+  /** Whether the user has ever answered. */
   boolean accepted = true;
+
+  /** Whether a fellow member began the chat; see {@link ChatClient#fromFellowMembers}. */
+  boolean isFromFellowMember;
+
+  /** Whether {@link #isFromFellowMember} has been found out. */
+  boolean isChecked;
 
   int unread;
   boolean unreadCapped;
@@ -113,9 +119,9 @@ public final class Chat {
     return Optional.ofNullable(encrypted);
   }
 
-  /** Whether the user has ever answered; otherwise it is a request. */
-  public boolean isAccepted() {
-    return accepted;
+  /** Whether it is a message request: a stranger began it, and the user has never answered. */
+  public boolean isRequest() {
+    return !accepted && !isFromFellowMember;
   }
 
   public int unread() {

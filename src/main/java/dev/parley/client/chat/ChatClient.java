@@ -174,6 +174,15 @@ public final class ChatClient {
     return reader.conversations(only, limit, after);
   }
 
+  /**
+   * Those of the given requests that are not from strangers: dialogs with a fellow member, and
+   * groups and channels to which one has added the user. Fellow members are the members of the
+   * groups, but not channels, that the user has accepted. Show these chats with the accepted ones.
+   */
+  public Future<Set<Recipient>> fromFellowMembers(Collection<Recipient> requests) {
+    return new FellowChats(client).among(requests);
+  }
+
   /** Searches the history, and fails if there is none; see {@link ChatStorage#search}. */
   public Future<ChatPage> search(String words, MessageFilter filter) {
     return client.plain().compute(() -> storage.search(words, filter));

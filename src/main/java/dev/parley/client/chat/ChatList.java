@@ -13,14 +13,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The user's conversations, sorted by latest activity, with unanswered requests last. */
+/** The user's conversations, sorted by latest activity, with message requests last. */
 public final class ChatList {
 
   /** Only requests are limited: strangers can make any number, but only the user can accept. */
   private static final int MAX_REQUESTS = 1_000;
 
   private static final Comparator<Chat> ORDER =
-      Comparator.<Chat, Boolean>comparing(chat -> !chat.accepted)
+      Comparator.comparing(Chat::isRequest)
           .thenComparing(Comparator.<Chat>comparingLong(chat -> chat.activity).reversed());
 
   private final Map<Recipient, Chat> chats = new LinkedHashMap<>();
@@ -61,7 +61,7 @@ public final class ChatList {
     if (known != null) {
       return known;
     }
-    List<Chat> requests = chats.values().stream().filter(chat -> !chat.accepted).toList();
+    List<Chat> requests = unaccepted();
     if (requests.size() >= MAX_REQUESTS) {
       requests.stream()
           .sorted(ORDER)
@@ -72,6 +72,10 @@ public final class ChatList {
     Chat chat = new Chat(recipient);
     chats.put(recipient, chat);
     return chat;
+  }
+
+  List<Chat> unaccepted() {
+    return chats.values().stream().filter(chat -> !chat.accepted).toList();
   }
 
   Optional<Chat> find(Recipient recipient) {
@@ -112,8 +116,8 @@ public final class ChatList {
     int from = sorted.indexOf(open) + 1;
     List<Chat> turned = new ArrayList<>(sorted.subList(from, sorted.size()));
     turned.addAll(sorted.subList(0, from));
-    return Stream.of(true, false)
-        .flatMap(accepted -> turned.stream().filter(chat -> chat.accepted == accepted))
+    return Stream.of(false, true)
+        .flatMap(request -> turned.stream().filter(chat -> chat.isRequest() == request))
         .filter(chat -> chat.unread > 0 && chat != open)
         .findFirst();
   }

@@ -39,7 +39,7 @@ public final class ChatModel {
       return true;
     }
 
-    /** A message arrived in an accepted conversation, and is unread. */
+    /** An unread message or an invitation has arrived, and it is not a message request. */
     default void unread(Chat chat) {}
 
     /** A page of messages was loaded. */
@@ -75,6 +75,7 @@ public final class ChatModel {
   final Names names;
   final ChatList chats;
   final Loader loader;
+  final RequestCheck requests;
   final Outbox outbox;
   Connection connection = Connection.CONNECTING;
 
@@ -97,6 +98,7 @@ public final class ChatModel {
     this.chats = new ChatList(self);
     this.names = new Names(self, listener::escape, chats::isBlocked);
     this.loader = new Loader(this, marksRead);
+    this.requests = new RequestCheck(this);
     this.outbox = new Outbox(this);
     this.feed = new LiveFeed(this);
     this.blockedChanged = loader::loadBlocked;

@@ -12,9 +12,11 @@ import dev.parley.client.chat.ChatModel.Connection;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.protocol.Hlc;
+import dev.parley.protocol.OpType;
 import dev.parley.protocol.ReadPosition;
 import io.vertx.core.Future;
 import io.vertx.core.streams.ReadStream;
+import java.util.Optional;
 
 /** Applies live events to the model, one at a time. */
 final class LiveFeed {
@@ -127,14 +129,16 @@ final class LiveFeed {
       loader.markAllRead(chat);
     } else {
       chat.unread++;
-      if (chat.accepted) {
-        model.listener.unread(chat);
-      }
+      model.requests.announce(chat);
     }
   }
 
   private void show(Chat chat, LiveEvent.ReadPosition read) {
     if (read.reader().equals(model.self)) {
+      if (!chat.accepted && chat.recipient instanceof Recipient.Group) {
+        // Reading a group accepts it, so its members are no strangers any more.
+        model.requests.checkAll();
+      }
       chat.readUpTo = Math.max(chat.readUpTo, read.position());
       if (chat.loaded && chat.newestReceived(model.self) <= read.position()) {
         chat.unread = 0;
@@ -146,13 +150,23 @@ final class LiveFeed {
 
   private void changed(GroupChange change) {
     Recipient group = new Recipient.Group(change.op().chat());
+    Optional<Chat> known = model.chats.find(group);
+    if (known.filter(chat -> chat.accepted).isPresent()) {
+      model.requests.checkAll();
+    }
     if (change.standing() == null) {
-      model.chats.find(group).ifPresent(this::left);
+      known.ifPresent(this::left);
     } else {
-      if (model.chats.find(group).isEmpty()) {
+      Chat chat = model.chats.with(group);
+      if (known.isEmpty()) {
+        chat.accepted = change.op().author().equals(model.self);
         loader.refresh();
       }
-      Chat chat = model.chats.with(group);
+      if (!chat.accepted
+          && change.op().type() == OpType.ADD
+          && change.op().target().equals(model.self)) {
+        model.requests.announce(chat);
+      }
       chat.activity = Math.max(chat.activity, Hlc.physicalMs(change.op().hlc()));
       loader.loadGroup(chat);
     }

@@ -111,6 +111,8 @@ final class Loader {
   private void show(ConversationPage page) {
     List<Conversation> lines = page.conversations();
     model.chats.update(lines);
+    model.requests.check(
+        lines.stream().filter(line -> !line.accepted()).map(Conversation::recipient).toList());
     learnNames(lines.stream().filter(line -> line.peer() != null).map(Conversation::peer).toList());
   }
 

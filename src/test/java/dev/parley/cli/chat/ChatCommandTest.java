@@ -321,11 +321,20 @@ class ChatCommandTest {
   @Test
   void unanswered_requests_are_listed_under_their_own_heading() {
     as("alice", "send", bob, "hello there");
-    assertThat(as("bob", "inbox").out()).startsWith("Not answered yet:").contains("hello there");
+    assertThat(as("bob", "inbox").out()).startsWith("Message requests:").contains("hello there");
     assertThat(json(as("bob", "inbox", "--json")).getBoolean("accepted")).isFalse();
     as("bob", "send", alice, "hi");
-    assertThat(as("bob", "inbox").out()).doesNotContain("Not answered").contains("hi");
+    assertThat(as("bob", "inbox").out()).doesNotContain("Message requests").contains("hi");
     assertThat(as("bob", "inbox", "--requests").out()).isEmpty();
+  }
+
+  @Test
+  void a_chat_from_a_fellow_member_is_not_a_message_request() {
+    String group = as("alice", "group", "create", "Tea", bob).out().strip();
+    as("alice", "send", bob, "hello there");
+    as("bob", "send", group, "milk?");
+
+    assertThat(as("bob", "inbox").out()).contains("hello there").doesNotContain("Message requests");
   }
 
   @Test

@@ -7,8 +7,13 @@ import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatModel.Connection;
 import dev.parley.client.chat.Chatters.User;
 import dev.parley.client.chat.GroupUpdate.Action;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -32,8 +37,18 @@ class ChatModelTest {
         }
       };
 
-  private final ChatModel model =
-      new ChatModel(alice.chat, thread, new ChatModel.Listener() {}, false);
+  /** The chats for which the bell has rung. */
+  private final List<Recipient> announced = new ArrayList<>();
+
+  private final ChatModel.Listener listener =
+      new ChatModel.Listener() {
+        @Override
+        public void unread(Chat chat) {
+          announced.add(chat.recipient);
+        }
+      };
+
+  private final ChatModel model = new ChatModel(alice.chat, thread, listener, false);
 
   @BeforeAll
   static void startNode() {
@@ -61,6 +76,51 @@ class ChatModelTest {
 
   private List<Action> updates() {
     return model.chats.open().updates.stream().map(GroupUpdate::action).toList();
+  }
+
+  private List<Recipient> requests() {
+    return model.chats.sorted().stream().filter(Chat::isRequest).map(Chat::recipient).toList();
+  }
+
+  @Test
+  void chats_of_a_fellow_member_are_announced_and_those_of_a_stranger_are_requests() {
+    User bob = chatters.user();
+    alice.createsGroup(bob);
+    start();
+
+    Recipient trap = mallory.createsGroup(alice, bob);
+    mallory.says(trap, "buy now");
+    Recipient club = bob.createsGroup(alice, mallory);
+    mallory.says(alice.dialog, "we share two groups");
+    bob.says(alice.dialog, "hello");
+
+    eventually(
+        () -> {
+          assertThat(announced).containsOnly(club, bob.dialog);
+          assertThat(requests()).containsExactlyInAnyOrder(trap, mallory.dialog);
+        });
+  }
+
+  @Test
+  void an_unanswered_chat_is_a_request_unless_its_sender_is_in_an_accepted_group() {
+    mallory.says(alice.dialog, "hello");
+    Hash crew = alice.createsGroup().chat(alice.address);
+    start();
+    eventually(() -> assertThat(requests()).containsExactly(mallory.dialog));
+
+    await(alice.chat.groups().add(crew, mallory.address, Role.MEMBER));
+    eventually(() -> assertThat(requests()).isEmpty());
+
+    await(alice.chat.groups().remove(crew, mallory.address));
+    eventually(() -> assertThat(requests()).containsExactly(mallory.dialog));
+  }
+
+  @Test
+  void a_channel_makes_no_fellow_members() {
+    await(
+        alice.chat.groups().create(ChatKind.CHANNEL, "News", Map.of(mallory.address, Role.MEMBER)));
+
+    assertThat(await(alice.chat.fromFellowMembers(List.of(mallory.dialog)))).isEmpty();
   }
 
   @Test

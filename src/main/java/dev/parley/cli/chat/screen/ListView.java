@@ -29,11 +29,11 @@ final class ListView {
     List<AttributedString> lines = new ArrayList<>();
     int open = 0;
     int number = 1;
-    boolean isNew = false;
+    boolean hasHeading = false;
     for (Chat chat : model.chats.sorted()) {
-      if (!chat.isAccepted() && !isNew) {
-        isNew = true;
-        lines.add(new AttributedString(Cells.fit(" New people", width), QUIET));
+      if (chat.isRequest() && !hasHeading) {
+        hasHeading = true;
+        lines.add(new AttributedString(Cells.fit(" Message requests", width), QUIET));
       }
       if (chat == model.chats.open()) {
         open = lines.size();

@@ -125,7 +125,7 @@ class ChatWindowTest {
   @Test
   void two_people_talk_and_see_what_was_read() throws Exception {
     bobSends("are you there?");
-    sees("New people");
+    sees("Message requests");
     type("\u001ba");
     sees("are you there?");
     type("yes 👋\r");
@@ -141,7 +141,7 @@ class ChatWindowTest {
   @Test
   void message_history_is_kept() throws Exception {
     bobSends("the tide table is in the drawer");
-    sees("New people");
+    sees("Message requests");
     type("\u001b1");
     sees("the tide table");
     type("\u0006drawer");
@@ -216,7 +216,7 @@ class ChatWindowTest {
     Recipient to = new Recipient.Peer(alice.address());
     FileUpload upload = FileUpload.of("tide.txt", table);
     done(bobClient.send(to, upload, "for you", WriteConcern.ACCEPTED, Fallback.NONE));
-    sees("New people");
+    sees("Message requests");
     type("\u001b1");
     sees("for you [tide.txt, 1 KB]  /save 1");
     type("/save 1\r");
@@ -235,7 +235,7 @@ class ChatWindowTest {
   @Test
   void messages_of_a_blocked_user_are_hidden() throws Exception {
     bobSends("buy now");
-    sees("New people");
+    sees("Message requests");
     type("\u001b1/block\r");
     sees("Blocked.");
     bobSends("buy more");
@@ -276,7 +276,7 @@ class ChatWindowTest {
   @Test
   void requested_keys_are_sent_after_the_user_agrees() throws Exception {
     bobSends("one");
-    sees("New people");
+    sees("Message requests");
     type("\u001b1hello\r");
     sees("Sent");
     EncryptedClient other = client(bob).encrypted();

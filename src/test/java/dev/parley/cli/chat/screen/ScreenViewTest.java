@@ -26,7 +26,7 @@ class ScreenViewTest {
 
     assertThat(lines.get(0)).startsWith(" 1 Ken ");
     assertThat(lines.get(1)).startsWith(" 2 Ada ").contains(" 3 │");
-    assertThat(lines.get(2)).startsWith(" New people ");
+    assertThat(lines.get(2)).startsWith(" Message requests ");
     assertThat(lines.get(3)).startsWith(" 3 Mallory ");
     assertThat(drawn.model.chats.nextUnread().map(drawn.model.names::of)).contains("Ada");
   }
