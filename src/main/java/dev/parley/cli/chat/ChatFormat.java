@@ -10,6 +10,8 @@ import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
+import dev.parley.client.chat.Entry;
+import dev.parley.client.chat.GroupDetails;
 import dev.parley.client.chat.GroupUpdate;
 import dev.parley.client.chat.Names;
 import dev.parley.client.chat.ReadReceipt;
@@ -77,8 +79,19 @@ final class ChatFormat {
     Map<Address, String> names =
         link.names(newestFirst.stream().flatMap(message -> message.users().stream()).toList());
     ChatMessage lastOwn = newestFirst.stream().filter(ChatMessage::own).findFirst().orElse(null);
+    long joined = joined(newestFirst);
+    int locked = 0;
     for (int i = newestFirst.size() - 1; i >= 0; i--) {
       ChatMessage message = newestFirst.get(i);
+      if (Entry.of(message).isLockedAndBefore(joined)) {
+        locked++;
+        if (i == 0 || !Entry.of(newestFirst.get(i - 1)).isLockedAndBefore(joined)) {
+          boolean hasMore = page.next() != null && i + locked == newestFirst.size();
+          lines.add(beforeJoining(message.chat(), locked, hasMore));
+          locked = 0;
+        }
+        continue;
+      }
       add(lines, withIds ? MessageLookup.id(message) + ' ' : "", form, message, names);
       if (message == lastOwn) {
         ReadReceipt.of(peerRead, message.hlc())
@@ -88,6 +101,19 @@ final class ChatFormat {
       }
     }
     return lines;
+  }
+
+  /** When the user joined the group of these messages; 0 if that is not needed or not known. */
+  private long joined(List<ChatMessage> messages) {
+    return messages.stream().anyMatch(message -> message.read().lacksKey())
+            && messages.get(0).chat() instanceof Recipient.Group group
+        ? link.await(link.chat().group(group.chat()).map(GroupDetails::joined).otherwise(0L))
+        : 0;
+  }
+
+  private static String beforeJoining(Recipient group, int count, boolean hasMore) {
+    return "-- %s. To ask a member for them: parley chat keys ask %s ADDRESS"
+        .formatted(ContentText.beforeJoining(count, hasMore), group);
   }
 
   static String date(Instant time) {

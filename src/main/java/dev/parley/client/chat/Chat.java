@@ -42,6 +42,9 @@ public final class Chat {
   /** The members of a group and their roles. */
   Map<Address, Role> members = Map.of();
 
+  /** When the user joined a group; 0 until it was opened, and in a dialog. */
+  long joined;
+
   /** The latest changes of a group, oldest first. */
   List<GroupUpdate> updates = List.of();
 
@@ -146,6 +149,11 @@ public final class Chat {
   /** Whether this message was the first unread one when the user opened the conversation. */
   public boolean isFirstNew(Entry entry) {
     return firstNew != null && firstNew.compareTo(entry) == 0;
+  }
+
+  /** Whether the user can't read a message that was written before they joined the group. */
+  public boolean isFromBeforeJoining(Entry entry) {
+    return entry.isLockedAndBefore(joined);
   }
 
   /** Empty unless the peer of a dialog has read the message. */
@@ -305,10 +313,11 @@ public final class Chat {
     }
   }
 
-  /** The first message by others after a read position; null if there is none. */
+  /** The first unread message after a read position; null if there is none. */
   Entry firstAfter(long position, Address self) {
     return entries.stream()
-        .filter(entry -> entry.hlc() > position && !entry.author().equals(self))
+        .filter(entry -> entry.hlc() > position && entry.hlc() >= joined)
+        .filter(entry -> !entry.author().equals(self))
         .findFirst()
         .orElse(null);
   }

@@ -98,6 +98,11 @@ public record Entry(
     return id == null;
   }
 
+  /** Whether its key is missing, and it is older than {@link GroupDetails#joined}. */
+  public boolean isLockedAndBefore(long joined) {
+    return locked != null && hlc < joined;
+  }
+
   boolean waitsForKey() {
     return remark.equals(Protection.Reason.WAITING.toString());
   }

@@ -18,11 +18,16 @@ import java.util.stream.Collectors;
  * A group or channel, as its signed ops prove it.
  *
  * @param title not escaped; the current one, even if a blocked user has set it
+ * @param joined the hlc at which the user's current membership began, 0 for a non-member
  * @param updates the latest changes, oldest first, without the titles that blocked users have set
  */
 @Stable
 public record GroupDetails(
-    ChatKind kind, String title, Map<Address, Role> members, List<GroupUpdate> updates) {
+    ChatKind kind,
+    String title,
+    Map<Address, Role> members,
+    long joined,
+    List<GroupUpdate> updates) {
 
   private static final int MAX_UPDATES = 200;
 
@@ -44,6 +49,7 @@ public record GroupDetails(
             .limit(MAX_UPDATES)
             .collect(Collectors.toCollection(ArrayList::new));
     Collections.reverse(latest);
-    return new GroupDetails(state.group().kind(), state.group().title(), members, latest);
+    long joined = state.membership(blocking.self()).since();
+    return new GroupDetails(state.group().kind(), state.group().title(), members, joined, latest);
   }
 }

@@ -127,7 +127,7 @@ final class LiveFeed {
       chat.unread = 0;
     } else if (chat == model.chats.open() && model.listener.isReading(chat)) {
       loader.markAllRead(chat);
-    } else {
+    } else if (arrived.hlc() >= chat.joined) {
       chat.unread++;
       model.requests.announce(chat);
     }

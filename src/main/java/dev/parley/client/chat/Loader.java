@@ -140,6 +140,10 @@ final class Loader {
     chat.title = group.title();
     chat.members = group.members();
     chat.updates = group.updates();
+    chat.joined = group.joined();
+    if (chat.firstNew != null && chat.firstNew.hlc() < chat.joined) {
+      chat.firstNew = chat.firstAfter(0, model.self);
+    }
     learnNames(
         Stream.concat(
                 group.members().keySet().stream().limit(MEMBERS),

@@ -261,10 +261,29 @@ class ChatCommandTest {
     String group = as("alice", "group", "create", "Tea").out().strip();
     as("alice", "send", group, "before");
     as("alice", "group", "add", group, bob);
-    assertThat(as("bob", "read", group).out()).doesNotContain("before");
+    assertThat(as("bob", "read", group).out()).doesNotContain("> before");
 
     assertThat(as(shell().input("y\n"), "alice", "keys", "give", group, bob).err()).contains(bob);
-    assertThat(as("bob", "read", group).out()).contains("before");
+    assertThat(as("bob", "read", group).out()).contains("> before");
+  }
+
+  @Test
+  void messages_from_before_joining_are_one_line_and_not_unread() {
+    String group = as("alice", "group", "create", "Tea").out().strip();
+    as("alice", "send", group, "one");
+    as("alice", "send", group, "two");
+    as("alice", "group", "add", group, bob);
+    as("alice", "send", group, "welcome");
+
+    assertThat(as("bob", "inbox").out()).contains(" 1 unread");
+    List<String> lines = as("bob", "read", group).lines();
+    assertThat(lines).hasSize(2);
+    assertThat(lines.get(0))
+        .startsWith("-- 2 messages from before you joined.")
+        .endsWith("parley chat keys ask " + group + " ADDRESS");
+    assertThat(lines.get(1)).endsWith("> welcome");
+    assertThat(as("bob", "read", group, "--limit", "2").out()).startsWith("-- At least 1 message ");
+    assertThat(as("bob", "read", group, "--json").lines()).hasSize(3);
   }
 
   @Test

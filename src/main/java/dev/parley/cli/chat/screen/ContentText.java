@@ -42,6 +42,16 @@ public final class ContentText {
     return content.text().isEmpty() ? label : content.text() + ' ' + label;
   }
 
+  /**
+   * Stands for messages in a row that the user can't read because they joined the group later.
+   *
+   * @param hasMore whether there may be more of them, which are not loaded
+   */
+  public static String beforeJoining(int count, boolean hasMore) {
+    String messages = count == 1 ? "1 message" : count + " messages";
+    return (hasMore ? "At least " : "") + messages + " from before you joined";
+  }
+
   /** Describes the message that a reply answers. The result is not escaped. */
   public static String of(Quote quote, Function<Address, String> name) {
     return quote.isKnown()

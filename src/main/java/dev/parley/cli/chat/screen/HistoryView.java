@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
@@ -61,7 +62,7 @@ final class HistoryView {
         upwards.add(lines.get(i));
       }
       hidden = 0;
-      entry = chat.entries().lower(entry);
+      entry = above(entry);
     }
     Collections.reverse(upwards);
     return upwards;
@@ -90,14 +91,14 @@ final class HistoryView {
     Entry entry = from.bottom();
     int hidden = from.hidden() + lines;
     while (hidden < 0) {
-      entry = chat.entries().higher(entry);
+      entry = below(entry);
       if (entry == null) {
         return null;
       }
       hidden += lines(entry).size();
     }
     for (int size = lines(entry).size(); hidden >= size; size = lines(entry).size()) {
-      Entry above = chat.entries().lower(entry);
+      Entry above = above(entry);
       if (above == null) {
         return new ScrollPosition(entry, size - 1);
       }
@@ -111,9 +112,32 @@ final class HistoryView {
     return chat.entries().isEmpty() ? null : chat.entries().last();
   }
 
+  private Entry above(Entry entry) {
+    return firstDrawn(chat.entries().headSet(entry, false).descendingSet());
+  }
+
+  private Entry below(Entry entry) {
+    return firstDrawn(chat.entries().tailSet(entry, false));
+  }
+
+  private Entry firstDrawn(Set<Entry> entries) {
+    for (Entry entry : entries) {
+      if (isDrawn(entry)) {
+        return entry;
+      }
+    }
+    return null;
+  }
+
+  /** Of messages in a row from before the user joined, the last one stands for all. */
+  private boolean isDrawn(Entry entry) {
+    Entry next = chat.isFromBeforeJoining(entry) ? chat.entries().higher(entry) : null;
+    return next == null || !chat.isFromBeforeJoining(next);
+  }
+
   private List<AttributedString> lines(Entry entry) {
     List<AttributedString> lines = new ArrayList<>();
-    Entry above = chat.entries().lower(entry);
+    Entry above = above(entry);
     if (above == null && !chat.hasEarlier()) {
       lines.addAll(updates(0, entry.hlc()));
     }
@@ -126,13 +150,25 @@ final class HistoryView {
     if (entry.quote() != null) {
       lines.add(aside("» " + ContentText.of(entry.quote(), model.names::of)));
     }
-    addText(entry, lines);
+    if (chat.isFromBeforeJoining(entry)) {
+      lines.add(aside("· " + beforeJoining(entry, above) + " (/ask WHO to read them)"));
+    } else {
+      addText(entry, lines);
+    }
     if (entry.equals(lastOwn) && !entry.isPending()) {
       lines.add(new AttributedString(" ".repeat(INDENT) + state(entry), QUIET));
     }
-    Entry below = chat.entries().higher(entry);
+    Entry below = below(entry);
     lines.addAll(updates(entry.hlc(), below == null ? Long.MAX_VALUE : below.hlc()));
     return lines;
+  }
+
+  private String beforeJoining(Entry last, Entry above) {
+    Set<Entry> row =
+        above == null
+            ? chat.entries().headSet(last, true)
+            : chat.entries().subSet(above, false, last, true);
+    return ContentText.beforeJoining(row.size(), above == null && chat.hasEarlier());
   }
 
   private List<AttributedString> updates(long after, long until) {

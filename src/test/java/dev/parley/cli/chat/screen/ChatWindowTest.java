@@ -297,10 +297,13 @@ class ChatWindowTest {
     Hash group = done(bobClient.plain().groups().create(ChatKind.GROUP, "Crew")).chat();
     Recipient crew = new Recipient.Group(group);
     done(bobClient.send(crew, Draft.text("before Alice"), WriteConcern.COMMITTED, Fallback.NONE));
+    done(bobClient.send(crew, Draft.text("and more"), WriteConcern.COMMITTED, Fallback.NONE));
     done(bobClient.plain().groups().add(group, alice.address(), Role.MEMBER));
     sees("Crew");
     type("\u001b1");
-    sees("encrypted for a key");
+    sees("2 messages from before you joined (/ask WHO to read them)");
+    type("\u001b[5~\u001b[6~");
+    sees("added you.");
 
     done(bobClient.send(done(bobClient.offerKeys(crew, alice.address()))));
 
