@@ -125,6 +125,15 @@ class MountedApiTest {
   }
 
   @Test
+  void the_documentation_with_a_final_slash_redirects_below_the_prefix() {
+    mount(router -> {});
+    Reply reply = get("/chat/docs/");
+
+    assertThat(reply.status()).isEqualTo(307);
+    assertThat(url("/chat/docs/").resolve(reply.header("location"))).isEqualTo(url("/chat/docs"));
+  }
+
+  @Test
   void all_links_of_the_pages_stay_below_the_prefix() {
     mount(router -> {});
 

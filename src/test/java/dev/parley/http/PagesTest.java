@@ -197,6 +197,14 @@ class PagesTest {
   }
 
   @Test
+  void the_documentation_with_a_final_slash_redirects() {
+    Reply reply = get("/docs/");
+
+    assertThat(reply.status()).isEqualTo(307);
+    assertThat(reply.header("location")).isEqualTo("../docs");
+  }
+
+  @Test
   void an_unknown_page_is_not_found() {
     assertThat(get("/docs/start/nothing").code()).isEqualTo("not_found");
     assertThat(get("/docs/start/..%2f..%2fopenapi").code()).isEqualTo("not_found");

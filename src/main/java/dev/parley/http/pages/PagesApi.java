@@ -25,9 +25,23 @@ public record PagesApi(Vertx vertx, Pages pages, boolean isLocal) {
         actions.put(endpoint, this::send);
       }
     }
+    actions.put(Endpoint.DOCS, this::redirectFinalSlash);
     if (isLocal) {
       actions.put(Endpoint.HOME, this::redirectLocalhost);
     }
+  }
+
+  /**
+   * Redirects {@code /docs/} to {@code /docs}, where the relative links of the page work. The
+   * location is relative, so it stays below any prefix.
+   */
+  private void redirectFinalSlash(HttpCall call) {
+    if (!call.request().path().endsWith("/")) {
+      send(call);
+      return;
+    }
+    call.response().putHeader(HttpHeaders.LOCATION, "../docs");
+    call.end(307, null);
   }
 
   /** Redirects localhost to 127.0.0.1. Browser storage is per origin, so there must be only one. */

@@ -28,6 +28,7 @@ public final class EndpointRouter {
   private final Handler<RoutedRequest> handler;
   private final boolean isMounted;
   private final boolean hasWorker;
+  private final boolean hasDocs;
 
   private EndpointRouter(
       Vertx vertx,
@@ -38,6 +39,7 @@ public final class EndpointRouter {
     this.handler = handler;
     this.isMounted = isMounted;
     this.hasWorker = endpoints.contains(Endpoint.WORKER);
+    this.hasDocs = endpoints.contains(Endpoint.DOCS);
     Map<String, List<Endpoint>> byPath = new LinkedHashMap<>();
     for (Endpoint endpoint : endpoints) {
       byPath.computeIfAbsent(endpoint.template(), first -> new ArrayList<>()).add(endpoint);
@@ -93,6 +95,10 @@ public final class EndpointRouter {
       sendToWorker(routing);
       return;
     }
+    if (hasDocs && isDocsWithSlash(routing)) {
+      handler.handle(new RoutedRequest(routing, isMounted, List.of(Endpoint.DOCS), null, null));
+      return;
+    }
     try {
       requirePlainTarget(routing);
     } catch (HttpError error) {
@@ -100,6 +106,12 @@ public final class EndpointRouter {
       return;
     }
     routing.next();
+  }
+
+  /** People type this path, so its endpoint gets the request and redirects it. */
+  private static boolean isDocsWithSlash(RoutingContext routing) {
+    return (RoutedRequest.prefixOf(routing) + Endpoint.DOCS.template() + "/")
+        .equals(routing.request().path());
   }
 
   /**

@@ -62,7 +62,7 @@ class EndpointRouterTest {
         "node",
         "*",
         "/x",
-        "/docs/",
+        "/docs//",
         "/docs/a",
         "/docs/a/b/c",
         "//",
