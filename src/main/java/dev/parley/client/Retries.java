@@ -5,6 +5,7 @@ import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /** Repeats one request with backoff; see {@link ClientOptions#withRetry}. */
@@ -16,6 +17,20 @@ public final class Retries {
    * too expensive, for example with a huge group, and must not be able to hold up a client forever.
    */
   public static final int MAX_FAILURES = 5;
+
+  /** Attached to the failure of a read that has reached {@link #MAX_FAILURES}. */
+  private static final class GivenUp extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    GivenUp() {
+      super(
+          "failed " + MAX_FAILURES + " times while the node answered other requests",
+          null,
+          false,
+          false);
+    }
+  }
 
   private final SignedRequests requests;
   private final Duration limit;
@@ -42,6 +57,13 @@ public final class Retries {
         : failure instanceof UnreachableException;
   }
 
+  /**
+   * Whether the read has already failed {@link #MAX_FAILURES} times, so callers need not repeat it.
+   */
+  public static boolean wasGivenUp(Throwable failure) {
+    return Stream.of(failure.getSuppressed()).anyMatch(GivenUp.class::isInstance);
+  }
+
   <T> Future<T> read(Supplier<Future<T>> request) {
     return request
         .get()
@@ -52,9 +74,14 @@ public final class Retries {
                         .compose(
                             hopeless ->
                                 hopeless
-                                    ? Future.failedFuture(failure)
+                                    ? giveUp(failure)
                                     : pause(failure).compose(paused -> read(request)))
                     : Future.failedFuture(failure));
+  }
+
+  private static <T> Future<T> giveUp(Throwable failure) {
+    failure.addSuppressed(new GivenUp());
+    return Future.failedFuture(failure);
   }
 
   private Future<Boolean> isHopeless(Throwable failure) {

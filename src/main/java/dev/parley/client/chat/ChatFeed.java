@@ -94,7 +94,7 @@ final class ChatFeed {
       return skip(event, failure);
     }
     Recipient chat = chatOf(event);
-    int allowed = givenUp.containsKey(chat) ? 2 : Retries.MAX_FAILURES;
+    int allowed = allowedFailures(chat, failure);
     return client
         .plain()
         .isServed()
@@ -108,6 +108,14 @@ final class ChatFeed {
               }
               return skip(event, failure);
             });
+  }
+
+  private int allowedFailures(Recipient chat, Throwable failure) {
+    if (Retries.wasGivenUp(failure)) {
+      // The client has repeated the request already.
+      return 1;
+    }
+    return givenUp.containsKey(chat) ? 2 : Retries.MAX_FAILURES;
   }
 
   /** Whether a failure says nothing about the event, so that the cursor must stay before it. */

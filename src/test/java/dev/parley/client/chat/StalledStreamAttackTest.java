@@ -12,7 +12,9 @@ import dev.parley.client.chat.Chatters.User;
 import dev.parley.client.e2ee.LyingNode;
 import io.vertx.core.Future;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +47,28 @@ class StalledStreamAttackTest {
       // The next message of this group costs less time.
       assertFails(feed, event, 1);
       assertIsSkipped(feed.apply(event), trap);
+    }
+  }
+
+  /** It is slow because the client pauses between its attempts. */
+  @Test
+  @Tag("slow")
+  void an_event_is_not_tried_again_after_the_client_has_given_up_its_request(
+      @TempDir Path directory) {
+    try (Chatters chatters = new Chatters(directory);
+        LyingNode node = new LyingNode(chatters.node)) {
+      User mallory = chatters.user();
+      User bob = chatters.user();
+      Recipient trap = mallory.createsGroup(bob);
+      mallory.says(trap, "read this");
+      LiveEvent event =
+          new LiveEvent.NewMessage("7", trap, false, mallory.reads(trap).get(0).read().record());
+      ClientOptions options = ClientOptions.of(node.url(), bob.key).withRetry(Duration.ofHours(1));
+      ChatClient client = ChatClient.of(ParleyClient.blocking(options), bob.storage);
+
+      node.fail(trap.path() + "/ops");
+
+      assertIsSkipped(new ChatFeed(client.encrypted(), client.reader()).apply(event), trap);
     }
   }
 
