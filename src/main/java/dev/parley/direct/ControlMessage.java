@@ -66,11 +66,6 @@ sealed interface ControlMessage {
   int MAX_NAME = 255;
   int HASH_LENGTH = 32;
 
-  /** The size of a file chunk in a frame of {@code length} bytes. */
-  static int dataIn(int length) {
-    return length - 1 - Integer.BYTES;
-  }
-
   default byte[] encode() {
     return Encoding.of(this).getBytes();
   }

@@ -20,11 +20,6 @@ import org.rocksdb.WriteBatch;
  */
 public final class Batch implements AutoCloseable {
 
-  /** Adds rows just before the write, such as indexes computed for the whole batch. */
-  interface Completion {
-    void complete() throws RocksDBException;
-  }
-
   private final Database database;
   private final SyncIndex index;
   private final RecentMessagesCache recentMessages;
@@ -32,7 +27,6 @@ public final class Batch implements AutoCloseable {
   private final WriteBatch rows = new WriteBatch();
   private final Set<Bytes> touched = new HashSet<>();
   private final List<RecordChange> changes = new ArrayList<>();
-  private Completion completion = () -> {};
   private List<SignedRecord> committing = new ArrayList<>();
   private List<SignedRecord> committed = new ArrayList<>();
 
@@ -41,11 +35,6 @@ public final class Batch implements AutoCloseable {
     this.index = index;
     this.recentMessages = recentMessages;
     this.arrivals = new ArrivalLog(database);
-  }
-
-  /** Sets a function that is called before each write. */
-  void beforeWrite(Completion completion) {
-    this.completion = completion;
   }
 
   /** Writes the batch if it changes {@code subject}, so that reads see the changes. */
@@ -118,7 +107,6 @@ public final class Batch implements AutoCloseable {
   /** Writes the batch atomically. */
   public void write() throws RocksDBException {
     try {
-      completion.complete();
       if (rows.count() > 0) {
         index.write(rows, changes);
         recentMessages.forget(committing);
