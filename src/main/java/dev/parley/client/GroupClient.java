@@ -228,7 +228,7 @@ public final class GroupClient {
   /** Sends one op. The removal of another user is kept, since the node could hide it later. */
   private Future<Receipt> post(MemberOp op, boolean undo) {
     Hash chat = op.chat();
-    if (store == null || op.type() != OpType.REMOVE || op.target().equals(op.author())) {
+    if (store == null || op.type() != OpType.REMOVE || op.isLeave()) {
       return post(chat, List.of(op), undo);
     }
     return store

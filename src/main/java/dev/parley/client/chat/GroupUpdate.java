@@ -37,7 +37,7 @@ public record GroupUpdate(Action action, MemberOp op) {
         switch (op.type()) {
           case CREATE -> Action.CREATED;
           case ADD -> added(op, state.membership(op.target()).roleAt(op.hlc() - 1));
-          case REMOVE -> op.target().equals(op.author()) ? Action.LEFT : Action.REMOVED;
+          case REMOVE -> op.isLeave() ? Action.LEFT : Action.REMOVED;
           case SET_TITLE -> Action.RENAMED;
         };
     return Optional.of(new GroupUpdate(action, op));

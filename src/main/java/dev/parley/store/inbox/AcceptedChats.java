@@ -6,7 +6,6 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
-import dev.parley.protocol.OpType;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.store.db.Database;
@@ -60,8 +59,7 @@ public final class AcceptedChats {
     } else if (record instanceof ReadMark mark) {
       return mark.chat();
     } else if (record instanceof MemberOp op) {
-      boolean leaving = op.type() == OpType.REMOVE && op.target().equals(op.author());
-      return leaving ? null : op.chat();
+      return op.isLeave() ? null : op.chat();
     }
     return null;
   }
