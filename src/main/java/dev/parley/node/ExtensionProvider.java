@@ -1,7 +1,6 @@
 package dev.parley.node;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -15,10 +14,7 @@ public interface ExtensionProvider {
 
   /** All providers on the class path. */
   static List<ExtensionProvider> all() {
-    List<ExtensionProvider> all = new ArrayList<>();
-    ServiceLoader.load(ExtensionProvider.class, ExtensionProvider.class.getClassLoader())
-        .forEach(all::add);
-    return all;
+    return InstalledExtensions.PROVIDERS;
   }
 
   /** The names that it adds to the setting {@code roles}. */
