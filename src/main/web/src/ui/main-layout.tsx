@@ -13,7 +13,8 @@ import { t } from './shared/texts';
 
 const NewChat = lazy(async () => (await import('./new-chat/new-chat')).NewChat);
 const CreateGroup = lazy(async () => (await import('./new-chat/create-group')).CreateGroup);
-const Invited = lazy(async () => (await import('./new-chat/new-chat')).Invited);
+const Invited = lazy(async () => (await import('./new-chat/invited')).Invited);
+const FirstChat = lazy(async () => (await import('./new-chat/first-chat')).FirstChat);
 const Details = lazy(async () => (await import('./details/details')).Details);
 const Settings = lazy(async () => (await import('./settings/settings')).Settings);
 const Operator = lazy(async () => (await import('./operator')).Operator);
@@ -68,7 +69,13 @@ function Pane(): JSX.Element | null {
   switch (at.at) {
     case 'list':
     case 'joining':
-      if (parley.conversations.value.length === 0) return <NewChat />;
+      if (parley.conversations.value.length === 0) {
+        return (
+          <div class="first-chat-pane">
+            <FirstChat />
+          </div>
+        );
+      }
       return (
         <div class="idle centered quiet">
           <Logo size={56} />

@@ -1,4 +1,5 @@
 import type { Signal } from '@preact/signals';
+import { fold } from '../../fold';
 import type { Conversation, Found, Time } from '../../model';
 import { isShown } from '../chats';
 import { attachmentIn } from '../content';
@@ -6,7 +7,6 @@ import { timeOf } from '../records';
 import type { Message } from '../store/documents';
 import type { User } from '../user';
 import { messageOf } from '../views/contents';
-import { plain } from './search';
 
 const MAX_MESSAGES = 100;
 
@@ -32,7 +32,7 @@ export async function searchMessages(
       const shown = messages.filter(
         message => isShown(message) && (chat.peer || !user.people.isBlocked(message.author)),
       );
-      const hits = shown.filter(message => !message.closed && plain(wordsOf(message)).includes(wanted));
+      const hits = shown.filter(message => !message.closed && fold(wordsOf(message)).includes(wanted));
       const { messages: before, ...found } = result.peek()!;
       const all = [
         ...before,

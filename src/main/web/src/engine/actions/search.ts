@@ -1,11 +1,9 @@
 import { type Signal, signal } from '@preact/signals';
+import { fold } from '../../fold';
 import type { ChatId, Conversation, Found } from '../../model';
 import type { User } from '../user';
 
 const PAUSE_MS = 150;
-
-/** Removes case and accents. */
-export const plain = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
 
 /** Searches the data on this device, the latest conversations first. */
 export class Search {
@@ -26,18 +24,18 @@ export class Search {
 
   search(text: string): void {
     const run = ++this.run;
-    const wanted = plain(text.trim());
+    const wanted = fold(text.trim());
     const user = this.user();
     if (!wanted || !user) {
       this.found.value = undefined;
       return;
     }
     const conversations = (this.only ? [] : this.among(user)).filter(({ title, peer }) =>
-      plain(`${title} ${peer?.name ?? ''} ${peer?.address ?? ''}`).includes(wanted),
+      fold(`${title} ${peer?.name ?? ''} ${peer?.address ?? ''}`).includes(wanted),
     );
     const listed = new Set(conversations.map(({ peer }) => peer?.address));
     const people = (this.only ? [] : user.contacts.all.peek()).filter(
-      ({ name, address }) => !listed.has(address) && plain(name).includes(wanted),
+      ({ name, address }) => !listed.has(address) && fold(name).includes(wanted),
     );
     this.found.value = { text, searching: true, conversations, people, messages: [] };
     const isCurrent = (): boolean => run === this.run;

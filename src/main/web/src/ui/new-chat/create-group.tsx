@@ -1,46 +1,52 @@
 import type { JSX } from 'preact';
-import { useId, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import type { Address } from '../../model';
-import { ErrorMessage, useAction } from '../shared/action';
-import { PeoplePicker } from '../shared/people-picker';
-import { useParley } from '../shared/context';
+import { Button } from '../components/button';
+import { Field } from '../components/field';
 import { Page } from '../components/page';
+import { ErrorMessage, useAction } from '../shared/action';
+import { useParley } from '../shared/context';
+import { PeoplePicker } from '../shared/people-picker';
 import { replace } from '../shared/route';
 import { t } from '../shared/texts';
 
-/** The form that creates a group or a channel. */
+/** The page that creates a group or a channel. */
 export function CreateGroup({ kind }: { kind: 'group' | 'channel' }): JSX.Element {
   const parley = useParley();
-  const id = useId();
   const [title, setTitle] = useState('');
   const [people, setPeople] = useState<readonly Address[]>([]);
+  const [lacksTitle, setLacksTitle] = useState(false);
   const { busy, problem, run } = useAction();
-  const create = async (): Promise<void> =>
-    replace({ at: 'chat', chat: await parley.groups.create(kind, title.trim(), people) });
+  const create = (): void => {
+    setLacksTitle(!title.trim());
+    if (!title.trim()) return document.getElementById('group-name')!.focus();
+    void run(async () => replace({ at: 'chat', chat: await parley.groups.create(kind, title.trim(), people) }));
+  };
+  const footer = (
+    <>
+      <ErrorMessage of={problem} />
+      <Button look="main" disabled={busy} onClick={create}>
+        {t(`create.${kind}.submit`)}
+      </Button>
+    </>
+  );
   return (
-    <Page title={t(`${kind}.new`)}>
-      <form
-        onSubmit={event => {
-          event.preventDefault();
-          void run(create);
-        }}
-      >
-        <p class="quiet">{t(`${kind}.text`)}</p>
-        <label for={id}>{t('title')}</label>
-        <input
-          id={id}
+    <Page title={t(`create.${kind}`)} footer={footer}>
+      <div class="group-name">
+        <Field
+          id="group-name"
+          label={t(`create.${kind}.name`)}
           required
           maxLength={64}
-          autocomplete="off"
           value={title}
-          onInput={event => setTitle(event.currentTarget.value)}
+          onInput={setTitle}
         />
-        <PeoplePicker chosen={people} onChange={setPeople} />
-        <button class="main" disabled={busy}>
-          {t('create')}
-        </button>
-        <ErrorMessage of={problem} />
-      </form>
+        <p class="error-message alarm" role="alert">
+          {lacksTitle && !title.trim() && t('create.noName')}
+        </p>
+        <small class="card-hint">{t(`create.${kind}.text`)}</small>
+      </div>
+      <PeoplePicker chosen={people} onChange={setPeople} />
     </Page>
   );
 }

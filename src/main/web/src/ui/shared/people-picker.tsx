@@ -1,10 +1,17 @@
-import type { JSX } from 'preact';
-import { useId, useState } from 'preact/hooks';
+import type { JSX, TargetedMouseEvent } from 'preact';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Address, Person } from '../../model';
-import { useParley } from './context';
+import { SearchField } from '../components/field';
 import { FlagOf } from '../components/flag';
-import { Name } from './person';
+import { Icon } from '../components/icon';
+import { Card, Row } from '../components/row';
+import { CheckRow } from '../components/switch';
+import { useParley } from './context';
+import { filterPeople } from './filter-people';
+import { LinkField } from './link-field';
+import { Name, nameOf } from './person';
 import { t } from './texts';
+import { usePaging } from './use-paging';
 
 interface Props {
   chosen: readonly Address[];
@@ -13,44 +20,103 @@ interface Props {
   without?: readonly Address[];
 }
 
-/** Selects people from the user's contacts, or by an invitation. */
-export function PeoplePicker({ chosen, onChange, without = [] }: Props): JSX.Element {
+/** Selects people from the user's contacts, or by their invite links. */
+export function PeoplePicker({ chosen, onChange, without }: Props): JSX.Element {
   const parley = useParley();
-  const id = useId();
+  const contacts = parley.contacts.value;
+  const picker = useRef<HTMLDivElement>(null);
+  const [text, setText] = useState('');
   const [pasted, setPasted] = useState<readonly Person[]>([]);
-  const known = parley.conversations.value.flatMap(chat => (chat.peer ? [chat.peer] : []));
-  const people = [...pasted, ...known].filter(person => !without.includes(person.address));
-  const toggle = (address: Address): void =>
-    onChange(chosen.includes(address) ? chosen.filter(one => one !== address) : [...chosen, address]);
-  const paste = async (field: HTMLInputElement): Promise<void> => {
-    const address = parley.people.readInvitation(field.value);
-    if (!address || people.some(person => person.address === address)) return;
-    const person = await parley.people.lookUp(address);
-    field.value = '';
-    setPasted([person, ...pasted]);
-    onChange([...chosen, address]);
+  const members = useMemo(() => new Set(without), [without]);
+  const byAddress = useMemo(
+    () => new Map([...pasted, ...contacts].flatMap(one => (members.has(one.address) ? [] : [[one.address, one]]))),
+    [pasted, contacts, members],
+  );
+  const matches = useMemo(() => filterPeople([...byAddress.values()], text), [byAddress, text]);
+  const [shown, end] = usePaging(matches);
+  const [showsLinkField, setShowsLinkField] = useState(byAddress.size === 0);
+
+  const choose = (address: Address, isChosen: boolean): void => {
+    const others = chosen.filter(other => other !== address);
+    onChange(isChosen ? [...others, address] : others);
+  };
+  const addPasted = (address: Address | undefined): void => {
+    if (!address) return;
+    const show = (person: Person): void => setPasted(all => [person, ...all.filter(one => one.address !== address)]);
+    choose(address, true);
+    show({ address, name: '' });
+    // Without a connection the person stays nameless, and can still be chosen.
+    parley.people.lookUp(address).then(show, () => undefined);
+  };
+  const openLinkField = (): void => {
+    setShowsLinkField(true);
+    requestAnimationFrame(() => picker.current?.querySelector<HTMLElement>('.link-field input')?.focus());
+  };
+
+  return (
+    <div ref={picker} class="people-picker stack" role="group" aria-label={t('picker')} tabIndex={-1}>
+      {byAddress.size > 0 && (
+        <SearchField
+          label={t('contacts.search')}
+          value={text}
+          onInput={setText}
+          // Enter would submit a form around the picker.
+          onKeyDown={event => event.key === 'Enter' && event.preventDefault()}
+        />
+      )}
+      {chosen.length > 0 && (
+        <Chips
+          people={chosen.map(address => byAddress.get(address) ?? { address, name: '' })}
+          onRemove={address => choose(address, false)}
+        />
+      )}
+      {showsLinkField && <LinkField members={members} onInput={addPasted} />}
+      {(shown.length > 0 || !showsLinkField) && (
+        <Card>
+          {!showsLinkField && <Row icon="link" label={t('picker.byLink')} onClick={openLinkField} />}
+          {shown.map(person => (
+            <CheckRow
+              key={person.address}
+              picture={<FlagOf address={person.address} size={36} />}
+              label={<Name person={person} marks />}
+              checked={chosen.includes(person.address)}
+              onChange={isChosen => choose(person.address, isChosen)}
+            />
+          ))}
+          {end}
+        </Card>
+      )}
+      <p class="no-match quiet centered" role="status">
+        {text && shown.length === 0 && t('search.nothing', { text })}
+      </p>
+    </div>
+  );
+}
+
+/** The chosen people. Pressing one takes the person out. */
+function Chips({ people, onRemove }: { people: readonly Person[]; onRemove: (address: Address) => void }): JSX.Element {
+  const chips = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => void (chips.current!.scrollTop = chips.current!.scrollHeight), [people.at(-1)?.address]);
+  const remove = ({ currentTarget: chip }: TargetedMouseEvent<HTMLElement>, { address }: Person): void => {
+    const next = chip.nextElementSibling ?? chip.previousElementSibling ?? chip.closest('.people-picker');
+    (next as HTMLElement).focus({ preventScroll: true });
+    onRemove(address);
   };
   return (
-    <fieldset class="choose">
-      <legend>{t('people')}</legend>
+    <div ref={chips} class="chips">
       {people.map(person => (
-        <label key={person.address} class="choice">
-          <input type="checkbox" checked={chosen.includes(person.address)} onChange={() => toggle(person.address)} />
-          <FlagOf address={person.address} />
-          <span>
-            <Name person={person} />
-          </span>
-        </label>
+        <button
+          key={person.address}
+          type="button"
+          class="chip"
+          aria-label={t('picker.remove', { name: nameOf(person) })}
+          onClick={event => remove(event, person)}
+        >
+          <FlagOf address={person.address} size={24} />
+          <Name person={person} />
+          <Icon name="close" inline />
+        </button>
       ))}
-      <label for={id}>{t('people.paste')}</label>
-      <input
-        id={id}
-        type="text"
-        autocomplete="off"
-        spellcheck={false}
-        placeholder="0x…"
-        onInput={event => void paste(event.currentTarget)}
-      />
-    </fieldset>
+    </div>
   );
 }
