@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { ErrorMessage, useAction } from '../shared/action';
+import { type Describe, ErrorMessage, useAction } from '../shared/action';
 import { useClickGuard } from '../shared/click-guard';
 import { t } from '../shared/texts';
 import { Button } from './button';
@@ -14,10 +14,19 @@ interface Props extends SheetProps {
   disabled?: boolean;
   /** The sheet closes when this succeeds, and shows the error when it fails. */
   onConfirm: () => Promise<unknown>;
+  describeError?: Describe;
 }
 
 /** A sheet that asks before something that cannot be undone. It takes no click in its first half second. */
-export function Confirm({ action, danger, disabled, onConfirm, children, ...sheet }: Props): JSX.Element {
+export function Confirm({
+  action,
+  danger,
+  disabled,
+  onConfirm,
+  describeError,
+  children,
+  ...sheet
+}: Props): JSX.Element {
   const { busy, problem, run } = useAction();
   const clickable = useClickGuard();
   const confirm = async (): Promise<void> => {
@@ -26,7 +35,7 @@ export function Confirm({ action, danger, disabled, onConfirm, children, ...shee
   return (
     <Sheet {...sheet}>
       {children}
-      <ErrorMessage of={problem} />
+      <ErrorMessage of={problem} describe={describeError} />
       <Button
         look={danger ? 'danger' : 'main'}
         disabled={disabled || busy || !clickable}

@@ -34,10 +34,19 @@ export function useAction(): Action {
   return { busy, problem, run };
 }
 
-export function ErrorMessage({ of }: { of: Problem | null }): JSX.Element {
+/** Puts a problem into words, in place of the usual ones. */
+export type Describe = (problem: Problem) => string;
+
+export function ErrorMessage({
+  of,
+  describe = describeProblem,
+}: {
+  of: Problem | null;
+  describe?: Describe;
+}): JSX.Element {
   return (
     <p class="error-message alarm" role="alert">
-      {of && describeProblem(of)}
+      {of && describe(of)}
     </p>
   );
 }
