@@ -76,7 +76,7 @@ describe('the keys of earlier messages', { skip: nodes.length === 0 }, () => {
     const offer = await atAda.offerKeys(atAda.asking.value[0]!.address);
     assert.equal(offer.messages, 2);
     assert.equal(texts(atBen)[0], 'closed: no_key', 'nothing is given before the user agrees');
-    await offer.give();
+    await offer.give(atAda.asking.value[0]!.address);
 
     await until(() => texts(atBen).includes('two'), 'the keys');
     assert.deepEqual(texts(atBen), ['one', 'two', 'keys', 'keys']);
@@ -96,14 +96,14 @@ describe('the keys of earlier messages', { skip: nodes.length === 0 }, () => {
     const atCleo = await opened(cleo, id);
     await until(() => texts(atCleo).filter(text => text === 'closed: no_key').length === 2, 'closed messages');
 
-    await (await atAda.offerKeys(address)).give();
+    await (await atAda.offerKeys()).give(address);
     await until(() => texts(atCleo).includes('also before'), 'the keys');
     assert.ok(texts(atCleo).includes('before'));
     const atBen = await opened(ben, id);
     assert.ok(!texts(atBen).some(text => text.startsWith('closed') || text === 'keys'), 'others see nothing of it');
 
     await ada.groups.remove(id, address);
-    await (await atAda.offerKeys(address)).give();
+    await (await atAda.offerKeys()).give(address);
     await until(() => atAda.messages.value.some(({ delivery }) => delivery?.state === 'failed'), 'that it is refused');
     const { delivery } = atAda.messages.value.find(one => one.delivery?.state === 'failed')!;
     assert.equal(delivery?.state === 'failed' && delivery.problem.code, 'no_reader');

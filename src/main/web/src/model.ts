@@ -279,8 +279,8 @@ export interface Chat {
   readonly asking: ReadonlySignal<readonly Person[]>;
   /** Asks somebody for the keys of all messages here that this device cannot decrypt. */
   askForKeys(of: Address): Promise<void>;
-  /** Prepares the keys that somebody asked for, or all keys if there is no request. Sends nothing yet. */
-  offerKeys(to: Address): Promise<KeyOffer>;
+  /** Prepares the keys that `askedBy` asked for, or all keys if there is no such request. Sends nothing yet. */
+  offerKeys(askedBy?: Address): Promise<KeyOffer>;
   /** Dismisses a key request without an answer. */
   refuseKeys(to: Address): Promise<void>;
   saveDraft(text: string): void;
@@ -294,7 +294,8 @@ export interface KeyOffer {
   readonly messages: number;
   /** When the first of them was written. */
   readonly since: Time;
-  give(): Promise<void>;
+  /** May be called for several people. */
+  give(to: Address): Promise<void>;
 }
 
 export interface Draft {

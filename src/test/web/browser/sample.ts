@@ -11,6 +11,7 @@ import {
   type FileState,
   type Found,
   type Me,
+  type Member,
   type Message,
   type OfferState,
   type Parley,
@@ -33,6 +34,7 @@ import {
   lineOf,
   long,
   mara,
+  member,
   message,
   MINUTE,
   noor,
@@ -106,7 +108,12 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
   const listeners = new Set<(arrival: Arrival) => void>();
   const windows = new Map<
     string,
-    { messages: Signal<readonly Message[]>; conversation: Signal<Conversation>; later: Signal<boolean> }
+    {
+      messages: Signal<readonly Message[]>;
+      conversation: Signal<Conversation>;
+      later: Signal<boolean>;
+      members: Signal<readonly Member[]>;
+    }
   >();
   const calls: string[] = [];
   const files = new Map<string, Signal<FileState>>();
@@ -138,6 +145,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     if (shown) {
       if (!shown.later.value) shown.messages.value = next.messages.slice(-Math.max(shown.messages.value.length, STEP));
       shown.conversation.value = next.conversation;
+      shown.members.value = next.members;
     }
     list();
   };
@@ -195,7 +203,12 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
   const chat = (id: string): Chat => {
     const { conversation, messages, members } = scenes.get(id)!;
     const later = signal(false);
-    const shown = { messages: signal(messages.slice(-STEP)), conversation: signal(conversation), later };
+    const shown = {
+      messages: signal(messages.slice(-STEP)),
+      conversation: signal(conversation),
+      later,
+      members: signal(members),
+    };
     windows.set(id, shown);
     const earlier = signal<'more' | 'end'>(messages.length > STEP ? 'more' : 'end');
     const move = async (from: number, to: number): Promise<void> => {
@@ -210,7 +223,6 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     return {
       id,
       ...shown,
-      members: signal(members),
       earlier,
       ...(conversation.unread > 0 && { firstUnread: messages.at(-conversation.unread)!.id }),
       showEarlier: async () =>
@@ -284,10 +296,10 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
           : undefined;
       },
       askForKeys: async of => called('askForKeys', of),
-      offerKeys: async to => ({
-        messages: 12,
+      offerKeys: async () => ({
+        messages: messages.some(({ content }) => content.type === 'text') ? 12 : 0,
         since: Date.now() - 20 * DAY,
-        give: async () => (called('giveKeys', to), void (asking.value = [])),
+        give: async to => (called('giveKeys', to), void (asking.value = [])),
       }),
       refuseKeys: async () => void (asking.value = []),
     };
@@ -402,9 +414,16 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     },
     safetyNumber: () =>
       Array.from({ length: 12 }, (_, i) => String((i * 48_271 + 10_007) % 100_000).padStart(5, '0')).join(' '),
-    setVerified: async (address, verified) => called('setVerified', address, verified),
+    setVerified: async (address, verified) => {
+      called('setVerified', address, verified);
+      const { id, peer } = [...scenes.values()].find(one => one.conversation.peer?.address === address)!.conversation;
+      change(id, { peer: { ...peer!, verified: verified ? Date.now() : undefined } });
+    },
     commonGroups: address => joined.value.filter(chat => fellowsIn(chat).some(one => one.address === address)),
   };
+
+  const changeMembers = (id: string, edit: (members: readonly Member[]) => readonly Member[]): void =>
+    put({ ...scenes.get(id)!, members: edit(scenes.get(id)!.members) });
 
   const groups: Groups = {
     create: async (kind, title, members) => {
@@ -416,9 +435,19 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       );
       return id;
     },
-    add: async (_, who) => called('add', ...who),
-    setRole: async (_, who, role) => called('setRole', who, role),
-    remove: async (_, who) => called('remove', who),
+    add: async (id, who) => {
+      called('add', ...who);
+      const added = await Promise.all(who.map(people.lookUp));
+      changeMembers(id, members => [...members, ...added.map(person => member(person, mara))]);
+    },
+    setRole: async (id, who, role) => {
+      called('setRole', who, role);
+      changeMembers(id, members => members.map(one => (one.person.address === who ? { ...one, role } : one)));
+    },
+    remove: async (id, who) => {
+      called('remove', who);
+      changeMembers(id, members => members.filter(one => one.person.address !== who));
+    },
     undo: async (_, who) => ({ back: [unnamed], gone: [long], apply: async () => called('undo', who) }),
     rename: async (id, title) => change(id, { title }),
     leave: async id => change(id, { role: undefined }),

@@ -1,18 +1,179 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { details } from '../screens/steps.mjs';
+import { member, pick, pressInDetails, pressInSheet } from '../screens/details.mjs';
+import { chat, details, steps } from '../screens/steps.mjs';
 import { calls, visit } from './visit.mjs';
 
-test('the dialog that removes a member lists the people whom that member added', async () => {
-  await visit('', {}, async page => {
+const callsOf = async (page, name) => (await calls(page)).filter(call => call.startsWith(`${name} `));
+const closed = page => page.getByRole('dialog').waitFor({ state: 'detached' });
+const memberRows = page => page.locator('.details .with-picture');
+const addTwo = steps(pick('Jonas', 'Lena'), pressInSheet('Add 2 people'));
+
+test('the details show no address, and a person is marked as verified in the sheet of the safety number', () =>
+  visit('', {}, async page => {
+    await details('Ada')(page);
+    assert.doesNotMatch(await page.locator('.details').innerText(), /0x/);
+    await page.getByRole('heading', { name: '2 groups in common' }).waitFor();
+    await steps(pressInDetails('Safety number'), pressInSheet('Clear verification'))(page);
+    await page.getByRole('dialog').getByText('Not verified').waitFor();
+    await pressInSheet('Mark as verified')(page);
+    await page.keyboard.press('Escape');
+    await page.locator('button:focus', { hasText: 'Verified on' }).waitFor();
+  }));
+
+test('blocking asks first, and then returns to the list', () =>
+  visit('', { phone: true }, async page => {
+    await steps(details('Ada'), pressInDetails('Block'))(page);
+    await page.getByRole('dialog').getByText('They won’t be told.').waitFor();
+    assert.deepEqual(await callsOf(page, 'block'), []);
+    await pressInSheet('Block')(page);
+    await page.locator('.at-list').waitFor();
+    assert.equal((await callsOf(page, 'block')).length, 1);
+  }));
+
+test('adding people offers the earlier messages, and shares them only after a click', () =>
+  visit('', {}, async page => {
+    await steps(details('Harbour crew'), addTwo)(page);
+    await page.getByText(/Jonas Weber.*Lena Hoffmann.* read 12 earlier messages/).waitFor();
+    await steps(pressInSheet('Not now'), closed)(page);
+    await steps(pick('Tom', 'Omar'), pressInSheet('Add 2 people'))(page);
+    await page.getByRole('dialog', { name: 'Share earlier messages?' }).waitFor();
+    assert.deepEqual(await callsOf(page, 'giveKeys'), []);
+    await steps(pressInSheet('Share messages'), closed)(page);
+    const added = (await callsOf(page, 'add'))[1].split(' ').slice(1);
+    assert.deepEqual(
+      await callsOf(page, 'giveKeys'),
+      added.map(address => `giveKeys ${address}`),
+    );
+  }));
+
+test('a failure to share with one person is told and can be retried, and the others get the messages', () =>
+  visit('', {}, async page => {
     await details('Harbour crew')(page);
-    await page.locator('.members summary', { hasText: 'Ada' }).click();
-    await page.getByRole('button', { name: 'Remove' }).click();
-    const dialog = page.getByRole('dialog');
-    await dialog.getByText('brought these people').waitFor();
-    await dialog.getByRole('checkbox', { name: 'Wilhelmina' }).check();
-    await dialog.getByRole('button', { name: 'Remove 2 people' }).click();
-    await dialog.waitFor({ state: 'detached' });
-    assert.equal((await calls(page)).filter(call => call.startsWith('remove ')).length, 2);
-  });
-});
+    await page.evaluate(() => {
+      let attempts = 0;
+      const give = async to => {
+        if (attempts++ === 0) throw new Error('not stored');
+        window.parley.calls.push(`giveKeys ${to}`);
+      };
+      window.parley.opened.value.offerKeys = async () => ({ messages: 3, since: Date.now(), give });
+    });
+    await steps(addTwo, pressInSheet('Share messages'))(page);
+    await page.getByText(/Couldn’t share with .Jonas Weber/).waitFor();
+    assert.equal((await callsOf(page, 'giveKeys')).length, 1);
+    await steps(pressInSheet('Try again'), closed)(page);
+    const given = await callsOf(page, 'giveKeys');
+    assert.deepEqual([given.length, new Set(given).size], [2, 2]);
+  }));
+
+test('earlier messages are not offered if there are none, or if the group is not encrypted', () =>
+  visit('', {}, async page => {
+    await details('Harbour crew')(page);
+    await page.evaluate(() => {
+      const open = window.parley.opened.value;
+      window.offerKeys = open.offerKeys;
+      open.offerKeys = async () => ({ messages: 0 });
+    });
+    await steps(addTwo, closed)(page);
+    await page.getByText('2 people added').waitFor();
+    await page.evaluate(() => {
+      const open = window.parley.opened.value;
+      const plain = { ...open.conversation.value, encryption: { state: 'plain', reason: 'too_many' } };
+      open.offerKeys = window.offerKeys;
+      window.parley.groups.add = async () => void (open.conversation.value = plain);
+    });
+    await steps(pick('Tom'), pressInSheet('Add 1 person'), closed)(page);
+    await page.getByText('1 person added').waitFor();
+  }));
+
+test('a request for earlier messages warns, and takes no click just after the window got the focus', () =>
+  visit('', {}, async page => {
+    await chat('نور')(page);
+    await page.getByText('someone who stole their account could ask too').waitFor();
+    const share = page.getByRole('button', { name: 'Share messages', disabled: false });
+    await (
+      await share.elementHandle()
+    ).evaluate(async button => {
+      dispatchEvent(new Event('focus'));
+      // The page renders in a microtask.
+      await Promise.resolve();
+      button.click();
+    });
+    assert.deepEqual(await callsOf(page, 'giveKeys'), []);
+    await share.click();
+    await page.locator('.history-request').waitFor({ state: 'detached' });
+    assert.equal((await callsOf(page, 'giveKeys')).length, 1);
+  }));
+
+test('removing a member offers to remove the people whom that member added, and keeps the focus in the details', () =>
+  visit('', {}, async page => {
+    await steps(member('Harbour crew', 'Ada'), pressInSheet(/^Remove$/))(page);
+    await page.getByRole('checkbox', { name: 'Wilhelmina' }).check();
+    await steps(pressInSheet('Remove 2 people'), closed)(page);
+    assert.equal((await callsOf(page, 'remove')).length, 2);
+    await page.getByRole('heading', { name: '3 members' }).waitFor();
+    await page.locator('.details :focus').waitFor();
+  }));
+
+test('undoing an admin’s changes applies only the preview of the date in the field', () =>
+  visit('', {}, async page => {
+    await steps(member('Harbour crew', 'Ada'), pressInSheet('undo'))(page);
+    await page.getByText('Will be removed').waitFor();
+    await page.evaluate(() => {
+      window.answers = [];
+      window.parley.groups.undo = (_, __, since) => {
+        const apply = async () => window.parley.calls.push(`undo ${new Date(since).getDate()}`);
+        return new Promise(resolve => window.answers.unshift(() => resolve({ back: [], gone: [], apply })));
+      };
+    });
+    for (const [index, day] of ['2020-03-01', '2020-03-02'].entries()) {
+      await page.getByLabel('Undo changes made since').fill(day);
+      await page.waitForFunction(count => window.answers.length === count, index + 1);
+    }
+    assert.ok(await page.getByRole('button', { name: 'Remove and undo', exact: true }).isDisabled());
+    await page.evaluate(() => window.answers.forEach(answer => answer()));
+    await steps(pressInSheet('Remove and undo'), closed)(page);
+    assert.deepEqual(await callsOf(page, 'undo'), ['undo 2']);
+  }));
+
+test('a channel of 10,000 shows its members in steps, finds any of them, and offers a reader no admin’s action', () =>
+  visit('', {}, async page => {
+    await details('Node news')(page);
+    await page.evaluate(() => {
+      const { member, person, ada } = window.people;
+      window.parley.opened.value.members.value = Array.from({ length: 10_000 }, (_, i) => ({
+        ...member(person(`0x${i.toString(16).padStart(40, '0')}`, `Réader ${i}`), ada),
+        can: {},
+      }));
+    });
+    await page.getByRole('heading', { name: '10,000 members' }).waitFor();
+    assert.equal(await memberRows(page).count(), 50);
+    await pressInDetails('Show more')(page);
+    await memberRows(page).nth(50).and(page.locator(':focus')).waitFor();
+    await pressInDetails('Search members')(page);
+    await page.keyboard.type('reader 9999');
+    assert.deepEqual(await memberRows(page).allInnerTexts(), ['Réader 9999']);
+    await page.keyboard.press('Escape');
+    await page.getByRole('heading', { name: '10,000 members' }).waitFor();
+    assert.equal(
+      await page
+        .locator('.details')
+        .getByRole('button', { name: /^(Add|Rename)/ })
+        .count(),
+      0,
+    );
+    await memberRows(page).first().click();
+    assert.deepEqual(await page.getByRole('dialog').locator('.row').allInnerTexts(), ['Message']);
+  }));
+
+test('an admin renames and mutes a group, and closing the details returns the focus to the chat', () =>
+  visit('', { phone: true }, async page => {
+    await steps(details('Harbour crew'), pressInDetails('Rename group'))(page);
+    await page.getByRole('textbox', { name: 'Name' }).fill('Pier crew');
+    await page.keyboard.press('Enter');
+    await page.locator('.details').getByRole('heading', { name: 'Pier crew' }).waitFor();
+    await steps(pressInDetails('Mute'), pressInSheet('For 8 hours'))(page);
+    await page.locator('.details').getByText('Muted until').waitFor();
+    await pressInDetails('Back')(page);
+    await page.locator('.main-pane :focus').waitFor();
+  }));

@@ -1,6 +1,46 @@
-import { details } from './steps.mjs';
+import { chat, details, dialog, press, see, steps } from './steps.mjs';
+
+/** Presses a button of the details, or of the sheet above them. */
+export const pressInDetails = name => page => page.locator('.details').getByRole('button', { name }).first().click();
+export const pressInSheet = name => page => page.getByRole('dialog').getByRole('button', { name }).last().click();
+
+export const member = (group, name) => steps(details(group), pressInDetails(name), dialog);
+
+export const pick = (...names) =>
+  steps(
+    pressInDetails('Add'),
+    ...names.map(name => page => page.getByRole('dialog').getByRole('checkbox', { name }).check()),
+  );
+
+/** Waits until the click guard has enabled the button. */
+const ready = name => page => page.getByRole('button', { name, disabled: false }).last().waitFor();
+
+const scrollToEnd = async page => {
+  await page.locator('.details .row').last().scrollIntoViewIfNeeded();
+  await page.locator('.bar.scrolled').waitFor();
+};
 
 export default [
   ['person', '', details('Ada')],
-  ['members', '', details('Harbour crew')],
+  ['group', '', details('Rowing club')],
+  ['end of a group', '', steps(details('Rowing club'), scrollToEnd)],
+  ['channel', '', details('Node news')],
+  ['same name', '', details('Ken Ōtа')],
+  ['not encrypted', '', details('Wilhelmina')],
+  ['safety number', '', steps(details('نور'), pressInDetails('Safety number'), dialog)],
+  ['block', '', steps(details('Ada'), pressInDetails('Block'), ready(/^Block$/))],
+  ['rename', '', steps(details('Rowing club'), press('Rename group'), dialog)],
+  ['leave', '', steps(details('Harbour crew'), pressInDetails('Leave group'), dialog)],
+  ['search for members', '', steps(details('Rowing club'), press('Search members'), page => page.keyboard.type('el'))],
+  ['member', '', member('Harbour crew', 'Ada')],
+  ['remove a member', '', steps(member('Harbour crew', 'Ada'), pressInSheet(/^Remove$/), ready(/^Remove$/))],
+  ['undo an admin', '', steps(member('Harbour crew', 'Ada'), pressInSheet('undo'), ready(/^Remove and undo$/))],
+  ['continue without', '', steps(member('Harbour crew', 'Ken'), pressInSheet('Continue'), ready('Create new group'))],
+  ['add people', '', steps(details('Harbour crew'), pick('Jonas', 'Lena'))],
+  [
+    'share earlier messages',
+    '',
+    steps(details('Harbour crew'), pick('Jonas', 'Lena'), pressInSheet('Add 2 people'), ready('Share messages')),
+  ],
+  ['request for earlier messages', '', steps(chat('نور'), see('stole their account'), ready('Share messages'))],
 ];

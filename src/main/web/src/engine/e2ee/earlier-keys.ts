@@ -57,9 +57,9 @@ export class EarlierKeys {
    * Collects the requested keys, or all keys if there is no request. Only keys that decrypt a message of this chat are
    * included.
    */
-  async offer(id: ChatId, to: Address): Promise<KeyOffer> {
+  async offer(id: ChatId, askedBy?: Address): Promise<KeyOffer> {
     const chat = this.chats.at(id).peek()!;
-    const period = chat.asking?.find(({ by }) => by === to) ?? { from: 0, to: Date.now() };
+    const period = chat.asking?.find(({ by }) => by === askedBy) ?? { from: 0, to: Date.now() };
     const keys = new Map<string, MessageKey>();
     let messages = 0;
     let since: Time = Date.now();
@@ -73,7 +73,7 @@ export class EarlierKeys {
       messages++;
       since = Math.min(since, wire.ts);
     }
-    return { messages, since, give: () => this.give(id, to, [...keys.values()]) };
+    return { messages, since, give: to => this.give(id, to, [...keys.values()]) };
   }
 
   /** Fetches the encrypted texts of a period from the node. */

@@ -329,8 +329,8 @@ export class ChatView implements Chat {
     return (await this.parts.earlierKeys()).ask(this.id, of);
   }
 
-  async offerKeys(to: Address): Promise<KeyOffer> {
-    return (await this.parts.earlierKeys()).offer(this.id, to);
+  async offerKeys(askedBy?: Address): Promise<KeyOffer> {
+    return (await this.parts.earlierKeys()).offer(this.id, askedBy);
   }
 
   async refuseKeys(to: Address): Promise<void> {

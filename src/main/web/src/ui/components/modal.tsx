@@ -30,12 +30,16 @@ export function Modal({ class: kind, label, onClose, children }: Props): JSX.Ele
   useLayer(onClose);
   useLayoutEffect(() => {
     const element = dialog.current!;
+    const opener = document.activeElement;
+    const region = opener?.closest('section:has(h1)');
     element.showModal();
     if (!element.querySelector('[autofocus]')) element.focus();
     return () => {
       isShown.current = false;
       // Returns the focus to where it was.
       element.close();
+      // The dialog may have removed the button that opened it.
+      if (!opener?.isConnected) region?.querySelector('h1')?.focus({ preventScroll: true });
     };
   }, []);
   return (

@@ -1,91 +1,72 @@
 import type { JSX } from 'preact';
-import type { Chat, Conversation, Person } from '../../model';
-import { ErrorMessage, useAction } from '../shared/action';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { Chat } from '../../model';
+import { IconButton } from '../components/button';
+import { Rename } from '../components/confirm';
+import { present } from '../components/modal';
 import { useParley } from '../shared/context';
-import { Digits } from '../components/digits';
-import { FlagOf, FlagRow } from '../components/flag';
-import { Group } from './group';
-import { Page } from '../components/page';
-import { flagOf, nameOf, TitleOf } from '../shared/person';
-import { replace } from '../shared/route';
+import { titleOf } from '../shared/person';
+import { back } from '../shared/route';
 import { t } from '../shared/texts';
-import { date } from '../shared/time';
-import { encryption } from '../shared/descriptions';
+import { columns } from '../shared/viewport';
+import { ActionRows, Tiles } from './actions';
+import { Members } from './members';
+import { AboutPerson } from './person';
+import { Profile } from './profile';
 
-/** The details and settings of a conversation. */
+/** From here on the content would run into the buttons of the bar, so the bar gets a background and the title. */
+const BAR_APPEARS_PX = 44;
+
+/** The details of a chat: a page of cards where they cover the chat, and a flat column beside it. */
 export function Details({ chat }: { chat: Chat }): JSX.Element {
-  const parley = useParley();
+  const { groups } = useParley();
   const conversation = chat.conversation.value;
+  const { kind, peer, role, title } = conversation;
+  const [scrolled, setScrolled] = useState(false);
+  const page = useRef<HTMLElement>(null);
+  useLayoutEffect(() => takeFocus(page.current!), []);
+  const renameLabel = t(kind === 'channel' ? 'details.renameChannel' : 'details.renameGroup');
+  const rename = (): void =>
+    present(close => (
+      <Rename
+        title={renameLabel}
+        label={t('details.name')}
+        name={title}
+        onRename={name => groups.rename(chat.id, name)}
+        onClose={close}
+      />
+    ));
+  const pencil = role === 'admin' && <IconButton icon="edit" label={renameLabel} onClick={rename} />;
+  const isBeside = columns.value === 3;
   return (
-    <Page title={t('details')}>
-      <section class="portrait">
-        <FlagOf address={flagOf(conversation)} shape={conversation.kind} />
-        <h2>
-          <TitleOf chat={conversation} />
-        </h2>
-        <Encryption conversation={conversation} />
-        <label class="choice">
-          <input
-            type="checkbox"
-            checked={conversation.muted}
-            onChange={event => parley.chats.mute(chat.id, event.currentTarget.checked ? Infinity : 0)}
-          />
-          {t('mute')}
-        </label>
-      </section>
-      {conversation.peer ? <Identity person={conversation.peer} /> : <Group chat={chat} conversation={conversation} />}
-    </Page>
+    <section ref={page} class="page details" aria-label={t('details.title')}>
+      <header class={scrolled ? 'bar scrolled' : 'bar'}>
+        {isBeside ? pencil : <IconButton icon="back" label={t('back')} onClick={back} />}
+        <span class="bar-title name truncated" aria-hidden="true">
+          <bdi>{titleOf(conversation)}</bdi>
+        </span>
+        {isBeside ? <IconButton icon="close" label={t('close')} onClick={back} /> : pencil}
+      </header>
+      <div class="page-content stack" onScroll={event => setScrolled(event.currentTarget.scrollTop > BAR_APPEARS_PX)}>
+        <Profile conversation={conversation} />
+        <Tiles chat={chat} />
+        {peer ? <AboutPerson chat={chat} person={peer} /> : <Members chat={chat} />}
+        <ActionRows chat={chat} />
+      </div>
+    </section>
   );
 }
 
-function Encryption({ conversation }: { conversation: Conversation }): JSX.Element {
-  const { text, warns } = encryption(conversation);
-  return <p class={warns ? 'alarm' : 'quiet'}>{text}</p>;
-}
-
-/** Lets the user verify a person: the flags are only a hint, the safety number is the proof. */
-function Identity({ person }: { person: Person }): JSX.Element {
-  const parley = useParley();
-  const number = parley.people.safetyNumber(person.address);
-  const { busy, problem, run } = useAction();
-  const set = (checked: boolean): void => void run(() => parley.people.setVerified(person.address, checked));
-  const block = async (): Promise<void> => {
-    await parley.people.block(person.address);
-    replace({ at: 'list' });
-  };
-  return (
-    <>
-      <section>
-        <h2>{t('safety')}</h2>
-        <p>{t('safety.text', { name: nameOf(person) })}</p>
-        <Digits of={number} />
-        {person.verified ? (
-          <p>
-            <span class="calm">{t('safety.checked', { date: date(person.verified) })}</span>{' '}
-            <button type="button" class="link" disabled={busy} onClick={() => set(false)}>
-              {t('safety.undo')}
-            </button>
-          </p>
-        ) : (
-          <button type="button" class="main" disabled={busy} onClick={() => set(true)}>
-            {t('safety.same')}
-          </button>
-        )}
-      </section>
-      <section>
-        <h2>{t('address')}</h2>
-        <FlagRow address={person.address} />
-        <p>
-          <code>{person.address}</code>
-        </p>
-      </section>
-      <section>
-        <button type="button" class="danger" disabled={busy} onClick={() => void run(block)}>
-          {t('block.name', { name: nameOf(person) })}
-        </button>
-        <p class="small quiet">{t('block.text')}</p>
-        <ErrorMessage of={problem} />
-      </section>
-    </>
-  );
+/** Focuses the heading. The returned function gives the focus back, unless something else has taken it. */
+function takeFocus(page: HTMLElement): () => void {
+  const opener = document.activeElement as HTMLElement | null;
+  page.querySelector('h1')!.focus();
+  // The pane below can take the focus only after it is uncovered.
+  return () =>
+    requestAnimationFrame(() => {
+      const headings = document.querySelectorAll<HTMLElement>('.main-pane h1, .list-pane h1');
+      for (const element of [opener, ...[...headings].reverse()]) {
+        if (document.activeElement === document.body) element?.focus();
+      }
+    });
 }

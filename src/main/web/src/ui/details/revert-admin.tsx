@@ -1,59 +1,72 @@
 import type { JSX } from 'preact';
-import { useId, useState } from 'preact/hooks';
-import type { Chat, Member, Undo } from '../../model';
-import { ErrorMessage, useAction } from '../shared/action';
+import { useEffect, useState } from 'preact/hooks';
+import type { Chat, Person, Problem, Undo } from '../../model';
+import { Confirm } from '../components/confirm';
+import { Field } from '../components/field';
+import { Card, Row } from '../components/row';
+import { ErrorMessage, problemOf } from '../shared/action';
 import { useParley } from '../shared/context';
-import { Sheet } from '../components/sheet';
+import { names } from '../shared/descriptions';
 import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
-import { names } from '../shared/descriptions';
+
+/** So many people are named in the preview; the others are counted. */
+const MAX_NAMES = 30;
+
+/** Today, as the value of a date field. */
+const today = (): string => new Date(Date.now() - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
+
+function listed(people: readonly Person[]): string {
+  if (people.length <= MAX_NAMES) return names(people) || t('revert.nobody');
+  return t('revert.more', {
+    names: people.slice(0, MAX_NAMES).map(nameOf).join(', '),
+    count: people.length - MAX_NAMES,
+  });
+}
+
+interface Props {
+  chat: Chat;
+  person: Person;
+  onClose: () => void;
+}
 
 /** Removes an admin and reverts the admin's changes since a day. A preview shows who is restored and who is removed. */
-export function RevertAdmin({
-  chat,
-  member,
-  onClose,
-}: {
-  chat: Chat;
-  member: Member;
-  onClose: () => void;
-}): JSX.Element {
-  const parley = useParley();
-  const id = useId();
-  const [undo, setUndo] = useState<Undo | null>(null);
-  const { busy, problem, run } = useAction();
-  const name = nameOf(member.person);
-  const preview = (day: number): void => {
-    setUndo(null);
-    if (Number.isNaN(day)) return;
-    void run(async () => setUndo(await parley.groups.undo(chat.id, member.person.address, day)));
-  };
-  const apply = async (): Promise<void> => {
-    if (undo && (await run(() => undo.apply()))) onClose();
-  };
+export function RevertAdmin({ chat, person, onClose }: Props): JSX.Element {
+  const { groups } = useParley();
+  const [day, setDay] = useState(today);
+  const [preview, setPreview] = useState<{ day: string; undo?: Undo; problem?: Problem }>();
+  useEffect(() => {
+    const since = new Date(`${day}T00:00`).getTime();
+    // The date is empty, or its year is still being typed.
+    if (!(since > 0)) return;
+    let isLatest = true;
+    groups.undo(chat.id, person.address, since).then(
+      undo => isLatest && setPreview({ day, undo }),
+      error => isLatest && setPreview({ day, problem: problemOf(error) }),
+    );
+    return () => void (isLatest = false);
+  }, [day]);
+  const { undo, problem } = preview?.day === day ? preview : {};
   return (
-    <Sheet title={t('undo.title', { name })} onClose={onClose}>
-      <p>{t('undo.text', { name })}</p>
-      <label for={id}>{t('undo.since')}</label>
-      <input
-        id={id}
-        type="date"
-        onChange={event => preview(new Date(`${event.currentTarget.value}T00:00`).getTime())}
-      />
-      {undo && (
-        <div role="status">
-          <dl>
-            <dt>{t('undo.back')}</dt>
-            <dd>{names(undo.back) || t('nobody.short')}</dd>
-            <dt>{t('undo.gone')}</dt>
-            <dd>{names(undo.gone) || t('nobody.short')}</dd>
-          </dl>
-        </div>
-      )}
-      <button type="button" class="danger" disabled={busy || !undo} onClick={() => void apply()}>
-        {t('undo.apply')}
-      </button>
-      <ErrorMessage of={problem} />
-    </Sheet>
+    <Confirm
+      title={t('revert.title', { name: nameOf(person) })}
+      text={t('revert.text')}
+      action={t('revert.action')}
+      danger
+      disabled={!undo}
+      onConfirm={() => undo!.apply()}
+      onClose={onClose}
+    >
+      <Field type="date" label={t('revert.since')} max={today()} value={day} onInput={setDay} />
+      <div role="status">
+        {undo && (
+          <Card>
+            <Row icon="addPerson" label={t('revert.back')} detail={listed(undo.back)} />
+            <Row icon="ban" label={t('revert.gone')} detail={listed(undo.gone)} />
+          </Card>
+        )}
+      </div>
+      <ErrorMessage of={problem ?? null} />
+    </Confirm>
   );
 }

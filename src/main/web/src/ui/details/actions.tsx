@@ -1,0 +1,118 @@
+/** What the user can do with the chat: tiles at the top of the details, and rows at their end. */
+import type { JSX } from 'preact';
+import type { Chat, Parley, Person } from '../../model';
+import { searchIn } from '../chat/search-state';
+import { Confirm } from '../components/confirm';
+import { Icon, type IconName } from '../components/icon';
+import { type MenuItem, openMenu } from '../components/menu';
+import { present } from '../components/modal';
+import { Card, Row } from '../components/row';
+import { showToast } from '../components/toast';
+import { archiveAction, deleteAction, muteAction, pinAction } from '../shared/chat-actions';
+import { useParley } from '../shared/context';
+import { nameOf, titleOf } from '../shared/person';
+import { replace } from '../shared/route';
+import { t } from '../shared/texts';
+import { AddPeople } from './add-people';
+
+interface TileProps {
+  icon: IconName;
+  label: string;
+  onClick: (tile: Element) => void;
+}
+
+function Tile({ icon, label, onClick }: TileProps): JSX.Element {
+  return (
+    <button type="button" onClick={event => onClick(event.currentTarget)}>
+      <Icon name={icon} />
+      {label}
+    </button>
+  );
+}
+
+export function Tiles({ chat }: { chat: Chat }): JSX.Element {
+  const parley = useParley();
+  const conversation = chat.conversation.value;
+  const { muted, role } = conversation;
+  const add = (): void => present(close => <AddPeople chat={chat} onClose={close} />);
+  const more = (anchor: Element): void =>
+    openMenu({ title: titleOf(conversation), anchor, items: actionsOf(parley, chat) });
+  return (
+    <div class="details-tiles">
+      {role === 'admin' && <Tile icon="addPerson" label={t('details.add')} onClick={add} />}
+      <Tile
+        icon={muted ? 'bell' : 'mute'}
+        label={t(muted ? 'details.unmute' : 'details.mute')}
+        onClick={tile => muteAction(parley, conversation, tile).select()}
+      />
+      <Tile icon="search" label={t('details.search')} onClick={() => searchIn(chat.id)} />
+      <Tile icon="dots" label={t('details.more')} onClick={more} />
+    </div>
+  );
+}
+
+export function ActionRows({ chat }: { chat: Chat }): JSX.Element {
+  return (
+    <Card>
+      {actionsOf(useParley(), chat).map(({ icon, label, danger, select }) => (
+        <Row key={icon} icon={icon} label={label} danger={danger} onClick={select} />
+      ))}
+    </Card>
+  );
+}
+
+function actionsOf(parley: Parley, chat: Chat): MenuItem[] {
+  const conversation = chat.conversation.value;
+  const { peer, role } = conversation;
+  const isRequest = [parley.requests, parley.hidden].some(list => list.value.some(({ id }) => id === chat.id));
+  return [
+    ...(isRequest ? [] : [pinAction(parley, conversation), archiveAction(parley, conversation)]),
+    ...(peer ? [blockAction(parley, peer)] : []),
+    ...(role ? [leaveAction(parley, chat)] : []),
+    deleteAction(parley, conversation),
+  ];
+}
+
+function blockAction({ people }: Parley, person: Person): MenuItem {
+  const { address, blocked } = person;
+  if (blocked) return { icon: 'ban', label: t('details.unblock'), select: () => void people.unblock(address) };
+  const name = nameOf(person);
+  const block = async (): Promise<void> => {
+    await people.block(address);
+    replace({ at: 'list' });
+    showToast(t('details.block.done', { name }));
+  };
+  const ask = (): void =>
+    present(close => (
+      <Confirm
+        title={t('details.block.title', { name })}
+        text={t('details.block.text')}
+        action={t('details.block.action')}
+        danger
+        onConfirm={block}
+        onClose={close}
+      />
+    ));
+  return { icon: 'ban', label: t('details.block', { name }), danger: true, select: ask };
+}
+
+function leaveAction({ groups }: Parley, chat: Chat): MenuItem {
+  const conversation = chat.conversation.value;
+  const label = t(conversation.kind === 'channel' ? 'details.leaveChannel' : 'details.leaveGroup');
+  const ask = (): void => {
+    const members = chat.members.value;
+    const admins = members.filter(member => member.role === 'admin');
+    const leavesNoAdmin = conversation.role === 'admin' && admins.length === 1 && members.length > 1;
+    present(close => (
+      <Confirm
+        title={t('details.leave.title', { title: conversation.title })}
+        text={t(leavesNoAdmin ? 'details.leave.lastAdmin' : 'details.leave.text')}
+        action={label}
+        danger
+        onConfirm={() => groups.leave(chat.id)}
+        onClose={close}
+      />
+    ));
+  };
+  return { icon: 'leave', label, danger: true, select: ask };
+}

@@ -1,0 +1,91 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Address, Chat, Member } from '../../model';
+import { Badge } from '../components/badge';
+import { FlagOf } from '../components/flag';
+import { Card, Row } from '../components/row';
+import { Sheet } from '../components/sheet';
+import { showToast } from '../components/toast';
+import { ErrorMessage, useAction } from '../shared/action';
+import { useParley } from '../shared/context';
+import { nameOf } from '../shared/person';
+import { go } from '../shared/route';
+import { t } from '../shared/texts';
+import { date } from '../shared/time';
+import { Flags } from './profile';
+import { RecreateGroup } from './recreate-group';
+import { RemoveMember } from './remove-member';
+import { RevertAdmin } from './revert-admin';
+import { canShareHistory, ShareHistory } from './share-history';
+
+interface Props {
+  chat: Chat;
+  /** The member at the time of opening. Later changes are taken from the chat. */
+  opened: Member;
+  onClose: () => void;
+}
+
+/** Who a member is, and what the user may do. An action that needs a confirmation replaces this sheet. */
+export function MemberSheet({ chat, opened, onClose }: Props): JSX.Element {
+  const { groups, me, people } = useParley();
+  const [next, setNext] = useState<'share' | 'remove' | 'revert' | 'recreate' | null>(null);
+  const { problem, run } = useAction();
+  const current = chat.members.value.find(({ person }) => person.address === opened.person.address);
+  const member = current ?? opened;
+  const { person, role, can } = member;
+  if (next === 'share') return <ShareHistory chat={chat} people={[person]} onClose={onClose} />;
+  if (next === 'remove') return <RemoveMember chat={chat} person={person} onClose={onClose} />;
+  if (next === 'revert') return <RevertAdmin chat={chat} person={person} onClose={onClose} />;
+  if (next === 'recreate') return <RecreateGroup chat={chat} person={person} onClose={onClose} />;
+
+  const conversation = chat.conversation.value;
+  const name = nameOf(person);
+  const isAdmin = role === 'admin';
+  const isOther = person.address !== me.value?.address;
+  const message = async (): Promise<void> => go({ at: 'chat', chat: await people.dialog(person.address) });
+  const toggleAdmin = async (): Promise<void> => {
+    await groups.setRole(chat.id, person.address, isAdmin ? 'member' : 'admin');
+    showToast(t(isAdmin ? 'member.noLongerAdmin' : 'member.nowAdmin', { name }));
+  };
+  return (
+    <Sheet title={name} picture={<FlagOf address={person.address} size={64} />} onClose={onClose}>
+      <div class="member-about centered">
+        <Flags person={person} />
+        <p class="quiet">{current ? origin(member, me.value?.address) : t('member.gone')}</p>
+        {current && isAdmin && <Badge look="tag">{t('member.admin')}</Badge>}
+      </div>
+      <ErrorMessage of={problem} />
+      {isOther && (
+        <Card>
+          <Row icon="chat" label={t('member.message')} onClick={() => void run(message)} />
+          {current?.can.changeRole && (
+            <Row
+              icon="person"
+              label={t(isAdmin ? 'member.removeAdmin' : 'member.makeAdmin')}
+              onClick={() => void run(toggleAdmin)}
+            />
+          )}
+          {current && canShareHistory(conversation) && (
+            <Row icon="history" label={t('history.share')} onClick={() => setNext('share')} />
+          )}
+        </Card>
+      )}
+      {isOther && current && conversation.role === 'admin' && (
+        <Card>
+          {can.remove ? (
+            <Row icon="ban" label={t('member.remove')} danger onClick={() => setNext('remove')} />
+          ) : (
+            <Row icon="group" label={t('recreate.open', { name })} danger onClick={() => setNext('recreate')} />
+          )}
+          {can.undo && <Row icon="refresh" label={t('revert.open')} danger onClick={() => setNext('revert')} />}
+        </Card>
+      )}
+    </Sheet>
+  );
+}
+
+function origin({ person, addedBy, since }: Member, me: Address | undefined): string {
+  const values = { name: nameOf(addedBy), date: date(since) };
+  if (addedBy.address === person.address) return t('member.created', values);
+  return t(addedBy.address === me ? 'member.addedByYou' : 'member.addedBy', values);
+}

@@ -1,0 +1,74 @@
+import type { JSX } from 'preact';
+import type { Chat, Person } from '../../model';
+import { Button } from '../components/button';
+import { Digits } from '../components/digits';
+import { Icon } from '../components/icon';
+import { present } from '../components/modal';
+import { Card, Row } from '../components/row';
+import { Sheet } from '../components/sheet';
+import { ErrorMessage, useAction } from '../shared/action';
+import { useParley } from '../shared/context';
+import { ChatFlag, nameOf, TitleOf } from '../shared/person';
+import { go } from '../shared/route';
+import { t } from '../shared/texts';
+import { date } from '../shared/time';
+
+/** The cards about the other person of a private chat. */
+export function AboutPerson({ chat, person }: { chat: Chat; person: Person }): JSX.Element {
+  const groups = useParley().people.commonGroups(person.address);
+  return (
+    <>
+      <Card>
+        <Row
+          icon="shield"
+          label={t('safety.title')}
+          detail={
+            person.verified ? (
+              <span class="calm">{t('safety.verified', { date: date(person.verified) })}</span>
+            ) : (
+              t('safety.unverified')
+            )
+          }
+          arrow
+          onClick={() => present(close => <SafetyNumber chat={chat} onClose={close} />)}
+        />
+      </Card>
+      {groups.length > 0 && (
+        <Card>
+          <div class="row details-heading">
+            <h2>{t('details.commonGroups', { count: groups.length })}</h2>
+          </div>
+          {groups.map(group => (
+            <Row
+              key={group.id}
+              picture={<ChatFlag chat={group} size={36} />}
+              label={<TitleOf chat={group} />}
+              onClick={() => go({ at: 'chat', chat: group.id })}
+            />
+          ))}
+        </Card>
+      )}
+    </>
+  );
+}
+
+/** Lets the user verify a person: the flags are only a hint, the safety number is the proof. */
+function SafetyNumber({ chat, onClose }: { chat: Chat; onClose: () => void }): JSX.Element {
+  const { people } = useParley();
+  const person = chat.conversation.value.peer!;
+  const { address, verified } = person;
+  const { problem, run } = useAction();
+  return (
+    <Sheet title={t('safety.title')} text={t('safety.text', { name: nameOf(person) })} onClose={onClose}>
+      <Digits of={people.safetyNumber(address)} />
+      <p class={verified ? 'centered calm' : 'centered quiet'} role="status">
+        {verified && <Icon name="shield" inline />}{' '}
+        {verified ? t('safety.verified', { date: date(verified) }) : t('safety.unverified')}
+      </p>
+      <ErrorMessage of={problem} />
+      <Button look={verified ? 'soft' : 'main'} onClick={() => void run(() => people.setVerified(address, !verified))}>
+        {t(verified ? 'safety.clear' : 'safety.mark')}
+      </Button>
+    </Sheet>
+  );
+}

@@ -1,0 +1,60 @@
+import type { JSX } from 'preact';
+import type { Conversation, Person } from '../../model';
+import { FlagRow } from '../components/flag';
+import { Icon } from '../components/icon';
+import { Strip } from '../components/strip';
+import { describeMute } from '../shared/chat-actions';
+import { names } from '../shared/descriptions';
+import { ChatFlag, nameOf, titleOf } from '../shared/person';
+import { t } from '../shared/texts';
+import { columns } from '../shared/viewport';
+
+/** The top of the details: who or what the chat is, and who can read it. */
+export function Profile({ conversation }: { conversation: Conversation }): JSX.Element {
+  const { peer, encryption, mutedUntil } = conversation;
+  const warning = encryptionWarning(conversation);
+  return (
+    <>
+      <div class="details-profile centered">
+        <ChatFlag chat={conversation} size={columns.value === 3 ? 72 : 84} />
+        <h1 tabIndex={-1}>
+          <bdi>{titleOf(conversation)}</bdi>
+        </h1>
+        {peer && <Flags person={peer} />}
+        {encryption.state !== 'unknown' && (
+          <p class={encryption.state === 'plain' ? 'warn' : 'quiet'}>
+            <Icon name={encryption.state === 'plain' ? 'unlock' : 'lock'} inline />{' '}
+            {t(encryption.state === 'plain' ? 'details.notEncrypted' : 'details.encrypted')}
+          </p>
+        )}
+        {mutedUntil !== undefined && (
+          <p class="quiet">
+            <Icon name="mute" inline /> {describeMute(mutedUntil)}
+          </p>
+        )}
+      </div>
+      {warning && <Strip icon="info">{warning}</Strip>}
+    </>
+  );
+}
+
+/** A person's six flags. If somebody else has the same name, it says so. */
+export function Flags({ person }: { person: Person }): JSX.Element {
+  return (
+    <>
+      <FlagRow address={person.address} />
+      {person.tag && <small>{t('details.sameName', { tag: `#${person.tag}` })}</small>}
+    </>
+  );
+}
+
+/** So many members are named in a warning; more are only counted. */
+const MAX_NAMES = 3;
+
+function encryptionWarning({ peer, encryption }: Conversation): string | undefined {
+  if (encryption.state === 'plain') return t(`details.plain.${encryption.reason}`, { name: peer ? nameOf(peer) : '' });
+  if (encryption.state === 'unknown' || encryption.without.length === 0) return undefined;
+  const count = encryption.without.length;
+  if (count > MAX_NAMES) return t('details.manyCannotRead', { count });
+  return t('details.cannotRead', { names: names(encryption.without), count });
+}

@@ -1,0 +1,74 @@
+import type { JSX } from 'preact';
+import { useMemo, useState } from 'preact/hooks';
+import type { Address, Chat, Member, Person } from '../../model';
+import { Confirm } from '../components/confirm';
+import { FlagOf } from '../components/flag';
+import { Card } from '../components/row';
+import { CheckRow } from '../components/switch';
+import { useParley } from '../shared/context';
+import { Name, nameOf } from '../shared/person';
+import { t } from '../shared/texts';
+
+/** An admin of a channel may have added thousands. Reverting that admin's changes removes them all. */
+const MAX_LISTED = 100;
+
+/** The members that `by` has added, directly or indirectly. */
+function membersAddedBy(members: readonly Member[], by: Address): readonly Member[] {
+  const added = new Map<Address, Member[]>();
+  for (const member of members) {
+    const { address } = member.addedBy;
+    if (!added.has(address)) added.set(address, []);
+    if (member.person.address !== by) added.get(address)!.push(member);
+  }
+  // The loop also visits what it adds to the set.
+  const found = new Set(added.get(by));
+  for (const { person } of found) added.get(person.address)?.forEach(member => found.add(member));
+  return [...found];
+}
+
+interface Props {
+  chat: Chat;
+  person: Person;
+  onClose: () => void;
+}
+
+/** Removes a member. The people whom this member added stay, unless the user selects them too. */
+export function RemoveMember({ chat, person, onClose }: Props): JSX.Element {
+  const { groups } = useParley();
+  const members = chat.members.value;
+  const others = useMemo(() => membersAddedBy(members, person.address).filter(other => other.can.remove), [members]);
+  const [selected, setSelected] = useState<readonly Address[]>([]);
+  // After a failure, those who were already removed must not be removed again.
+  const also = others.map(other => other.person.address).filter(address => selected.includes(address));
+  const name = nameOf(person);
+  const remove = async (): Promise<void> => {
+    for (const address of [...also, person.address]) await groups.remove(chat.id, address);
+  };
+  return (
+    <Confirm
+      title={t('remove.title', { name })}
+      text={t('remove.text')}
+      action={also.length > 0 ? t('remove.all', { count: also.length + 1 }) : t('member.remove')}
+      danger
+      onConfirm={remove}
+      onClose={onClose}
+    >
+      {others.length > 0 && (
+        <Card
+          label={t('remove.also', { name })}
+          hint={others.length > MAX_LISTED && t('remove.unlisted', { count: others.length - MAX_LISTED })}
+        >
+          {others.slice(0, MAX_LISTED).map(({ person: other }) => (
+            <CheckRow
+              key={other.address}
+              picture={<FlagOf address={other.address} size={36} />}
+              label={<Name person={other} />}
+              checked={also.includes(other.address)}
+              onChange={on => setSelected(on ? [...also, other.address] : also.filter(one => one !== other.address))}
+            />
+          ))}
+        </Card>
+      )}
+    </Confirm>
+  );
+}
