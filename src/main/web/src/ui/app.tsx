@@ -6,6 +6,7 @@ import { FlagShapes } from './components/flag';
 import { PresentedLayers } from './components/modal';
 import { Toaster } from './components/toast';
 import { ParleyContext } from './shared/context';
+import { ConnectionAnnouncer } from './list/strips';
 import { MainLayout } from './main-layout';
 import { lazy } from './shared/lazy';
 import { replace } from './shared/route';
@@ -38,6 +39,7 @@ function App({ parley }: { parley: Parley }): JSX.Element | null {
         <>
           <MainLayout />
           <Announcer />
+          <ConnectionAnnouncer />
         </>
       );
   }

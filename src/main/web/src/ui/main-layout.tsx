@@ -5,6 +5,7 @@ import { useParley } from './shared/context';
 import { Logo } from './components/flag';
 import { lazy } from './shared/lazy';
 import { List } from './list/list';
+import { showUnreadCount } from './list/unread-count';
 import { route } from './shared/route';
 import { listenToKeys } from './shortcuts';
 import { present } from './components/modal';
@@ -29,10 +30,7 @@ export function MainLayout(): JSX.Element {
     if (open) void parley.open(open);
     else parley.close();
   }, [open]);
-  const unread = parley.conversations.value.filter(chat => chat.unread > 0 && !chat.muted).length;
-  useEffect(() => {
-    document.title = unread > 0 ? `(${unread}) Parley` : 'Parley';
-  }, [unread]);
+  useEffect(() => showUnreadCount(parley), []);
   return route.value.at === 'operator' ? <Operator /> : <Panes />;
 }
 

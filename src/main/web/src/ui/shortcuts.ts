@@ -1,11 +1,13 @@
 import type { ChatId, Parley } from '../model';
 import { undoToast } from './components/toast';
+import { closeView, endSearch, view } from './list/view';
 import { focusSearch } from './shared/focus';
 import { back, go, replace, route } from './shared/route';
 
 /** The conversation before or after the open one; with `unread`, the next one with unread messages. */
 function neighbour(parley: Parley, step: 1 | -1, unread: boolean): ChatId | undefined {
-  const all = parley.conversations.value;
+  const shown = view.value;
+  const all = (shown === 'requests' || shown === 'archived' ? parley[shown] : parley.conversations).value;
   const open = 'chat' in route.value ? route.value.chat : undefined;
   const from = all.findIndex(chat => chat.id === open);
   const ahead = step > 0 ? all.slice(from + 1) : all.slice(0, Math.max(from, 0)).reverse();
@@ -20,8 +22,9 @@ const hasText = (target: EventTarget | null): boolean => isField(target) && (tar
 /** Global keyboard shortcuts. Single-letter ones work only outside of input fields, and can be switched off. */
 export function listenToKeys(parley: Parley, help: () => void): () => void {
   const escape = (): void => {
-    if (parley.found.value) parley.search('');
+    if (parley.found.value) endSearch(parley);
     else if (route.value.at !== 'list') back();
+    else closeView();
   };
   const letters: Record<string, () => void> = { '/': focusSearch, n: () => go({ at: 'begin' }), '?': help };
 

@@ -1,91 +1,151 @@
+import { useComputed, useSignalEffect } from '@preact/signals';
 import type { JSX } from 'preact';
-import { useParley } from '../shared/context';
-import { Logo, FlagOf } from '../components/flag';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { Badge } from '../components/badge';
+import { IconButton } from '../components/button';
+import { SearchField } from '../components/field';
+import { FlagOf, Logo } from '../components/flag';
 import { Icon } from '../components/icon';
+import { useParley } from '../shared/context';
 import { lazy } from '../shared/lazy';
 import { go, route } from '../shared/route';
-import { Rows } from './rows';
-import { Status } from './status';
 import { t } from '../shared/texts';
+import { columns } from '../shared/viewport';
+import { ChatList } from './chat-list';
+import { moveAmongRows, useFocusReturn } from './focus';
+import { ConnectionStrip, Notices } from './strips';
+import { closeView, endSearch, followRoute, openView, view } from './view';
 
 const Results = lazy(async () => (await import('../search/results')).Results);
+const FirstChat = lazy(async () => (await import('../new-chat/first-chat')).FirstChat);
 
-/** The left side: search, conversations and connection status. */
+type Folder = 'requests' | 'archived';
+
+const APPLE = /Mac|iPhone|iPad/.test(navigator.userAgent);
+
+/** The list's pane: the search, strips for trouble, and the chats. */
 export function List(): JSX.Element {
   const parley = useParley();
+  const pane = useRef<HTMLElement>(null);
+  const scroller = useRef<HTMLDivElement>(null);
+  useSignalEffect(() => followRoute(parley));
   const found = parley.found.value;
-  const me = parley.me.value;
+  const shown = view.value;
+  const folder = shown === 'search' ? undefined : shown;
+  const rememberOpener = useFocusReturn(pane);
+  useLayoutEffect(() => void (scroller.current!.scrollTop = 0), [shown, found?.text]);
+  const search = (text: string): void => {
+    openView('search');
+    parley.search(text);
+  };
   return (
-    <section class="list" aria-label={t('conversations')}>
-      <header>
-        <Logo />
-        <h1>Parley</h1>
-        <button
-          type="button"
-          class="bare square"
-          aria-label={t('begin')}
-          title={t('begin')}
-          onClick={() => go({ at: 'begin' })}
-        >
-          <Icon name="add" />
-        </button>
-        <button
-          type="button"
-          class="bare square"
-          aria-label={t('settings')}
-          title={t('settings')}
-          onClick={() => go({ at: 'settings' })}
-        >
-          {me && <FlagOf address={me.address} />}
-        </button>
-      </header>
-      <div class="search" role="search">
-        <input
+    <section
+      ref={pane}
+      class={shown === 'search' ? 'list searching' : 'list'}
+      aria-label={t('list')}
+      onClickCapture={rememberOpener}
+      onKeyDown={moveAmongRows}
+    >
+      {folder ? <FolderBar folder={folder} /> : <HomeBar />}
+      <div class="list-search" role="search" aria-label={t('list')}>
+        {shown === 'search' && <IconButton icon="back" label={t('search.end')} onClick={() => endSearch(parley)} />}
+        <SearchField
           id="search"
-          type="search"
-          autocomplete="off"
-          aria-label={t('search')}
-          placeholder={t('search')}
+          label={t('search')}
+          keyHint={APPLE ? '⌘ K' : t('search.keyHint')}
+          enterkeyhint="search"
           value={found?.text ?? ''}
-          onInput={event => parley.search(event.currentTarget.value)}
+          onInput={search}
         />
-        <kbd aria-hidden="true">/</kbd>
       </div>
-      <div class="rows">{found ? <Results found={found} /> : <Conversations />}</div>
-      <Status />
+      <ConnectionStrip />
+      <div ref={scroller} class="list-scroller">
+        <div hidden={shown !== undefined || found !== undefined}>
+          <Notices />
+        </div>
+        {found ? <Results found={found} /> : folder ? <FolderChats folder={folder} /> : <Chats />}
+      </div>
     </section>
   );
 }
 
-function Conversations(): JSX.Element {
-  const parley = useParley();
-  const conversations = parley.conversations.value;
-  const strangers = parley.requests.value;
-  const open = 'chat' in route.value ? route.value.chat : undefined;
+function HomeBar(): JSX.Element {
+  const me = useParley().me.value;
+  const floats = columns.value === 1;
+  return (
+    <header class="bar list-bar">
+      <Logo />
+      <h1 tabIndex={-1}>Parley</h1>
+      <span class={floats ? 'new-chat floating' : 'new-chat'}>
+        <IconButton
+          icon="edit"
+          label={t('newChat')}
+          look={floats ? 'main' : undefined}
+          onClick={() => go({ at: 'begin' })}
+        />
+      </span>
+      <button
+        type="button"
+        class="icon-button"
+        aria-label={t('settings')}
+        title={t('settings')}
+        onClick={() => go({ at: 'settings' })}
+      >
+        {me && <FlagOf address={me.address} size={32} />}
+      </button>
+    </header>
+  );
+}
+
+function FolderBar({ folder }: { folder: Folder }): JSX.Element {
+  return (
+    <header class="bar folder-bar">
+      <IconButton icon="back" label={t('list.back')} onClick={closeView} />
+      <h1 tabIndex={-1}>{t(`list.${folder}`)}</h1>
+    </header>
+  );
+}
+
+function Chats(): JSX.Element {
+  const chats = useParley().conversations.value;
   return (
     <>
-      {strangers.length > 0 && (
-        <details
-          class="strangers"
-          open={conversations.length === 0 || strangers.some(chat => chat.id === open) || undefined}
-        >
-          <summary>{t('newPeople', { count: strangers.length })}</summary>
-          <Rows chats={strangers} open={open} />
-        </details>
-      )}
-      {conversations.length + strangers.length === 0 && <EmptyList />}
-      <Rows chats={conversations} open={open} />
+      <FolderRow folder="requests" />
+      <FolderRow folder="archived" />
+      <ChatList chats={chats} />
+      {chats.length === 0 && <NoChats />}
     </>
   );
 }
 
-function EmptyList(): JSX.Element {
+/** Beside the list, the main pane says how to start. */
+function NoChats(): JSX.Element | null {
+  if (columns.value > 1) return <p class="list-note quiet centered">{t('list.empty')}</p>;
+  return route.value.at === 'list' || route.value.at === 'joining' ? <FirstChat /> : null;
+}
+
+function FolderRow({ folder }: { folder: Folder }): JSX.Element | null {
+  const chats = useParley()[folder];
+  const count = useComputed(() => chats.value.length).value;
+  const isNew = useComputed(() => folder === 'requests' && chats.value.some(chat => chat.unread > 0)).value;
+  if (count === 0) return null;
   return (
-    <div class="nobody">
-      <p>{t('nobody')}</p>
-      <button type="button" class="main narrow" onClick={() => go({ at: 'begin' })}>
-        {t('nobody.invite')}
-      </button>
-    </div>
+    <button type="button" class="folder-row" data-folder={folder} onClick={() => openView(folder)}>
+      <Icon name={folder === 'requests' ? 'addPerson' : 'archive'} />
+      <span class="truncated">{t(`list.${folder}`)}</span>
+      {isNew ? <Badge>{count > 99 ? '99+' : count}</Badge> : <small>{count}</small>}
+    </button>
+  );
+}
+
+function FolderChats({ folder }: { folder: Folder }): JSX.Element {
+  const chats = useParley()[folder].value;
+  const isDone = chats.length === 0 && (columns.value > 1 || route.value.at === 'list');
+  useEffect(() => void (isDone && closeView()), [isDone]);
+  return (
+    <>
+      <ChatList key={folder} chats={chats} />
+      <small class="list-note centered">{t(`list.${folder}.text`)}</small>
+    </>
   );
 }

@@ -1,19 +1,21 @@
-import type { JSX } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
+import type { JSX, TargetedKeyboardEvent } from 'preact';
+import { useEffect } from 'preact/hooks';
 import type { Chat, Message } from '../../model';
+import { IconButton } from '../components/button';
+import { SearchField } from '../components/field';
 import { FlagOf } from '../components/flag';
+import { moveAmongRows } from '../list/focus';
 import { messageToFocus } from '../shared/focus';
-import { Icon } from '../components/icon';
 import { Name } from '../shared/person';
-import { HitRow, NoResults } from './results';
 import { t } from '../shared/texts';
+import { HitRow } from './hit-row';
+import { Outcome } from './outcome';
 
-/** The search in one conversation, shown instead of its messages. */
+/** The search in one chat, shown in place of its messages. */
 export function ChatSearch({ chat, onClose }: { chat: Chat; onClose: () => void }): JSX.Element {
   const found = chat.found.value;
-  const input = useRef<HTMLInputElement>(null);
   useEffect(() => {
-    input.current?.focus();
+    document.getElementById('chat-search')?.focus();
     return () => chat.search('');
   }, []);
   const show = async (message: Message): Promise<void> => {
@@ -21,40 +23,38 @@ export function ChatSearch({ chat, onClose }: { chat: Chat; onClose: () => void 
     messageToFocus.value = message.id;
     onClose();
   };
-  const press = (event: KeyboardEvent): void => {
-    if (event.key !== 'Escape') return;
+  const press = (event: TargetedKeyboardEvent<HTMLElement>): void => {
+    if (event.key !== 'Escape') return moveAmongRows(event);
     event.preventDefault();
     onClose();
   };
   return (
-    <div class="find" role="search" aria-label={t('findHere')} onKeyDown={press}>
-      <p class="inline">
-        <input
-          ref={input}
-          type="search"
-          autocomplete="off"
-          aria-label={t('findHere')}
-          placeholder={t('findHere')}
-          onInput={event => chat.search(event.currentTarget.value)}
+    <div class="chat-search" role="search" aria-label={t('search.inChat')} onKeyDown={press}>
+      <div class="chat-search-bar">
+        <SearchField
+          id="chat-search"
+          label={t('search.inChat')}
+          enterkeyhint="search"
+          value={found?.text ?? ''}
+          onInput={text => chat.search(text)}
         />
-        <button type="button" class="bare square" aria-label={t('close')} title={t('close')} onClick={onClose}>
-          <Icon name="close" />
-        </button>
-      </p>
-      <p class="visually-hidden" role="status">
-        {found && !found.searching && t('found', { count: found.messages.length })}
-      </p>
-      <ul class="rows">
-        {found?.messages.map(({ message }) => (
-          <HitRow key={message.id} message={message} text={found.text} onClick={() => void show(message)}>
-            <FlagOf address={message.author.address} />
-            <span class="title">
-              <Name person={message.author} />
-            </span>
-          </HitRow>
-        ))}
-      </ul>
-      {found?.messages.length === 0 && <NoResults found={found} />}
+        <IconButton icon="close" label={t('search.end')} onClick={onClose} />
+      </div>
+      <div class="list-scroller">
+        <ul>
+          {found?.messages.map(({ message }) => (
+            <HitRow
+              key={message.id}
+              message={message}
+              wanted={found.text}
+              flag={<FlagOf address={message.author.address} />}
+              title={message.own ? <span class="name">{t('list.you')}</span> : <Name person={message.author} />}
+              onClick={() => void show(message)}
+            />
+          ))}
+        </ul>
+        <Outcome found={found} />
+      </div>
     </div>
   );
 }

@@ -1,52 +1,82 @@
-import type { ComponentChildren, JSX } from 'preact';
-import type { Found, Message } from '../../model';
-import { useParley } from '../shared/context';
+import type { JSX } from 'preact';
+import type { Conversation, Found, Message, Person } from '../../model';
 import { FlagOf } from '../components/flag';
+import { ChatList } from '../list/chat-list';
+import { ErrorMessage, useAction } from '../shared/action';
+import { useParley } from '../shared/context';
 import { messageToFocus } from '../shared/focus';
-import { flagOf, nameOf, TitleOf } from '../shared/person';
+import { ChatFlag, Name, nameOf, TitleOf } from '../shared/person';
 import { go } from '../shared/route';
-import { Rows } from '../list/rows';
 import { t } from '../shared/texts';
-import { brief, date } from '../shared/time';
-import { line } from '../shared/descriptions';
+import { HitRow } from './hit-row';
+import { Outcome } from './outcome';
 
-/** The number of characters shown before the match. */
-const BEFORE = 24;
+/** A section shows no more, so that the sections below it can be reached. Typing on narrows it. */
+const MAX_ROWS = 20;
 
-/** The results of a local search: people and groups first, then messages. */
+/** What a search found on this device: chats, people without a chat, and messages. */
 export function Results({ found }: { found: Found }): JSX.Element {
-  const empty = found.conversations.length === 0 && found.messages.length === 0;
+  const parley = useParley();
+  // The results are a snapshot, but the menu of a row changes or deletes its chat.
+  const ids = new Set(found.conversations.map(({ id }) => id));
+  const chats = [parley.conversations, parley.archived, parley.requests].flatMap(list =>
+    list.value.filter(({ id }) => ids.has(id)),
+  );
   return (
-    <>
-      <p class="visually-hidden" role="status">
-        {!found.searching && t('found', { count: found.conversations.length + found.messages.length })}
-      </p>
-      {found.conversations.length > 0 && <Rows chats={found.conversations} open={undefined} />}
-      {found.messages.length > 0 && <h2>{t('found.messages')}</h2>}
+    <div class="search-results">
+      {chats.length > 0 && <h2 class="card-label">{t('search.chats')}</h2>}
+      <ChatList chats={chats.slice(0, MAX_ROWS)} />
+      <Rest count={chats.length - MAX_ROWS} />
+      {found.people.length > 0 && <People people={found.people.slice(0, MAX_ROWS)} />}
+      <Rest count={found.people.length - MAX_ROWS} />
+      {found.messages.length > 0 && <h2 class="card-label">{t('search.messages')}</h2>}
       <ul>
-        {found.messages.map(hit => (
-          <Hit key={hit.message.id} hit={hit} text={found.text} />
+        {found.messages.map(({ chat, message }) => (
+          <Hit key={message.id} chat={chat} message={message} wanted={found.text} />
         ))}
       </ul>
-      {empty && <NoResults found={found} />}
+      <Outcome found={found} />
+    </div>
+  );
+}
+
+function Rest({ count }: { count: number }): JSX.Element | null {
+  return count > 0 ? <small class="card-hint">{t('search.more', { count })}</small> : null;
+}
+
+function People({ people }: { people: readonly Person[] }): JSX.Element {
+  const parley = useParley();
+  const { problem, run } = useAction();
+  const open = async ({ address }: Person): Promise<void> =>
+    go({ at: 'chat', chat: await parley.people.dialog(address) });
+  return (
+    <>
+      <h2 class="card-label">{t('search.people')}</h2>
+      <ul>
+        {people.map(person => {
+          const groups = parley.people.commonGroups(person.address).map(({ title }) => title);
+          return (
+            <li key={person.address}>
+              <button type="button" class="chat-row search-hit" onClick={() => void run(() => open(person))}>
+                <FlagOf address={person.address} />
+                <span class="chat-row-title">
+                  <Name person={person} marks />
+                </span>
+                <span class="chat-row-preview">
+                  <span class="preview-text">{groups[0] && t('search.memberOf', { group: groups[0] })}</span>
+                </span>
+              </button>
+            </li>
+          );
+        })}
+      </ul>
+      <ErrorMessage of={problem} />
     </>
   );
 }
 
-export function NoResults({ found: { searching, since, text } }: { found: Found }): JSX.Element | null {
-  if (searching) return null;
-  return (
-    <p class="nobody">
-      {since === undefined ? t('found.nothing', { text }) : t('found.nothingSince', { text, date: date(since) })}
-    </p>
-  );
-}
-
-type FoundMessage = Found['messages'][number];
-
-function Hit({ hit, text }: { hit: FoundMessage; text: string }): JSX.Element {
+function Hit({ chat, message, wanted }: { chat: Conversation; message: Message; wanted: string }): JSX.Element {
   const parley = useParley();
-  const { chat, message } = hit;
   const show = async (): Promise<void> => {
     go({ at: 'chat', chat: chat.id });
     await parley.open(chat.id);
@@ -54,48 +84,13 @@ function Hit({ hit, text }: { hit: FoundMessage; text: string }): JSX.Element {
     messageToFocus.value = message.id;
   };
   return (
-    <HitRow message={message} text={text} onClick={() => void show()}>
-      <FlagOf address={flagOf(chat)} shape={chat.kind} />
-      <span class="title">
-        <TitleOf chat={chat} />
-      </span>
-    </HitRow>
-  );
-}
-
-interface RowProps {
-  message: Message;
-  text: string;
-  onClick: () => void;
-  children: ComponentChildren;
-}
-
-/** A message with the word that was found in it. */
-export function HitRow({ message, text, onClick, children }: RowProps): JSX.Element {
-  return (
-    <li>
-      <button type="button" class="chat-row" onClick={onClick}>
-        {children}
-        <time class="quiet">{brief(message.time)}</time>
-        <span class="preview quiet">
-          <Marked text={line(message.content, nameOf(message.author), message.own)} word={text} />
-        </span>
-      </button>
-    </li>
-  );
-}
-
-function Marked({ text, word }: { text: string; word: string }): JSX.Element {
-  const at = text.toLocaleLowerCase().indexOf(word.trim().toLocaleLowerCase());
-  if (at < 0) return <bdi>{text}</bdi>;
-  const from = Math.max(0, at - BEFORE);
-  const end = at + word.trim().length;
-  return (
-    <bdi>
-      {from > 0 && '…'}
-      {text.slice(from, at)}
-      <mark>{text.slice(at, end)}</mark>
-      {text.slice(end)}
-    </bdi>
+    <HitRow
+      message={message}
+      wanted={wanted}
+      flag={<ChatFlag chat={chat} />}
+      title={<TitleOf chat={chat} />}
+      author={message.own ? t('list.you') : chat.kind === 'group' ? nameOf(message.author) : undefined}
+      onClick={() => void show()}
+    />
   );
 }

@@ -9,7 +9,7 @@ import { hasMouse } from '../shared/viewport';
 import { Keys } from './keys';
 import { Page } from '../components/page';
 import { Name } from '../shared/person';
-import { Rows } from '../list/rows';
+import { ChatList } from '../list/chat-list';
 import { languages, t } from '../shared/texts';
 import { NotificationRows } from '../notifications/settings-rows';
 
@@ -64,7 +64,7 @@ function Blocked(): JSX.Element | null {
       {hidden.length > 0 && (
         <details>
           <summary>{t('blocked.groups', { count: hidden.length })}</summary>
-          <Rows chats={hidden} open={undefined} />
+          <ChatList chats={hidden} />
         </details>
       )}
     </section>

@@ -6,7 +6,7 @@ import type { Address, ChatId } from '../../model';
  * operator's page has its own URL.
  */
 export type Route =
-  | { readonly at: 'list' }
+  | { readonly at: 'list'; readonly view?: ListView }
   | { readonly at: 'chat'; readonly chat: ChatId }
   | { readonly at: 'details'; readonly chat: ChatId }
   | { readonly at: 'begin' }
@@ -16,6 +16,8 @@ export type Route =
   | { readonly at: 'operator' }
   /** The link that another device of the user shows. */
   | { readonly at: 'joining'; readonly link: string };
+
+export type ListView = 'requests' | 'archived' | 'search';
 
 export type SettingsPage = 'words' | 'devices' | 'blocked' | 'backup' | 'advanced' | 'help';
 

@@ -1,0 +1,107 @@
+import type { JSX, TargetedMouseEvent } from 'preact';
+import type { Conversation } from '../../model';
+import { Badge } from '../components/badge';
+import { Icon } from '../components/icon';
+import { archiveAction, muteAction } from '../shared/chat-actions';
+import { useParley } from '../shared/context';
+import { line } from '../shared/descriptions';
+import { ChatFlag, nameOf, TitleOf } from '../shared/person';
+import { t } from '../shared/texts';
+import { Ticks } from '../shared/ticks';
+import { brief } from '../shared/time';
+
+/** More than any row can show. The rest would only cost layout. */
+const PREVIEW_LENGTH = 160;
+const MAX_COUNT = 99;
+
+interface Props {
+  chat: Conversation;
+  isOpen: boolean;
+  isSwiped: boolean;
+}
+
+/** A chat in the list. `ChatList` handles its buttons. */
+export function ChatRow({ chat, isOpen, isSwiped }: Props): JSX.Element {
+  const delivery = chat.draft ? undefined : chat.last?.delivery;
+  return (
+    <li class="chat-item" data-chat={chat.id} data-sideways={isSwiped || undefined}>
+      <button type="button" class="chat-row" aria-current={isOpen || undefined}>
+        <ChatFlag chat={chat} />
+        <span class="chat-row-title">
+          <TitleOf chat={chat} />
+          {chat.muted && <Icon name="mute" inline label={t('mute.muted')} />}
+          <span class={`chat-row-time ${delivery?.state ?? ''}`}>
+            {delivery && <Ticks delivery={delivery} inGroup={!chat.peer} />}
+            {brief(chat.time)}
+          </span>
+        </span>
+        <span class="chat-row-preview">
+          {preview(chat)}
+          {chat.unread > 0 && unreadBadge(chat)}
+          {chat.pinned && <Icon name="pin" inline label={t('list.pinned')} />}
+        </span>
+      </button>
+      <button type="button" class="chat-more" aria-label={t('list.more')} aria-haspopup="true">
+        <Icon name="dots" />
+      </button>
+      {isSwiped && <SwipeActions chat={chat} />}
+    </li>
+  );
+}
+
+/** The author and the text are separate boxes, so that each has its own direction and the line has the page's. */
+function preview({ draft, last, kind }: Conversation): JSX.Element {
+  if (draft) {
+    return (
+      <>
+        <span class="preview-author alarm">{t('list.draft')}</span>
+        {userText(draft)}
+      </>
+    );
+  }
+  if (!last) return <span class="preview-text">{t('list.noMessages')}</span>;
+  const { author, own, content } = last;
+  const text = line(content, nameOf(author), own);
+  if (content.type !== 'text') return <span class="preview-text">{text}</span>;
+  return (
+    <>
+      {(own || kind === 'group') && (
+        <span class="preview-author">
+          <bdi class="truncated">{own ? t('list.you') : nameOf(author)}</bdi>:
+        </span>
+      )}
+      {content.file && <Icon name={content.file.width ? 'image' : 'file'} inline />}
+      {userText(content.file?.width && !content.text ? t('list.photo') : text)}
+    </>
+  );
+}
+
+const userText = (text: string): JSX.Element => <bdi class="preview-text">{text.slice(0, PREVIEW_LENGTH)}</bdi>;
+
+function unreadBadge({ unread, unreadCapped, muted }: Conversation): JSX.Element {
+  const count = Math.min(unread, MAX_COUNT);
+  const hasMore = unreadCapped || unread > count;
+  return (
+    <Badge look={muted ? 'muted' : 'unread'} label={t(hasMore ? 'list.unreadMore' : 'list.unread', { count })}>
+      {hasMore ? `${count}+` : count}
+    </Badge>
+  );
+}
+
+function SwipeActions({ chat }: { chat: Conversation }): JSX.Element {
+  const parley = useParley();
+  const middle = { x: innerWidth / 2, y: innerHeight / 2 };
+  // These buttons disappear when one is pressed.
+  const focusRow = ({ currentTarget }: TargetedMouseEvent<HTMLElement>): void =>
+    currentTarget.closest('li')!.querySelector('button')!.focus({ preventScroll: true });
+  return (
+    <span class="swipe-actions" onClickCapture={focusRow}>
+      {[muteAction(parley, chat, middle), archiveAction(parley, chat)].map(({ icon, label, select }) => (
+        <button type="button" onClick={select}>
+          <Icon name={icon} />
+          <span class="truncated">{label}</span>
+        </button>
+      ))}
+    </span>
+  );
+}

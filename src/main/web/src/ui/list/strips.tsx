@@ -1,0 +1,99 @@
+import type { JSX, TargetedMouseEvent } from 'preact';
+import { useRef } from 'preact/hooks';
+import type { Problem } from '../../model';
+import { Button } from '../components/button';
+import { present } from '../components/modal';
+import { Strip } from '../components/strip';
+import { useParley } from '../shared/context';
+import { describeProblem } from '../shared/descriptions';
+import { lazy } from '../shared/lazy';
+import { go } from '../shared/route';
+import { t } from '../shared/texts';
+import { useConnectionTrouble } from '../shared/use-connection';
+
+const RenewKeys = lazy(async () => (await import('../settings/renew-keys')).RenewKeys);
+
+/** Safari deletes a site's data after seven days without a visit, so the reminder returns well before that. */
+const PUT_OFF_MS = 3 * 86_400_000;
+
+/** It is no live region: `ConnectionAnnouncer` tells of the connection, also while a chat covers the list. */
+export function ConnectionStrip(): JSX.Element | null {
+  const trouble = useConnectionTrouble();
+  if (!trouble) return null;
+  if (trouble === 'updating') return <Strip icon="refresh">{t('strip.updating')}</Strip>;
+  return (
+    <Strip icon="offline">
+      <b>{t('strip.offline')}</b> {t('strip.offline.text')}
+    </Strip>
+  );
+}
+
+/** Says once that the connection is lost, and once that it is back. The attempts in between are not told. */
+export function ConnectionAnnouncer(): JSX.Element {
+  const isLive = useParley().connection.value.state === 'live';
+  const isOffline = useConnectionTrouble() === 'offline';
+  const said = useRef('');
+  if (isOffline) said.current = t('strip.offline.spoken');
+  else if (isLive && said.current) said.current = t('strip.online.spoken');
+  return (
+    <p class="visually-hidden" aria-live="polite">
+      {said.current}
+    </p>
+  );
+}
+
+/** Problems of the whole page, a new version, and the reminder to save the recovery words. */
+export function Notices(): JSX.Element {
+  const parley = useParley();
+  const update = parley.update.value;
+  const isDue = parley.me.value?.copyDue && parley.settings.value.remindAfter <= Date.now();
+  const putOff = ({ currentTarget }: TargetedMouseEvent<HTMLElement>): void => {
+    currentTarget.closest('.list')!.querySelector('h1')!.focus();
+    parley.change({ remindAfter: Date.now() + PUT_OFF_MS });
+  };
+  const reminderActions = (
+    <>
+      <Button look="link" onClick={putOff}>
+        {t('strip.later')}
+      </Button>
+      <Button look="link" onClick={() => go({ at: 'settings', page: 'words' })}>
+        {t('strip.words.save')}
+      </Button>
+    </>
+  );
+  return (
+    <>
+      {parley.problems.value.map(problem => (
+        <Strip key={problem.code} urgent actions={remedy(problem)}>
+          {describeProblem(problem)}
+        </Strip>
+      ))}
+      {update && (
+        <Strip
+          icon="download"
+          actions={
+            <Button look="link" onClick={update}>
+              {t('strip.version.load')}
+            </Button>
+          }
+        >
+          {t('strip.version')}
+        </Strip>
+      )}
+      {isDue && (
+        <Strip icon="buoy" actions={reminderActions}>
+          {t('strip.words')}
+        </Strip>
+      )}
+    </>
+  );
+}
+
+function remedy({ code }: Problem): JSX.Element | undefined {
+  if (code !== 'keys_replaced' && code !== 'keys_unknown') return undefined;
+  return (
+    <Button look="link" onClick={() => present(close => <RenewKeys onClose={close} />)}>
+      {t('strip.fix')}
+    </Button>
+  );
+}

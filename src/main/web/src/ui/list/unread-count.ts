@@ -1,0 +1,24 @@
+import { computed, effect } from '@preact/signals';
+import type { Conversation, Parley } from '../../model';
+
+const wantsAttention = ({ unread, muted }: Conversation): boolean => unread > 0 && !muted;
+
+function show(chats: number, hasRequest: boolean): void {
+  document.title = `${chats > 0 ? `(${chats}) ` : hasRequest ? '• ' : ''}Parley`;
+  // Browsers that have this function may still refuse, for instance in a page that is not installed.
+  navigator.setAppBadge?.(chats).catch(() => undefined);
+}
+
+/**
+ * Counts the unread chats in the tab's title and on the app's icon, until the returned function is called. Unread
+ * requests are only a dot in the title, so strangers cannot raise a number.
+ */
+export function showUnreadCount({ conversations, requests }: Parley): () => void {
+  const chats = computed(() => conversations.value.filter(wantsAttention).length);
+  const hasRequest = computed(() => requests.value.some(wantsAttention));
+  const stop = effect(() => show(chats.value, hasRequest.value));
+  return () => {
+    stop();
+    show(0, false);
+  };
+}

@@ -1,0 +1,34 @@
+/**
+ * What the list's pane shows in place of the chats. On a phone this is part of the route, so that Back works. Beside a
+ * chat it is not, so that it stays while the user goes from chat to chat.
+ */
+import { signal } from '@preact/signals';
+import type { Parley } from '../../model';
+import { back, go, type ListView, route } from '../shared/route';
+import { columns } from '../shared/viewport';
+
+export const view = signal<ListView | undefined>(undefined);
+
+export function openView(next: ListView): void {
+  if (columns.peek() === 1) go({ at: 'list', view: next });
+  else if (next !== 'search') view.value = next;
+}
+
+export function closeView(): void {
+  const at = route.peek();
+  if (at.at === 'list' && at.view) back();
+  if (columns.peek() > 1) view.value = undefined;
+}
+
+export function endSearch(parley: Parley): void {
+  parley.search('');
+  if (view.peek() === 'search') closeView();
+}
+
+/** Keeps `view` in step with the route on a phone. Call it in an effect. */
+export function followRoute(parley: Parley): void {
+  const at = route.value;
+  if (columns.value > 1 || at.at !== 'list') return;
+  if (view.peek() === 'search' && at.view !== 'search') parley.search('');
+  view.value = at.view;
+}

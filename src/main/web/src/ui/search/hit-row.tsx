@@ -1,0 +1,70 @@
+import type { ComponentChildren, JSX } from 'preact';
+import { fold } from '../../fold';
+import type { Message } from '../../model';
+import { brief } from '../shared/time';
+
+/** The number of characters shown before and after the match. */
+const BEFORE = 16;
+const AFTER = 160;
+
+interface Props {
+  message: Message;
+  /** What the user searched for. */
+  wanted: string;
+  flag: ComponentChildren;
+  title: ComponentChildren;
+  /** Stands before the text, where the title does not say who wrote it. */
+  author?: string;
+  onClick: () => void;
+}
+
+/** A message that was found, with the match marked. */
+export function HitRow({ message: { content, time }, wanted, flag, title, author, onClick }: Props): JSX.Element {
+  const text = content.type === 'text' ? `${content.text} ${content.file?.name ?? ''}` : '';
+  return (
+    <li>
+      <button type="button" class="chat-row search-hit" onClick={onClick}>
+        {flag}
+        <span class="chat-row-title">
+          {title}
+          <span class="chat-row-time">{brief(time)}</span>
+        </span>
+        <span class="chat-row-preview">
+          {author && (
+            <span class="preview-author">
+              <bdi class="truncated">{author}</bdi>:
+            </span>
+          )}
+          <bdi class="preview-text">{marked(text, fold(wanted.trim()))}</bdi>
+        </span>
+      </button>
+    </li>
+  );
+}
+
+function marked(text: string, wanted: string): ComponentChildren {
+  const at = fold(text).indexOf(wanted);
+  if (at < 0) return text.slice(0, AFTER);
+  const [start, end] = [unfoldedIndex(text, at), unfoldedIndex(text, at + wanted.length)];
+  const before = [...text.slice(0, start)];
+  // The excerpt starts with a whole word, if there is one.
+  const lead =
+    before.length > BEFORE
+      ? `…${before
+          .slice(-BEFORE)
+          .join('')
+          .replace(/^\S*\s/, '')}`
+      : before.join('');
+  return [lead, <mark>{text.slice(start, end)}</mark>, text.slice(end, end + AFTER)];
+}
+
+/** Folding changes the length of a text. This finds the place in `text` that has the given index in `fold(text)`. */
+function unfoldedIndex(text: string, index: number): number {
+  let [low, high] = [0, text.length];
+  while (low < high) {
+    const middle = Math.ceil((low + high) / 2);
+    if (fold(text.slice(0, middle)).length <= index) low = middle;
+    else high = middle - 1;
+  }
+  return low;
+}
