@@ -5,7 +5,7 @@ import { Icon } from '../components/icon';
 import { Strip } from '../components/strip';
 import { describeMute } from '../shared/chat-actions';
 import { names } from '../shared/descriptions';
-import { ChatFlag, nameOf, titleOf } from '../shared/person';
+import { ChatFlag, titleOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { columns } from '../shared/viewport';
 
@@ -51,8 +51,8 @@ export function Flags({ person }: { person: Person }): JSX.Element {
 /** So many members are named in a warning; more are only counted. */
 const MAX_NAMES = 3;
 
-function encryptionWarning({ peer, encryption }: Conversation): string | undefined {
-  if (encryption.state === 'plain') return t(`details.plain.${encryption.reason}`, { name: peer ? nameOf(peer) : '' });
+function encryptionWarning({ encryption }: Conversation): string | undefined {
+  if (encryption.state === 'plain') return t(`details.plain.${encryption.reason}`);
   if (encryption.state === 'unknown' || encryption.without.length === 0) return undefined;
   const count = encryption.without.length;
   if (count > MAX_NAMES) return t('details.manyCannotRead', { count });
