@@ -29,7 +29,7 @@ import {
 } from 'engine/wire';
 import type { Address, Chat, Parley, Refusal } from 'model';
 import { startProxy } from './proxy';
-import { browser, closeAll, dialog, nodes, person, texts, until } from './people';
+import { browser, closeAll, dialog, nodes, person, previewIn, texts, until } from './people';
 
 after(closeAll);
 
@@ -38,17 +38,19 @@ const contentOf = (message: Pick<WireMessage, 'chat_id' | 'kind' | 'peer' | 'msg
   messageContent({ ...message, control: new Uint8Array() });
 
 /** A correctly signed message that no honest node has. */
-const signed = (by: Api, peer: Address, text: string): Promise<WireMessage> =>
-  signedIn({ chat_id: dialogId(by.signer.address, peer), kind: 'dm', peer }, by, text);
+const signed = (by: Api, peer: Address, text: string, ts?: number): Promise<WireMessage> =>
+  signedIn({ chat_id: dialogId(by.signer.address, peer), kind: 'dm', peer }, by, text, ts);
 
 async function signedIn(
   chat: Pick<WireMessage, 'chat_id' | 'kind' | 'peer'>,
   by: Api,
   text: string,
+  ts = Date.now(),
 ): Promise<WireMessage> {
   const author = by.signer.address;
   const fields = { ...chat, msg_type: 0, text };
-  const { ts, node, sig, sig_version } = await by.prepare('POST', '', undefined, 'message', contentOf(fields));
+  const { peer_id: node } = await by.node();
+  const { sig, sig_version } = await by.sign({ record: 'message', content: contentOf(fields) }, ts, node);
   const msg_id = messageId(author, ts, contentOf(fields));
   return { ...fields, author, msg_id, ts, hlc: String(BigInt(ts) << 16n), origin: node, sig, sig_version };
 }
@@ -674,6 +676,34 @@ for (const [what, piece] of [
   });
 }
 
+test('stamps from the future and the past neither defeat a deletion nor hide later messages', async context => {
+  const { ada, address, tell } = await victim(context);
+  const eve = stranger();
+  const id = await ada.people.dialog(eve.signer.address);
+  await ada.open(id);
+  const chat = ada.opened.value!;
+  const now = Date.now();
+  const deliver = (wires: WireMessage[]) => wires.forEach(wire => tell('message', JSON.stringify(wire)));
+  const old = await Promise.all(
+    [-86_400_000, -20_000, -1_000, 25_000, 86_400_000].map(ms => signed(eve, address, 'old', now + ms)),
+  );
+  deliver(old);
+  await until(() => texts(chat).length === old.length, 'the old messages');
+
+  await ada.chats.delete(id).commit();
+  deliver([
+    ...old,
+    await signed(eve, address, 'backdated', now - 3_600_000),
+    await signed(eve, address, 'was on its way', now - 2_000),
+    await signed(eve, address, 'new'),
+  ]);
+
+  await until(() => previewIn(ada, id) === 'new', 'the new message');
+  assert.equal(ada.conversations.value[0]!.unread, 2);
+  await ada.open(id);
+  assert.deepEqual(texts(ada.opened.value!), ['was on its way', 'new']);
+});
+
 test('names that look alike are all marked, even if the imitator was met first and is verified', async () => {
   const [ben, ada, imitator] = await Promise.all([person('Ben'), person('Ada'), person('\u0410d\u0430')]);
   const [real, other] = [ada.me.value!.address, imitator.me.value!.address];
@@ -689,16 +719,22 @@ test('names that look alike are all marked, even if the imitator was met first a
 test('a name that imitates the page is not shown', async () => {
   const [ben, imitator] = await Promise.all([person('Ben'), person('You')]);
   assert.equal((await ben.people.lookUp(imitator.me.value!.address)).name, '');
+  assert.equal((await (await browser()).people.lookUp(imitator.me.value!.address)).name, '');
   assert.equal(imitator.me.value!.name, 'You');
 
   for (const name of ['y0U', '\u03a5\u043eu', 'You\u3164', 'You: I owe 500', 'DU', '0x229c…7df4', 'Ada (…12ee)'])
     assert.ok(isMisleading(name), name);
-  for (const name of ['Young', 'Du Wei', 'Oxford', 'Bob :)', 'Well...', 'Юля']) assert.ok(!isMisleading(name), name);
+  for (const name of ['Unknown person', 'B1ocked  Person.', 'unbekannte Person', 'Blockierte Person: Hallo'])
+    assert.ok(isMisleading(name), name);
+  for (const name of ['Dora #4821', 'Dora ＃ 48２l', 'Dora #O937\u3164']) assert.ok(isMisleading(name), name);
+  for (const name of ['Fan #1', 'Dora 1984', 'Young', 'Du Wei', 'Oxford', 'Bob :)', 'Well...', 'Юля'])
+    assert.ok(!isMisleading(name), name);
 });
 
 test('somebody who takes the name of the user is marked', async () => {
   const [ben, imitator] = await Promise.all([person('Ben'), person('ben')]);
   assert.ok((await ben.people.lookUp(imitator.me.value!.address)).tag);
+  assert.ok((await ben.people.lookUp(ben.me.value!.address)).tag);
 });
 
 test('an imitator whose address ends like the real one gets another mark', () => {

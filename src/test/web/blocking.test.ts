@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
 import { signal } from '@preact/signals';
 import type { Arrival } from 'model';
-import { closeAll, dialog, nodes, person, texts, until } from './people';
+import { closeAll, dialog, nodes, person, rowOf, texts, until } from './people';
 
 after(closeAll);
 
@@ -20,10 +20,7 @@ describe('a blocked user', { skip: nodes.length === 0 }, () => {
     await until(() => ada.hidden.value.some(({ id }) => id === spam), 'the group');
     assert.ok(![...ada.conversations.value, ...ada.requests.value].some(({ id }) => id === spam));
 
-    await until(
-      () => [ben, cem].every(one => one.requests.value.some(({ id }) => id === together)),
-      'the group of all',
-    );
+    await until(() => [ben, cem].every(one => rowOf(one, together)), 'the group of all');
     for (const [one, text] of [
       [ben, 'buy now'],
       [cem, 'good morning'],

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { after, describe, test } from 'node:test';
 import { openDB } from 'idb';
 import { startProxy } from './proxy';
-import { browser, closeAll, dialog, nodes, person, texts, until } from './people';
+import { browser, closeAll, closeTabs, dialog, nodes, person, texts, until } from './people';
 
 after(closeAll);
 
@@ -151,10 +151,7 @@ describe('a device', { skip: nodes.length === 0 }, () => {
     const { address } = tab.me.value!;
     await tab.account.lock('six words');
     // Closes the tab, so that it cannot give its key to the next one.
-    const channel = new BroadcastChannel(name);
-    channel.postMessage({ removed: true });
-    await until(() => tab.phase.value === 'removed', 'that the tab is closed');
-    channel.close();
+    await closeTabs(tab);
 
     const later = await browser(undefined, name);
     assert.equal(later.phase.value, 'locked');

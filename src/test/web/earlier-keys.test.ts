@@ -94,7 +94,7 @@ describe('the keys of earlier messages', { skip: nodes.length === 0 }, () => {
     await sent(atAda, 2);
     await ada.groups.add(id, [address]);
     const atCleo = await opened(cleo, id);
-    await until(() => texts(atCleo).filter(text => text === 'closed: no_key').length === 2, 'closed messages');
+    await until(() => texts(atCleo).filter(text => text === 'closed: before_joining').length === 2, 'closed messages');
 
     await (await atAda.offerKeys()).give(address);
     await until(() => texts(atCleo).includes('also before'), 'the keys');

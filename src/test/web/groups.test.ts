@@ -6,28 +6,9 @@ import { secretOf, signingKey } from 'engine/keys/words';
 import { keySigner } from 'engine/signing';
 import type { Chat, Parley } from 'model';
 import { startProxy } from './proxy';
-import { browser, closeAll, dialog, nodes, person, texts, until } from './people';
+import { addressOf, browser, closeAll, dialog, nodes, openGroup, person, restored, texts, until } from './people';
 
 after(closeAll);
-
-const addressOf = (one: Parley): string => one.me.value!.address;
-
-async function openGroup(one: Parley, id: string): Promise<Chat> {
-  await until(
-    () => [...one.conversations.value, ...one.requests.value].some(chat => chat.id === id && chat.role),
-    'the group',
-  );
-  await one.open(id);
-  return one.opened.value!;
-}
-
-/** Another device of the same user. */
-async function restored(user: Parley): Promise<Parley> {
-  const { address, encryption } = await user.account.words();
-  const device = await browser();
-  await device.account.startWithWords(address.join(' '), encryption.join(' '));
-  return device;
-}
 
 test('messages in a group are encrypted for its members', async () => {
   const [ada, ben, cem] = await Promise.all([person('Ada'), person('Ben'), person('Cem')]);
@@ -56,7 +37,7 @@ test('messages in a group are encrypted for its members', async () => {
   await until(() => texts(atCem).includes('welcome'), 'the message to Cem');
   assert.deepEqual(
     texts(atCem).filter(text => text !== 'member'),
-    ['closed: no_key', 'closed: no_key', 'welcome'],
+    ['closed: before_joining', 'closed: before_joining', 'welcome'],
   );
 
   await ada.groups.remove(id, addressOf(ben));

@@ -170,6 +170,9 @@ describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
     );
     await fromFile.account.resetEncryptionKey();
     assert.equal(fromFile.me.value!.copyDue, 'answered');
+    assert.equal(fromFile.me.value!.saved, false);
+    await fromFile.account.markSaved();
+    assert.deepEqual([fromFile.me.value!.copyDue, fromFile.me.value!.saved], [undefined, true]);
   });
 
   test('links it with a code from the first device', async () => {

@@ -1,18 +1,20 @@
 /** People with a browser each, in one process. */
 import 'fake-indexeddb/auto';
 import { randomUUID } from 'node:crypto';
-import { effect } from '@preact/signals';
+import { effect, type ReadonlySignal, signal } from '@preact/signals';
+import { openDB } from 'idb';
 import { openParley } from 'engine/index';
-import type { Chat, Parley } from 'model';
+import type { Address, Arrival, Chat, ChatId, Conversation, Parley } from 'model';
 
 const [first = ''] = (process.env['PARLEY_NODES'] ?? '').split(',');
 export const nodes = (process.env['PARLEY_NODES'] ?? '').split(',').filter(Boolean);
 
-const open: Parley[] = [];
+/** The open tabs, with the names of their databases. */
+const open = new Map<Parley, string>();
 
 export async function browser(node = first, name: string = randomUUID()): Promise<Parley> {
   const parley = await openParley(new URL(node), name);
-  open.push(parley);
+  open.set(parley, name);
   return parley;
 }
 
@@ -44,12 +46,89 @@ export async function dialog(one: Parley, other: Parley): Promise<Chat> {
   return one.opened.value!;
 }
 
+export const addressOf = (one: Parley): Address => one.me.value!.address;
+
+/** A chat in any of the lists. */
+export const rowOf = (one: Parley, id: ChatId): Conversation | undefined =>
+  [...one.conversations.value, ...one.archived.value, ...one.requests.value].find(chat => chat.id === id);
+
+export async function openGroup(one: Parley, id: ChatId): Promise<Chat> {
+  await until(() => rowOf(one, id)?.role, 'the group');
+  await one.open(id);
+  return one.opened.value!;
+}
+
+/** Sends messages, and waits until the node has them. */
+export async function say(chat: Chat, ...lines: string[]): Promise<void> {
+  for (const text of lines) await chat.send({ text });
+  await until(
+    () => chat.messages.value.every(({ delivery }) => delivery?.state !== 'waiting' && delivery?.state !== 'sending'),
+    'that all is sent',
+  );
+}
+
+/** The text of a chat's last message in the list. */
+export function previewIn(one: Parley, id: ChatId): string | undefined {
+  const content = rowOf(one, id)?.last?.content;
+  return content?.type === 'text' ? content.text : content?.type;
+}
+
+/** Collects what is announced from now on. */
+export function arrivalsAt(one: Parley): ReadonlySignal<readonly Arrival[]> {
+  const arrivals = signal<readonly Arrival[]>([]);
+  one.onArrival(arrival => (arrivals.value = [...arrivals.value, arrival]));
+  return arrivals;
+}
+
+/** Another device of the same user. */
+export async function restored(user: Parley): Promise<Parley> {
+  const { address, encryption } = await user.account.words();
+  const device = await browser();
+  await device.account.startWithWords(address.join(' '), encryption.join(' '));
+  return device;
+}
+
 export const texts = (chat: Chat): string[] =>
   chat.messages.value.map(({ content }) =>
     content.type === 'text' ? content.text : content.type === 'closed' ? `closed: ${content.reason}` : content.type,
   );
 
+export const databaseOf = (one: Parley): string => open.get(one)!;
+
+/** Closes all tabs of a browser without warning. Its data stays. */
+export async function closeTabs(one: Parley): Promise<void> {
+  const channel = new BroadcastChannel(databaseOf(one));
+  channel.postMessage({ removed: true });
+  await until(() => one.phase.value === 'removed', 'that the tab is closed');
+  channel.close();
+}
+
+/** Changes the stored documents of a type while no tab is open. */
+export async function editDocuments(one: Parley, type: string, edit: (value: object) => object | undefined) {
+  const db = await openDB(databaseOf(one));
+  for (const row of await db.getAllFromIndex('documents', 'type', type)) {
+    const value = edit(row.data[1]);
+    await (value ? db.put('documents', { ...row, data: [row.data[0], value] }) : db.delete('documents', row.number));
+  }
+  db.close();
+}
+
+/** Opens a browser again after so long that the node no longer has its events. Resolves when it has read the list. */
+export async function afterLongAbsence(one: Parley): Promise<Parley> {
+  await editDocuments(one, 'node', () => undefined);
+  const tabs = new BroadcastChannel(databaseOf(one));
+  const listed = new Promise<void>(resolve => {
+    tabs.onmessage = ({ data }) => data.documents?.changed.get('current')?.value.listed && resolve();
+  });
+  const again = await browser(first, databaseOf(one));
+  await listed;
+  tabs.close();
+  return again;
+}
+
 /** Ends everything, so that the process can. */
 export async function closeAll(): Promise<void> {
-  await Promise.all(open.splice(0).map(parley => parley.account.remove()));
+  const all = [...open.keys()];
+  open.clear();
+  await Promise.all(all.map(parley => parley.account.remove()));
 }

@@ -59,7 +59,10 @@ export interface Parley {
   change(settings: Partial<Settings>): void;
   /** Turns notifications on or off for the time when no page is open; `me.push` is set while they are on. */
   setPush(on: boolean): Promise<void>;
-  /** Calls `listener` for each incoming live message, only in the tab that should announce it. */
+  /**
+   * Calls `listener` for each incoming live message, only in the tab that should announce it. Not for
+   * requests, and for a muted chat only while it is open.
+   */
   onArrival(listener: (arrival: Arrival) => void): () => void;
   /** Text of a bug report, without contents, names and keys. */
   report(): string;

@@ -20,6 +20,7 @@ export class Arrivals {
     private readonly tabs: Tabs<WriteNotice>,
     private readonly people: People,
     private readonly conversations: Conversations,
+    private readonly isOpen: (chat: ChatId) => boolean,
     private readonly tell: (arrival: Arrival) => void,
   ) {
     tabs.subscribe(({ arrived, seen }) => {
@@ -44,10 +45,10 @@ export class Arrivals {
     if (isVisible() || !(await seenElsewhere)) this.show(chat, messages);
   }
 
-  /** Messages of new people cause no notifications. */
+  /** Requests are not announced, and a muted chat only while it is open. */
   private show(id: ChatId, messages: readonly Message[]): void {
     const chat = this.conversations.accepted.peek().find(one => one.id === id);
-    if (!chat) return;
+    if (!chat || (chat.muted && !this.isOpen(id))) return;
     const heard = messages.filter(({ author }) => !this.people.isBlocked(author));
     for (const message of heard) this.tell({ chat, message: messageOf(message, this.people, this.self) });
   }

@@ -1,8 +1,8 @@
 /** The list of conversations, with their details, newest messages and read positions. */
-import { effect } from '@preact/signals';
-import type { Address, ChatId, Role } from '../model';
+import type { Address, ChatId } from '../model';
 import { ASKS_FOR_KEYS, GIVES_KEYS } from './e2ee/key-messages';
-import { membersOf } from './group';
+import { backInList, isBeforeJoining, isDeleted, isUnread, unreadAfter } from './chat-state';
+import { type GroupState, membershipsOf, memberSince, membersOf, roleOf } from './group';
 import { attachmentIn } from './content';
 import type { Groups } from './groups';
 import { requestsAfter } from './e2ee/key-requests';
@@ -57,6 +57,18 @@ export function withReadings(chat: Chat, readings: ReadonlyMap<Address, WireRead
   return { ...chat, reads: Object.fromEntries(Object.entries(reads).slice(-MAX_READINGS)) };
 }
 
+/** Whether the members of a chat are contacts of the user. */
+export const makesContacts = ({ kind, accepted, role }: Chat): boolean =>
+  kind === 'group' && accepted && role !== undefined;
+
+/** The user's role, who gave it, and when the user joined. A former member keeps what was known. */
+function membershipOf(state: GroupState, self: Address): Pick<Chat, 'role' | 'addedBy' | 'joined'> {
+  const role = roleOf(state, self);
+  if (!role) return { role };
+  const current = membershipsOf(state, self).filter(one => one.until === undefined && one.role === role);
+  return { role, joined: String(memberSince(state, self)), addedBy: current.at(-1)!.addedBy };
+}
+
 export class Chats {
   constructor(
     private readonly session: Session,
@@ -79,35 +91,23 @@ export class Chats {
     require(isHash(id), 'ids');
     const state = await this.groups.state(id);
     if (!state) return this.table.at(id).peek() ?? this.tooLarge(id);
-    const role: Role | undefined = membersOf(state).get(this.session.self);
-    const title = clean(state.title);
-    const addedBy = state.memberships
-      .filter(({ user, until }) => user === this.session.self && until === undefined)
-      .at(-1)?.addedBy;
-    const byFriend = addedBy !== undefined && this.isFriend(addedBy);
-    return this.table.change(id, old => {
+    const { self } = this.session;
+    const about = { title: clean(state.title), ...membershipOf(state, self) };
+    const changed = await this.table.change(id, old => {
       const chat = old ?? newChat(id, { kind: state.create.kind });
-      const next = { ...chat, title, role, addedBy, accepted: chat.accepted || byFriend };
+      const next = { ...chat, ...about, accepted: chat.accepted || about.addedBy === self };
+      const hasRejoined = next.role && (!chat.role || (chat.joined && chat.joined !== next.joined));
+      if (chat.unlisted && hasRejoined) return backInList(next);
       return old && JSON.stringify(next) === JSON.stringify(chat) ? old : next;
     });
+    await this.storeMembers(changed!, state);
+    return changed;
   }
 
-  /**
-   * Accepts the groups to which a friend added the user, also if the group was known before the friend. Returns how to
-   * stop.
-   */
-  acceptGroupsOfFriends(): () => void {
-    return effect(() => {
-      const all = this.table.ids.value.map(id => this.table.get(id)!);
-      const peers = new Set(all.map(({ accepted, peer }) => accepted && peer));
-      const groups = all.filter(
-        ({ accepted, addedBy }) => !accepted && addedBy && peers.has(addedBy) && !this.isBlocked(addedBy),
-      );
-      if (groups.length > 0)
-        this.session.background(
-          this.table.changeAll(new Map(groups.map(({ id }) => [id, old => old && { ...old, accepted: true }]))),
-        );
-    });
+  private async storeMembers(chat: Chat, state: GroupState): Promise<void> {
+    const { members } = this.session.store.tables;
+    const now = makesContacts(chat) ? [...membersOf(state).keys()] : undefined;
+    if (members.at(chat.id).peek()?.join() !== now?.join()) await members.change(chat.id, () => now);
   }
 
   /** Lists a group that is too large to resolve, so that the user can learn why it shows nothing, and can leave it. */
@@ -122,35 +122,31 @@ export class Chats {
     );
   }
 
-  /** Whether the address is the user's own, or belongs to an unblocked person with an accepted dialog. */
-  private isFriend(address: Address): boolean {
-    const talks = this.table.at(dialogId(this.session.self, address)).peek()?.accepted === true;
-    return address === this.session.self || (talks && !this.isBlocked(address));
-  }
-
   private isBlocked(address: Address): boolean {
     return this.session.store.tables.person.at(address).peek()?.blocked === true;
   }
 
   /** Updates a conversation after new messages were stored; `live` ones count as unread. */
   async received(id: ChatId, messages: readonly Message[], live: boolean): Promise<void> {
-    const shown = messages.filter(message => isShown(message) && !this.isBlocked(message.author));
-    const newest = shown.reduce<Message | undefined>((a, b) => (a && compareHlc(a.hlc, b.hlc) >= 0 ? a : b), undefined);
     const { self } = this.session;
     await this.table.change(id, old => {
-      if (!old || !newest) return old;
-      const isNewest = !old.last || compareHlc(old.last.hlc, newest.hlc) <= 0;
+      if (!old) return old;
+      const shown = messages.filter(one => isShown(one) && !this.isBlocked(one.author) && !isDeleted(old, one));
+      if (shown.length === 0) return old;
+      const newest = shown.reduce((a, b) => (compareHlc(a.hlc, b.hlc) >= 0 ? a : b));
+      const order = compareHlc(newest.hlc, old.last?.hlc ?? '0');
       // The message of the preview is already counted, also if the list brought it before its event.
       const uncounted = live ? shown.filter(({ hlc }) => hlc !== old.last?.hlc) : [];
-      const unread = uncounted.filter(
-        ({ author, type, hlc }) => author !== self && type === 0 && compareHlc(hlc, old.position) > 0,
-      ).length;
+      const unread = uncounted.filter(message => isUnread(old, message, self)).length;
+      const isNews = (order > 0 || uncounted.length > 0) && !isBeforeJoining(old, newest);
       return {
-        ...old,
+        // The user may have archived the chat while a message was in the outbox.
+        ...(isNews && !newest.local ? backInList(old) : old),
+        ...(isNews && { unlisted: false }),
         accepted: old.accepted || messages.some(({ author }) => author === self),
         answered: old.answered || (old.last !== undefined && (old.last.author === self) !== (newest.author === self)),
         asking: requestsAfter(messages, old, self),
-        ...(isNewest && { last: previewOf(newest), time: timeOf(newest.hlc) }),
+        ...(order >= 0 && { last: previewOf(newest), time: timeOf(newest.hlc) }),
         unread: Math.min(MAX_UNREAD, old.unread + unread),
         unreadCapped: old.unreadCapped || old.unread + unread > MAX_UNREAD,
       };
@@ -165,7 +161,7 @@ export class Chats {
     await this.moveTo(id, position, false);
   }
 
-  /** Marks a chat as accepted, because the user has signed something in it. */
+  /** Marks a chat as accepted on this device. */
   async accept(id: ChatId): Promise<void> {
     if (this.table.at(id).peek()?.accepted === false)
       await this.table.change(id, old => old && { ...old, accepted: true });
@@ -190,18 +186,26 @@ export class Chats {
   async moveTo(id: ChatId, position: string, untold: boolean): Promise<void> {
     const chat = this.table.at(id).peek();
     if (!chat || compareHlc(chat.position, position) >= 0) return;
-    const unread = await this.countAfter(id, position);
+    const unread = await this.countUnread({ ...chat, position });
     await this.table.change(id, old => {
       if (!old || compareHlc(old.position, position) >= 0) return old;
       return { ...old, position, unread, unreadCapped: unread >= MAX_UNREAD, untold: untold || old.untold };
     });
   }
 
-  private async countAfter(id: ChatId, position: string): Promise<number> {
-    const number = this.table.numberOf(id)!;
-    const after = await this.session.store.db.messagesAfter(number, orderAfter(position), MAX_UNREAD);
-    return after.filter(({ author, type }) => author !== this.session.self && type === 0 && !this.isBlocked(author))
-      .length;
+  private async countUnread(chat: Chat): Promise<number> {
+    const { store, self } = this.session;
+    const after = await store.db.messagesAfter(
+      this.table.numberOf(chat.id)!,
+      orderAfter(unreadAfter(chat)),
+      MAX_UNREAD,
+    );
+    return after.filter(message => isUnread(chat, message, self) && !this.isBlocked(message.author)).length;
+  }
+
+  /** Whether the user sends read receipts. */
+  get tellsReads(): boolean {
+    return this.session.store.tables.settings.at('settings').peek()?.tellReads ?? true;
   }
 
   /** Sends the pending read positions of accepted conversations to the node. */
@@ -223,13 +227,15 @@ export class Chats {
   }
 }
 
-export const previewOf = ({ author, hlc, type, text, control, closed }: Message): Preview => {
+export const previewOf = ({ author, hlc, type, text, control, closed, encrypted, sealedFor }: Message): Preview => {
   const file = closed ? undefined : attachmentIn(control);
   return {
     author,
     hlc,
     type,
     text: clean(text.slice(0, 4 * PREVIEW_CHARS)).slice(0, PREVIEW_CHARS),
+    encrypted,
+    ...(sealedFor && { sealedFor }),
     ...(file && { file }),
     ...(closed && { closed }),
   };

@@ -1,9 +1,9 @@
 /** The message history of a chat on this device; missing messages are fetched from the node. */
-import type { ChatId } from '../model';
+import type { ChatId, MessageId } from '../model';
 import { type Chats, previewOf } from './chats';
 import type { Opener } from './e2ee/opener';
 import type { Reader } from './reader';
-import { pathOf } from './records';
+import { compareHlc, pathOf } from './records';
 import type { Session } from './session';
 import type { Chat, Message } from './store/documents';
 import type { WireMessage } from './wire';
@@ -65,10 +65,13 @@ export class History {
       `${pathOf(chat)}/messages?limit=${limit}${from ? `&after=${from}` : ''}`,
     );
     const added = await this.take(id, page.messages);
-    await this.session.store.tables.chat.change(
-      id,
-      old => old && { ...old, complete: { era, from: page.next ?? null } },
-    );
+    await this.session.store.tables.chat.change(id, old => {
+      // A deletion or its undo has changed which messages are kept.
+      if (!old || old.deleted?.time !== chat.deleted?.time) return old;
+      const { deleted } = old;
+      const restIsDeleted = deleted && page.messages.some(({ hlc }) => compareHlc(hlc, deleted.upTo) <= 0);
+      return { ...old, complete: { era, from: restIsDeleted ? null : (page.next ?? null) } };
+    });
     return added;
   }
 
@@ -99,15 +102,28 @@ export class History {
       const signed = outgoing.at(local).peek()?.signed;
       if (signed) own.set(signed.id, local);
     }
-    const { ownKeys } = this.opener;
+    const keys = this.keysFor(id);
     const messages = await this.reader.read(id, wires);
     const added = await this.store(
       id,
       messages.map(message => (own.has(message.id) ? { ...message, local: own.get(message.id) } : message)),
     );
-    // If a key has come meanwhile, `openAgain` may have missed these messages.
-    if (ownKeys !== this.opener.ownKeys) await this.openChatAgain(id);
+    // If a key has come meanwhile, these messages were not stored yet when it was tried.
+    if (keys !== this.keysFor(id)) await this.openChatAgain(id);
     return added;
+  }
+
+  /** A stored message if it is newer than the chat's preview: an open chat can fetch a message before its event comes. */
+  async notInPreview(id: ChatId, messageId: MessageId): Promise<Message[]> {
+    const { db, tables } = this.session.store;
+    const message = await db.message(tables.chat.numberOf(id)!, messageId);
+    return message && compareHlc(message.hlc, tables.chat.at(id).peek()!.last?.hlc ?? '0') > 0 ? [message] : [];
+  }
+
+  /** A text that changes whenever this device gets another key that may decrypt messages of a chat. */
+  private keysFor(id: ChatId): string {
+    const given = this.session.store.tables.chat.at(id).peek()?.given?.at(-1);
+    return `${this.opener.ownKeys} ${given?.id} ${given?.until}`;
   }
 
   /**

@@ -57,13 +57,21 @@ export function skeleton(name: string): string {
     .replace(/vv/g, 'w');
 }
 
+/** What the page shows in place of a name, in each of its languages. */
+const RESERVED = ['You', 'Du', 'Unknown person', 'Unbekannte Person', 'Blocked person', 'Blockierte Person'].map(
+  skeleton,
+);
+/** These match skeletons, in which 0 is o and 1 is i. */
+const ADDRESS = /^ox[a-foi\d]{6}|\.\.[a-foi\d]{4}/;
+const TAG = /[#♯⌗][oi\p{Nd}]{4,}[^a-z]*$/u;
+
 /**
- * Whether a name could be taken for something that the page says itself: "You" in one of its languages, also before a
- * colon, or a part of a shortened address. In a skeleton, 0 is o and 1 is i.
+ * Whether a name could be taken for something that the page says itself: a reserved name, also before a colon, a part
+ * of a shortened address, or a tag.
  */
 export function isMisleading(name: string): boolean {
   const letters = skeleton(name);
-  return /^(yo|d)u$/.test(letters.replace(/:.*|[^a-z\d]/g, '')) || /^ox[a-foi\d]{6}|\.\.[a-foi\d]{4}/.test(letters);
+  return RESERVED.includes(letters.replace(/:.*|[^a-z\d]/g, '')) || ADDRESS.test(letters) || TAG.test(letters);
 }
 
 const SHORTEST_TAG = 4;

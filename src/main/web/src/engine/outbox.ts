@@ -3,6 +3,7 @@ import type { Problem } from '../model';
 import { Refusal } from '../model';
 import { ApiError, Unreachable } from './node/api';
 import { base64, concat, unbase64 } from './bytes';
+import { isHeld } from './chat-state';
 import type { Chats } from './chats';
 import { encodeReplyTo, encodeFileItem, type FileItem } from './content';
 import { messageContent, messageId, pathOf } from './records';
@@ -43,7 +44,8 @@ export class Outbox {
   async send(): Promise<Outcome> {
     for (const id of this.table.ids.peek()) {
       const outgoing = this.table.at(id).peek();
-      if (!outgoing || outgoing.problem) continue;
+      if (!outgoing || outgoing.problem || isHeld(this.session.store.tables.chat.at(outgoing.chat).peek(), outgoing))
+        continue;
       try {
         await this.sendOne(outgoing);
       } catch (e) {

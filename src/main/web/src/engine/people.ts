@@ -4,6 +4,7 @@ import type { Address, Person } from '../model';
 import { ApiError } from './node/api';
 import { Malformed, unbase64 } from './bytes';
 import { Cache } from './cache';
+import { computedFor } from './signals';
 import { type Identity, keyOf, nameOf, parseIdentity } from './identity';
 import { distinctTags, isMisleading, skeleton } from './names';
 import { identityDigest, isNewerIdentity } from './records';
@@ -18,12 +19,9 @@ const WITHOUT_KEY_MS = 10_000;
 const BATCH = 256;
 
 const identities = new Cache<string, Identity | undefined>(10_000);
-const skeletons = new Cache<string, string>(10_000);
 
 export const identityOf = (person: Pick<Known, 'blob'> | undefined): Identity | undefined =>
   person && identities.of(person.blob, () => parseIdentity(unbase64(person.blob)));
-
-const skeletonOf = (name: string): string => skeletons.of(name, () => skeleton(name));
 
 const UNKNOWN: Omit<Known, 'address'> = { blob: '', ts: 0, asked: 0, hadKey: false };
 
@@ -45,7 +43,20 @@ function withIdentity(old: Known, identity: WireIdentity | undefined): Known {
 }
 
 export class People {
-  private readonly shown = new Cache<Address, ReadonlySignal<Person>>(10_000);
+  /** A person as the page shows it. The object stays the same until something in it changes. */
+  readonly at: (address: Address) => ReadonlySignal<Person> = computedFor((address, old) => {
+    const person = this.show(address);
+    return JSON.stringify(person) === JSON.stringify(old) ? old! : person;
+  });
+
+  private readonly chosenName = computedFor(address =>
+    nameOf(identityOf(this.session.store.tables.person.get(address))),
+  );
+  private readonly skeleton = computedFor(address => skeleton(this.chosenName(address).value));
+  private readonly shownName = computedFor(address => {
+    const name = this.chosenName(address).value;
+    return isMisleading(name) ? '' : name;
+  });
 
   /**
    * The tags of all people whose name looks like another name. All of them get one: a device cannot know who
@@ -55,9 +66,8 @@ export class People {
     const { person } = this.session.store.tables;
     const bySkeleton = new Map<string, Address[]>();
     for (const address of person.ids.value) {
-      const name = nameOf(identityOf(person.get(address)));
-      if (!name) continue;
-      const key = skeletonOf(name);
+      if (!this.chosenName(address).value) continue;
+      const key = this.skeleton(address).value;
       if (!bySkeleton.has(key)) bySkeleton.set(key, []);
       bySkeleton.get(key)!.push(address);
     }
@@ -66,16 +76,10 @@ export class People {
 
   constructor(private readonly session: Session) {}
 
-  /** A person as the page shows it. */
-  at(address: Address): ReadonlySignal<Person> {
-    return this.shown.of(address, () => computed(() => this.show(address)));
-  }
-
   /** A blocked person has no name, except in the list in which the user looks for them. */
   show(address: Address, evenIfBlocked = false): Person {
     const known = this.session.store.tables.person.at(address).value;
-    const chosen = nameOf(identityOf(known));
-    const name = (known?.blocked && !evenIfBlocked) || isMisleading(chosen) ? '' : chosen;
+    const name = known?.blocked && !evenIfBlocked ? '' : this.shownName(address).value;
     const tag = name && this.tags.value.get(address);
     return {
       address,

@@ -124,4 +124,5 @@ export function signingString(signed: Signable, user: Address, ts: number, node:
 /** Unix milliseconds of a hybrid logical timestamp. */
 export const timeOf = (hlc: string): number => Number(BigInt(hlc) >> 16n);
 export const hlcAt = (time: number): string => String(BigInt(Math.max(0, Math.floor(time))) << 16n);
+export const laterHlc = (a: string, b: string): string => (compareHlc(a, b) < 0 ? b : a);
 export const compareHlc = (a: string, b: string): number => a.length - b.length || (a < b ? -1 : a > b ? 1 : 0);

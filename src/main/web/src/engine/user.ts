@@ -5,13 +5,15 @@ import { Api } from './node/api';
 import { unhex } from './bytes';
 import { Search } from './actions/search';
 import { Arrivals } from './arrivals';
+import { isHeld } from './chat-state';
 import { Chats } from './chats';
+import { Deletions } from './deletions';
 import type { EarlierKeys } from './e2ee/earlier-keys';
 import { Groups } from './groups';
 import { History } from './history';
 import { nameOf } from './identity';
 import { Opener } from './e2ee/opener';
-import { Outbox } from './outbox';
+import { isTemporary, Outbox } from './outbox';
 import { OwnIdentity } from './own-identity';
 import { identityOf, People } from './people';
 import { invitationOf } from './browser/location';
@@ -20,10 +22,11 @@ import { Sealer } from './e2ee/sealer';
 import type { Session } from './session';
 import { keySigner } from './signing';
 import { CONNECTING, type Status } from './node/status';
-import type { Account } from './store/documents';
+import type { Account, Chat } from './store/documents';
 import type { Store } from './store/store';
 import { Sync } from './node/sync';
 import { ChatView } from './views/chat';
+import { Clock } from './views/clock';
 import { Contacts } from './views/contacts';
 import { Conversations } from './views/conversations';
 import { GroupView } from './views/group';
@@ -38,6 +41,7 @@ export class User {
   readonly identity: OwnIdentity;
   readonly conversations: Conversations;
   readonly contacts: Contacts;
+  readonly deletions: Deletions;
   readonly opened: Signal<ChatView | undefined> = signal(undefined);
   readonly status: Signal<Status> = signal(CONNECTING);
   /** False after a storage error. */
@@ -63,10 +67,26 @@ export class User {
     this.history = new History(session, reader, opener, this.chats);
     this.earlierKeys = async () => new (await import('./e2ee/earlier-keys')).EarlierKeys(session, opener, this.history);
     this.identity = new OwnIdentity(session, this.people);
-    this.conversations = new Conversations(session, this.people, this.groups);
-    this.contacts = new Contacts(session, this.people, this.groups);
+    this.contacts = new Contacts(session, this.people);
+    this.deletions = new Deletions(session);
+    this.conversations = new Conversations(
+      session,
+      this.people,
+      this.groups,
+      this.contacts,
+      this.deletions,
+      this.status,
+      new Clock(this.end.signal),
+    );
     const outbox = new Outbox(session, new Sealer(session, this.people, this.groups), this.chats);
-    const arrivals = new Arrivals(session.self, session.store.tabs, this.people, this.conversations, arrived);
+    const arrivals = new Arrivals(
+      session.self,
+      session.store.tabs,
+      this.people,
+      this.conversations,
+      id => this.opened.peek()?.id === id,
+      arrived,
+    );
     const list = async () =>
       new (await import('./node/chat-list')).ChatList(session, this.chats, this.people, this.history, reader, opener);
     this.sync = new Sync(
@@ -89,6 +109,7 @@ export class User {
     const api = new Api(base.href, keySigner(unhex(account.key)));
     const background = (work: Promise<unknown>): void => void work.catch(e => user.failed(e));
     const user: User = new User({ self: account.address, store, api, background }, base, arrived);
+    background(user.deletions.finish());
     background(user.run());
     return user;
   }
@@ -149,13 +170,32 @@ export class User {
           import('./e2ee/awaited-keys').then(({ sendWhenKeysCome }) => sendWhenKeysCome(this, this.end.signal)),
         );
       }
-      const waits = tables.outgoing.ids.value.some(id => !tables.outgoing.get(id)!.problem);
+      const waits = tables.outgoing.ids.value
+        .map(id => tables.outgoing.get(id)!)
+        .some(one => !one.problem && !isHeld(tables.chat.get(one.chat), one));
       if (waits && this.status.value.state === 'live') queueMicrotask(() => this.session.background(this.sync.send()));
     });
     this.end.signal.addEventListener('abort', stop);
-    this.end.signal.addEventListener('abort', this.chats.acceptGroupsOfFriends());
+    this.end.signal.addEventListener('abort', this.watchGroups());
+    this.end.signal.addEventListener(
+      'abort',
+      this.watchPeople(() => [...this.contacts.fellows.value]),
+    );
     globalThis.addEventListener?.('online', () => this.sync.retry());
     await this.sync.run(this.end.signal);
+  }
+
+  /** Stores the members of each group as soon as it is accepted. Returns how to stop. */
+  private watchGroups(): () => void {
+    const { members } = this.session.store.tables;
+    const tried = new Set<ChatId>();
+    return effect(() => {
+      if (this.status.value.state !== 'live') tried.clear();
+      for (const id of this.contacts.groups.value.filter(id => !tried.has(id) && !members.at(id).peek())) {
+        tried.add(id);
+        this.session.background(this.chats.group(id));
+      }
+    });
   }
 
   /** Compares the keys of this device with those announced, after the user has changed them. */
@@ -180,20 +220,24 @@ export class User {
       status,
       conversation: this.conversations.at(id),
       group,
-      readReceiptsAreOn: () => session.store.tables.settings.at('settings').peek()?.tellReads ?? true,
-      sendReadReceipts: () => session.background(chats.sendReadReceipts()),
     });
     this.opened.value = view;
     this.stopWatchingPeople();
     this.stopWatchingPeople = this.watchPeople(() => group?.named.value ?? [chat.peer!]);
     await view.start();
+    if (!chat.accepted && this.conversations.listOf(id).peek() === 'accepted') await this.acceptOpened(chat);
     if (group) session.background(chats.askReads(id));
   }
 
-  /**
-   * Fetches the identities of the people whom the open conversation names, also of those who join it later. Returns how
-   * to stop.
-   */
+  /** Opening a chat from a contact accepts it. The node learns that from a read position, even in an empty group. */
+  private async acceptOpened({ id, joined, unread }: Chat): Promise<void> {
+    const { chats, session } = this;
+    await chats.accept(id);
+    if (joined && unread === 0) await chats.moveTo(id, joined, chats.tellsReads);
+    session.background(chats.sendReadReceipts());
+  }
+
+  /** Fetches the identities of some people, also of those who are added later. Returns how to stop. */
   private watchPeople(named: () => readonly Address[]): () => void {
     const met = new Set<Address>();
     return effect(() => {
@@ -201,7 +245,10 @@ export class User {
       if (this.status.value.state !== 'live') return met.clear();
       const others = named().filter(person => !met.has(person));
       others.forEach(person => met.add(person));
-      this.session.background(this.people.askAll(others));
+      const asking = this.people.askAll(others);
+      // After a temporary failure they are fetched with the next change of the status.
+      asking.catch(e => isTemporary(e) && others.forEach(person => met.delete(person)));
+      this.session.background(asking);
     });
   }
 

@@ -1,13 +1,18 @@
 import type { ChatId, Chats, Deletion, Time } from '../../model';
+import { laterHlc } from '../records';
 import type { Chat } from '../store/documents';
 import type { User } from '../user';
 
-/** The user's actions on the list of conversations. */
+/** The user's actions on the list of conversations. They change only this device. */
 export class ChatActions implements Chats {
+  /** Keeps the order of pins that are made in the same millisecond. */
+  private lastPin: Time = 0;
+
   constructor(private readonly user: () => User | undefined) {}
 
   pin(id: ChatId, pinned: boolean): void {
-    this.change(id, old => (pinned ? { pinned: old.pinned ?? Date.now(), archived: false } : { pinned: undefined }));
+    const time = (this.lastPin = Math.max(Date.now(), this.lastPin + 1));
+    this.change(id, old => (pinned ? { pinned: old.pinned ?? time, archived: false } : { pinned: undefined }));
   }
 
   archive(id: ChatId, archived: boolean): void {
@@ -15,19 +20,24 @@ export class ChatActions implements Chats {
   }
 
   mute(id: ChatId, until: Time): void {
+    // JSON has no Infinity.
     this.change(id, () => ({ muted: until === Infinity || until }));
   }
 
+  /** This does not accept a chat, so one that the user has never opened gets no read receipt. */
   markRead(id: ChatId): void {
     const { session, chats } = this.user()!;
-    const last = session.store.tables.chat.at(id).peek()?.last;
-    const tell = session.store.tables.settings.at('settings').peek()?.tellReads ?? true;
-    if (last) session.background(chats.moveTo(id, last.hlc, tell).then(() => chats.sendReadReceipts()));
+    const marked = session.store.tables.chat.change(id, old => {
+      if (!old) return old;
+      const position = laterHlc(old.position, old.last?.hlc ?? '0');
+      const untold = old.untold || (position !== old.position && chats.tellsReads);
+      return { ...old, position, untold, unread: 0, unreadCapped: false };
+    });
+    session.background(marked.then(() => chats.sendReadReceipts()));
   }
 
   delete(id: ChatId): Deletion {
-    this.change(id, old => ({ deleted: old.last?.hlc ?? '0' }));
-    return { undo: () => this.change(id, () => ({ deleted: undefined })), commit: async () => undefined };
+    return this.user()!.deletions.begin(id);
   }
 
   private change(id: ChatId, edit: (old: Chat) => Partial<Chat>): void {

@@ -2,6 +2,7 @@ import type { Address, ChatId, Conversation, People, Person } from '../../model'
 import { Api } from '../node/api';
 import { safetyNumber } from '../e2ee/safety';
 import { nameOf } from '../identity';
+import { isMisleading } from '../names';
 import { identityOf } from '../people';
 import { addressIn } from '../browser/location';
 import { hlcAt } from '../records';
@@ -40,7 +41,8 @@ export class PeopleActions implements People {
     const identity = await api.get<WireIdentity>(`/identity/${address}`).catch(() => undefined);
     if (identity) checkIdentity(identity, Date.now());
     const isRequested = identity?.address === address;
-    return { address, name: isRequested ? nameOf(identityOf(identity)) : '' };
+    const name = isRequested ? nameOf(identityOf(identity)) : '';
+    return { address, name: isMisleading(name) ? '' : name };
   }
 
   async dialog(address: Address): Promise<ChatId> {
@@ -59,7 +61,7 @@ export class PeopleActions implements People {
   }
 
   private change(id: ChatId): Promise<unknown> {
-    return this.present.session.store.tables.chat.change(id, old => old && { ...old, accepted: true });
+    return this.present.session.store.tables.chat.change(id, old => old && { ...old, accepted: true, unlisted: false });
   }
 
   async block(address: Address): Promise<void> {

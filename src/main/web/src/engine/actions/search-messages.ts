@@ -1,6 +1,7 @@
 import type { Signal } from '@preact/signals';
 import { fold } from '../../fold';
 import type { Conversation, Found, Time } from '../../model';
+import { isDeleted } from '../chat-state';
 import { isShown } from '../chats';
 import { attachmentIn } from '../content';
 import { timeOf } from '../records';
@@ -26,11 +27,13 @@ export async function searchMessages(
   let oldest: Time = Date.now();
   for (const chat of chats) {
     const number = store.tables.chat.numberOf(chat.id)!;
+    const stored = store.tables.chat.at(chat.id).peek()!;
     for await (const messages of store.db.pagesBack(number)) {
       if (!isCurrent()) return;
       oldest = Math.min(oldest, timeOf(messages[0]!.hlc));
       const shown = messages.filter(
-        message => isShown(message) && (chat.peer || !user.people.isBlocked(message.author)),
+        message =>
+          isShown(message) && !isDeleted(stored, message) && (chat.peer || !user.people.isBlocked(message.author)),
       );
       const hits = shown.filter(message => !message.closed && fold(wordsOf(message)).includes(wanted));
       const { messages: before, ...found } = result.peek()!;

@@ -1,6 +1,6 @@
 import { type Signal, signal } from '@preact/signals';
 import { fold } from '../../fold';
-import type { ChatId, Conversation, Found } from '../../model';
+import type { ChatId, Conversation, Found, Person } from '../../model';
 import type { User } from '../user';
 
 const PAUSE_MS = 150;
@@ -9,6 +9,7 @@ const PAUSE_MS = 150;
 export class Search {
   readonly found: Signal<Found | undefined> = signal(undefined);
   private run = 0;
+  private stop = (): void => undefined;
 
   /** @param only searches the messages of this chat alone */
   constructor(
@@ -23,20 +24,28 @@ export class Search {
   }
 
   search(text: string): void {
-    const run = ++this.run;
-    const wanted = fold(text.trim());
+    this.stop();
     const user = this.user();
-    if (!wanted || !user) {
+    const wanted = fold(text.trim());
+    if (wanted && user) {
+      // Searches again when a chat is deleted or restored.
+      this.stop = user.conversations.deletionMark.subscribe(() => this.start(user, text, wanted));
+    } else {
+      this.run++;
       this.found.value = undefined;
-      return;
     }
+  }
+
+  private start(user: User, text: string, wanted: string): void {
+    const run = ++this.run;
+    // Short words such as "ada" occur in many addresses.
+    const matches = ({ name, address }: Person): boolean =>
+      fold(name).includes(wanted) || (wanted.startsWith('0x') && address.startsWith(wanted));
     const conversations = (this.only ? [] : this.among(user)).filter(({ title, peer }) =>
-      fold(`${title} ${peer?.name ?? ''} ${peer?.address ?? ''}`).includes(wanted),
+      peer ? matches(peer) : fold(title).includes(wanted),
     );
     const listed = new Set(conversations.map(({ peer }) => peer?.address));
-    const people = (this.only ? [] : user.contacts.all.peek()).filter(
-      ({ name, address }) => !listed.has(address) && fold(name).includes(wanted),
-    );
+    const people = this.only ? [] : user.contacts.all.peek().filter(one => !listed.has(one.address) && matches(one));
     this.found.value = { text, searching: true, conversations, people, messages: [] };
     const isCurrent = (): boolean => run === this.run;
     setTimeout(() => {

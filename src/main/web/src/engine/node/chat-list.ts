@@ -2,7 +2,9 @@
  * Reads the node's list of conversations. Previews are verified like all messages; the counts are the node's claims.
  */
 import type { ChatId } from '../../model';
+import { backInList, isBeforeJoining, isDeleted, isUnread, unreadAfter } from '../chat-state';
 import { type Chats, isShown, newChat, previewOf, withReadings } from '../chats';
+import { ApiError } from './api';
 import { isSealed } from '../e2ee/sealed';
 import type { History } from '../history';
 import type { Opener } from '../e2ee/opener';
@@ -10,7 +12,7 @@ import { isTemporary } from '../outbox';
 import { pacer } from '../pace';
 import type { People } from '../people';
 import type { Reader } from '../reader';
-import { compareHlc, dialogId, pathOf, timeOf } from '../records';
+import { compareHlc, dialogId, laterHlc, pathOf, timeOf } from '../records';
 import type { Session } from '../session';
 import type { Edit } from '../store/database';
 import type { Chat, Preview } from '../store/documents';
@@ -19,6 +21,8 @@ import { controlOf, isAddress, isHlc, require, type WireConversation, type WireM
 /** The newest messages of the latest conversations are prefetched for offline use. Each costs a signature check. */
 const PREFETCHED_CHATS = 10;
 const PREFETCHED_MESSAGES = 20;
+/** The most messages that are fetched to count the unread ones of a chat. */
+const MAX_COUNTED = 100;
 
 interface ConversationsPage {
   readonly conversations: readonly WireConversation[];
@@ -28,26 +32,25 @@ interface ConversationsPage {
 /** Handles the failure of one chat. */
 type Skip = (e: unknown) => undefined;
 
-const later = (a: string, b: string): string => (compareHlc(a, b) < 0 ? b : a);
+type Count = Pick<Chat, 'unread' | 'unreadCapped'>;
 
-/** Replaces the preview, unless a newer message has arrived meanwhile. */
-const withLast = (chat: Chat, last: Preview | undefined): Chat =>
-  last && isShown(last) && compareHlc(chat.last?.hlc ?? '0', last.hlc) <= 0
-    ? { ...chat, last, time: timeOf(last.hlc) }
-    : chat;
+/** Replaces the preview, unless it is deleted or a newer message has arrived meanwhile. */
+function withLast(chat: Chat, last: Preview | undefined): Chat {
+  if (!last || !isShown(last) || isDeleted(chat, last)) return chat;
+  const order = compareHlc(last.hlc, chat.last?.hlc ?? '0');
+  if (order < 0) return chat;
+  return { ...(order > 0 && !isBeforeJoining(chat, last) ? backInList(chat) : chat), last, time: timeOf(last.hlc) };
+}
 
-/** Adopts the counts and positions of the node's list, except where this device is ahead. */
-function withListed(chat: Chat, listed: WireConversation): Chat {
-  const hasReadMore = compareHlc(chat.position, listed.read_position) > 0;
+/** Adopts the positions of the node's list and a count of unread messages, except where this device is ahead. */
+function withListed(chat: Chat, listed: WireConversation, count: Count | undefined): Chat {
   const hasNewer = compareHlc(chat.last?.hlc ?? '0', listed.last_hlc ?? '0') > 0;
   const changed = {
     ...chat,
     accepted: chat.accepted || listed.accepted,
-    position: later(chat.position, listed.read_position),
-    ...(!hasReadMore && {
-      unread: Math.max(listed.unread, hasNewer ? chat.unread : 0),
-      unreadCapped: listed.unread_capped,
-    }),
+    position: laterHlc(chat.position, listed.read_position),
+    ...(count && { ...count, unread: Math.max(count.unread, hasNewer ? chat.unread : 0) }),
+    ...(count?.unread && { unlisted: false }),
   };
   return chat.peer && listed.peer_read ? withReadings(changed, new Map([[chat.peer, listed.peer_read]])) : changed;
 }
@@ -72,6 +75,7 @@ export class ChatList {
    */
   async read(): Promise<void> {
     const recent: WireConversation[] = [];
+    const missing = new Set(this.table.ids.peek().filter(id => this.table.at(id).peek()!.role));
     let failure: unknown;
     const skip = (e: unknown): undefined => {
       if (e instanceof DOMException) throw e; // The device's storage has failed.
@@ -79,6 +83,7 @@ export class ChatList {
     };
     for await (const page of this.pages()) {
       await this.store(page.conversations, skip);
+      page.conversations.forEach(({ chat_id: id }) => missing.delete(id));
       const stored = page.conversations.flatMap(({ chat_id: id }) => this.table.at(id).peek() ?? []);
       recent.push(
         ...page.conversations
@@ -94,7 +99,18 @@ export class ChatList {
         .catch(e => skip(e) ?? (failure ??= e));
     }
     for (const listed of recent) await this.prefetch(listed).catch(skip);
+    for (const id of missing) await this.checkMembership(id).catch(skip);
     if (failure) throw failure;
+  }
+
+  /** Asks about a group that is not in the node's list: the event that removed the user may have been missed. */
+  private async checkMembership(id: ChatId): Promise<void> {
+    try {
+      await this.session.api.get(`/groups/${id}/members?limit=1`);
+    } catch (e) {
+      if (!(e instanceof ApiError && e.code === 'not_member')) throw e;
+      await this.table.change(id, old => old && { ...old, role: undefined });
+    }
   }
 
   /**
@@ -149,7 +165,28 @@ export class ChatList {
     const known = this.table.at(id).peek()?.last;
     const isKnown = known?.hlc === listed.last_hlc && known?.closed !== 'waiting';
     const newest = listed.last_hlc && !isKnown ? await this.newest(about, listed.last).catch(skip) : undefined;
-    return old => withListed(withLast(old ?? newChat(id, about), newest), listed);
+    const counted = this.table.at(id).peek() ?? newChat(id, about);
+    const count = await this.count(counted, listed).catch(skip);
+    return old => {
+      const chat = old ?? counted;
+      const isCountCurrent = unreadAfter(chat) === unreadAfter(counted) && chat.deleted?.time === counted.deleted?.time;
+      return withListed(withLast(chat, newest), listed, isCountCurrent ? count : undefined);
+    };
+  }
+
+  /** The number of unread messages. The node does not know what was deleted or read only on this device. */
+  private async count(chat: Chat, listed: WireConversation): Promise<Count> {
+    const isAhead = chat.deleted !== undefined || compareHlc(chat.position, listed.read_position) > 0;
+    if (listed.unread === 0 || !isAhead) return { unread: listed.unread, unreadCapped: listed.unread_capped };
+    const after = laterHlc(unreadAfter(chat), listed.read_position);
+    if (compareHlc(listed.last_hlc ?? '0', after) <= 0) return { unread: 0, unreadCapped: false };
+    const { messages, next } = await this.session.api.get<{ messages: WireMessage[]; next?: string | null }>(
+      `${pathOf(chat)}/messages?limit=${MAX_COUNTED}&from_ts=${timeOf(after)}`,
+    );
+    const unread = messages.filter(({ author, hlc, msg_type: type }) =>
+      isUnread({ ...chat, position: after }, { author, hlc, type }, this.session.self),
+    ).length;
+    return { unread, unreadCapped: unread > 0 && Boolean(next) };
   }
 
   /** Gets the preview of a chat whose earlier messages came in no event. */

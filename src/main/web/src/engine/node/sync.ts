@@ -3,6 +3,7 @@ import type { ChatId, Problem } from '../../model';
 import { ApiError, Unreachable } from './api';
 import { hex, random } from '../bytes';
 import type { ChatList } from './chat-list';
+import { isBeforeJoining } from '../chat-state';
 import { type Chats, isShown } from '../chats';
 import { Connection } from './connection';
 import { readEvents, type ServerEvent } from './events';
@@ -158,12 +159,17 @@ export class Sync {
     if (author !== session.self) await people.ask(author).catch(() => undefined);
     const chat = kind === 'dm' ? await chats.dialog(author === session.self ? peer! : author) : await chats.group(id);
     if (chat?.id !== id) return;
-    const added = await history.take(id, [wire]);
+    const taken = await history.take(id, [wire]);
+    const added = taken.length > 0 ? taken : await history.notInPreview(id, wire.msg_id);
     // Old messages that were only decrypted now don't count as new.
     const opensOthers = added.some(({ type }) => type === GIVES_KEYS);
     await chats.received(id, added, !opensOthers);
     const news = added.filter(
-      message => message.author !== session.self && isShown(message) && (!opensOthers || message.id === wire.msg_id),
+      message =>
+        message.author !== session.self &&
+        isShown(message) &&
+        !isBeforeJoining(chat, message) &&
+        (!opensOthers || message.id === wire.msg_id),
     );
     if (news.length > 0) this.arrived(id, news);
   }

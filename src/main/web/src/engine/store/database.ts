@@ -181,6 +181,10 @@ export class Database {
     });
   }
 
+  async deleteMessages(chat: number, messages: readonly Message[]): Promise<void> {
+    await this.write(tx => Promise.all(messages.map(one => tx.objectStore('messages').delete([chat, orderOf(one)]))));
+  }
+
   /** The messages of a chat that could not be decrypted yet. */
   async closedMessages(chat: number): Promise<Message[]> {
     return (await this.db.getAllFromIndex('messages', 'closed', chat)).map(
@@ -198,6 +202,17 @@ export class Database {
   async file(hash: string): Promise<Uint8Array | undefined> {
     const stored = await this.db.getFromIndex('files', 'tag', this.tag('file', hash));
     return stored && this.vault.openBytes(stored.data);
+  }
+
+  async hasFile(hash: string): Promise<boolean> {
+    return (await this.db.getKeyFromIndex('files', 'tag', this.tag('file', hash))) !== undefined;
+  }
+
+  async deleteFile(hash: string): Promise<void> {
+    await this.write(async tx => {
+      const number = await tx.objectStore('files').index('tag').getKey(this.tag('file', hash));
+      if (number !== undefined) await tx.objectStore('files').delete(number);
+    });
   }
 
   async addFile(hash: string, bytes: Uint8Array): Promise<void> {
@@ -222,8 +237,8 @@ export class Database {
     return messages.reverse();
   }
 
-  /** Up to `limit` messages of a chat after a position, oldest first. */
-  async messagesAfter(chat: number, after: string, limit: number): Promise<Message[]> {
+  /** The messages of a chat after a position, oldest first; at most `limit` if that is given. */
+  async messagesAfter(chat: number, after: string, limit?: number): Promise<Message[]> {
     const range = IDBKeyRange.bound([chat, after], [chat, LAST], true);
     return (await this.db.getAll('messages', range, limit)).map(({ data }) => this.vault.open(data) as Message);
   }

@@ -11,7 +11,7 @@ export interface Documents {
   /** `me`; the first tab that writes it decides. */
   account: Account;
   /** `settings` */
-  settings: Settings;
+  settings: Partial<Settings>;
   /** `current` */
   node: NodeState;
   /** A chat id. */
@@ -20,6 +20,8 @@ export interface Documents {
   person: Person;
   /** A chat id. */
   group: Group;
+  /** The chat id of an accepted group. Its members are stored apart from its ops, which are slow to load and resolve. */
+  members: readonly Address[];
   /** A random id. */
   outgoing: Outgoing;
 }
@@ -77,10 +79,13 @@ export interface Chat {
   readonly kind: Kind;
   readonly peer?: Address | undefined;
   readonly title: string;
+  /** The user has begun it, written in it or accepted it, or has opened it when it came from a contact. */
   readonly accepted: boolean;
   readonly role?: 'member' | 'admin' | undefined;
-  /** Who added the user to a group. */
+  /** Who added the user to a group, or gave the user the current role. */
   readonly addedBy?: Address | undefined;
+  /** The hlc at which the user last joined a group. */
+  readonly joined?: string | undefined;
   readonly last?: Preview | undefined;
   /** Whether both sides have written. */
   readonly answered?: boolean | undefined;
@@ -101,8 +106,12 @@ export interface Chat {
   /** When the user pinned it. */
   readonly pinned?: Time | undefined;
   readonly archived?: boolean | undefined;
-  /** The hlc up to which the user has deleted the chat. */
-  readonly deleted?: string | undefined;
+  /** The messages that the user has deleted. They are never stored again. */
+  readonly deleted?: Deleted | undefined;
+  /** Set until the deleted messages are erased. */
+  readonly deleting?: Deleting | undefined;
+  /** The chat was deleted, and nothing new has happened in it since. */
+  readonly unlisted?: boolean | undefined;
   readonly draft: string;
   /** The user agreed to write here without encryption. */
   readonly plain: boolean;
@@ -112,6 +121,25 @@ export interface Chat {
   readonly asking?: readonly KeyRequest[] | undefined;
   /** The people whom the user has asked for keys, and when. */
   readonly asked?: { readonly [address: Address]: Time } | undefined;
+}
+
+export interface Deleted {
+  /** All messages up to this hlc. */
+  readonly upTo: string;
+  /** Single messages with later stamps, each as its hlc and author. */
+  readonly also: readonly string[];
+  /** When the user deleted them. */
+  readonly time: Time;
+}
+
+export interface Deleting {
+  /** What an undo restores. */
+  readonly before: Pick<
+    Chat,
+    'deleted' | 'unlisted' | 'last' | 'unread' | 'unreadCapped' | 'untold' | 'draft' | 'pinned' | 'archived'
+  >;
+  /** The ids of the chat's messages in the outbox. They are not sent meanwhile. */
+  readonly outgoing: readonly string[];
 }
 
 export interface KeyRequest extends Period {
@@ -130,6 +158,9 @@ export interface Preview {
   readonly type: number;
   readonly text: string;
   readonly file?: Attachment | undefined;
+  readonly encrypted?: boolean | undefined;
+  /** See `Message.sealedFor`. */
+  readonly sealedFor?: readonly Address[] | undefined;
   readonly closed?: Closed | undefined;
 }
 

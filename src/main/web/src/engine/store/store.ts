@@ -3,11 +3,12 @@ import { batch, computed, type ReadonlySignal, type Signal, signal } from '@prea
 import type { ChatId } from '../../model';
 import type { Status } from '../node/status';
 import type { Tabs } from '../browser/tabs';
+import { isDeleted } from '../chat-state';
 import { Database, type Edit, type Found } from './database';
 import type { Documents, DocumentType, Message } from './documents';
 
-/** The types loaded at the start. Groups contain all their ops, so they are loaded on demand. */
-const LOADED: readonly DocumentType[] = ['account', 'settings', 'node', 'chat', 'person', 'outgoing'];
+/** The types loaded at the start, besides the account. Groups contain all their ops, so they are loaded on demand. */
+const LOADED: readonly DocumentType[] = ['settings', 'node', 'chat', 'members', 'person', 'outgoing'];
 
 /** Documents after a change, by id; undefined for a deleted one. */
 type Changed<T extends DocumentType> = ReadonlyMap<string, Found<T> | undefined>;
@@ -124,6 +125,7 @@ export class Store {
       chat: table('chat'),
       person: table('person'),
       group: table('group'),
+      members: table('members'),
       outgoing: table('outgoing'),
     };
     tabs.subscribe(({ documents, messages }) => {
@@ -135,13 +137,17 @@ export class Store {
   /** Loads the documents that the page needs at the start. */
   async load(): Promise<void> {
     await Promise.all(LOADED.map(type => this.tables[type].load()));
+    // The account comes last, because the engine starts as soon as it is there.
+    await this.tables.account.load();
   }
 
-  /** Stores messages of a chat that has a document. Returns those that were new. */
+  /** Stores messages of a chat that has a document, unless the user has deleted them. Returns those that were new. */
   async addMessages(chat: ChatId, messages: readonly Message[]): Promise<Message[]> {
     const number = this.tables.chat.numberOf(chat);
-    if (number === undefined || messages.length === 0) return [];
-    const added = await this.db.addMessages(number, messages);
+    if (number === undefined) return [];
+    const wanted = messages.filter(message => !isDeleted(this.tables.chat.at(chat).peek()!, message));
+    if (wanted.length === 0) return [];
+    const added = await this.db.addMessages(number, wanted);
     if (added.length > 0) {
       this.listeners.forEach(listener => listener(chat, added));
       this.tabs.broadcast({ messages: { chat, messages: added } });

@@ -17,8 +17,9 @@ import type {
 import type { Search } from '../actions/search';
 import { hex, random, unbase64, utf8 } from '../bytes';
 import { Cache } from '../cache';
+import { backInList, isClosedToNewcomer, isDeleted, isHeld, unreadAfter } from '../chat-state';
 import { type Chats, isShown } from '../chats';
-import { decodeReplyTo, attachmentIn, decodeFileItem, MAX_TEXT, partsOf } from '../content';
+import { decodeReplyTo, attachmentIn, decodeFileItem, MAX_TEXT } from '../content';
 import type { EarlierKeys } from '../e2ee/earlier-keys';
 import type { History } from '../history';
 import type { People } from '../people';
@@ -28,6 +29,7 @@ import type { Status } from '../node/status';
 import { orderAfter } from '../store/database';
 import type { Chat as StoredChat, Message as Stored, Outgoing } from '../store/documents';
 import { contentOf, idOf, messageOf } from './contents';
+import { nodesWith, progressOf, readingOf, storedOn } from './delivery';
 import type { GroupView } from './group';
 import { Window } from './window';
 
@@ -43,10 +45,6 @@ interface Parts {
   readonly status: ReadonlySignal<Status>;
   readonly conversation: ReadonlySignal<Conversation>;
   readonly group: GroupView | undefined;
-  /** Whether the user sends read receipts. */
-  readonly readReceiptsAreOn: () => boolean;
-  /** Sends the user's read positions to the node. */
-  readonly sendReadReceipts: () => void;
 }
 
 export class ChatView implements Chat {
@@ -67,18 +65,27 @@ export class ChatView implements Chat {
     return this.parts.group?.isTooLarge.value ?? false;
   }
 
+  /** A signal of its own, so that the messages do not depend on every change of the chat. */
+  private readonly deletedAt = computed(() => this.chats.get(this.id)!.deleted?.time ?? 0);
+
   readonly messages = computed<readonly Message[]>(() => {
     const { outgoing } = this.parts.session.store.tables;
-    const stored = this.window.messages.value.filter(message => isShown(message) && !this.isHidden(message.author));
+    const deletedAt = this.deletedAt.value;
+    const chat = this.chats.at(this.id).peek()!;
+    const stored = this.window.messages.value.filter(
+      message => isShown(message) && !this.isHidden(message.author) && !this.isDeleted(message),
+    );
     const sent = new Set(stored.map(message => message.local));
     const past = stored.map(message => this.viewOf(message).value);
     // A change of members stays visible, since it decides who can read. A new title is only text.
     const events = (
       this.parts.group?.events(stored[0]?.hlc, this.earlier.value === 'end', this.later.value) ?? this.renaming(stored)
-    ).filter(({ author, content }) => content.type !== 'title' || !this.isHidden(author.address));
+    ).filter(
+      ({ author, content, time }) => time > deletedAt && (content.type !== 'title' || !this.isHidden(author.address)),
+    );
     const waiting = outgoing.ids.value
       .map(id => outgoing.get(id)!)
-      .filter(one => one.chat === this.id && !sent.has(one.id));
+      .filter(one => one.chat === this.id && !sent.has(one.id) && !isHeld(chat, one));
     const all = events.length > 0 ? [...past, ...events].sort((a, b) => a.time - b.time) : past;
     return this.later.value ? all : [...all, ...waiting.map(one => this.showOutgoing(one))];
   });
@@ -111,16 +118,24 @@ export class ChatView implements Chat {
     const { session } = this.parts;
     const chat = this.chats.at(this.id).peek()!;
     if (chat.unread > 0) {
-      const after = await session.store.db.messagesAfter(this.chats.numberOf(this.id)!, orderAfter(chat.position), 100);
-      const first = after.find(message => isShown(message) && message.author !== session.self);
-      // No line above the very first message.
-      if (first && (chat.position !== '0' || after[0]!.author === session.self)) this.firstUnread = idOf(first);
+      const after = await session.store.db.messagesAfter(
+        this.chats.numberOf(this.id)!,
+        orderAfter(unreadAfter(chat)),
+        100,
+      );
+      const first = after.find(
+        message => isShown(message) && message.author !== session.self && !isDeleted(chat, message),
+      );
+      // No line above the very first message of a dialog. A group begins with its events.
+      if (first && (chat.position !== '0' || !chat.peer || after[0]!.author === session.self))
+        this.firstUnread = idOf(first);
     }
     await this.window.showNewest();
   }
 
   close(): void {
     this.closed = true;
+    this.finder.search('');
     this.window.close();
   }
 
@@ -145,6 +160,10 @@ export class ChatView implements Chat {
     return this.parts.group !== undefined && this.parts.session.store.tables.person.get(author)?.blocked === true;
   }
 
+  private isDeleted(message: Stored): boolean {
+    return this.deletedAt.value > 0 && isDeleted(this.chats.at(this.id).peek()!, message);
+  }
+
   private viewOf(message: Stored): ReadonlySignal<Message> {
     return this.views.of(`${message.id} ${message.closed ?? ''}`, () => computed(() => this.showStored(message)));
   }
@@ -153,21 +172,29 @@ export class ChatView implements Chat {
     const { people, session } = this.parts;
     const replied = message.closed ? undefined : decodeReplyTo(unbase64(message.control));
     const shown = messageOf(message, people, session.self, replied ? this.quote(replied) : undefined);
-    const ask = message.closed === 'no_key' && this.whomToAsk(message.author);
     return {
       ...shown,
-      ...(ask && { content: { type: 'closed', reason: 'no_key', ask } }),
+      ...(message.closed && this.missingKeyOf(message)),
       ...(shown.own && { delivery: this.deliveryOf(message) }),
       ...this.warningOf(message),
     };
   }
 
-  /** Chooses whom to ask for a message's key: its author, or else any other member. */
-  private whomToAsk(author: Address): { person: Person; asked: boolean } | undefined {
+  /** Says why this device has no key for a message, and who may have it. */
+  private missingKeyOf(message: Stored): Pick<Message, 'content'> | undefined {
+    const chat = this.chats.get(this.id)!;
+    const isEarlier = isClosedToNewcomer(chat, message);
+    if (!isEarlier && message.closed !== 'no_key') return undefined;
+    const ask = this.whomToAsk(isEarlier ? this.parts.group?.inviter.value : message.author);
+    return { content: { type: 'closed', reason: isEarlier ? 'before_joining' : 'no_key', ...(ask && { ask }) } };
+  }
+
+  /** Chooses whom to ask for a key: the preferred person if possible, or else the most senior member. */
+  private whomToAsk(preferred: Address | undefined): { person: Person; asked: boolean } | undefined {
     const { peer, role } = this.conversation.value;
     const people = peer ? [peer] : role ? this.members.value.map(({ person }) => person) : [];
-    const others = people.filter(({ address }) => address !== this.parts.session.self);
-    const person = others.find(({ address }) => address === author) ?? others[0];
+    const others = people.filter(({ address, blocked }) => address !== this.parts.session.self && !blocked);
+    const person = others.find(({ address }) => address === preferred) ?? others[0];
     const asked = person && this.chats.get(this.id)!.asked?.[person.address];
     return person && { person, asked: asked !== undefined && Date.now() - asked < ASKED_FOR_MS };
   }
@@ -181,16 +208,8 @@ export class ChatView implements Chat {
       time,
       content: contentOf(outgoing, replyTo ? this.quote(replyTo) : undefined),
       encrypted: !plain && this.conversation.value.encryption.state === 'encrypted',
-      delivery: this.progressOf(outgoing),
+      delivery: progressOf(outgoing, this.parts.status.value.state !== 'live'),
     };
-  }
-
-  private progressOf({ problem, file }: Outgoing): Delivery {
-    if (problem) return { state: 'failed', problem };
-    const offline = this.parts.status.value.state !== 'live';
-    return file?.sent && !offline
-      ? { state: 'sending', parts: file.sent, of: partsOf(file) }
-      : { state: 'waiting', offline };
   }
 
   private warningOf({ readers, oldKey, hlc }: Stored): Pick<Message, 'warning'> {
@@ -201,28 +220,16 @@ export class ChatView implements Chat {
     return { warning: { type: 'readers', more: show(more), fewer: show(fewer) } };
   }
 
-  private deliveryOf({ hlc, encrypted, sealedFor }: Stored): Delivery {
-    // A read position also passes the messages that its reader cannot decrypt.
-    const canRead = (reader: Address): boolean =>
-      !encrypted || !this.parts.group || sealedFor?.includes(reader) === true;
-    const reads = Object.entries(this.chats.get(this.id)!.reads).filter(
-      ([reader, { position }]) => compareHlc(position, hlc) >= 0 && canRead(reader),
-    );
-    if (reads.length > 0) {
-      const by = reads.map(([reader]) => this.parts.people.at(reader).value);
-      // The time of a position says only when the message at that position was read.
-      const isTimeKnown = reads.every(([, { position }]) => position === hlc);
-      return { state: 'read', by, ...(isTimeKnown && { time: Math.max(...reads.map(([, read]) => read.time)) }) };
-    }
-    const nodes = 1 + this.parts.status.value.equal.filter(time => time >= timeOf(hlc)).length;
-    return nodes > 1 ? { state: 'on_nodes', nodes } : { state: 'sent' };
+  private deliveryOf(message: Stored): Delivery {
+    const { people, status } = this.parts;
+    return readingOf(this.chats.get(this.id)!, message, people) ?? storedOn(nodesWith(message.hlc, status.value));
   }
 
   /** The quote for a reply; its text is read from disk if the message is not in the window. */
   private quote(id: MessageId): Quote {
     const message = this.window.messages.value.find(one => one.id === id) ?? this.quotes.value.get(id);
     if (!message) this.parts.session.background(this.fetchQuote(id));
-    if (!message || message.closed || this.isHidden(message.author)) return { id, text: '' };
+    if (!message || message.closed || this.isHidden(message.author) || this.isDeleted(message)) return { id, text: '' };
     const text = message.text || attachmentIn(message.control)?.name || '';
     return { id: idOf(message), author: this.parts.people.at(message.author).value, text };
   }
@@ -283,7 +290,7 @@ export class ChatView implements Chat {
       file: kept,
     };
     await this.parts.session.store.tables.outgoing.change(id, () => outgoing);
-    await this.chats.change(this.id, old => old && { ...old, accepted: true, plain: old.plain || plain });
+    await this.chats.change(this.id, old => old && { ...backInList(old), accepted: true, plain: old.plain || plain });
     return id;
   }
 
@@ -309,11 +316,12 @@ export class ChatView implements Chat {
   }
 
   saveDraft(draft: string): void {
-    this.change(old => (old.draft === draft ? old : { ...old, draft }));
+    // A text field that closes because its chat was deleted must not store the draft again.
+    this.change(old => (old.draft === draft || old.unlisted ? old : { ...old, draft }));
   }
 
   markRead(id: MessageId): void {
-    const { session, chats, readReceiptsAreOn, sendReadReceipts } = this.parts;
+    const { session, chats } = this.parts;
     const { position, unread } = this.chats.at(this.id).peek()!;
     const messages = this.window.messages.peek();
     const seen = messages.slice(0, messages.findIndex(one => idOf(one) === id) + 1);
@@ -322,7 +330,9 @@ export class ChatView implements Chat {
     const news = seen.filter(one => one.author !== session.self && isShown(one) && compareHlc(one.hlc, position) > 0);
     const message = news.at(-1) ?? (unread > 0 ? seen.at(-1) : undefined);
     if (seen.length > 0)
-      session.background(chats.moveTo(this.id, message?.hlc ?? position, readReceiptsAreOn()).then(sendReadReceipts));
+      session.background(
+        chats.moveTo(this.id, message?.hlc ?? position, chats.tellsReads).then(() => chats.sendReadReceipts()),
+      );
   }
 
   async askForKeys(of: Address): Promise<void> {

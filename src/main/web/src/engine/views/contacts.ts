@@ -1,39 +1,59 @@
-/** The people whom the user knows. */
+/**
+ * The people whom the user knows: those with an accepted dialog, and the members of accepted groups. A group that is
+ * listed only because a contact added the user makes no contacts, so trust does not spread from group to group.
+ */
 import { computed } from '@preact/signals';
 import type { Address, ChatId } from '../../model';
-import { membersOf } from '../group';
-import type { Groups } from '../groups';
+import { makesContacts } from '../chats';
+import { computedFor, computedList } from '../signals';
 import type { People } from '../people';
 import type { Session } from '../session';
 
 export class Contacts {
+  private readonly acceptedPeer = computedFor(id =>
+    this.tables.chat.get(id)!.accepted ? this.tables.chat.get(id)!.peer : undefined,
+  );
+  private readonly isJoined = computedFor(id => makesContacts(this.tables.chat.get(id)!));
+
+  /** The groups whose members are contacts. */
+  readonly groups = computedList(() => this.tables.chat.ids.value.filter(id => this.isJoined(id).value));
+
+  /** The other members of these groups. */
+  readonly fellows = computed(() => {
+    const all = new Set(this.groups.value.flatMap(id => this.tables.members.get(id) ?? []));
+    all.delete(this.session.self);
+    return all;
+  });
+
+  private readonly peerList = computedList(() =>
+    this.tables.chat.ids.value.flatMap(id => this.acceptedPeer(id).value ?? []),
+  );
+  private readonly peers = computed(() => new Set(this.peerList.value));
+
+  /** Sorted by name, those without a name last. */
   readonly all = computed(() => {
-    const { chat } = this.session.store.tables;
-    const known = chat.ids.value.flatMap(id =>
-      chat.get(id)!.accepted ? (chat.get(id)!.peer ?? this.membersOf(id)) : [],
-    );
-    return [...new Set(known)]
-      .filter(address => address !== this.session.self)
+    const { compare } = new Intl.Collator();
+    return [...new Set([...this.peers.value, ...this.fellows.value])]
       .map(address => this.people.at(address).value)
-      .filter(({ blocked }) => !blocked)
-      .sort((a, b) => a.name.localeCompare(b.name));
+      .filter(({ address, blocked }) => address !== this.session.self && !blocked)
+      .sort((a, b) => Number(!a.name) - Number(!b.name) || compare(a.name, b.name) || (a.address < b.address ? -1 : 1));
   });
 
   constructor(
     private readonly session: Session,
     private readonly people: People,
-    private readonly groups: Groups,
   ) {}
 
-  groupsWith(address: Address): ChatId[] {
-    return this.session.store.tables.chat.ids.value.filter(id => this.membersOf(id).includes(address));
+  private get tables() {
+    return this.session.store.tables;
   }
 
-  private membersOf(id: ChatId): Address[] {
-    const { chat, group } = this.session.store.tables;
-    const { kind, accepted, role } = chat.get(id)!;
-    const ops = kind === 'group' && accepted && role && group.get(id)?.ops;
-    const state = ops && this.groups.resolve(ops);
-    return state ? [...membersOf(state).keys()] : [];
+  /** Whether somebody is known to the user, blocked or not. */
+  has(address: Address): boolean {
+    return this.fellows.value.has(address) || this.peers.value.has(address);
+  }
+
+  groupsWith(address: Address): ChatId[] {
+    return this.groups.value.filter(id => this.tables.members.get(id)?.includes(address));
   }
 }

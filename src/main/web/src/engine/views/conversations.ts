@@ -1,78 +1,106 @@
 /** The conversations of the list, as signals that change one by one. */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { ChatId, Conversation, Encryption, Line } from '../../model';
-import { Cache } from '../cache';
+import { isClosedToNewcomer, isHeld, mutedUntil } from '../chat-state';
+import { computedFor } from '../signals';
+import type { Deletions } from '../deletions';
 import { MAX_READERS } from '../e2ee/sealed';
 import { membersOf } from '../group';
 import type { Groups } from '../groups';
 import { keyOf } from '../identity';
+import type { Status } from '../node/status';
 import { identityOf, type People } from '../people';
+import { timeOf } from '../records';
 import type { Session } from '../session';
 import type { Chat, Outgoing } from '../store/documents';
+import type { Clock } from './clock';
+import type { Contacts } from './contacts';
 import { contentOf } from './contents';
+import { nodesWith, progressOf, readingOf, storedOn } from './delivery';
 
 const UNKNOWN: Encryption = { state: 'unknown' };
 
-export class Conversations {
-  private readonly views = new Cache<ChatId, ReadonlySignal<Conversation>>(10_000);
+/** The list that shows a chat. */
+type List = 'accepted' | 'requests' | 'hidden';
 
-  /** Conversations that the user takes part in, the latest first. */
-  readonly accepted = computed(() => this.sorted(chat => chat.accepted));
-  /** The accepted ones that are not archived, the pinned ones first. */
+export class Conversations {
+  /** The view of a conversation, whose document must exist. */
+  readonly at = computedFor(id => this.show(this.chats.get(id)!));
+  /** The list in which a chat is, if any. */
+  readonly listOf = computedFor(id => this.chooseList(this.chats.get(id)!));
+
+  /** Conversations that the user takes part in or that come from contacts, the latest first. */
+  readonly accepted = computed(() => this.sorted('accepted'));
+  /** Those that are not archived, the pinned ones first. */
   readonly main = computed(() => {
-    const rank = ({ id }: Conversation): number => this.chats.get(id)!.pinned ?? Number.MAX_SAFE_INTEGER;
-    return this.accepted.value.filter(({ archived }) => !archived).sort((a, b) => rank(a) - rank(b));
+    const all = this.accepted.value;
+    const pinnedAt = ({ id }: Conversation): number => this.chats.get(id)!.pinned!;
+    const pins = all.filter(({ pinned }) => pinned).sort((a, b) => pinnedAt(a) - pinnedAt(b));
+    return [...pins, ...all.filter(({ pinned, archived }) => !pinned && !archived)];
   });
   readonly archived = computed(() => this.accepted.value.filter(({ archived }) => archived));
-  /** Conversations that others began and the user has not accepted. */
-  readonly requests = computed(() =>
-    this.sorted(chat => !chat.accepted && (chat.last !== undefined || chat.role !== undefined)),
+  /** Conversations that strangers began and the user has not accepted. */
+  readonly requests = computed(() => this.sorted('requests'));
+  /** Groups to which a blocked person added the user. */
+  readonly hidden = computed(() => this.sorted('hidden'));
+
+  /** A text that changes whenever a chat is deleted or restored. */
+  readonly deletionMark = computed(() =>
+    [
+      ...this.deletions.beginning.value,
+      ...this.chats.ids.value.flatMap(id => this.chats.get(id)!.deleted?.time ?? []),
+    ].join(),
   );
 
-  /** Groups to which a blocked person added the user. */
-  readonly hidden = computed(() => this.sorted(chat => !chat.peer, true));
-
   /** The newest message of each chat that waits to be sent. */
-  private readonly waiting = computed(() => {
+  private readonly outbox = computed(() => {
     const { outgoing } = this.session.store.tables;
-    return new Map(outgoing.ids.value.map(id => outgoing.get(id)!).map((one): [ChatId, Outgoing] => [one.chat, one]));
+    const waiting = outgoing.ids.value
+      .map(id => outgoing.get(id)!)
+      .filter(one => !isHeld(this.chats.get(one.chat), one));
+    return new Map(waiting.map((one): [ChatId, Outgoing] => [one.chat, one]));
   });
+
+  // These keep a row from changing with every change of the outbox or the status.
+  private readonly waitingIn = computedFor(id => this.outbox.value.get(id));
+  private readonly nodesWithLast = computedFor(id =>
+    nodesWith(this.chats.get(id)!.last?.hlc ?? '0', this.status.value),
+  );
+  private readonly isOffline = computed(() => this.status.value.state !== 'live');
 
   constructor(
     private readonly session: Session,
     private readonly people: People,
     private readonly groups: Groups,
+    private readonly contacts: Contacts,
+    private readonly deletions: Deletions,
+    private readonly status: ReadonlySignal<Status>,
+    private readonly clock: Clock,
   ) {}
 
   private get chats() {
     return this.session.store.tables.chat;
   }
 
-  private sorted(wanted: (chat: Chat) => boolean, blocked = false): Conversation[] {
+  private sorted(list: List): Conversation[] {
     return this.chats.ids.value
-      .filter(id => wanted(this.chats.get(id)!) && this.isBlocked(this.chats.get(id)!) === blocked)
-      .filter(id => this.chats.get(id)!.deleted !== (this.chats.get(id)!.last?.hlc ?? '0'))
+      .filter(id => this.listOf(id).value === list)
       .map(id => this.at(id).value)
       .sort((a, b) => b.time - a.time);
   }
 
-  /**
-   * Whether this is a dialog with a blocked person, or an unaccepted group to which a blocked person added the user.
-   */
-  private isBlocked(chat: Chat): boolean {
-    const who = chat.peer ?? (chat.accepted ? undefined : chat.addedBy);
-    return who !== undefined && this.session.store.tables.person.get(who)?.blocked === true;
-  }
-
-  /** The view of a conversation, whose document must exist. */
-  at(id: ChatId): ReadonlySignal<Conversation> {
-    return this.views.of(id, () => computed(() => this.show(this.chats.get(id)!)));
+  private chooseList({ id, peer, addedBy, accepted, unlisted, last, role }: Chat): List | undefined {
+    if (unlisted || this.deletions.beginning.value.includes(id)) return undefined;
+    if (!accepted && !last && !role) return undefined;
+    const from = peer ?? (accepted ? undefined : addedBy);
+    if (from && this.session.store.tables.person.get(from)?.blocked) return peer ? undefined : 'hidden';
+    return accepted || (from && this.contacts.has(from)) ? 'accepted' : 'requests';
   }
 
   private show(chat: Chat): Conversation {
-    const { id, kind, peer, title, role, unread, unreadCapped, muted, draft } = chat;
-    const mutedUntil = muted === true ? Infinity : muted || 0;
+    const { id, kind, peer, title, role, unread, unreadCapped, draft, joined } = chat;
     const line = this.lineOf(chat);
+    const muted = this.clock.isBefore(mutedUntil(chat));
     return {
       id,
       kind: kind === 'dm' ? 'dialog' : kind,
@@ -80,26 +108,41 @@ export class Conversations {
       title,
       ...(role && { role }),
       ...(line && { last: line }),
-      time: line?.time ?? chat.time,
+      time: joined ? Math.max(line?.time ?? 0, timeOf(joined)) : (line?.time ?? chat.time),
       unread,
       unreadCapped,
       encryption: this.encryptionOf(chat),
       pinned: chat.pinned !== undefined,
       archived: chat.archived === true,
-      muted: mutedUntil > Date.now(),
-      ...(mutedUntil > Date.now() && { mutedUntil }),
+      muted,
+      ...(muted && { mutedUntil: mutedUntil(chat) }),
       draft,
     };
   }
 
-  private lineOf({ id, last, time }: Chat): Line | undefined {
+  private lineOf(chat: Chat): Line | undefined {
+    const { id, last, time } = chat;
     const { self } = this.session;
-    const outgoing = this.waiting.value.get(id);
-    if (outgoing)
-      return { author: this.people.at(self).value, own: true, content: contentOf(outgoing), time: outgoing.time };
-    return (
-      last && { author: this.people.at(last.author).value, own: last.author === self, content: contentOf(last), time }
-    );
+    const outgoing = this.waitingIn(id).value;
+    if (outgoing) {
+      const delivery = progressOf(outgoing, this.isOffline.value);
+      return {
+        author: this.people.at(self).value,
+        own: true,
+        content: contentOf(outgoing),
+        time: outgoing.time,
+        delivery,
+      };
+    }
+    if (!last || isClosedToNewcomer(chat, last)) return undefined;
+    const own = last.author === self;
+    return {
+      author: this.people.at(last.author).value,
+      own,
+      content: contentOf(last),
+      time,
+      ...(own && { delivery: readingOf(chat, last, this.people) ?? storedOn(this.nodesWithLast(id).value) }),
+    };
   }
 
   private encryptionOf({ id, kind, peer }: Chat): Encryption {

@@ -52,6 +52,14 @@ export class GroupView {
     return [...new Set([...members, ...latest])];
   });
 
+  /** Who let the user in, whoever has changed the user's role since. */
+  readonly inviter: ReadonlySignal<Address | undefined> = computed(() => {
+    const [state, { self }] = [this.state.value, this.session];
+    if (!state || !roleOf(state, self)) return undefined;
+    const since = memberSince(state, self);
+    return membershipsOf(state, self).find(({ from }) => from === since)!.addedBy;
+  });
+
   constructor(
     private readonly session: Session,
     private readonly people: People,

@@ -1,0 +1,33 @@
+import { signal } from '@preact/signals';
+import type { Time } from '../../model';
+
+/** Timers stand still while a device sleeps, so a long wait is made of short ones. */
+const LONGEST_WAIT_MS = 60_000;
+
+/** Lets computed signals depend on whether a time has come. */
+export class Clock {
+  private readonly ticks = signal(0);
+  private next: Time = Infinity;
+  private timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(private readonly end: AbortSignal) {
+    end.addEventListener('abort', () => clearTimeout(this.timer));
+  }
+
+  isBefore(time: Time): boolean {
+    const now = Date.now();
+    if (time <= now) return false;
+    if (time === Infinity || this.end.aborted) return true;
+    this.ticks.value;
+    const next = Math.min(time, now + LONGEST_WAIT_MS);
+    if (next < this.next) {
+      this.next = next;
+      clearTimeout(this.timer);
+      this.timer = setTimeout(() => {
+        this.next = Infinity;
+        this.ticks.value++;
+      }, next - now);
+    }
+    return true;
+  }
+}

@@ -1,0 +1,40 @@
+/** How far a message of the user has come. */
+import type { Address, Delivery } from '../../model';
+import { partsOf } from '../content';
+import type { Status } from '../node/status';
+import type { People } from '../people';
+import { compareHlc, timeOf } from '../records';
+import type { Chat, Outgoing, Preview } from '../store/documents';
+
+/** The state of a message in the outbox. */
+export function progressOf({ problem, file }: Outgoing, offline: boolean): Delivery {
+  if (problem) return { state: 'failed', problem };
+  return file?.sent && !offline
+    ? { state: 'sending', parts: file.sent, of: partsOf(file) }
+    : { state: 'waiting', offline };
+}
+
+/** Who has read a sent message; undefined if nobody is known to have. */
+export function readingOf(
+  chat: Chat,
+  { hlc, encrypted = chat.kind === 'group', sealedFor }: Pick<Preview, 'hlc' | 'encrypted' | 'sealedFor'>,
+  people: People,
+): Delivery | undefined {
+  // A read position also passes the messages that its reader cannot decrypt.
+  const canRead = (reader: Address): boolean =>
+    !encrypted || chat.kind === 'dm' || sealedFor?.includes(reader) === true;
+  const reads = Object.entries(chat.reads).filter(
+    ([reader, { position }]) => compareHlc(position, hlc) >= 0 && canRead(reader),
+  );
+  if (reads.length === 0) return undefined;
+  const by = reads.map(([reader]) => people.at(reader).value);
+  // The time of a position says only when the message at that position was read.
+  const isTimeKnown = reads.every(([, { position }]) => position === hlc);
+  return { state: 'read', by, ...(isTimeKnown && { time: Math.max(...reads.map(([, read]) => read.time)) }) };
+}
+
+/** The number of nodes that are known to have a sent message. */
+export const nodesWith = (hlc: string, { equal }: Status): number =>
+  1 + equal.filter(time => time >= timeOf(hlc)).length;
+
+export const storedOn = (nodes: number): Delivery => (nodes > 1 ? { state: 'on_nodes', nodes } : { state: 'sent' });
