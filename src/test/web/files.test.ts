@@ -7,7 +7,9 @@ import { encodeFileItem, decodeFileItem, type FileItem, fileName, PART, PART_BYT
 import { openPart, sealPart } from 'engine/e2ee/parts';
 import { dialogId, messageContent } from 'engine/records';
 import { keySigner, newPrivateKey } from 'engine/signing';
-import type { Chat, FileState, Parley } from 'model';
+import type { Message as Stored } from 'engine/store/documents';
+import { photosAround } from 'engine/views/photos';
+import type { Chat, FileState, Message, Parley } from 'model';
 import { pictureIn } from '../../main/web/src/picture';
 import { closeAll, dialog, nodes, person, until } from './people';
 import { vectors } from './vectors';
@@ -92,6 +94,48 @@ test('a file arrives complete, and its parts are not shown as messages', async (
   assert.equal((state.value as { file: Blob }).file.type, 'application/octet-stream');
   const own = chat.file(chat.messages.value[0]!.id);
   await until(() => own.value.state === 'here', 'the file of this device');
+});
+
+test('photos outside the window are listed, loaded and shown, also the user’s own', async () => {
+  const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
+  const first = await dialog(ada, ben);
+  const send = (name: string, side: number) =>
+    first.send({ text: '', file: { name, bytes: pattern(100 + side), width: side, height: side } });
+  const old = await send('old.png', 1);
+  await send('notes.txt', 0);
+  for (let i = 0; i < 50; i++) await first.send({ text: `message ${i}` });
+  const recent = await send('recent.png', 2);
+  const ids = async (chat: Chat, around: string) => (await chat.photos(around)).map(({ id }) => id);
+  const isSent = ({ delivery }: Message) => delivery?.state !== 'waiting' && delivery?.state !== 'sending';
+  await until(() => first.messages.value.every(isSent), 'all messages');
+
+  ada.close();
+  const chat = await dialog(ada, ben);
+  const isInWindow = () => chat.messages.value.some(({ id }) => id === old);
+  assert.ok(!isInWindow());
+  assert.deepEqual(await ids(chat, recent), [old, recent]);
+  const state = chat.file(old);
+  await until(() => state.value.state === 'here', 'the old photo');
+  assert.deepEqual(await bytesOf(state.value), pattern(101));
+  await chat.show(old);
+  assert.ok(isInWindow());
+});
+
+test('a flood of photos is listed only as far as 1000 on each side', async () => {
+  const file = { ...decodeFileItem(unhex(examples.files[0].control))!, width: 1, height: 1 };
+  const control = base64(encodeFileItem(file));
+  async function* pages() {
+    for (let page = 7; page >= 0; page--)
+      yield Array.from({ length: 500 }, (_, i) => ({ id: `${500 * page + i}`, control }) as Stored);
+  }
+  const range = async (around: string | undefined, isVisible = (_: Stored) => true) => {
+    const photos = await photosAround(pages(), around, isVisible);
+    return [photos[0]?.id, photos.at(-1)?.id, photos.length];
+  };
+  assert.deepEqual(await range('1700'), ['700', '2700', 2001]);
+  assert.deepEqual(await range('3'), ['0', '1003', 1004]);
+  assert.deepEqual(await range(undefined), ['3000', '3999', 1000]);
+  assert.deepEqual(await range('7', ({ id }) => id.length === 1), ['0', '9', 10]);
 });
 
 /** Somebody who sends whatever he likes, unencrypted. */

@@ -263,6 +263,11 @@ export interface Chat {
   show(message: MessageId): Promise<void>;
   /** Loads the file of a message, or retries after a failure. */
   file(message: MessageId): ReadonlySignal<FileState>;
+  /**
+   * The messages on this device that have a photo, oldest first, also outside the window: at most 1000 on each side of
+   * `around`. It loads no files.
+   */
+  photos(around: MessageId): Promise<readonly Message[]>;
 
   /**
    * Searches the messages of this conversation on this device. The answer is `found`; an empty text ends the search.

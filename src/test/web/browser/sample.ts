@@ -246,6 +246,8 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
         if (!files.has(which)) files.set(which, view(content.type === 'text' ? content.file : undefined));
         return files.get(which)!;
       },
+      photos: async () =>
+        scenes.get(id)!.messages.filter(({ content }) => content.type === 'text' && content.file?.width),
       send: async ({ text: words, replyTo, file }) => {
         if (file?.name === 'refused.txt') throw new Refusal({ code: 'refused', detail: 'no room' });
         called(

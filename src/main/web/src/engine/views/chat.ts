@@ -59,6 +59,8 @@ export class ChatView implements Chat {
   private readonly window: Window;
   private readonly views = new Cache<string, ReadonlySignal<Message>>(1_000);
   private readonly files = new Cache<MessageId, Signal<FileState>>(50);
+  /** The last result of `photos`. Their files can be loaded although they are not in the window. */
+  private listedPhotos: readonly Stored[] = [];
   private readonly quotes = signal<ReadonlyMap<MessageId, Stored>>(new Map());
 
   get isTooLarge(): boolean {
@@ -72,9 +74,7 @@ export class ChatView implements Chat {
     const { outgoing } = this.parts.session.store.tables;
     const deletedAt = this.deletedAt.value;
     const chat = this.chats.at(this.id).peek()!;
-    const stored = this.window.messages.value.filter(
-      message => isShown(message) && !this.isHidden(message.author) && !this.isDeleted(message),
-    );
+    const stored = this.window.messages.value.filter(message => this.isVisible(message));
     const sent = new Set(stored.map(message => message.local));
     const past = stored.map(message => this.viewOf(message).value);
     // A change of members stays visible, since it decides who can read. A new title is only text.
@@ -164,6 +164,10 @@ export class ChatView implements Chat {
     return this.deletedAt.value > 0 && isDeleted(this.chats.at(this.id).peek()!, message);
   }
 
+  private isVisible(message: Stored): boolean {
+    return isShown(message) && !this.isHidden(message.author) && !this.isDeleted(message);
+  }
+
   private viewOf(message: Stored): ReadonlySignal<Message> {
     return this.views.of(`${message.id} ${message.closed ?? ''}`, () => computed(() => this.showStored(message)));
   }
@@ -242,15 +246,28 @@ export class ChatView implements Chat {
   file(id: MessageId): ReadonlySignal<FileState> {
     const known = this.files.get(id);
     if (known && known.peek().state !== 'failed') return known;
-    const state = signal<FileState>({ state: 'loading' });
+    // A retry uses the same signal, so that all who show the file see it.
+    const state = known ?? signal<FileState>({ state: 'loading' });
+    state.value = { state: 'loading' };
     this.files.set(id, state);
     this.parts.session.background(this.load(id, state));
     return state;
   }
 
+  async photos(around: MessageId): Promise<readonly Message[]> {
+    const { people, session } = this.parts;
+    const { photosAround } = await import('./photos');
+    const pages = session.store.db.pagesBack(this.chats.numberOf(this.id)!);
+    const outgoing = this.messages.peek().filter(({ id }) => session.store.tables.outgoing.at(id).peek()?.file?.width);
+    const anchor = outgoing.some(({ id }) => id === around) ? undefined : around;
+    this.listedPhotos = await photosAround(pages, anchor, message => this.isVisible(message));
+    const stored = this.listedPhotos.map(message => messageOf(message, people, session.self));
+    return [...stored, ...outgoing.filter(({ id }) => !stored.some(other => other.id === id))];
+  }
+
   private async load(id: MessageId, state: Signal<FileState>): Promise<void> {
     const { session } = this.parts;
-    const message = this.window.messages.peek().find(one => idOf(one) === id);
+    const message = [...this.window.messages.peek(), ...this.listedPhotos].find(one => idOf(one) === id);
     const file = message
       ? decodeFileItem(unbase64(message.control))
       : session.store.tables.outgoing.at(id).peek()?.file;

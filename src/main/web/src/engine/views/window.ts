@@ -76,7 +76,7 @@ export class Window {
 
   async show(id: MessageId): Promise<void> {
     if (this.shown.peek().some(message => message.id === id || message.local === id)) return;
-    const message = await this.session.store.db.message(this.number, id);
+    const message = (await this.session.store.db.message(this.number, id)) ?? (await this.sentAs(id));
     if (!message) return;
     const place = orderAfter(message.hlc);
     const before = await this.session.store.db.messagesBefore(this.number, place, STEP);
@@ -84,6 +84,15 @@ export class Window {
     this.after.value = after.length === STEP;
     this.shown.value = merge(before, after);
     this.before.value = 'more';
+  }
+
+  /** Finds a message of the user by the id that it had in the outbox, for which the database has no index. */
+  private async sentAs(local: MessageId): Promise<Message | undefined> {
+    for await (const page of this.session.store.db.pagesBack(this.number)) {
+      const found = page.find(message => message.local === local);
+      if (found) return found;
+    }
+    return undefined;
   }
 
   /**
