@@ -8,5 +8,6 @@ import './interface/keyboard.test.mjs';
 import './interface/list.test.mjs';
 import './interface/notifications.test.mjs';
 import './interface/settings.test.mjs';
+import './interface/viewer.test.mjs';
 import './interface/welcome.test.mjs';
 import './interface/layers.test.mjs';

@@ -1,43 +1,108 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { receive, textFile } from '../screens/files.mjs';
 import { chat } from '../screens/steps.mjs';
-import { visit } from './visit.mjs';
+import { calls, visit } from './visit.mjs';
+
+const attached = page => page.getByRole('list', { name: 'Attachments' }).getByRole('listitem');
+const setState = (page, state) => page.evaluate(state => (window.state.value = state), state);
 
 test('if the second file cannot be sent, only that file is in the composer again', async () => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
-    const file = name => ({ name, mimeType: 'text/plain', buffer: Buffer.from(name) });
-    await page.locator('.attach input').setInputFiles([file('first.txt'), file('refused.txt')]);
-    await page.locator('.attached li').nth(1).waitFor();
+    await page.locator('input[type=file]').setInputFiles([textFile('first.txt'), textFile('refused.txt')]);
+    await attached(page).nth(1).waitFor();
     await page.locator('#composer').fill('Two files');
     await page.keyboard.press('Enter');
     await page.locator('.message', { hasText: 'first.txt' }).waitFor();
-    await page.locator('.attached li', { hasText: 'refused.txt' }).waitFor();
-    assert.equal(await page.locator('.attached li').count(), 1);
+    await attached(page).filter({ hasText: 'refused.txt' }).waitFor();
+    assert.equal(await attached(page).count(), 1);
     assert.equal(await page.locator('#composer').inputValue(), '');
   });
 });
 
-test('a file name is shown as plain text, and so is the state of the download', async () => {
+test('a document shows its name as plain text and its progress, and is saved once when it has arrived', async () => {
   await visit('', { phone: true }, async page => {
     await chat('Ada')(page);
     const name = '<img src=x onerror=alert(1)>.html';
-    await page.evaluate(name => {
-      const { parley, people } = window;
-      const file = { name, size: 400_000, width: 0, height: 0 };
-      const id = parley.arrive(people.ada, parley.opened.value.id, { type: 'text', text: '', file });
-      window.state = parley.opened.value.file(id);
-      window.state.value = { state: 'arriving', parts: 3, of: 7 };
-    }, name);
+    await receive(page, { name }, { state: 'failed', reason: 'gone' });
     const message = page.locator('.message').last();
     await message.getByText(name, { exact: true }).waitFor();
     assert.equal(await message.locator('img').count(), 0);
-    await message.getByRole('button', { name: 'Save' }).click();
-    await message.getByText('Arriving: 3 of 7').waitFor();
-    await page.evaluate(() => (window.state.value = { state: 'failed', reason: 'damaged' }));
-    await message.getByText('This file is damaged.').waitFor();
+    const save = message.getByRole('button', { name: 'Save' });
+    await save.click();
+    await message.getByText(/This file has expired. Ask .Ada Ferreira. to send it again./).waitFor();
+
+    await setState(page, { state: 'arriving', parts: 1, of: 2 });
+    await message.getByText(/700 kB. of .1.4 MB/).waitFor();
+    await save.dblclick();
     const download = page.waitForEvent('download');
-    await page.evaluate(() => (window.state.value = { state: 'here', file: new Blob(['<script>']) }));
+    const saved = await page.evaluate(async () => {
+      const { createObjectURL } = URL;
+      let count = 0;
+      URL.createObjectURL = file => (count++, createObjectURL(file));
+      window.state.value = { state: 'here', file: new Blob(['<script>']) };
+      await new Promise(requestAnimationFrame);
+      return count;
+    });
+    assert.equal(saved, 1);
     assert.match((await download).suggestedFilename(), /html$/);
+  });
+});
+
+test('a photo keeps its place while it loads, whatever size it claims, and only a real picture is shown', async () => {
+  await visit('', { phone: true }, async page => {
+    await chat('Ada')(page);
+    const message = page.locator('.message').last();
+    const size = () => message.locator('.photo').evaluate(photo => [photo.offsetWidth, photo.offsetHeight]);
+    for (const [width, height] of [
+      [1, 60_000],
+      [60_000, 1],
+      [9, 0],
+    ]) {
+      const id = await receive(page, { width, height }, { state: 'loading' });
+      await page.locator(`[id="${id}"]`).getByRole('img', { name: 'Loading photo' }).waitFor();
+      const before = await size();
+      assert.ok(
+        before.every(side => side > 90 && side < 400),
+        `${before}`,
+      );
+      await page.evaluate(() => {
+        window.state.value = { state: 'here', file: new Blob(['GIF89a']), picture: { width: 500, height: 500 } };
+      });
+      await message.getByText('This photo can’t be shown.').waitFor();
+      assert.deepEqual(await size(), before);
+    }
+    await page.evaluate(() => (window.state.value = { state: 'here', file: new Blob(['<svg/>']) }));
+    await message.getByRole('button', { name: 'Save' }).waitFor();
+    assert.equal(await message.locator('.photo, img').count(), 0);
+  });
+});
+
+test('a stranger’s photos are loaded one by one on request, also in the viewer', async () => {
+  await visit('', {}, async page => {
+    const ids = await page.evaluate(() => {
+      const { parley, people } = window;
+      const content = { type: 'text', text: '', file: { name: 'a.jpg', size: 9000, width: 160, height: 120 } };
+      const chat = people.chatWith(people.unnamed);
+      const ids = [1, 2].map(() => parley.arrive(people.unnamed, chat, content));
+      window.go({ at: 'chat', chat });
+      return ids;
+    });
+    await page.getByRole('button', { name: 'Show photo' }).first().click();
+    await page.getByRole('button', { name: 'a.jpg' }).click();
+    await page.getByRole('dialog').getByRole('img', { name: 'a.jpg' }).waitFor();
+    const loaded = (await calls(page)).filter(call => call.startsWith('file '));
+    assert.deepEqual([...new Set(loaded)], [`file ${ids[0]}`]);
+  });
+});
+
+test('a file that is being sent can be cancelled', async () => {
+  await visit('', { phone: true }, async page => {
+    await chat('نور')(page);
+    const meter = page.getByRole('progressbar', { name: 'Sending' });
+    assert.equal(await meter.evaluate(({ value }) => Math.round(value * 7)), 3);
+    await page.getByRole('button', { name: 'Cancel sending' }).tap();
+    await meter.waitFor({ state: 'detached' });
   });
 });

@@ -1,46 +1,57 @@
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { NewFile } from '../../model';
+import { IconButton } from '../components/button';
 import { Icon } from '../components/icon';
+import { focusComposer } from '../shared/focus';
 import { t } from '../shared/texts';
-import { bytes } from '../shared/units';
-import { usePicture } from './use-picture';
+import { describeFile } from './file-state';
+import { Picture } from './picture';
 
-/** A preview of the files attached to the next message. */
-export function Attachments({
-  files,
-  onRemove,
-}: {
+interface Props {
   files: readonly NewFile[];
   onRemove: (file: NewFile) => void;
-}): JSX.Element {
+}
+
+/** The files that are attached to the next message. */
+export function Attachments({ files, onRemove }: Props): JSX.Element {
+  const remove = (file: NewFile, button: Element): void => {
+    if (document.activeElement === button) focusComposer();
+    onRemove(file);
+  };
   return (
-    <ul class="attached">
+    <ul class="attached" aria-label={t('file.attached')} data-sideways>
       {files.map(file => (
-        <li key={file}>
-          <Preview file={file} />
-          <span class="small">
-            <bdi>{file.name}</bdi> <span class="quiet">{bytes(file.bytes.length)}</span>
-          </span>
-          <button
-            type="button"
-            class="bare square"
-            aria-label={t('file.remove', { name: file.name })}
-            onClick={() => onRemove(file)}
-          >
-            <Icon name="close" />
-          </button>
+        <li key={file} class={file.width > 0 ? 'attached-photo' : 'attached-file'}>
+          {file.width > 0 ? <Thumbnail file={file} /> : <Chip file={file} />}
+          <IconButton
+            icon="close"
+            label={t('file.remove', { name: file.name })}
+            // A tap must not move the focus: a phone would open or close its keyboard.
+            onMouseDown={event => event.preventDefault()}
+            onClick={event => remove(file, event.currentTarget)}
+          />
         </li>
       ))}
     </ul>
   );
 }
 
-function Preview({ file }: { file: NewFile }): JSX.Element {
-  const picture = useMemo(
-    () => (file.width > 0 ? new Blob([file.bytes as Uint8Array<ArrayBuffer>]) : undefined),
-    [file],
+function Thumbnail({ file }: { file: NewFile }): JSX.Element {
+  const picture = useMemo(() => new Blob([file.bytes as Uint8Array<ArrayBuffer>]), [file]);
+  return <Picture file={picture} label={file.name} />;
+}
+
+function Chip({ file }: { file: NewFile }): JSX.Element {
+  return (
+    <>
+      <span class="attached-tile">
+        <Icon name="file" />
+      </span>
+      <span>
+        <bdi class="truncated">{file.name}</bdi>
+        <small class="truncated">{describeFile(file.name, file.bytes.length)}</small>
+      </span>
+    </>
   );
-  const address = usePicture(picture);
-  return address ? <img src={address} alt="" /> : <Icon name="file" />;
 }

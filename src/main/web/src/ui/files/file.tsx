@@ -1,111 +1,130 @@
-import type { ReadonlySignal } from '@preact/signals';
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
-import type { Attachment, Chat, FileState, Message } from '../../model';
-import { useParley } from '../shared/context';
-import { Sheet } from '../components/sheet';
-import { download } from '../shared/download';
+import { useRef } from 'preact/hooks';
+import type { Attachment, Chat, FileState, Message, Parley } from '../../model';
+import { IconButton } from '../components/button';
 import { Icon } from '../components/icon';
+import { present } from '../components/modal';
+import { showToast } from '../components/toast';
+import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
 import { bytes } from '../shared/units';
-import { usePicture } from './use-picture';
+import { saveFile } from './file-actions';
+import { describeFailure, describeFile, isBeingSent, progressOf, useFile } from './file-state';
+import { Meter, PhotoNote, Picture } from './picture';
 
-const MAX_WIDTH = 420;
-const MAX_HEIGHT = 360;
+/** The limits of a photo's width divided by its height. The bubble crops other shapes; the viewer shows them whole. */
+const TALLEST = 0.8;
+const WIDEST = 2.4;
+/** A picture with a side shorter than this is not enlarged to fill its place. */
+const SMALL_PX = 100;
 
 interface Props {
   chat: Chat;
   message: Message;
   file: Attachment;
-  /** The message's text, used as the picture's alt text. */
+  /** The message's text, which describes the photo for screen readers. */
   text: string;
 }
 
-/** The file of a message: a picture is shown inline, any other file can be saved. */
-export function File({ chat, message, file, text }: Props): JSX.Element {
-  const parley = useParley();
-  const [state, setState] = useState<ReadonlySignal<FileState>>();
-  const [saving, setSaving] = useState(false);
-  const load = (): void => setState(chat.file(message.id));
-  // Pictures from new people are loaded only on request.
-  const shows = file.width > 0 && (message.own || !parley.requests.value.some(other => other.id === chat.id));
-  useEffect(() => {
-    if (shows) load();
-  }, [shows]);
-  const now = state?.value;
-  useEffect(() => {
-    if (!saving || now?.state !== 'here') return;
-    setSaving(false);
-    download(now.file, file.name || t('file'));
-  }, [saving, now]);
+interface PartProps extends Props {
+  state: FileState | undefined;
+  load: () => void;
+}
 
-  const box = now?.state === 'here' ? now.picture : file.width > 0 && now?.state !== 'failed' ? file : undefined;
-  if (box && state) return <Picture now={now} box={box} name={file.name} text={text} onSave={() => setSaving(true)} />;
-  const get = (): void => {
-    setSaving(file.width === 0);
-    if (now?.state !== 'here') load();
+const isRequest = ({ requests, hidden }: Parley, chat: Chat): boolean =>
+  [requests, hidden].some(list => list.value.some(({ id }) => id === chat.id));
+
+/** The file of a message: a photo is shown, and any other file can only be saved. */
+export function File(props: Props): JSX.Element {
+  const { chat, message, file } = props;
+  const parley = useParley();
+  // Photos from strangers are loaded only on request.
+  const [state, load] = useFile(chat, message, file.width > 0 && (message.own || !isRequest(parley, chat)));
+  const isPhoto = file.width > 0 && (state?.state !== 'here' || state.picture);
+  const Part = isPhoto ? Photo : Document;
+  return <Part {...props} state={state} load={load} />;
+}
+
+let isOpening = false;
+
+async function openViewer(parley: Parley, chat: Chat, message: Message): Promise<void> {
+  if (isOpening) return;
+  isOpening = true;
+  const loaded = await import('./viewer').catch(() => showToast(t('load.failed')));
+  isOpening = false;
+  if (!loaded || parley.opened.peek() !== chat) return;
+  present(close => <loaded.Viewer chat={chat} first={message} alone={isRequest(parley, chat)} onClose={close} />);
+}
+
+/** Its size comes from the message, so nothing moves when the photo arrives. */
+function Photo({ chat, message, file, text, state, load }: PartProps): JSX.Element {
+  const parley = useParley();
+  const ratio = Math.min(WIDEST, Math.max(TALLEST, file.width / file.height));
+  const { width, height } = (state?.state === 'here' && state.picture) || file;
+  const frame = useRef<HTMLDivElement>(null);
+  const show = (): void => {
+    // The button that was pressed goes away.
+    frame.current!.parentElement!.closest<HTMLElement>('[tabindex]')?.focus({ preventScroll: true });
+    load();
   };
   return (
-    <div class="file">
-      <Icon name="file" />
-      <p>
-        <bdi>{file.name || t('file')}</bdi>
-        <span class="small quiet"> {bytes(file.size)}</span>
-        <Progress now={now} />
-      </p>
-      <button type="button" disabled={now?.state === 'loading' || now?.state === 'arriving'} onClick={get}>
-        {t(now?.state === 'failed' ? 'retry' : file.width > 0 && now?.state !== 'here' ? 'file.show' : 'save')}
-      </button>
+    <div
+      ref={frame}
+      class={Math.min(width, height) < SMALL_PX ? 'photo tiny' : 'photo'}
+      style={{ aspectRatio: `${ratio}` }}
+    >
+      {state?.state === 'here' ? (
+        <button
+          type="button"
+          class="photo-open"
+          aria-haspopup="dialog"
+          onClick={() => void openViewer(parley, chat, message)}
+        >
+          <Picture file={state.file} label={text || file.name || t('picture')} />
+        </button>
+      ) : state ? (
+        <PhotoNote message={message} state={state} onRetry={show} />
+      ) : (
+        <button type="button" class="photo-note" onClick={show}>
+          <Icon name="image" />
+          <b>{t('photo.show')}</b> {bytes(file.size)}
+        </button>
+      )}
+      {isBeingSent(message) && (
+        <div class="photo-sending">
+          <Meter value={progressOf(message, state)!} label={t('file.sending')} />
+          <IconButton icon="close" label={t('file.cancel')} onClick={() => void chat.discard(message.id)} />
+        </div>
+      )}
     </div>
   );
 }
 
-function Progress({ now }: { now: FileState | undefined }): JSX.Element | null {
-  if (now?.state === 'arriving')
-    return <span class="small quiet state">{t('file.arriving', { parts: now.parts, of: now.of })}</span>;
-  return now?.state === 'failed' ? (
-    <span class="small alarm state">{t(now.reason === 'offline' ? 'problem.offline' : `file.${now.reason}`)}</span>
-  ) : null;
-}
-
-interface PictureProps {
-  now: FileState | undefined;
-  /** The picture's size, which is untrusted input. */
-  box: { readonly width: number; readonly height: number };
-  name: string;
-  text: string;
-  onSave: () => void;
-}
-
-/** Reserves its space before it has loaded, to avoid a layout shift. */
-function Picture({ now, box, name, text, onSave }: PictureProps): JSX.Element {
-  const [open, setOpen] = useState(false);
-  const address = usePicture(now?.state === 'here' ? now.file : undefined);
-  const scale = Math.min(1, MAX_WIDTH / box.width, MAX_HEIGHT / box.height);
-  const width = Math.max(1, Math.round(box.width * scale));
-  const height = Math.max(1, Math.round(box.height * scale));
-  const label = text || name || t('picture');
-  if (!address) {
-    return (
-      <div class="picture">
-        <svg width={width} height={height} viewBox={`0 0 ${width} ${height}`} aria-hidden="true" />
-        <Progress now={now} />
-      </div>
-    );
-  }
+function Document({ chat, message, file, state, load }: PartProps): JSX.Element {
+  const name = file.name || t('file');
+  const isSending = isBeingSent(message);
+  const progress = progressOf(message, state) ?? (state?.state === 'loading' ? 0 : undefined);
+  const save = (): void => {
+    load();
+    void saveFile(chat, message);
+  };
   return (
-    <>
-      <button type="button" class="picture" onClick={() => setOpen(true)}>
-        <img src={address} width={width} height={height} alt={label} />
-      </button>
-      {open && (
-        <Sheet title={name || t('picture')} onClose={() => setOpen(false)}>
-          <img class="whole" src={address} alt={label} />
-          <button type="button" onClick={onSave}>
-            {t('save')}
-          </button>
-        </Sheet>
+    <div class={isSending ? 'document sending' : 'document'}>
+      {isSending ? (
+        <IconButton icon="close" label={t('file.cancel')} onClick={() => void chat.discard(message.id)} />
+      ) : (
+        <IconButton icon="file" look="main" label={t('file.save', { name })} onClick={save} />
       )}
-    </>
+      <div class="document-text">
+        <bdi class="document-name">{name}</bdi>
+        {progress !== undefined && <Meter value={progress} label={t(isSending ? 'file.sending' : 'file.receiving')} />}
+        <small>
+          {progress
+            ? t('file.progress', { done: bytes(progress * file.size), size: bytes(file.size) })
+            : describeFile(file.name, file.size)}
+        </small>
+        {state?.state === 'failed' && <small class="document-failure">{describeFailure(state, message)}</small>}
+      </div>
+    </div>
   );
 }

@@ -1,0 +1,164 @@
+import type { JSX, TargetedMouseEvent } from 'preact';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import type { Chat, Message } from '../../model';
+import { replyTarget } from '../chat/reply-target';
+import { IconButton } from '../components/button';
+import { Modal } from '../components/modal';
+import { focusComposer, messageToFocus } from '../shared/focus';
+import { Name } from '../shared/person';
+import { t } from '../shared/texts';
+import { clock, day } from '../shared/time';
+import { columns } from '../shared/viewport';
+import { canSharePhotos, saveFile, sharePhoto } from './file-actions';
+import { Film, Slides } from './slides';
+import { Stage, type StageActions, type Step, stepTo } from './stage';
+
+/** What a button or a key zooms and pans by. */
+const ZOOM_STEP = 2;
+const PAN_PX = 80;
+
+interface Props {
+  chat: Chat;
+  /** The photo that the user has opened. */
+  first: Message;
+  /** Does not lead to the chat's other photos, which would load them. */
+  alone: boolean;
+  onClose: () => void;
+}
+
+/** Shows the photos of a chat on the whole screen. */
+export function Viewer({ chat, first, alone, onClose }: Props): JSX.Element {
+  const [photos, setPhotos] = useState<readonly Message[]>([first]);
+  const [current, setCurrent] = useState(first);
+  const [hidesBars, setHidesBars] = useState(false);
+  const index = photos.findIndex(({ id }) => id === current.id);
+  useEffect(() => {
+    if (!alone) void chat.photos(first.id).then(all => all.some(({ id }) => id === first.id) && setPhotos(all));
+  }, []);
+
+  const actions = useRef<StageActions>(null!);
+  const stage = useMemo(() => new Stage(actions), []);
+  const select = (photo: Message): void => {
+    stage.reset();
+    setCurrent(photo);
+  };
+  const canTurn = (step: Step): boolean => index + step in photos;
+  const turn = (step: Step): void => void (canTurn(step) && select(photos[index + step]!));
+  actions.current = { canTurn, turn, close: onClose, tap: () => setHidesBars(!hidesBars) };
+
+  useLayoutEffect(() => {
+    const listeners = new AbortController();
+    const press = (event: KeyboardEvent): void => {
+      setHidesBars(false);
+      if (pressKey(event, stage, actions.current)) event.preventDefault();
+    };
+    addEventListener('keydown', press, { signal: listeners.signal });
+    addEventListener('resize', () => stage.reset(), { signal: listeners.signal });
+    return () => listeners.abort();
+  }, []);
+  useLayoutEffect(() => {
+    // The thumbnail that had the focus may have left the film strip.
+    const dialog = stage.element!.closest('dialog')!;
+    if (!dialog.contains(document.activeElement)) dialog.focus();
+  }, [index]);
+
+  const isWide = columns.value > 1;
+  const tools = <Tools chat={chat} message={current} stage={stage} onClose={onClose} />;
+  const when = t('viewer.time', { day: day(current.time), time: clock(current.time) });
+  const caption = current.content.type === 'text' && current.content.text;
+  return (
+    <Modal class={hidesBars ? 'viewer without-bars' : 'viewer'} label={t('viewer')} onClose={onClose}>
+      <Slides chat={chat} photos={photos} index={index} stage={stage} />
+      <div class="viewer-top">
+        <IconButton icon="close" label={t('close')} onClick={onClose} />
+        <div class="viewer-title" aria-live="polite" aria-atomic="true">
+          {current.own ? <span class="name">{t('viewer.you')}</span> : <Name person={current.author} />}
+          <small>
+            <bdi>
+              {when}
+              {photos.length > 1 && ` · ${t('viewer.position', { number: index + 1, count: photos.length })}`}
+            </bdi>
+          </small>
+        </div>
+        {isWide && tools}
+        {canSharePhotos() && (
+          <IconButton icon="share" label={t('file.share')} onClick={() => void sharePhoto(chat, current)} />
+        )}
+        <IconButton icon="download" label={t('save')} onClick={() => void saveFile(chat, current)} />
+      </div>
+      <div class="viewer-bottom">
+        {caption && (
+          <p key={current.id} class="viewer-caption" dir="auto" tabIndex={0}>
+            {caption}
+          </p>
+        )}
+        {photos.length > 1 && (
+          <div class="viewer-film">
+            <IconButton
+              icon="back"
+              label={t('viewer.previous')}
+              aria-disabled={!canTurn(-1)}
+              onClick={() => turn(-1)}
+            />
+            <Film chat={chat} photos={photos} index={index} onSelect={select} />
+            <IconButton icon="next" label={t('viewer.next')} aria-disabled={!canTurn(1)} onClick={() => turn(1)} />
+          </div>
+        )}
+        {!isWide && <div class="viewer-tools">{tools}</div>}
+      </div>
+    </Modal>
+  );
+}
+
+interface ToolsProps {
+  chat: Chat;
+  message: Message;
+  stage: Stage;
+  onClose: () => void;
+}
+
+function Tools({ chat, message, stage, onClose }: ToolsProps): JSX.Element {
+  /** Closes the dialog first: nothing outside an open dialog can take the focus. */
+  const leave = (action: () => void) => (event: TargetedMouseEvent<HTMLElement>) => {
+    event.currentTarget.closest('dialog')!.close();
+    onClose();
+    action();
+  };
+  const reply = (): void => {
+    replyTarget.value = { chat: chat.id, message };
+    focusComposer();
+  };
+  const show = (): void => void chat.show(message.id).then(() => (messageToFocus.value = message.id));
+  return (
+    <>
+      <IconButton icon="reply" label={t('reply')} onClick={leave(reply)} />
+      <IconButton
+        icon="zoomOut"
+        label={t('viewer.zoomOut')}
+        aria-disabled={!stage.canZoomOut.value}
+        onClick={() => stage.zoomBy(1 / ZOOM_STEP)}
+      />
+      <IconButton
+        icon="zoomIn"
+        label={t('viewer.zoomIn')}
+        aria-disabled={!stage.canZoomIn.value}
+        onClick={() => stage.zoomBy(ZOOM_STEP)}
+      />
+      <IconButton icon="chat" label={t('viewer.showInChat')} onClick={leave(show)} />
+    </>
+  );
+}
+
+/** Returns whether the key has done something. The arrows pan a zoomed photo, and otherwise lead to its neighbours. */
+function pressKey({ key, ctrlKey, metaKey, altKey }: KeyboardEvent, stage: Stage, { turn }: StageActions): boolean {
+  if (ctrlKey || metaKey || altKey) return false;
+  const x = key === 'ArrowRight' ? 1 : key === 'ArrowLeft' ? -1 : 0;
+  const y = key === 'ArrowDown' ? 1 : key === 'ArrowUp' ? -1 : 0;
+  if ((x || y) && stage.canZoomOut.peek()) stage.panBy(-x * PAN_PX, -y * PAN_PX);
+  else if (x) turn(stepTo(x));
+  else if (key === '+' || key === '=') stage.zoomBy(ZOOM_STEP);
+  else if (key === '-') stage.zoomBy(1 / ZOOM_STEP);
+  else if (key === '0') stage.reset();
+  else return false;
+  return true;
+}

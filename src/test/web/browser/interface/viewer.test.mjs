@@ -1,0 +1,154 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { openPhoto } from '../screens/files.mjs';
+import { chat } from '../screens/steps.mjs';
+import { doubleTap, pinch, swipe } from '../touch.mjs';
+import { calls, visit } from './visit.mjs';
+
+const STILL = { reducedMotion: 'reduce' };
+const PHONE = { ...STILL, phone: true };
+
+const viewer = page => page.getByRole('dialog', { name: 'Photo viewer' });
+const stage = page => page.locator('.viewer-stage');
+const button = (page, name) => viewer(page).getByRole('button', { name, exact: true });
+const isAt = (page, position) => viewer(page).getByText(position).waitFor();
+const isClosed = page => viewer(page).waitFor({ state: 'detached' });
+
+/** The scale and the position of the current photo, after the page has handled all input. */
+const zoom = page =>
+  page.locator('.viewer-slide:not([inert]) .viewer-photo').evaluate(async photo => {
+    for (const _ of [1, 2]) await new Promise(requestAnimationFrame);
+    const { a, e, f } = new DOMMatrix(photo.style.transform);
+    return [Math.round(a * 10) / 10, Math.round(e) + 0, Math.round(f) + 0];
+  });
+
+/** Opens the second of four photos, whose sides are as 16 to 9. */
+async function openEight(page) {
+  await chat('Rowing club')(page);
+  await openPhoto('eight.jpg')(page);
+  await isAt(page, '2 of 4');
+}
+
+test('a swipe leads to the next photo, mirrored from right to left, and a pull closes the viewer', async () => {
+  await visit('', PHONE, async page => {
+    await openEight(page);
+    await swipe(stage(page), -30);
+    await swipe(stage(page), 0, 40);
+    await swipe(stage(page), 120);
+    await isAt(page, '1 of 4');
+    await swipe(stage(page), 120);
+    await swipe(stage(page), -120);
+    await isAt(page, '2 of 4');
+    await page.evaluate(() => (document.dir = 'rtl'));
+    await swipe(stage(page), 120);
+    await isAt(page, '3 of 4');
+    await page.keyboard.press('ArrowLeft');
+    await isAt(page, 'This morning, before the wind came up');
+    await swipe(stage(page), 0, 160);
+    await isClosed(page);
+  });
+});
+
+test('two fingers and a double tap zoom, and a zoomed photo pans only as far as its edges', async () => {
+  await visit('', PHONE, async page => {
+    await openEight(page);
+    await pinch(stage(page), 100, 200);
+    assert.deepEqual(await zoom(page), [2, 0, 0]);
+    await swipe(stage(page), -100, 160);
+    assert.deepEqual(await zoom(page), [2, -100, 0]);
+    await swipe(stage(page), -150);
+    assert.deepEqual(await zoom(page), [2, -180, 0]);
+    await pinch(stage(page), 300, 60);
+    assert.deepEqual(await zoom(page), [1, 0, 0]);
+    // What is under the finger stays there.
+    await doubleTap(stage(page), 100);
+    assert.deepEqual(await zoom(page), [2.5, -150, 0]);
+    await doubleTap(stage(page));
+    assert.deepEqual(await zoom(page), [1, 0, 0]);
+    await isAt(page, '2 of 4');
+    await stage(page).tap();
+    await page.locator('.without-bars').waitFor();
+  });
+});
+
+test('the mouse, the keys and the buttons zoom and turn', async () => {
+  await visit('', STILL, async page => {
+    await openEight(page);
+    const scale = async () => (await zoom(page))[0];
+    await stage(page).dblclick();
+    assert.equal(await scale(), 2.5);
+    const { x, y, width, height } = await stage(page).boundingBox();
+    await page.mouse.down();
+    await page.mouse.move(x + width / 2 + 50, y + height / 2 + 30);
+    await page.mouse.up();
+    await page.keyboard.press('ArrowRight');
+    assert.deepEqual(await zoom(page), [2.5, -30, 30]);
+    await page.keyboard.press('0');
+    await page.mouse.wheel(0, -300);
+    await page.locator('.zoomed').waitFor();
+    assert.equal(await scale(), 2);
+    for (const key of ['+', '+', '+', '-']) await page.keyboard.press(key);
+    assert.equal(await scale(), 4);
+    await button(page, 'Zoom out').click();
+    assert.equal(await scale(), 2);
+    await button(page, 'Next photo').click();
+    await isAt(page, '3 of 4');
+    assert.equal(await scale(), 1);
+    await button(page, 'Zoom in').click();
+    assert.equal(await scale(), 2);
+    await button(page, 'Previous photo').click();
+    await isAt(page, '2 of 4');
+    await stage(page).click({ position: { x: 4, y: 40 } });
+    await isClosed(page);
+  });
+});
+
+test('Back and Escape close only the viewer, and the focus goes to the photo, the message or the composer', async () => {
+  await visit('', STILL, async page => {
+    for (const close of [() => page.goBack(), () => page.keyboard.press('Escape')]) {
+      await openEight(page);
+      await close();
+      await isClosed(page);
+      await page.locator('.photo-open:focus').getByRole('img', { name: 'eight.jpg' }).waitFor();
+    }
+    await openEight(page);
+    await button(page, 'Photo 1').click();
+    await button(page, 'Show in chat').click();
+    await page.locator('.message:focus').getByRole('img', { name: 'boathouse.jpg' }).waitFor();
+    await openEight(page);
+    await button(page, 'Reply').click();
+    await page.locator('#composer:focus').fill('Lovely');
+    await page.keyboard.press('Enter');
+    await page.locator('.message', { hasText: 'Lovely' }).waitFor();
+    assert.match((await calls(page)).at(-1), /^send Lovely \w{64}$/);
+  });
+});
+
+test('the viewer reaches photos outside the window, loads only those nearby, and frees them', async () => {
+  await visit('', STILL, async page => {
+    await page.evaluate(() => {
+      const { parley, people } = window;
+      const chat = people.chatWith(people.ada);
+      const photo = name => ({ type: 'text', text: '', file: { name, size: 9000, width: 32, height: 24 } });
+      for (let i = 1; i < 20; i++) parley.arrive(people.ada, chat, photo(`old ${i}`));
+      for (let i = 0; i < 100; i++) parley.arrive(people.ada, chat, 'text');
+      parley.arrive(people.ada, chat, photo('newest'));
+      parley.chats.markRead(chat);
+      const { createObjectURL, revokeObjectURL } = URL;
+      window.urls = 0;
+      URL.createObjectURL = file => (window.urls++, createObjectURL(file));
+      URL.revokeObjectURL = url => (window.urls--, revokeObjectURL(url));
+    });
+    await chat('Ada')(page);
+    await openPhoto('newest')(page);
+    await isAt(page, '20 of 20');
+    await button(page, 'Photo 20').focus();
+    for (let i = 0; i < 5; i++) await page.keyboard.press('ArrowLeft');
+    await viewer(page).getByRole('img', { name: 'old 15' }).waitFor();
+    assert.ok(await viewer(page).evaluate(dialog => dialog.contains(document.activeElement)));
+    assert.equal(new Set((await calls(page)).filter(call => call.startsWith('file '))).size, 8);
+    await button(page, 'Close').click();
+    await isClosed(page);
+    await page.waitForFunction(() => window.urls === 1);
+  });
+});
