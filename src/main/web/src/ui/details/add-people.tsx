@@ -17,7 +17,8 @@ export function AddPeople({ chat, onClose }: { chat: Chat; onClose: () => void }
   const [added, setAdded] = useState<{ addresses: readonly Address[]; offer?: KeyOffer }>();
   const { busy, problem, run } = useAction();
   const members = chat.members.value;
-  const present = useMemo(() => members.map(({ person }) => person.address), []);
+  // The picker keeps showing the chosen people while they are being added.
+  const oldMembers = useMemo(() => members.map(({ person }) => person.address), []);
   if (added) {
     const people = members.map(({ person }) => person).filter(({ address }) => added.addresses.includes(address));
     return <ShareHistory chat={chat} people={people} prepared={added.offer} onClose={onClose} />;
@@ -34,7 +35,7 @@ export function AddPeople({ chat, onClose }: { chat: Chat; onClose: () => void }
   };
   return (
     <Sheet title={t('member.add')} onClose={onClose}>
-      <PeoplePicker chosen={chosen} onChange={setChosen} without={present} />
+      <PeoplePicker chosen={chosen} onChange={setChosen} without={oldMembers} />
       <div class="add-people-footer stack">
         <ErrorMessage of={problem} />
         <Button look="main" disabled={busy || chosen.length === 0} onClick={() => void run(add)}>

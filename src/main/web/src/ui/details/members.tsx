@@ -8,13 +8,14 @@ import { FlagOf } from '../components/flag';
 import { present } from '../components/modal';
 import { Card, Row } from '../components/row';
 import { useParley } from '../shared/context';
+import { filterPeople } from '../shared/filter-people';
 import { Name } from '../shared/person';
 import { language, t } from '../shared/texts';
 import { MemberSheet } from './member-sheet';
 
 /** A list of more members than this can be searched. */
 const SEARCH_ABOVE = 8;
-/** A channel can have thousands of members, so rows are added in steps. */
+/** A channel can have thousands of members, so rows are added in steps. Scrolling adds none: the rows below must stay in reach. */
 const STEP = 50;
 
 /** The user first, then the admins, then the others by name. */
@@ -25,12 +26,10 @@ function sorted(members: readonly Member[], me: Address | undefined, language: s
   return [...members].sort((a, b) => section(a) - section(b) || compare(a.person.name, b.person.name));
 }
 
-/** Ignores case and accents. */
-const searchable = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase().trim();
-
 function matching(members: readonly Member[], query: string): readonly Member[] {
-  const wanted = searchable(query);
-  return wanted ? members.filter(({ person }) => searchable(person.name).includes(wanted)) : members;
+  const people = members.map(({ person }) => person);
+  const matches = new Set(filterPeople(people, query));
+  return members.filter(({ person }) => matches.has(person));
 }
 
 /** The members of a group or channel. */
