@@ -65,7 +65,7 @@ export interface Sample extends Parley {
   /** The node, for its operator. */
   readonly node: ReturnType<typeof operatorOf>;
   /** Somebody writes. */
-  arrive(author: Person, chat: string, words: string | Content): string;
+  arrive(author: Person, chat: string, words: string | Content, more?: Partial<Message>): string;
   deliver(chat: string, delivery: Message['delivery']): void;
   /** Adds so many dialogs. The last one has so many messages, the others have one. */
   crowd(dialogs: number, messages: number): void;
@@ -518,8 +518,8 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       return () => listeners.delete(listener);
     },
     report: () => 'Parley 0.1.0',
-    arrive: (author, id, words) => {
-      const next = message(author, Date.now(), words);
+    arrive: (author, id, words, more) => {
+      const next = message(author, Date.now(), words, more);
       append(id, next, scenes.get(id)!.conversation.unread + 1);
       for (const listener of listeners) listener({ chat: scenes.get(id)!.conversation, message: next });
       return next.id;

@@ -82,7 +82,7 @@ function Pane(): JSX.Element | null {
       );
     case 'chat':
     case 'details':
-      return opened?.id === at.chat ? <ChatPane chat={opened} /> : null;
+      return opened?.id === at.chat ? <ChatPane key={opened.id} chat={opened} /> : null;
     case 'begin':
       return <NewChat />;
     case 'create':

@@ -1,21 +1,49 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { chat } from '../screens/steps.mjs';
+import { messageMenu } from '../screens/chat.mjs';
+import { chat, details } from '../screens/steps.mjs';
+import { longPress, swipe } from '../touch.mjs';
 import { calls, visit } from './visit.mjs';
 
-test('the delivery state is shown as text below the user’s last message', async () => {
+const PHONE = { phone: true, reducedMotion: 'reduce' };
+
+const messageWith = (page, text) => page.locator('.message', { hasText: text }).last();
+
+const write = (page, content, more) =>
+  page.evaluate(
+    ([content, more]) => window.parley.arrive(window.people.ada, window.parley.opened.value.id, content, more),
+    [content, more],
+  );
+
+/** Waits until what the page does after rendering has been done. */
+const settle = page =>
+  page.evaluate(async () => {
+    for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
+  });
+
+const unread = page => page.evaluate(() => window.parley.opened.value.conversation.value.unread);
+
+test('ticks say how far a message has come, and its info says more', async () => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
-    await page.keyboard.type('See you at the pier');
+    await page.getByRole('textbox', { name: 'Message' }).fill('See you at the pier');
     await page.keyboard.press('Enter');
-    const last = page.locator('.message').last();
-    await last.getByText('· Sent').waitFor();
+    const sent = messageWith(page, 'See you');
+    await sent.getByRole('img', { name: 'Sent' }).waitFor();
+    assert.equal(await page.locator('[data-arrived]').count(), 1, 'only the new message rises');
     const deliver = state => page.evaluate(next => window.parley.deliver(window.parley.opened.value.id, next), state);
     await deliver({ state: 'waiting', offline: false });
-    await last.getByText('· Sending…').waitFor();
+    await sent.getByRole('img', { name: 'Sending…' }).waitFor();
+    await deliver({ state: 'failed', problem: { code: 'node_unavailable' } });
+    await sent.getByRole('alert').getByText('Not sent.').waitFor();
+    await sent.getByRole('button', { name: 'Try again' }).click();
+    assert.match((await calls(page)).at(-1), /^retry /);
+
+    await sent.press('i');
     await deliver({ state: 'on_nodes', nodes: 3 });
-    await last.getByText('· On 3 nodes').waitFor();
-    assert.equal(await page.locator('.meta', { hasText: 'Read' }).count(), 0, 'the others keep silent');
+    const info = page.getByRole('dialog', { name: 'Message info' });
+    await info.getByText('Stored on 3 servers').waitFor();
+    assert.doesNotMatch(await info.textContent(), /[0-9a-f]{8}/);
   });
 });
 
@@ -42,50 +70,186 @@ test('messages that are typed faster than they are stored stay separate, and fai
   });
 });
 
-test('offline, a message waits and the page says so', async () => {
-  await visit('', { phone: true }, async page => {
+test('offline, a message waits and a phone says so in the chat', async () => {
+  await visit('', PHONE, async page => {
+    await page.clock.install();
+    await chat('Ada')(page);
     await page.evaluate(
       () => (window.parley.connection.value = { ...window.parley.connection.value, state: 'offline' }),
     );
-    await page.getByText('Offline. You can read and write; it is sent later.').waitFor();
-    await chat('Ada')(page);
     await page.locator('#composer').fill('On my way');
     await page.getByRole('button', { name: 'Send' }).click();
-    await page.getByText('Waiting for connection').waitFor();
+    await messageWith(page, 'On my way').getByRole('img', { name: 'Waiting for connection' }).waitFor();
+    await page.clock.fastForward(3_000);
+    await page.locator('.chat').getByText('Messages will send when you’re back.').waitFor();
   });
 });
 
-test('on a touch screen Send leaves the focus in the text field, and there is no setting for Enter', async () => {
-  await visit('', { phone: true }, async page => {
+test('the field grows with wrapped text up to six lines, and Send leaves the focus in it', async () => {
+  await visit('', PHONE, async page => {
     await chat('Ada')(page);
-    await page.locator('#composer').fill('On my way');
-    await page.locator('#composer').evaluate(field => field.addEventListener('blur', () => (window.blurred = true)));
+    const field = page.locator('#composer');
+    const heightWith = async text => (await field.fill(text), (await field.boundingBox()).height);
+    assert.equal(await heightWith('One line'), 44);
+    assert.equal(await heightWith('One line\n'), 66);
+    assert.equal(await heightWith('Many words. '.repeat(60)), 154);
+
+    await field.evaluate(field => field.addEventListener('blur', () => (window.blurred = true)));
     await page.getByRole('button', { name: 'Send' }).tap();
-    await page.locator('.own', { hasText: 'On my way' }).waitFor();
+    await page.locator('.own', { hasText: 'Many words.' }).waitFor();
     assert.deepEqual(await page.evaluate(() => [document.activeElement.id, window.blurred]), ['composer', undefined]);
-
-    await page.goBack();
-    await page.getByRole('button', { name: 'Settings' }).click();
-    await page.getByRole('checkbox', { name: 'Tell others what I have read' }).waitFor();
-    assert.equal(await page.getByRole('checkbox', { name: 'Enter sends' }).count(), 0);
   });
 });
 
-test('a message is found within its conversation', async () => {
-  await visit('', {}, async page => {
+test('on a phone a swipe, a long press and a button each lead to a reply', async () => {
+  await visit('', PHONE, async page => {
+    await chat('Harbour crew')(page);
+    const short = messageWith(page, 'Right.');
+    assert.equal((await short.boundingBox()).height + 8, 59);
+    const expectReply = async () => {
+      await page.locator('.reply-bar', { hasText: 'Right.' }).waitFor();
+      await page.locator('#composer:focus').waitFor();
+      await page.getByRole('button', { name: 'Cancel reply' }).tap();
+    };
+    const chooseReply = () => page.getByRole('dialog').getByRole('button', { name: 'Reply' }).tap();
+
+    await swipe(short, 40);
+    await swipe(short, -100);
+    assert.equal(await page.locator('.reply-bar').count(), 0);
+    await swipe(short, 100);
+    await expectReply();
+
+    await longPress(short);
+    await chooseReply();
+    await expectReply();
+
+    await short.tap();
+    await short.getByRole('button', { name: 'Message options' }).tap();
+    await chooseReply();
+    await expectReply();
+  });
+});
+
+test('the tools stand beside a bubble and inside the pane, however wide the bubble is', async () => {
+  await visit('', { viewport: { width: 740, height: 800 } }, async page => {
     await chat('Ada')(page);
-    await page.getByRole('button', { name: 'Find in this conversation' }).click();
-    await page.locator('.find input:focus').fill('TIDE');
-    await page.locator('.find .chat-row', { hasText: 'The tide table is in the group.' }).click();
+    const pane = await page.locator('.log').boundingBox();
+    for (const text of ['The ferry is at nine', 'Yes, in four minutes', 'Good.']) {
+      const row = messageWith(page, text);
+      await row.hover();
+      const [tools, bubble] = await Promise.all(
+        ['.message-tools', '.bubble'].map(one => row.locator(one).boundingBox()),
+      );
+      assert.ok(tools.x >= pane.x && tools.x + tools.width <= pane.x + pane.width, text);
+      assert.ok(tools.x >= bubble.x + bubble.width || tools.x + tools.width <= bubble.x, text);
+      assert.equal(tools.y, bubble.y, text);
+    }
+    await messageWith(page, 'Good.').click({ button: 'right' });
+    await page.getByRole('menuitem', { name: 'Copy text' }).click();
+    await page.locator('.toast', { hasText: 'Copied' }).waitFor();
+  });
+});
+
+test('unreadable messages are one line, across days and changes of the group', async () => {
+  await visit('', {}, async page => {
+    await chat('Rowing club')(page);
+    const line = page.locator('.stretch-line');
+    assert.match(await line.textContent(), /28 messages from before you joined/);
+    assert.equal(await page.locator('.date-line:has(~ .stretch-line)').count(), 0);
+    await page.getByText(/Jonas Weber.? added you\./).waitFor();
+    await line.getByRole('button', { name: 'Ask to see' }).click();
+    assert.match((await calls(page)).at(-1), /^askForKeys /);
+
+    await chat('Harbour crew')(page);
+    const [early, added] = [
+      { type: 'closed', reason: 'before_joining' },
+      { type: 'title', title: 'Crew' },
+    ];
+    const others = ['no_key', 'damaged', 'waiting'].map(reason => ({ type: 'closed', reason }));
+    for (const content of [early, added, early, 'Readable', ...others]) await write(page, content);
+    await line.getByText('3 messages can’t be shown on this device').waitFor();
+    await line.getByText('2 messages from before you joined').waitFor();
+    await page.waitForFunction(() => window.parley.opened.value.conversation.value.unread === 0);
+  });
+});
+
+test('more unreadable messages than the window holds load only on request', async () => {
+  await visit('', {}, async page => {
+    await page.evaluate(() => {
+      const { parley, people, chatNamed } = window;
+      const write = content => parley.arrive(people.ada, chatNamed('Ada'), content);
+      for (let i = 0; i < 900; i++) write({ type: 'closed', reason: 'no_key' });
+      write('After the stretch');
+    });
+    await chat('Ada')(page);
+    await page.getByText(/299\+.? messages can’t be shown/).waitFor();
+    await page.evaluate(() =>
+      window.parley.opened.value.messages.subscribe(() => (window.moves = (window.moves ?? -1) + 1)),
+    );
+    await settle(page);
+    assert.equal(await page.evaluate(() => window.moves), 0);
+    assert.equal(await unread(page), 0);
+
+    await page.getByRole('button', { name: 'Show earlier messages' }).click();
+    await messageWith(page, 'Thanks, I will print it.').waitFor();
+    await page.getByRole('button', { name: 'Go to the newest message' }).click();
+    await messageWith(page, 'After the stretch').waitFor();
+  });
+});
+
+test('a chat under its details or its search marks nothing as read, and Back closes only the search', async () => {
+  await visit('', PHONE, async page => {
+    await details('Ada')(page);
+    await write(page, 'Are you there?');
+    await settle(page);
+    assert.equal(await unread(page), 1);
+
+    await page.locator('.details-pane').getByRole('button', { name: 'Search' }).tap();
+    await page.locator('.at-chat #chat-search:focus').waitFor();
+    assert.equal(await unread(page), 1);
+    await page.evaluate(() => history.back());
+    await page.waitForFunction(() => window.parley.opened.value.conversation.value.unread === 0);
+
+    await page.getByRole('button', { name: 'Search in chat' }).tap();
+    await page.locator('#chat-search:focus').fill('TIDE');
+    await page.getByRole('search').getByRole('button', { name: 'The tide table is in the group.' }).tap();
     await page.locator('.message:focus', { hasText: 'The tide table is in the group.' }).waitFor();
+  });
+});
+
+test('what is not encrypted says so, also beside a very long name', async () => {
+  await visit('', { ...PHONE, viewport: { width: 320, height: 640 } }, async page => {
+    await chat('Wilhelmina')(page);
+    const warning = page.locator('.chat-header').getByText('Not encrypted');
+    assert.ok(await warning.evaluate(line => line.scrollWidth <= line.clientWidth));
+
+    await chat('Ada')(page);
+    await write(page, 'In the open', { encrypted: false });
+    await messageWith(page, 'In the open').getByText('Not encrypted').waitFor();
+    assert.equal(await page.locator('.chat').getByText('encrypted').count(), 1);
+  });
+});
+
+test('a message request must be accepted before the user can answer, and blocking can be undone', async () => {
+  await visit('', {}, async page => {
+    await chat('Ken Ōtа')(page);
+    const request = page.getByRole('group', { name: 'Message request' });
+    await messageMenu('It’s me')(page);
+    assert.deepEqual(await page.getByRole('menuitem').locator('span').allTextContents(), ['Copy text', 'Info']);
+    await page.keyboard.press('Escape');
+    await request.getByRole('button', { name: 'Block' }).click();
+    await page.getByRole('button', { name: 'Undo' }).click();
+
+    await chat('Ken Ōtа')(page);
+    await request.getByRole('button', { name: 'Accept' }).click();
+    await page.locator('#composer:focus').waitFor();
+    assert.match((await calls(page)).join('\n'), /^block .*\naccept \w+$/);
   });
 });
 
 test('markup, disguised links and reversed text stay text', async () => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
-    const write = text =>
-      page.evaluate(words => window.parley.arrive(window.people.ada, window.parley.opened.value.id, words), text);
     const last = page.locator('.message .text').last();
     for (const text of [
       '<img src=x onerror=alert(1)>',
@@ -93,13 +257,13 @@ test('markup, disguised links and reversed text stay text', async () => {
       'javascript:alert(1)',
       '\u202ehttps://example.org',
     ]) {
-      await write(text);
+      await write(page, text);
       await last.getByText(text.replace('\u202e', ''), { exact: false }).waitFor();
       assert.equal(await last.textContent(), text);
     }
     assert.equal(await last.locator('img').count(), 0);
     assert.equal(await page.locator('a[href*="198.51"], a[href^="javascript"]').count(), 0);
-    await write('https://аррle.com/login');
+    await write(page, 'https://аррle.com/login');
     const link = last.locator('a');
     await link.waitFor();
     assert.equal(await link.textContent(), 'https://xn--le-6kc8da.com/login');

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { chat } from '../screens/steps.mjs';
 import { calls, visit } from './visit.mjs';
 
 test('the keyboard can search, switch chats, select a message and reply to it', async () => {
@@ -15,9 +16,25 @@ test('the keyboard can search, switch chats, select a message and reply to it', 
     await page.keyboard.press('ArrowUp');
     await page.keyboard.press('ArrowUp');
     await page.keyboard.press('r');
-    await page.locator('.answered', { hasText: 'Right.' }).waitFor();
+    await page.locator('.reply-bar', { hasText: 'Right.' }).waitFor();
     await page.keyboard.type('Fine.');
     await page.keyboard.press('Enter');
     assert.match((await calls(page)).join('\n'), /send Fine\. [0-9a-f]{64}/);
+  });
+});
+
+test('letters act on a message only while single keys are on, and its menu returns the focus', async () => {
+  await visit('', {}, async page => {
+    await chat('Ada')(page);
+    await page.evaluate(() => window.parley.change({ singleKeys: false }));
+    await page.getByRole('group', { name: 'Messages' }).press('ArrowUp');
+    const focused = page.locator('.message:focus', { hasText: 'Thanks, I will print it.' });
+    await focused.press('r');
+    await focused.press('Shift+F10');
+    await page.getByRole('menu').press('Escape');
+    await focused.waitFor();
+    assert.equal(await page.locator('.reply-bar').count(), 0);
+    await page.keyboard.press('ArrowDown');
+    await page.locator('#composer:focus').waitFor();
   });
 });

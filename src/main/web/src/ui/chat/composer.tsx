@@ -1,44 +1,57 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Chat, Conversation } from '../../model';
-import { replyTarget } from './reply-target';
+import type { Chat, Message } from '../../model';
+import { Button, IconButton } from '../components/button';
+import { Icon } from '../components/icon';
+import { useFiles } from '../files/use-files';
 import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
 import { focusComposer, focusLastMessage } from '../shared/focus';
-import { hasMouse } from '../shared/viewport';
-import { Icon } from '../components/icon';
 import { lazy } from '../shared/lazy';
-import { nameOf, titleOf } from '../shared/person';
+import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
-import { useFiles } from '../files/use-files';
+import { hasMouse } from '../shared/viewport';
+import { QuoteOf } from './quote';
+import { whyReadOnly } from './read-only';
+import { replyTarget } from './reply-target';
 import { useSendQueue } from './use-send-queue';
-import { line } from '../shared/descriptions';
 
 const Attachments = lazy(async () => (await import('../files/attachments')).Attachments);
 
-const MOST_LINES = 8;
+/** The field is as high as an invisible copy of its text. This much fills it at any width. */
+const COPIED_LENGTH = 1_500;
 
-/** Why the user cannot write here; null if writing is allowed. */
-function closed({ kind, role }: Conversation): string | null {
-  if (kind === 'dialog') return null;
-  if (!role) return t('problem.not_member');
-  return kind === 'channel' && role !== 'admin' ? t('problem.not_admin') : null;
+interface Props {
+  chat: Chat;
+  onSend: () => void;
 }
 
-export function Composer({ chat }: { chat: Chat }): JSX.Element {
-  const conversation = chat.conversation.value;
-  const reason = closed(conversation);
-  return reason ? <p class="composer quiet">{reason}</p> : <Field chat={chat} conversation={conversation} />;
-}
-
-function Field({ chat, conversation }: { chat: Chat; conversation: Conversation }): JSX.Element {
+export function Composer({ chat, onSend }: Props): JSX.Element {
   const parley = useParley();
-  const [text, setText] = useState(conversation.draft);
+  const conversation = chat.conversation.value;
+  const reason = whyReadOnly(conversation);
+  if (!reason) return <Form chat={chat} onSend={onSend} />;
+  return (
+    <p class="read-only centered quiet">
+      {t(`composer.${reason}`)}{' '}
+      {reason === 'blocked' && (
+        <Button look="link" onClick={() => void parley.people.unblock(conversation.peer!.address)}>
+          {t('composer.unblock')}
+        </Button>
+      )}
+    </p>
+  );
+}
+
+function Form({ chat, onSend }: Props): JSX.Element {
+  const parley = useParley();
+  const [text, setText] = useState(chat.conversation.peek().draft);
   const typed = useRef(text);
   const files = useFiles();
   const answered = replyTarget.value?.chat === chat.id ? replyTarget.value.message : null;
   const excess = chat.excess(text);
   const isEmpty = !text.trim() && files.files.length === 0 && !files.busy;
+  const canSend = !isEmpty && excess === 0;
   const enterSends = hasMouse && parley.settings.value.enterSends;
   useEffect(() => {
     // Leaves the focus on a message that the user has jumped to.
@@ -55,10 +68,11 @@ function Field({ chat, conversation }: { chat: Chat; conversation: Conversation 
     files.putBack(unsent.files);
   });
   const send = (): void => {
-    if (isEmpty || excess > 0) return;
+    if (!canSend) return;
     add(text, answered?.id, files.take());
     write('');
     replyTarget.value = null;
+    onSend();
   };
   const press = (event: KeyboardEvent): void => {
     if (event.key === 'ArrowUp' && !text) {
@@ -75,7 +89,6 @@ function Field({ chat, conversation }: { chat: Chat; conversation: Conversation 
     }
   };
 
-  const label = t(conversation.kind === 'dialog' ? 'writeTo' : 'writeIn', { name: titleOf(conversation) });
   return (
     <form
       class="composer"
@@ -86,64 +99,73 @@ function Field({ chat, conversation }: { chat: Chat; conversation: Conversation 
         send();
       }}
     >
-      {answered && (
-        <p class="answered small">
-          <Icon name="reply" />
-          <span>
-            <b>{answered.own ? t('you') : nameOf(answered.author)}</b>{' '}
-            <bdi class="quiet">{line(answered.content, nameOf(answered.author), answered.own)}</bdi>
-          </span>
-          <button
-            type="button"
-            class="bare square"
-            aria-label={t('reply.cancel')}
-            onClick={() => (replyTarget.value = null)}
-          >
-            <Icon name="close" />
-          </button>
-        </p>
-      )}
+      {answered && <ReplyBar message={answered} />}
       {files.files.length > 0 && <Attachments files={files.files} onRemove={files.remove} />}
-      <label class="attach square" title={t('file.attach')}>
-        <input
-          type="file"
-          multiple
-          aria-label={t('file.attach')}
-          onChange={({ currentTarget }) => {
-            files.add(currentTarget.files);
-            currentTarget.value = '';
-          }}
+      <div class="composer-row">
+        <label class="icon-button attach" title={t('file.attach')}>
+          <input
+            type="file"
+            multiple
+            aria-label={t('file.attach')}
+            onChange={({ currentTarget }) => {
+              files.add(currentTarget.files);
+              currentTarget.value = '';
+            }}
+          />
+          <Icon name="attach" />
+        </label>
+        <div class="growing-field" data-text={text.slice(0, COPIED_LENGTH)}>
+          <textarea
+            id="composer"
+            dir={text ? 'auto' : undefined}
+            aria-label={t('composer')}
+            aria-describedby={answered ? 'reply-bar' : undefined}
+            placeholder={t('composer')}
+            enterkeyhint={enterSends ? 'send' : 'enter'}
+            rows={1}
+            value={text}
+            onInput={event => write(event.currentTarget.value)}
+            onKeyDown={press}
+            onPaste={event => {
+              const pasted = event.clipboardData?.files;
+              // If the clipboard also has text, as from a word processor, the file is only a picture of that text.
+              if (!pasted?.length || event.clipboardData?.getData('text')) return;
+              event.preventDefault();
+              files.add(pasted);
+            }}
+          />
+        </div>
+        {/* A tap must not take the focus: a phone would close its keyboard. */}
+        <IconButton
+          type="submit"
+          icon="send"
+          label={t('composer.send')}
+          look={canSend ? 'main' : 'soft'}
+          disabled={!canSend}
+          onMouseDown={event => event.preventDefault()}
         />
-        <Icon name="attach" />
-      </label>
-      <textarea
-        id="composer"
-        dir="auto"
-        aria-label={label}
-        placeholder={label}
-        enterkeyhint={enterSends ? 'send' : 'enter'}
-        rows={Math.min(MOST_LINES, text.split('\n').length)}
-        value={text}
-        onInput={event => write(event.currentTarget.value)}
-        onKeyDown={press}
-        onPaste={event => {
-          const pasted = event.clipboardData?.files;
-          // If the clipboard also has text, as from a word processor, the file is only a picture of that text.
-          if (!pasted?.length || event.clipboardData?.getData('text')) return;
-          event.preventDefault();
-          files.add(pasted);
-        }}
-      />
-      {/* A tap must not take the focus: a phone would close its keyboard. */}
-      <button class="main" disabled={isEmpty || excess > 0} onMouseDown={event => event.preventDefault()}>
-        {t('send')}
-      </button>
-      {excess > 0 && (
-        <p class="alarm small" role="status">
-          {t('problem.too_long', { count: excess })}
-        </p>
-      )}
+      </div>
+      <p class="error-message alarm" role="status">
+        {excess > 0 && t('problem.too_long', { count: excess })}
+      </p>
       {(problem ?? files.problem) && <ErrorMessage of={problem ?? files.problem} />}
     </form>
+  );
+}
+
+function ReplyBar({ message }: { message: Message }): JSX.Element {
+  const heading = message.own ? t('composer.replySelf') : t('composer.replyTo', { name: nameOf(message.author) });
+  const cancel = (): void => {
+    replyTarget.value = null;
+    focusComposer();
+  };
+  return (
+    <div class="reply-bar">
+      <Icon name="reply" />
+      <div id="reply-bar">
+        <QuoteOf message={message} heading={heading} />
+      </div>
+      <IconButton icon="close" label={t('composer.cancelReply')} onClick={cancel} />
+    </div>
   );
 }

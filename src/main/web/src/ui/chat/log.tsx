@@ -1,147 +1,143 @@
-import { signal, useComputed } from '@preact/signals';
-import type { JSX } from 'preact';
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { Chat, Message } from '../../model';
-import { focusComposer, messageToFocus } from '../shared/focus';
+import { type Signal, useComputed, useSignal } from '@preact/signals';
+import type { JSX, RefObject } from 'preact';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import type { Chat } from '../../model';
+import { Badge } from '../components/badge';
+import { IconButton } from '../components/button';
 import { Icon } from '../components/icon';
-import { Entry } from './message';
-import { titleOf } from '../shared/person';
+import { useParley } from '../shared/context';
+import { focusComposer, messageToFocus } from '../shared/focus';
 import { t } from '../shared/texts';
-import { day, isSameDay } from '../shared/time';
+import { day } from '../shared/time';
+import { hasMouse } from '../shared/viewport';
+import { type Entry, entriesOf } from './entries';
+import { Beginning, EventLine, ShowMore, StretchLine } from './lines';
+import { MessageRow } from './message';
+import { mark } from './message-actions';
+import { useMessageInput } from './use-message-input';
 import { useReading } from './use-reading';
 import { useScrollAnchor } from './use-scroll-anchor';
 
-/** Messages of one author within this time are grouped. */
-const TOGETHER_MS = 5 * 60_000;
+/** From this distance on, a button leads back to the newest message. */
+const AWAY_PX = 200;
 
-const isBubble = (message: Message | undefined): boolean =>
-  message?.content.type === 'text' || message?.content.type === 'closed';
+interface Props {
+  chat: Chat;
+  scroller: RefObject<HTMLDivElement | null>;
+  /** The details or the search lie over the log, so the user reads nothing. */
+  isCovered: boolean;
+}
 
-const together = (a: Message | undefined, b: Message | undefined): boolean =>
-  a !== undefined &&
-  b !== undefined &&
-  isBubble(a) &&
-  isBubble(b) &&
-  a.author.address === b.author.address &&
-  b.time - a.time < TOGETHER_MS &&
-  isSameDay(a.time, b.time);
-
-/** The messages of a conversation. It grows from the bottom, so the browser itself stays at the newest one. */
-export function Log({ chat }: { chat: Chat }): JSX.Element {
-  const scroller = useRef<HTMLDivElement>(null);
-  const [away, setAway] = useState(false);
-  const active = useMemo(() => signal(''), []);
+/** The messages of a chat. It grows from the bottom, so the browser itself stays at the newest one. */
+export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
+  const parley = useParley();
+  const swipeHint = useRef<HTMLSpanElement>(null);
+  const isAway = useSignal(false);
   const messages = chat.messages.value;
-  const earlier = chat.earlier.value;
-  // A separate signal: otherwise each keystroke in a draft would render all messages again.
-  const kind = useComputed(() => chat.conversation.value.kind).value;
-  const lastOwn = messages.findLast(message => message.own && isBubble(message))?.id;
-  useReading(scroller, chat);
-  useScrollAnchor(scroller, messages, !chat.later.value);
-  useEffect(() => {
-    const first = scroller.current?.querySelector('.since');
-    if (first && scroller.current && first.getBoundingClientRect().top < scroller.current.getBoundingClientRect().top) {
-      first.scrollIntoView({ block: 'start' });
-    }
+  const hasEarlier = chat.earlier.value !== 'end';
+  const hasLater = chat.later.value;
+  const { kind, unread, unreadCapped } = useMemo(() => chat.conversation.peek(), []);
+  // A signal of its own: otherwise each keystroke in a draft would render the log again.
+  const isEncrypted = useComputed(() => chat.conversation.value.encryption.state === 'encrypted').value;
+  const entries = useMemo(() => entriesOf(messages, unread > 0 ? chat.firstUnread : undefined), [messages]);
+  const { context, handlers } = useMessageInput(parley, chat, scroller, swipeHint);
+
+  useScrollAnchor(scroller, messages, !hasLater);
+  useLayoutEffect(() => {
+    const line = scroller.current!.querySelector('.unread-line');
+    if (!line) return;
+    const above = scroller.current!.getBoundingClientRect().top - line.getBoundingClientRect().top;
+    if (above > 0) scroller.current!.scrollTop -= above + 8;
   }, []);
-
-  useEffect(() => {
-    const message = document.getElementById(messageToFocus.value);
-    if (!message) return;
+  useLayoutEffect(() => {
+    const row = messageToFocus.value && !isCovered && document.getElementById(messageToFocus.value);
+    if (!row) return;
     messageToFocus.value = '';
-    message.scrollIntoView({ block: 'center' });
-    message.focus({ preventScroll: true });
-  }, [messages, messageToFocus.value]);
+    row.scrollIntoView({ block: 'center' });
+    row.focus({ preventScroll: true });
+    row.addEventListener('blur', mark(row), { once: true });
+  }, [messages, messageToFocus.value, isCovered]);
+  useReading(scroller, chat, { messages, entries, isCovered });
 
-  const newest = async (): Promise<void> => {
-    await chat.showNewest();
-    scroller.current?.scrollTo({ top: 0, behavior: 'smooth' });
+  const rowOf = (entry: Entry): JSX.Element => {
+    const { key, message } = entry;
+    switch (entry.type) {
+      case 'bubble':
+        return (
+          <MessageRow
+            key={key}
+            context={context}
+            message={message}
+            startsRun={entry.startsRun}
+            inGroup={kind !== 'dialog'}
+            isExposed={isEncrypted && !message.encrypted}
+          />
+        );
+      case 'event':
+        return <EventLine key={key} context={context} message={message} />;
+      case 'stretch': {
+        const isCutOff =
+          (hasEarlier && messages.findIndex(({ content }) => /text|closed/.test(content.type)) === entry.first) ||
+          (hasLater && entry.last === messages.length - 1);
+        return <StretchLine key={key} chat={chat} stretch={entry} isCutOff={isCutOff} />;
+      }
+      case 'day':
+        return (
+          <li key={key} class="date-line name">
+            {day(message.time)}
+          </li>
+        );
+      case 'unread':
+        return (
+          <li key={key} class="unread-line">
+            <Badge>{t('log.unread', { count: unread, number: unreadCapped ? `${unread}+` : unread })}</Badge>
+          </li>
+        );
+    }
   };
 
   return (
     <div class="log-frame">
+      <span ref={swipeHint} class="swipe-hint">
+        <Icon name="reply" />
+      </span>
       <div
         ref={scroller}
         class="log"
         tabIndex={0}
         role="group"
-        aria-label={t('messages')}
-        onScroll={event => setAway(event.currentTarget.scrollTop < -200)}
-        onKeyDown={event => moveFocus(event)}
+        aria-label={t('log')}
+        onScroll={event => (isAway.value = event.currentTarget.scrollTop < -AWAY_PX)}
+        {...handlers}
       >
-        <ol>
-          <li class="top quiet small">
-            {earlier === 'end' ? (
-              <p>{messages.length === 0 ? <EmptyChat chat={chat} /> : t('top')}</p>
-            ) : (
-              <button
-                type="button"
-                class="bare"
-                data-earlier
-                disabled={earlier === 'loading'}
-                onClick={() => void chat.showEarlier()}
-              >
-                {t('earlier')}
-              </button>
-            )}
-          </li>
-          {messages.map((message, index) => {
-            const before = messages[index - 1];
-            return (
-              <Entry
-                key={message.id}
-                chat={chat}
-                kind={kind}
-                message={message}
-                active={active}
-                day={before && isSameDay(before.time, message.time) ? undefined : day(message.time)}
-                firstUnread={message.id === chat.firstUnread}
-                follows={together(before, message)}
-                followed={together(message, messages[index + 1])}
-                newestOwn={message.id === lastOwn}
-              />
-            );
-          })}
-          {chat.later.value && (
-            <li class="top">
-              <button type="button" class="bare" data-later onClick={() => void chat.showLater()}>
-                {t('later')}
-              </button>
-            </li>
-          )}
-        </ol>
+        <div>
+          {hasEarlier ? <ShowMore chat={chat} direction="earlier" /> : <Beginning chat={chat} />}
+          <ol>{entries.map(rowOf)}</ol>
+          {hasLater && <ShowMore chat={chat} direction="later" />}
+        </div>
       </div>
-      {(away || chat.later.value) && (
-        <button
-          type="button"
-          class="square newest"
-          aria-label={t('newest')}
-          title={t('newest')}
-          onClick={() => void newest()}
-        >
-          <Icon name="down" />
-        </button>
-      )}
+      <JumpButton chat={chat} scroller={scroller} isAway={isAway} />
     </div>
   );
 }
 
-/** The text for an empty conversation. It mentions encryption only if the conversation is encrypted. */
-function EmptyChat({ chat }: { chat: Chat }): JSX.Element {
-  const conversation = chat.conversation.value;
-  const { kind, encryption } = conversation;
-  const state = kind !== 'channel' && encryption.state !== 'encrypted' ? 'plain' : kind;
-  return <>{t(`empty.${state}`, { name: titleOf(conversation) })}</>;
-}
-
-/** Arrow keys move the focus from message to message, and from the last one to the composer. */
-function moveFocus(event: KeyboardEvent): void {
-  if (event.altKey || (event.key !== 'ArrowUp' && event.key !== 'ArrowDown')) return;
-  const from = document.activeElement?.closest('.message');
-  if (!from) return;
-  event.preventDefault();
-  const all = [...document.querySelectorAll<HTMLElement>('.log .message')];
-  const next = all[all.indexOf(from as HTMLElement) + (event.key === 'ArrowUp' ? -1 : 1)];
-  if (next) next.focus();
-  else if (event.key === 'ArrowDown') focusComposer();
+function JumpButton({ chat, scroller, isAway }: Omit<Props, 'isCovered'> & { isAway: Signal<boolean> }) {
+  if (!isAway.value && !chat.later.value) return null;
+  const { unread, unreadCapped } = chat.conversation.value;
+  const jump = async (): Promise<void> => {
+    const log = scroller.current!;
+    // The button is about to disappear.
+    log.focus();
+    if (hasMouse) focusComposer();
+    if (chat.later.value) await chat.showNewest();
+    // The new window is rendered first.
+    requestAnimationFrame(() => log.scrollTo(0, 0));
+  };
+  const number = unreadCapped ? `${unread}+` : unread;
+  return (
+    <div class="jump">
+      {unread > 0 && <Badge label={t('log.unread', { count: unread, number })}>{number}</Badge>}
+      <IconButton icon="down" label={t('log.newest')} onClick={() => void jump()} />
+    </div>
+  );
 }

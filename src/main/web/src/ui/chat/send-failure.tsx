@@ -1,34 +1,45 @@
 import type { JSX } from 'preact';
 import type { Chat, Message, Problem } from '../../model';
-import { t } from '../shared/texts';
+import { Button } from '../components/button';
+import { Icon } from '../components/icon';
 import { describeProblem } from '../shared/descriptions';
+import { t } from '../shared/texts';
 
-/** Shows why the user's message was not sent, with buttons to retry or delete it. */
-export function SendFailure({
-  chat,
-  message,
-  problem,
-}: {
+/** Keeps the focus in the chat when the button that has it disappears. */
+const focusLog = (): void => document.querySelector<HTMLElement>('.log')?.focus();
+
+export function discard(chat: Chat, { id }: Message): void {
+  focusLog();
+  void chat.discard(id);
+}
+
+interface Props {
   chat: Chat;
   message: Message;
   problem: Problem;
-}): JSX.Element {
+}
+
+/** Shows why the user's message was not sent, with buttons to retry or delete it. */
+export function SendFailure({ chat, message, problem }: Props): JSX.Element {
   const plain =
     (problem.code === 'no_key' || problem.code === 'too_many') &&
     chat.conversation.value.encryption.state !== 'encrypted';
+  const retry = (): void => {
+    focusLog();
+    void chat.retry(message.id, plain);
+  };
   return (
-    <span class="failed">
-      <span class="alarm">
-        {t('delivery.failed')} {describeProblem(problem)}
-      </span>{' '}
-      {problem.code === 'no_key' && `${t('sendLater')} `}
-      <button type="button" class="link" onClick={() => void chat.retry(message.id, plain)}>
-        {t(plain ? 'sendPlain' : 'retry')}
-      </button>
-      {' · '}
-      <button type="button" class="link" onClick={() => void chat.discard(message.id)}>
+    <div class="message-note">
+      <p class="alarm" role="alert">
+        <Icon name="alert" inline /> {t('delivery.failed')} {describeProblem(problem)}
+        {problem.code === 'no_key' && ` ${t('message.sendLater')}`}
+      </p>
+      <Button look="link" onClick={retry}>
+        {t(plain ? 'message.sendPlain' : 'retry')}
+      </Button>{' '}
+      <Button look="link" onClick={() => discard(chat, message)}>
         {t('delete')}
-      </button>
-    </span>
+      </Button>
+    </div>
   );
 }

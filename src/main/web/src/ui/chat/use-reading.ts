@@ -1,40 +1,67 @@
 import type { RefObject } from 'preact';
-import { useEffect } from 'preact/hooks';
-import type { Chat } from '../../model';
+import { useEffect, useRef } from 'preact/hooks';
+import type { Chat, Message } from '../../model';
+import type { Entry } from './entries';
+import { visibleRange } from './visible-rows';
+
+/** More messages are loaded when the user is this many rows from an end of the log. */
+const AHEAD_ROWS = 5;
 
 /**
- * Marks visible messages as read while the page is in the foreground, and loads more messages when an end of the window
- * becomes visible.
+ * Loading at one end of a full window drops messages at the other end. Those within this distance of the loading end
+ * stay. One line can stand for more unreadable messages than that: then the user has to ask for more.
  */
-export function useReading(scroller: RefObject<HTMLElement | null>, chat: Chat): void {
-  const messages = chat.messages.value;
+const KEPT_MESSAGES = 200;
+
+/** A read position can only be at a message that the server has. */
+const isOnServer = ({ content, delivery }: Message): boolean =>
+  !['member', 'title', 'renamed'].includes(content.type) &&
+  !['waiting', 'sending', 'failed'].includes(delivery?.state ?? '');
+
+/** Marks the messages that the user can see as read, and loads more when an end of the window comes near. */
+export function useReading(
+  scroller: RefObject<HTMLElement | null>,
+  chat: Chat,
+  shown: { readonly messages: readonly Message[]; readonly entries: readonly Entry[]; readonly isCovered: boolean },
+): void {
+  const state = useRef({ shown, lastRead: '', isLoading: false }).current;
+  state.shown = shown;
+
+  const load = (more: Promise<void>): void => {
+    state.isLoading = true;
+    void more.finally(() => (state.isLoading = false));
+  };
+  const look = (): void => {
+    const { messages, entries, isCovered } = state.shown;
+    if (!scroller.current || isCovered) return;
+    const [from, to] = visibleRange(scroller.current);
+    const visible = entries.slice(from, to);
+    const first = Math.min(...visible.map(entry => entry.first));
+    const last = visible.at(-1)?.last ?? -1;
+
+    const read = messages.findLast((message, index) => index <= last && isOnServer(message));
+    if (read && read.id !== state.lastRead && document.visibilityState === 'visible') {
+      chat.markRead((state.lastRead = read.id));
+    }
+
+    const wantsEarlier = from <= AHEAD_ROWS && chat.earlier.peek() === 'more';
+    const wantsLater = to >= entries.length - AHEAD_ROWS && chat.later.peek();
+    // Loading at both ends would move the window back and forth for ever.
+    if (state.isLoading || (wantsEarlier && wantsLater)) return;
+    if (wantsEarlier && last < KEPT_MESSAGES) load(chat.showEarlier());
+    if (wantsLater && messages.length - first <= KEPT_MESSAGES) load(chat.showLater());
+  };
+
+  useEffect(look, [shown.entries, shown.isCovered, chat.earlier.value]);
   useEffect(() => {
-    const root = scroller.current;
-    if (!root) return undefined;
-    const order = new Map(messages.map((message, index) => [message.id, index]));
-    let seen = -1;
-    const tell = (): void => {
-      const message = messages[seen];
-      if (message && document.visibilityState === 'visible') chat.markRead(message.id);
-    };
-    const observer = new IntersectionObserver(
-      entries => {
-        const visible = entries.filter(entry => entry.isIntersecting).map(entry => entry.target as HTMLElement);
-        if (visible.some(element => 'earlier' in element.dataset)) void chat.showEarlier();
-        if (visible.some(element => 'later' in element.dataset)) void chat.showLater();
-        const newest = Math.max(...visible.map(element => order.get(element.id) ?? -1), -1);
-        if (newest > seen) {
-          seen = newest;
-          tell();
-        }
-      },
-      { root },
-    );
-    for (const element of root.querySelectorAll('.message, [data-earlier], [data-later]')) observer.observe(element);
-    document.addEventListener('visibilitychange', tell);
+    const listeners = new AbortController();
+    const resizes = new ResizeObserver(look);
+    resizes.observe(scroller.current!);
+    scroller.current!.addEventListener('scroll', look, listeners);
+    document.addEventListener('visibilitychange', look, listeners);
     return () => {
-      observer.disconnect();
-      document.removeEventListener('visibilitychange', tell);
+      listeners.abort();
+      resizes.disconnect();
     };
-  }, [messages]);
+  }, []);
 }

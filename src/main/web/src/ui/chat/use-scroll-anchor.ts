@@ -1,15 +1,17 @@
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Message } from '../../model';
+import { visibleRows } from './visible-rows';
 
-function firstVisible(scroller: HTMLElement): Element | undefined {
-  const { top } = scroller.getBoundingClientRect();
-  return [...scroller.querySelectorAll('.message')].find(message => message.getBoundingClientRect().bottom > top);
+/** Date lines have no id. They would be bad anchors, because they move when earlier messages of their day come. */
+function anchorIn(scroller: HTMLElement): Element | undefined {
+  const rows = visibleRows(scroller);
+  return rows.find(row => row.matches('.message')) ?? rows.find(row => row.id);
 }
 
 /**
  * Scroll anchoring: keeps the visible messages in place while the window of messages changes. A user at the newest
- * message stays there.
+ * message stays there, and sees new messages rise.
  */
 export function useScrollAnchor(
   scroller: RefObject<HTMLElement | null>,
@@ -18,13 +20,22 @@ export function useScrollAnchor(
 ): void {
   const drawn = useRef({ messages, endsAtNewest });
   const element = scroller.current;
-  const follows = drawn.current.endsAtNewest && element !== null && element.scrollTop > -2;
+  const hasChanged = element !== null && drawn.current.messages !== messages;
+  const follows = hasChanged && drawn.current.endsAtNewest && element.scrollTop > -2;
   // During rendering, the DOM still has the previous messages.
-  const anchor = element && drawn.current.messages !== messages && !follows ? firstVisible(element) : undefined;
-  const before = anchor?.getBoundingClientRect().top;
+  const anchor = hasChanged && !follows ? anchorIn(element) : undefined;
+  const before = anchor?.getBoundingClientRect().top ?? 0;
   useLayoutEffect(() => {
+    if (follows) markArrivals(drawn.current.messages, messages);
     drawn.current = { messages, endsAtNewest };
-    if (!element || !anchor?.isConnected || before === undefined) return;
-    element.scrollTop += anchor.getBoundingClientRect().top - before;
+    const shift = anchor?.isConnected ? anchor.getBoundingClientRect().top - before : 0;
+    if (shift !== 0) element!.scrollTop += shift;
   }, [messages, endsAtNewest]);
+}
+
+function markArrivals(before: readonly Message[], now: readonly Message[]): void {
+  const newest = before.at(-1)?.id;
+  const known = now.findLastIndex(({ id }) => id === newest);
+  if (known < 0 && now.length > 1) return;
+  for (const { id } of now.slice(known + 1)) document.getElementById(id)?.toggleAttribute('data-arrived', true);
 }

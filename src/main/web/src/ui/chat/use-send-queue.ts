@@ -1,7 +1,6 @@
 import { useRef, useState } from 'preact/hooks';
 import type { Chat, MessageId, NewFile, Problem } from '../../model';
 import { problemOf } from '../shared/action';
-import { useParley } from '../shared/context';
 
 /** What did not get into the outbox, in the order in which it was written. */
 interface Unsent {
@@ -21,7 +20,6 @@ interface SendQueue {
  * stored. Calls `giveBack` when the queue is empty and something has failed.
  */
 export function useSendQueue(chat: Chat, giveBack: (unsent: Unsent) => void): SendQueue {
-  const parley = useParley();
   const [problem, setProblem] = useState<Problem | null>(null);
   const queue = useRef({ last: Promise.resolve(), texts: [] as string[], files: [] as NewFile[] }).current;
 
@@ -29,7 +27,6 @@ export function useSendQueue(chat: Chat, giveBack: (unsent: Unsent) => void): Se
     // The chosen files could not be read.
     if (!text.trim() && files.length === 0) return;
     try {
-      if (parley.requests.value.some(other => other.id === chat.id)) await parley.people.accept(chat.id);
       await chat.send({ text, ...(replyTo && { replyTo }), ...(files[0] && { file: files[0] }) });
       text = '';
       for (files.shift(); files[0]; files.shift()) await chat.send({ text: '', file: files[0] });

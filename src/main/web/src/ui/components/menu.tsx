@@ -1,4 +1,4 @@
-import type { JSX, TargetedKeyboardEvent, TargetedMouseEvent } from 'preact';
+import type { ComponentChildren, JSX, TargetedKeyboardEvent, TargetedMouseEvent } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { columns, hasMouse } from '../shared/viewport';
 import { Icon, type IconName } from './icon';
@@ -26,6 +26,8 @@ interface Options {
   readonly title: string;
   /** Shows the title on a phone, where the sheet may cover what it is about. */
   readonly showTitle?: boolean;
+  /** What the menu is about, shown above the items on a phone. */
+  readonly preview?: ComponentChildren;
   /** Items that are false are left out. */
   readonly items: readonly (MenuItem | false | undefined)[];
   readonly anchor: Anchor;
@@ -60,10 +62,11 @@ function select(item: MenuItem, { currentTarget }: { currentTarget: Element }, o
   item.select();
 }
 
-function SheetMenu({ title, showTitle, items, onClose }: Props): JSX.Element {
+function SheetMenu({ title, showTitle, preview, items, onClose }: Props): JSX.Element {
   const groups = [items.filter(item => !item.danger), items.filter(item => item.danger)];
   return (
     <Sheet title={title} hideTitle={!showTitle} onClose={onClose}>
+      {preview}
       {groups.map(
         group =>
           group.length > 0 && (

@@ -1,5 +1,5 @@
 import type { JSX, TargetedMouseEvent } from 'preact';
-import type { Conversation } from '../../model';
+import type { Address, Conversation } from '../../model';
 import { Badge } from '../components/badge';
 import { Icon } from '../components/icon';
 import { archiveAction, muteAction } from '../shared/chat-actions';
@@ -22,6 +22,7 @@ interface Props {
 
 /** A chat in the list. `ChatList` handles its buttons. */
 export function ChatRow({ chat, isOpen, isSwiped }: Props): JSX.Element {
+  const me = useParley().me.peek()?.address;
   const delivery = chat.draft ? undefined : chat.last?.delivery;
   return (
     <li class="chat-item" data-chat={chat.id} data-sideways={isSwiped || undefined}>
@@ -36,7 +37,7 @@ export function ChatRow({ chat, isOpen, isSwiped }: Props): JSX.Element {
           </span>
         </span>
         <span class="chat-row-preview">
-          {preview(chat)}
+          {preview(chat, me)}
           {chat.unread > 0 && unreadBadge(chat)}
           {chat.pinned && <Icon name="pin" inline label={t('list.pinned')} />}
         </span>
@@ -50,7 +51,7 @@ export function ChatRow({ chat, isOpen, isSwiped }: Props): JSX.Element {
 }
 
 /** The author and the text are separate boxes, so that each has its own direction and the line has the page's. */
-function preview({ draft, last, kind }: Conversation): JSX.Element {
+function preview({ draft, last, kind }: Conversation, me: Address | undefined): JSX.Element {
   if (draft) {
     return (
       <>
@@ -61,7 +62,7 @@ function preview({ draft, last, kind }: Conversation): JSX.Element {
   }
   if (!last) return <span class="preview-text">{t('list.noMessages')}</span>;
   const { author, own, content } = last;
-  const text = line(content, nameOf(author), own);
+  const text = line(content, nameOf(author), own, { me, kind });
   if (content.type !== 'text') return <span class="preview-text">{text}</span>;
   return (
     <>

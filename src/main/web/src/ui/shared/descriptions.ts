@@ -1,4 +1,4 @@
-import type { Content, Conversation, Delivery, Person, Problem } from '../../model';
+import type { Address, Content, Conversation, Delivery, Person, Problem } from '../../model';
 import { nameOf } from './person';
 import { language, t } from './texts';
 import { date } from './time';
@@ -8,30 +8,43 @@ import { bytes } from './units';
 export const names = (people: readonly Person[]): string =>
   new Intl.ListFormat(language.value).format(people.map(nameOf));
 
-/** An event as a line of text; null for other content. If `own` is set, the text says "You" instead of `author`. */
-export function event(content: Content, author: string, own: boolean): string | null {
+/** Who reads a description, and in which kind of chat. */
+export interface Reader {
+  readonly me?: Address;
+  readonly kind?: Conversation['kind'];
+}
+
+/** An event as a line of text; empty for other content. If `own` is set, the text says "You" instead of `author`. */
+export function event(content: Content, author: string, own: boolean, { me, kind }: Reader = {}): string {
+  const who = own ? 'you' : 'they';
   switch (content.type) {
     case 'member': {
-      const whom = content.whom ? nameOf(content.whom) : '';
-      return own ? t(`you.${content.change}`, { whom }) : t(`they.${content.change}`, { author, whom });
+      const { change, whom } = content;
+      if (change === 'created' || change === 'left') {
+        return t(`${who}.${change}${kind === 'channel' ? 'Channel' : ''}`, { author });
+      }
+      // Without `whom`, the author has changed their own role.
+      if (!whom) return t(`${who}.${change === 'made_member' ? 'resigned' : 'joined'}`, { author });
+      return t(`${whom.address === me ? 'me' : who}.${change}`, { author, whom: nameOf(whom) });
     }
     case 'title':
-      return own ? t('you.title', { title: content.title }) : t('they.title', { author, title: content.title });
+      return t(`${who}.title`, { author, title: content.title });
     case 'keys':
-      return own ? t(`you.${content.change}Keys`) : t(`they.${content.change}Keys`, { author });
+      return t(`${who}.${content.change}Keys`, { author });
+    case 'moved':
+      return t(`${who}.moved`, { author });
     case 'renamed':
-      return t('renamed', { from: content.from, to: content.to });
+      return t('they.renamed', { from: content.from, to: content.to });
     default:
-      return null;
+      return '';
   }
 }
 
 /** A message in one line, for the list and for notifications. */
-export function line(content: Content, author: string, own: boolean): string {
-  if (content.type === 'text') return content.text || content.file?.name || t(content.file?.width ? 'picture' : 'file');
-  if (content.type === 'closed') return t(`closed.${content.reason}`);
-  if (content.type === 'moved') return t('moved');
-  return event(content, author, own) ?? '';
+export function line(content: Content, author: string, own: boolean, reader?: Reader): string {
+  if (content.type === 'closed') return t(`stretch.${content.reason}`, { count: 1, number: 1 });
+  if (content.type !== 'text') return event(content, author, own, reader);
+  return content.text || (content.file?.width ? t('message.photo') : content.file?.name || t('message.file'));
 }
 
 export function describeDelivery(delivery: Delivery, inGroup: boolean): string {
@@ -45,20 +58,6 @@ export function describeDelivery(delivery: Delivery, inGroup: boolean): string {
     default:
       return t(`delivery.${delivery.state}`);
   }
-}
-
-/** Describes who can read a conversation. It warns if non-members can read it, or some members can't. */
-export function encryption({ kind, peer, encryption: now }: Conversation): { text: string; warns: boolean } {
-  if (kind === 'channel') return { text: t('plain.channel'), warns: false };
-  if (now.state === 'plain') return { text: t(`plain.${now.reason}`), warns: true };
-  if (now.state === 'unknown') return { text: '', warns: false };
-  if (now.without.length > 0) {
-    return { text: t('withoutKey', { names: names(now.without), count: now.without.length }), warns: true };
-  }
-  return {
-    text: peer?.verified ? t('encrypted.checked', { date: date(peer.verified) }) : t('encrypted'),
-    warns: false,
-  };
 }
 
 const MINUTE = 60_000;

@@ -3,7 +3,7 @@ import type { Delivery } from '../../model';
 import { Icon, type IconName } from '../components/icon';
 import { describeDelivery } from './descriptions';
 
-const ICONS: Record<Delivery['state'], IconName> = {
+export const DELIVERY_ICONS: Record<Delivery['state'], IconName> = {
   waiting: 'clock',
   sending: 'clock',
   sent: 'check',
@@ -14,5 +14,5 @@ const ICONS: Record<Delivery['state'], IconName> = {
 
 /** How far the user's own message has come: a clock, one tick or two ticks. It has the colour of the text around it. */
 export function Ticks({ delivery, inGroup }: { delivery: Delivery; inGroup: boolean }): JSX.Element {
-  return <Icon name={ICONS[delivery.state]} label={describeDelivery(delivery, inGroup)} inline />;
+  return <Icon name={DELIVERY_ICONS[delivery.state]} label={describeDelivery(delivery, inGroup)} inline />;
 }

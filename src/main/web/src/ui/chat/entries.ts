@@ -1,0 +1,69 @@
+/** Turns the messages of a chat into the rows of its log. */
+import type { Content, Message, MessageId } from '../../model';
+import { isSameDay } from '../shared/time';
+
+/** Messages of one author form a run while they are at most this far apart. */
+const RUN_MS = 5 * 60_000;
+
+type Closed = Extract<Content, { type: 'closed' }>;
+
+/** One row. `first` and `last` are the indexes of the messages that it stands for, and `message` is the last of them. */
+interface Row {
+  readonly key: string;
+  readonly message: Message;
+  readonly first: number;
+  readonly last: number;
+}
+
+/** Messages in a row that this device cannot read. */
+export interface Stretch extends Row, Pick<Closed, 'reason' | 'ask'> {
+  readonly type: 'stretch';
+  readonly count: number;
+}
+
+export type Entry =
+  | Stretch
+  | (Row & { readonly type: 'day' | 'unread' | 'event' })
+  | (Row & { readonly type: 'bubble'; readonly startsRun: boolean });
+
+export function entriesOf(messages: readonly Message[], firstUnread: MessageId | undefined): Entry[] {
+  const entries: Entry[] = [];
+  let stretch: Stretch | undefined;
+  let lastDated: Message | undefined;
+  for (const [index, message] of messages.entries()) {
+    const { id, content, time } = message;
+    const row = { key: id, message, first: index, last: index };
+    if (content.type !== 'closed') {
+      if (!lastDated || !isSameDay(lastDated.time, time)) entries.push({ ...row, type: 'day', key: `day ${id}` });
+      lastDated = message;
+      // What was written before the user joined is one line, however often the group changed in that time.
+      if (content.type === 'text' || stretch?.reason !== 'before_joining') stretch = undefined;
+    }
+    if (id === firstUnread) entries.push({ ...row, type: 'unread', key: 'unread' });
+    if (content.type === 'closed') {
+      if (stretch && isBeforeJoining(stretch) !== isBeforeJoining(content)) stretch = undefined;
+      if (stretch) entries.splice(entries.lastIndexOf(stretch), 1);
+      entries.push((stretch = extend(stretch, row, content)));
+    } else if (content.type === 'text') {
+      entries.push({ ...row, type: 'bubble', startsRun: !continuesRun(entries.at(-1), message) });
+    } else {
+      entries.push({ ...row, type: 'event' });
+    }
+  }
+  return entries;
+}
+
+const isBeforeJoining = ({ reason }: Pick<Closed, 'reason'>): boolean => reason === 'before_joining';
+
+/** A stretch with different reasons gets the most general one. */
+const extend = (before: Stretch | undefined, row: Row, { reason, ask }: Closed): Stretch => ({
+  ...row,
+  type: 'stretch',
+  first: before?.first ?? row.first,
+  count: (before?.count ?? 0) + 1,
+  reason: !before || before.reason === reason ? reason : 'no_key',
+  ask: ask ?? before?.ask,
+});
+
+const continuesRun = (before: Entry | undefined, { author, time }: Message): boolean =>
+  before?.type === 'bubble' && before.message.author.address === author.address && time - before.message.time < RUN_MS;

@@ -1,0 +1,103 @@
+import type { JSX } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+import type { Chat, Conversation } from '../../model';
+import { IconButton } from '../components/button';
+import { Icon } from '../components/icon';
+import { openMenu } from '../components/menu';
+import { archiveAction, deleteAction, muteAction, pinAction } from '../shared/chat-actions';
+import { useParley } from '../shared/context';
+import { ChatFlag, TitleOf, titleOf } from '../shared/person';
+import { back, go, route } from '../shared/route';
+import { t } from '../shared/texts';
+import { useConnectionTrouble } from '../shared/use-connection';
+import { columns, hasMouse } from '../shared/viewport';
+import { isRequest } from './request-bar';
+import { searchedChat } from './search-state';
+
+export function Header({ chat, isSearching }: { chat: Chat; isSearching: boolean }): JSX.Element {
+  const parley = useParley();
+  const conversation = chat.conversation.value;
+  const heading = useRef<HTMLHeadingElement>(null);
+  const hasDetails = route.value.at === 'details';
+  useEffect(() => {
+    if (!hasMouse && !document.activeElement?.closest('.message')) heading.current!.focus();
+  }, []);
+  useEffect(() => {
+    // The details or the search have closed, and the focus was in them.
+    if (!hasDetails && !isSearching && document.activeElement === document.body) heading.current!.focus();
+  }, [hasDetails, isSearching]);
+
+  const showDetails = (): void => go({ at: 'details', chat: chat.id });
+  const showMenu = (anchor: Element): void => {
+    const isListed = !isRequest(parley, chat.id);
+    openMenu({
+      title: titleOf(conversation),
+      anchor,
+      items: [
+        { icon: 'info', label: t('header.details'), select: showDetails },
+        isListed && muteAction(parley, conversation, anchor),
+        isListed && pinAction(parley, conversation),
+        isListed && archiveAction(parley, conversation),
+        deleteAction(parley, conversation),
+      ],
+    });
+  };
+  return (
+    <header class="bar chat-header">
+      {columns.value === 1 && <IconButton icon="back" label={t('back')} onClick={back} />}
+      <div class="chat-identity">
+        <ChatFlag chat={conversation} size={38} />
+        <div>
+          <h1 ref={heading} tabIndex={-1}>
+            <button type="button" title={t('header.details')} onClick={showDetails}>
+              <TitleOf chat={conversation} />
+            </button>
+            {conversation.muted && <Icon name="mute" inline label={t('mute.muted')} />}
+          </h1>
+          <SecondLine conversation={conversation} members={chat.members.value.length} />
+        </div>
+      </div>
+      <IconButton
+        icon="search"
+        label={t('search.inChat')}
+        look={isSearching ? 'soft' : undefined}
+        aria-expanded={isSearching}
+        onClick={() => (searchedChat.value = isSearching ? null : chat.id)}
+      />
+      {columns.value === 3 && (
+        <IconButton
+          icon="pane"
+          label={t('header.details')}
+          look={hasDetails ? 'soft' : undefined}
+          aria-expanded={hasDetails}
+          onClick={hasDetails ? back : showDetails}
+        />
+      )}
+      <IconButton
+        icon="more"
+        label={t('header.menu')}
+        aria-haspopup="dialog"
+        onClick={event => showMenu(event.currentTarget)}
+      />
+    </header>
+  );
+}
+
+/** It wraps where there is no room, so that nothing can cut off "Not encrypted". */
+function SecondLine({ conversation, members }: { conversation: Conversation; members: number }): JSX.Element {
+  const { kind, encryption } = conversation;
+  const isUpdating = useConnectionTrouble() === 'updating' && columns.value === 1;
+  const leftOut = encryption.state === 'encrypted' ? encryption.without.length : 0;
+  return (
+    <p class="second-line quiet">
+      {(kind === 'channel' || encryption.state === 'plain') && (
+        <span class={kind === 'channel' ? undefined : 'warn'}>
+          <Icon name="unlock" inline /> {t('message.plain')}
+        </span>
+      )}
+      {!isUpdating && leftOut > 0 && <span class="warn">{t('header.leftOut', { count: leftOut })}</span>}
+      {!isUpdating && leftOut === 0 && members > 0 && <span>{t('header.members', { count: members })}</span>}
+      <span role="status">{isUpdating && t('strip.updating')}</span>
+    </p>
+  );
+}

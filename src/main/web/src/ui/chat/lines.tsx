@@ -1,0 +1,103 @@
+/** What the log shows between the bubbles. */
+import type { JSX, TargetedMouseEvent } from 'preact';
+import type { Chat, Message } from '../../model';
+import { Button } from '../components/button';
+import { Icon } from '../components/icon';
+import { ErrorMessage, useAction } from '../shared/action';
+import { event } from '../shared/descriptions';
+import { nameOf } from '../shared/person';
+import { go } from '../shared/route';
+import { t } from '../shared/texts';
+import type { Stretch } from './entries';
+import type { MessageContext } from './message-actions';
+import { SendFailure } from './send-failure';
+
+/** The top of a chat, and all of an empty one, says who can read it. */
+export function Beginning({ chat }: { chat: Chat }): JSX.Element | null {
+  const { peer, encryption } = chat.conversation.value;
+  if (encryption.state === 'unknown') return null;
+  const readers = peer ? t('log.onlyYou', { name: nameOf(peer) }) : t('log.onlyMembers');
+  return (
+    <p class="log-end">
+      <Icon name={encryption.state === 'plain' ? 'unlock' : 'lock'} inline />{' '}
+      {encryption.state === 'plain' ? t(`details.plain.${encryption.reason}`) : readers}
+    </p>
+  );
+}
+
+/** One press loads at most this often. */
+const MAX_STEPS = 20;
+
+/** Loads more messages. It goes on while they are unreadable, since those would only change a number. */
+export function ShowMore({ chat, direction }: { chat: Chat; direction: 'earlier' | 'later' }): JSX.Element {
+  const isEarlier = direction === 'earlier';
+  const load = async ({ currentTarget }: TargetedMouseEvent<HTMLElement>): Promise<void> => {
+    // The button disappears at the end of the chat.
+    currentTarget.closest<HTMLElement>('.log')!.focus();
+    for (let step = 0; step < MAX_STEPS; step++) {
+      await (isEarlier ? chat.showEarlier() : chat.showLater());
+      const hasMore = isEarlier ? chat.earlier.value === 'more' : chat.later.value;
+      const written = chat.messages.value.filter(({ content }) => content.type === 'text' || content.type === 'closed');
+      if (!hasMore || written.at(isEarlier ? 0 : -1)?.content.type !== 'closed') return;
+    }
+  };
+  return (
+    <p class="log-end">
+      <Button look="link" onClick={event => void load(event)}>
+        {t(`log.${direction}`)}
+      </Button>
+    </p>
+  );
+}
+
+/** An event, such as a new member. */
+export function EventLine({ context, message }: { context: MessageContext; message: Message }): JSX.Element {
+  const { parley, chat } = context;
+  const { content, delivery } = message;
+  const reader = { me: parley.me.peek()?.address, kind: chat.conversation.peek().kind };
+  return (
+    <li id={message.id} class="event-line">
+      {event(content, nameOf(message.author), message.own, reader)}{' '}
+      {content.type === 'moved' && (
+        <Button look="link" onClick={() => go({ at: 'chat', chat: content.to })}>
+          {t('log.openGroup')}
+        </Button>
+      )}
+      {delivery?.state === 'failed' && <SendFailure chat={chat} message={message} problem={delivery.problem} />}
+    </li>
+  );
+}
+
+interface StretchProps {
+  chat: Chat;
+  stretch: Stretch;
+  /** It may go on beyond the messages that are loaded. */
+  isCutOff: boolean;
+}
+
+/** One dashed line for messages that this device cannot read, with a button to ask somebody to share them. */
+export function StretchLine({ chat, stretch, isCutOff }: StretchProps): JSX.Element {
+  const { problem, run } = useAction();
+  const { reason, count, ask } = stretch;
+  const name = ask ? nameOf(ask.person) : '';
+  const request = ({ currentTarget }: TargetedMouseEvent<HTMLElement>): void => {
+    // The button is about to disappear.
+    currentTarget.closest('li')!.focus();
+    void run(() => chat.askForKeys(ask!.person.address));
+  };
+  return (
+    <li id={stretch.key} class="stretch-line" tabIndex={-1}>
+      <div>
+        {reason === 'before_joining' && <Icon name="history" inline />}{' '}
+        {t(`stretch.${reason}`, { count, number: isCutOff && count > 1 ? `${count}+` : count })}{' '}
+        {ask && !ask.asked && (
+          <Button look="link" title={t('stretch.askWhom', { name })} onClick={request}>
+            {t('stretch.ask')}
+          </Button>
+        )}
+        <p role="status">{ask?.asked && t('stretch.asked', { name })}</p>
+        {problem && <ErrorMessage of={problem} />}
+      </div>
+    </li>
+  );
+}

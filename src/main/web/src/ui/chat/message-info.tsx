@@ -1,0 +1,76 @@
+import type { JSX } from 'preact';
+import type { Chat, Delivery, Message, Person } from '../../model';
+import { FlagOf } from '../components/flag';
+import { Card, Row } from '../components/row';
+import { Sheet } from '../components/sheet';
+import { copyText } from '../shared/clipboard';
+import { useParley } from '../shared/context';
+import { describeDelivery, describeProblem } from '../shared/descriptions';
+import { Name } from '../shared/person';
+import { t } from '../shared/texts';
+import { DELIVERY_ICONS } from '../shared/ticks';
+import { exact } from '../shared/time';
+
+interface Props {
+  chat: Chat;
+  message: Message;
+  onClose: () => void;
+}
+
+/** Who wrote a message and when, how far it has come, and whether it is encrypted. */
+export function MessageInfo({ chat, message, onClose }: Props): JSX.Element {
+  const { author, time, delivery, encrypted } = chat.messages.value.find(({ id }) => id === message.id) ?? message;
+  const inGroup = chat.conversation.value.kind !== 'dialog';
+  return (
+    <Sheet title={t('info')} onClose={onClose}>
+      <Card>
+        <PersonRow person={author} detail={exact(time)} />
+      </Card>
+      <Card>
+        {delivery && <DeliveryRows delivery={delivery} inGroup={inGroup} />}
+        <Row icon={encrypted ? 'lock' : 'unlock'} label={t(encrypted ? 'encrypted' : 'message.plain')} />
+      </Card>
+      {inGroup && delivery?.state === 'read' && (
+        <Card label={t('info.readBy')}>
+          {delivery.by.map(person => (
+            <PersonRow key={person.address} person={person} />
+          ))}
+        </Card>
+      )}
+    </Sheet>
+  );
+}
+
+function PersonRow({ person, detail }: { person: Person; detail?: string }): JSX.Element {
+  return (
+    <Row
+      picture={<FlagOf address={person.address} size={36} />}
+      label={<Name person={person} marks />}
+      detail={detail}
+    />
+  );
+}
+
+function DeliveryRows({ delivery, inGroup }: { delivery: Delivery; inGroup: boolean }): JSX.Element {
+  const parley = useParley();
+  const problem = delivery.state === 'failed' ? delivery.problem : undefined;
+  const readAt = delivery.state === 'read' ? delivery.time : undefined;
+  const servers = delivery.state === 'on_nodes' ? delivery.nodes : delivery.state === 'sent' ? 1 : 0;
+  return (
+    <>
+      <Row
+        icon={DELIVERY_ICONS[delivery.state]}
+        label={describeDelivery(delivery, inGroup)}
+        detail={problem ? describeProblem(problem) : readAt && exact(readAt)}
+      />
+      {servers > 0 && <Row icon="disk" label={t('info.stored', { count: servers })} />}
+      {problem?.code === 'refused' && (
+        <Row
+          icon="copy"
+          label={t('info.report')}
+          onClick={() => void copyText([problem.detail, problem.requestId, parley.report()].join('\n'))}
+        />
+      )}
+    </>
+  );
+}

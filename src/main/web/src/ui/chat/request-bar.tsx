@@ -1,0 +1,57 @@
+import type { JSX } from 'preact';
+import type { Chat, ChatId, Parley, Person } from '../../model';
+import { Button } from '../components/button';
+import { showToast } from '../components/toast';
+import { ErrorMessage, useAction } from '../shared/action';
+import { deleteAction } from '../shared/chat-actions';
+import { useParley } from '../shared/context';
+import { Name, nameOf } from '../shared/person';
+import { replace } from '../shared/route';
+import { ELEMENT, richText, t } from '../shared/texts';
+
+/** Whether the user has not accepted this chat yet. */
+export const isRequest = ({ requests, hidden }: Parley, chat: ChatId): boolean =>
+  requests.value.some(({ id }) => id === chat) || hidden.value.some(({ id }) => id === chat);
+
+/** Stands in place of the composer until the user accepts a chat. Before that, the engine sends no read receipts. */
+export function RequestBar({ chat }: { chat: Chat }): JSX.Element {
+  const parley = useParley();
+  const { problem, run } = useAction();
+  const conversation = chat.conversation.value;
+  const me = parley.me.value?.address;
+  const sender = conversation.peer ?? chat.members.value.find(({ person }) => person.address === me)?.addedBy;
+  const accept = (): Promise<void> => {
+    // The button is about to disappear.
+    document.querySelector<HTMLElement>('.log')!.focus();
+    return parley.people.accept(chat.id);
+  };
+  const block = async (person: Person): Promise<void> => {
+    await parley.people.block(person.address);
+    replace({ at: 'list' });
+    showToast(t('request.blocked', { name: nameOf(person) }), {
+      undo: () => void parley.people.unblock(person.address),
+    });
+  };
+  return (
+    <div class="request-bar stack" role="group" aria-label={t('request')}>
+      <p class="centered">
+        {sender && richText(t(`request.${conversation.kind}`, { name: ELEMENT }), <Name person={sender} />)}
+        <small>{t('request.unseen')}</small>
+      </p>
+      <ErrorMessage of={problem} />
+      <div class="request-buttons">
+        {sender && !sender.blocked && (
+          <Button look="soft" onClick={() => void run(() => block(sender))}>
+            {t('request.block')}
+          </Button>
+        )}
+        <Button look="soft" onClick={deleteAction(parley, conversation).select}>
+          {t('delete')}
+        </Button>
+        <Button look="main" onClick={() => void run(accept)}>
+          {t('request.accept')}
+        </Button>
+      </div>
+    </div>
+  );
+}
