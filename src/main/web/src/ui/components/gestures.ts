@@ -31,6 +31,10 @@ export function useGestures(list: RefObject<HTMLElement | null>, gestures: Gestu
       finger =
         item && event.pointerType !== 'mouse' && event.isPrimary ? new Finger(item, event, latest.current) : undefined;
     };
+    // Otherwise Chromium turns a quick swipe into an invisible fling, and the next tap only stops that.
+    element.addEventListener('touchmove', event => finger?.isSwiping && event.cancelable && event.preventDefault(), {
+      passive: false,
+    });
     element.oncontextmenu = event => {
       const item = itemOf(event);
       if (!item) return;
@@ -75,6 +79,10 @@ class Finger {
 
   get isDown(): boolean {
     return this.state !== 'lifted';
+  }
+
+  get isSwiping(): boolean {
+    return this.state === 'swiping';
   }
 
   longPress(): void {
