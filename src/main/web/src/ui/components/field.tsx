@@ -3,7 +3,16 @@ import { Icon } from './icon';
 
 type Attributes = Pick<
   InputHTMLAttributes<HTMLInputElement>,
-  'id' | 'required' | 'maxLength' | 'autofocus' | 'autocomplete' | 'enterkeyhint' | 'onKeyDown' | 'min' | 'max'
+  | 'id'
+  | 'required'
+  | 'maxLength'
+  | 'autofocus'
+  | 'autocomplete'
+  | 'enterkeyhint'
+  | 'onKeyDown'
+  | 'onClick'
+  | 'min'
+  | 'max'
 >;
 
 interface Props extends Attributes {
