@@ -1,15 +1,214 @@
+// The list of chats, the search, and the ways to start a chat.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { LINK, noChats, row } from '../screens/list.mjs';
+import { goTo } from '../screens/steps.mjs';
+import { longPress, swipe } from '../touch.mjs';
 import { calls, visit } from './visit.mjs';
 
-test('chats from strangers are listed separately until the user answers', async () => {
-  await visit('', {}, async page => {
-    await page.getByText('New people (2)').click();
-    await page.locator('.strangers .chat-row', { hasText: '0xd703' }).click();
-    await page.getByText('They don’t learn that you read this').waitFor();
-    await page.locator('#composer').fill('Yes, that was me.');
+const PHONE = { phone: true, reducedMotion: 'reduce' };
+
+const button = (page, name) => page.getByRole('button', { name });
+const heading = (page, name) => page.getByRole('heading', { name });
+const hasFocus = locator => locator.and(locator.page().locator(':focus')).waitFor();
+const goBack = page => page.evaluate(() => history.back());
+const titleIs = (page, title) => page.waitForFunction(title => document.title === title, title);
+const lastCall = async page => (await calls(page)).at(-1);
+
+for (const phone of [true, false]) {
+  test(`a user without chats can copy a link and paste one on a ${phone ? 'phone' : 'desktop'}`, () =>
+    visit('', { phone, permissions: ['clipboard-read', 'clipboard-write'] }, async page => {
+      await noChats(page);
+      await button(page, 'Copy invite link').click();
+      await page.getByText('Link copied').waitFor();
+      const own = await page.evaluate(() => navigator.clipboard.readText());
+      const field = page.getByLabel('Paste an invite link');
+
+      await field.fill('https://parley.example/#0x7d3e');
+      await page.getByRole('alert').getByText('not an invite link').waitFor();
+      await field.fill(own);
+      await page.getByRole('alert').getByText('your own link').waitFor();
+      assert.equal(await button(page, 'Start chat').count(), 0);
+
+      await field.fill(LINK);
+      await page.getByText('Jonas Weber').waitFor();
+      assert.doesNotMatch((await page.locator('body').innerText()) + (await field.inputValue()), /0x/);
+      await (phone ? button(page, 'Start chat').tap() : field.press('Enter'));
+      await heading(page, 'Jonas Weber').waitFor();
+      await goBack(page);
+      await hasFocus(row(page, 'Jonas Weber'));
+    }));
+}
+
+test('the keyboard moves among rows and opens their menu, and the focus outlives a row', () =>
+  visit('', {}, async page => {
+    await page.keyboard.press('Control+k');
+    for (let i = 0; i < 4; i++) await page.keyboard.press('ArrowDown');
+    await hasFocus(row(page, 'Harbour crew'));
+
+    await page.keyboard.press('Shift+F10');
+    await page.getByRole('menuitem', { name: 'Archive' }).press('Enter');
+    await hasFocus(row(page, 'Rowing club'));
+    await page.keyboard.press('Tab');
     await page.keyboard.press('Enter');
-    await page.getByText('New people (1)').waitFor();
-    assert.match((await calls(page)).join('\n'), /^accept .*\nsend Yes, that was me\.$/);
-  });
-});
+    await page.getByRole('menuitem', { name: 'Pin' }).press('Enter');
+    await row(page, 'Rowing club').getByLabel('Pinned').waitFor();
+
+    await button(page, 'Undo').click();
+    await row(page, 'Harbour crew').waitFor();
+  }));
+
+test('a finger opens the menu of a row, and swipes it to mute or archive', () =>
+  visit('', PHONE, async page => {
+    await longPress(row(page, 'Harbour crew'));
+    await button(page, 'Mark as read').tap();
+    await row(page, 'Harbour crew').getByLabel('unread').waitFor({ state: 'detached' });
+
+    await swipe(row(page, 'Harbour crew'), -120);
+    await button(page, /^Mute$/).tap();
+    await button(page, 'Always').tap();
+    await row(page, 'Harbour crew').getByLabel('Muted').waitFor();
+
+    await swipe(row(page, 'Harbour crew'), -120);
+    await row(page, 'Node news').tap();
+    await button(page, /^Archive$/).waitFor({ state: 'detached' });
+    await swipe(row(page, 'Harbour crew'), -120);
+    await button(page, /^Archive$/).tap();
+    await button(page, 'Archived 3').waitFor();
+    await hasFocus(row(page, 'Rowing club'));
+  }));
+
+test('on a phone, Back leads from a chat to the archive and then to the list', () =>
+  visit('', PHONE, async page => {
+    await button(page, 'Archived').tap();
+    await hasFocus(heading(page, 'Archived'));
+    await row(page, 'Tom Becker').tap();
+    await heading(page, 'Tom Becker').waitFor();
+
+    await goBack(page);
+    await hasFocus(row(page, 'Tom Becker'));
+    await goBack(page);
+    await hasFocus(button(page, 'Archived'));
+  }));
+
+test('on a desktop, the requests stay open until the last one is dealt with', () =>
+  visit('', {}, async page => {
+    await button(page, 'Message requests').click();
+    await row(page, 'Unknown person').click();
+    await button(page, 'Accept').click();
+    await row(page, 'Unknown person').waitFor({ state: 'detached' });
+
+    await row(page, 'My new number').click({ button: 'right' });
+    await page.getByRole('menu').waitFor();
+    assert.deepEqual(await page.getByRole('menuitem').allInnerTexts(), ['Delete chat']);
+    await page.keyboard.press('Enter');
+    await row(page, 'Unknown person').waitFor();
+    assert.equal(await button(page, 'Message requests').count(), 0);
+  }));
+
+test('the title and the icon count unread chats, and strangers can only add a dot', () =>
+  visit('', {}, async page => {
+    await titleIs(page, '(2) Parley');
+    await page.evaluate(() => {
+      navigator.setAppBadge = async count => void (window.badge = count);
+      window.parley.chats.mute(window.chatNamed('Rowing club'), Infinity);
+    });
+    assert.deepEqual(await page.evaluate(() => [document.title, window.badge]), ['(1) Parley', 1]);
+
+    await page.evaluate(() => window.parley.chats.markRead(window.chatNamed('Harbour crew')));
+    assert.deepEqual(await page.evaluate(() => [document.title, window.badge]), ['• Parley', 0]);
+    await page.evaluate(() => window.parley.requests.value.forEach(({ id }) => window.parley.chats.markRead(id)));
+    await titleIs(page, 'Parley');
+  }));
+
+test('a lost connection is announced once, however often the page tries again', () =>
+  visit('', {}, async page => {
+    await page.clock.install();
+    await page.evaluate(() => {
+      const region = document.querySelector('.layout ~ [aria-live]');
+      window.said = [];
+      const note = () => region.textContent && window.said.push(region.textContent);
+      new MutationObserver(note).observe(region, { subtree: true, childList: true, characterData: true });
+    });
+    const connect = state =>
+      page.evaluate(
+        state => void (window.parley.connection.value = { ...window.parley.connection.value, state }),
+        state,
+      );
+    const strip = page.locator('.list .strip');
+
+    await connect('offline');
+    while ((await strip.count()) === 0) await page.clock.runFor(1_000);
+    assert.equal(await strip.innerText(), 'Offline. Messages will send when you’re back.');
+    for (const state of ['connecting', 'offline', 'live']) await connect(state);
+    await strip.waitFor({ state: 'detached' });
+
+    assert.deepEqual(await page.evaluate(() => window.said), ['You’re offline.', 'You’re back online.']);
+  }));
+
+test('the reminder to save the recovery words can be put off, and leads to them', () =>
+  visit('', {}, async page => {
+    await page.evaluate(() => void (window.parley.me.value = { ...window.parley.me.value, copyDue: 'answered' }));
+    await button(page, 'Later').click();
+    await button(page, 'Save now').waitFor({ state: 'detached' });
+
+    await page.evaluate(() => window.parley.change({ remindAfter: Date.now() - 1 }));
+    await button(page, 'Save now').click();
+    assert.deepEqual(await page.evaluate(() => history.state.route), { at: 'settings', page: 'words' });
+  }));
+
+test('on a phone, Back leads from a result to the results and then ends the search', () =>
+  visit('', PHONE, async page => {
+    const field = page.getByRole('searchbox');
+    await field.fill('hannah');
+    await button(page, 'Hannah Clarke').tap();
+    await heading(page, 'Hannah Clarke').waitFor();
+    await goBack(page);
+    await hasFocus(button(page, 'Hannah Clarke'));
+
+    await field.fill('TOW');
+    assert.equal(await button(page, 'Who can tow').locator('mark').innerText(), 'tow');
+    await field.fill('zebra');
+    await page.getByRole('status').getByText('No results').waitFor();
+    await goBack(page);
+    await row(page, 'Harbour crew').waitFor();
+    assert.equal(await field.inputValue(), '');
+  }));
+
+test('a new group needs a name, and takes fellow members and people whose link was pasted', () =>
+  visit('', {}, async page => {
+    await goTo({ at: 'create', kind: 'group' })(page);
+    const stranger = await page.evaluate(() => window.people.unnamed.address);
+    await page.getByLabel('Search contacts').fill('elise');
+    await page.getByRole('checkbox', { name: 'Élise Martin' }).check();
+    await page.getByLabel('Search contacts').fill('');
+    await page.getByRole('checkbox', { name: 'Ada' }).check();
+    await button(page, 'Add by invite link').click();
+    await page.getByLabel('Paste an invite link').fill(`https://parley.example/#${stranger}`);
+    await button(page, /Remove.*Ada/).click();
+    await hasFocus(button(page, /Remove.*Unknown person/));
+
+    await button(page, 'Create group').click();
+    await hasFocus(page.getByLabel('Group name'));
+    await page.keyboard.type(' Regatta ');
+    await button(page, 'Create group').click();
+    await heading(page, 'Regatta').waitFor();
+    assert.match(await lastCall(page), new RegExp(`^create group Regatta 0xf25a\\w+ ${stranger}$`));
+  }));
+
+test('long lists of chats and contacts are rendered as the user scrolls', () =>
+  visit('', {}, async page => {
+    await page.evaluate(() => window.parley.crowd(1000, 1));
+    await goTo({ at: 'begin' })(page);
+    for (const rows of [page.locator('.chat-item'), page.locator('.page .row.with-picture')]) {
+      await rows.nth(20).waitFor();
+      const count = await rows.count();
+      assert.ok(count < 100);
+      await rows.last().scrollIntoViewIfNeeded();
+      await rows.nth(count).waitFor({ state: 'attached' });
+    }
+
+    await page.getByLabel('Search contacts').fill('person 987');
+    await page.keyboard.press('Enter');
+    await heading(page, 'Person 987').waitFor();
+  }));

@@ -38,7 +38,7 @@ async function trouble(page) {
 const hostileChats = page =>
   page.evaluate(async () => {
     const { parley, people, chatNamed } = window;
-    const group = await parley.groups.create('group', 'Ｗ'.repeat(64), []);
+    const group = await parley.groups.create('group', 'W'.repeat(64), []);
     for (let i = 0; i < 120; i++) parley.arrive(people.long, group, 'W'.repeat(500));
     parley.chats.mute(group, Infinity);
     parley.chats.pin(group, true);

@@ -55,12 +55,13 @@ export function List(): JSX.Element {
           keyHint={APPLE ? '⌘ K' : t('search.keyHint')}
           enterkeyhint="search"
           value={found?.text ?? ''}
+          onClick={() => openView('search')}
           onInput={search}
         />
       </div>
       <ConnectionStrip />
       <div ref={scroller} class="list-scroller">
-        <div hidden={shown !== undefined || found !== undefined}>
+        <div hidden={found !== undefined}>
           <Notices />
         </div>
         {found ? <Results found={found} /> : folder ? <FolderChats folder={folder} /> : <Chats />}
@@ -132,7 +133,7 @@ function FolderRow({ folder }: { folder: Folder }): JSX.Element | null {
   return (
     <button type="button" class="folder-row" data-folder={folder} onClick={() => openView(folder)}>
       <Icon name={folder === 'requests' ? 'addPerson' : 'archive'} />
-      <span class="truncated">{t(`list.${folder}`)}</span>
+      <span class="folder-name">{t(`list.${folder}`)}</span>
       {isNew ? <Badge>{count > 99 ? '99+' : count}</Badge> : <small>{count}</small>}
     </button>
   );
