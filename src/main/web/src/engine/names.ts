@@ -68,9 +68,9 @@ const TAG = /[#♯⌗][oi\p{Nd}]{4,}[^a-z]*$/u;
 /**
  * Whether a name could be taken for something that the page says itself: a reserved name, also before a colon, a part
  * of a shortened address, or a tag.
+ * @param letters the name's skeleton, if the caller has it already
  */
-export function isMisleading(name: string): boolean {
-  const letters = skeleton(name);
+export function isMisleading(name: string, letters = skeleton(name)): boolean {
   return RESERVED.includes(letters.replace(/:.*|[^a-z\d]/g, '')) || ADDRESS.test(letters) || TAG.test(letters);
 }
 

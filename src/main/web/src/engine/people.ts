@@ -46,7 +46,7 @@ export class People {
   /** A person as the page shows it. The object stays the same until something in it changes. */
   readonly at: (address: Address) => ReadonlySignal<Person> = computedFor((address, old) => {
     const person = this.show(address);
-    return JSON.stringify(person) === JSON.stringify(old) ? old! : person;
+    return old && JSON.stringify(person) === JSON.stringify(old) ? old : person;
   });
 
   private readonly chosenName = computedFor(address =>
@@ -55,7 +55,7 @@ export class People {
   private readonly skeleton = computedFor(address => skeleton(this.chosenName(address).value));
   private readonly shownName = computedFor(address => {
     const name = this.chosenName(address).value;
-    return isMisleading(name) ? '' : name;
+    return isMisleading(name, this.skeleton(address).value) ? '' : name;
   });
 
   /**
