@@ -62,6 +62,8 @@ export interface Sample extends Parley {
   readonly problems: Signal<readonly Problem[]>;
   /** What the page has called, oldest first. */
   readonly calls: string[];
+  /** The state of the code for a new device. */
+  readonly offer: Signal<OfferState>;
   /** The node, for its operator. */
   readonly node: ReturnType<typeof operatorOf>;
   /** Somebody writes. */
@@ -336,6 +338,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
 
   const saved = (): void => void (me.value = { ...me.value!, saved: true, copyDue: undefined });
 
+  const offer = signal<OfferState>({ step: 'waiting' });
   const account: Account = {
     start: begin,
     hasWallet: true,
@@ -356,7 +359,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     },
     proposePassphrase: async () => 'harbour lantern copper thistle seven quay',
     words: async () => ({ address: WORDS, encryption: [...WORDS].reverse() }),
-    startWithWords: async () => begin('Mara'),
+    startWithWords: async (address, encryption) => (called('startWithWords', address, '|', encryption), begin('Mara')),
     useWords: async words => called('useWords', words),
     resetEncryptionKey: async () => called('resetEncryptionKey'),
     lock: async passphrase => void (me.value = { ...me.value!, locked: passphrase !== '' }),
@@ -365,18 +368,24 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       await begin('Mara');
     },
     offerDevice: async () => {
-      const state = signal<OfferState>({ step: 'waiting' });
+      offer.value = { step: 'waiting' };
       return {
-        code: 'k7dm-q2xw-8vtn-p4hc',
+        code: '47DM Q2XW 8VTN P4HC 3JRB 9SEA 5G',
         link: 'https://parley.example/#join',
         expires: Date.now() + 300_000,
-        state,
+        state: offer,
         problem: signal(null),
-        confirm: async () => void (state.value = { step: 'done' }),
-        cancel: () => called('cancelDevice'),
+        confirm: async () => (called('confirmDevice'), void (offer.value = { step: 'done' })),
+        cancel: () => {
+          if (offer.value.step !== 'done') offer.value = { step: 'ended', problem: { code: 'code_declined' } };
+        },
       };
     },
-    joinDevice: async () => begin('Mara'),
+    joinDevice: (code, show) => {
+      called('joinDevice', code);
+      show('48210 09375 55127 60348');
+      return new Promise(() => {});
+    },
     remove: async () => void (now.value = 'removed'),
   };
 
@@ -479,6 +488,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     groups,
     operate: async () => node,
     node,
+    offer,
     calls,
     open: async id => {
       if (opened.value?.id !== id && scenes.has(id)) opened.value = chat(id);

@@ -104,11 +104,10 @@ async function round(browser, { url, words }) {
       .filter({ hasText: `Message ${MESSAGES} of` })
       .waitFor();
   await page.getByRole('button', { name: 'I already use Parley' }).click();
-  await page.getByText('Enter your words').click();
-  await page.getByLabel('Words for your address').fill(words.address);
-  await page.getByLabel('Words for your encryption').fill(words.encryption);
+  await page.getByText('Enter recovery words').click();
+  await page.getByLabel('Recovery words').fill(`${words.address} ${words.encryption}`);
   // The check of the list is left out of the measurement, since it runs on the page's thread too.
-  const signIn = await measure(() => page.getByRole('button', { name: 'Go on' }).click());
+  const signIn = await measure(() => page.getByRole('button', { name: 'Restore account' }).click());
   await listed();
   const reload = await measure(() => page.reload());
   await listed();

@@ -10,8 +10,11 @@ import { ConnectionAnnouncer } from './list/strips';
 import { MainLayout } from './main-layout';
 import { lazy } from './shared/lazy';
 import { replace } from './shared/route';
-import { preferred, setLanguage, t } from './shared/texts';
+import { preferred, setLanguage } from './shared/texts';
 import { followKeyboard } from './shared/viewport';
+import { followTheme } from './theme';
+import { WelcomeFrame } from './welcome/frame';
+import { LoggedOut } from './welcome/logged-out';
 import { Welcome } from './welcome/welcome';
 
 const Unlock = lazy(async () => (await import('./welcome/unlock')).Unlock);
@@ -21,18 +24,22 @@ function App({ parley }: { parley: Parley }): JSX.Element | null {
     case 'loading':
       return null;
     case 'welcome':
-      return <Welcome />;
+      return (
+        <WelcomeFrame>
+          <Welcome />
+        </WelcomeFrame>
+      );
     case 'locked':
-      return <Unlock />;
+      return (
+        <WelcomeFrame>
+          <Unlock />
+        </WelcomeFrame>
+      );
     case 'removed':
       return (
-        <main class="splash">
-          <div class="panel">
-            <p class="wordmark">Parley</p>
-            <h1>{t('removed')}</h1>
-            <p>{t('removed.text')}</p>
-          </div>
-        </main>
+        <WelcomeFrame>
+          <LoggedOut />
+        </WelcomeFrame>
       );
     case 'ready':
       return (
@@ -61,10 +68,10 @@ function openLink(parley: Parley): void {
 /** Shows the page for this engine, in its user's language and colours. */
 export function show(parley: Parley, root: HTMLElement): void {
   effect(() => {
-    const { language, theme } = parley.settings.value;
-    document.documentElement.dataset['theme'] = theme;
+    const { language } = parley.settings.value;
     void setLanguage(preferred(language ? [language] : navigator.languages));
   });
+  followTheme(parley);
   followKeyboard();
   openLink(parley);
   addEventListener('hashchange', () => openLink(parley));

@@ -90,7 +90,7 @@ function Pane(): JSX.Element | null {
     case 'invited':
       return <Invited by={at.by} />;
     case 'settings':
-      return <Settings />;
+      return <Settings page={at.page} />;
     case 'operator':
       return null;
   }

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { press } from '../screens/steps.mjs';
 import { calls, visit } from './visit.mjs';
 
 test('a name is enough to start, and an invitation opens the chat with its sender', async () => {
@@ -7,9 +8,69 @@ test('a name is enough to start, and an invitation opens the chat with its sende
   await visit(`?welcome#${ada}`, {}, async page => {
     await page.getByRole('heading', { name: 'Ada Ferreira invites you' }).waitFor();
     assert.equal(new URL(page.url()).hash, '', 'the address stays in no history');
+    assert.equal(await page.getByRole('button', { name: 'I already use Parley' }).count(), 0);
     await page.getByLabel('Your name').fill('Mara');
     await page.keyboard.press('Enter');
     await page.getByRole('heading', { name: 'Ada Ferreira' }).waitFor();
     assert.deepEqual(await calls(page), ['start Mara']);
   });
 });
+
+test('the field and the button stay above the keyboard of a small phone', () =>
+  visit('?welcome', { phone: true }, async page => {
+    await page.setViewportSize({ width: 320, height: 270 });
+    const { y, height } = await page.getByRole('button', { name: 'Continue' }).boundingBox();
+    assert.ok(y + height <= 270, `the button ends at ${y + height}`);
+  }));
+
+test('Back leads through the steps of signing in, and an invitation ends them', () =>
+  visit('?welcome', {}, async page => {
+    await press('I already use Parley')(page);
+    await press('Enter recovery words')(page);
+    await page.getByRole('heading', { name: 'Recovery words' }).waitFor();
+    await page.goBack();
+    await page.getByRole('heading', { name: 'Welcome back' }).waitFor();
+    await page.goBack();
+    await press('I already use Parley')(page);
+    await press('Enter recovery words')(page);
+    await page.evaluate(() => (location.hash = window.people.ada.address));
+    await page.getByRole('heading', { name: 'invites you' }).waitFor();
+    assert.equal(await page.getByLabel('Recovery words').count(), 0);
+  }));
+
+test('one field takes the words of both keys, and asks before it takes those of one key alone', () =>
+  visit('?welcome', {}, async page => {
+    const field = page.getByRole('textbox', { name: 'Recovery words' });
+    const [signing, encryption] = [Array(12).fill('able').join(' '), Array(24).fill('zoo').join(' ')];
+    await press('I already use Parley')(page);
+    await press('Enter recovery words')(page);
+    await field.fill(encryption);
+    await press('Restore account')(page);
+    await page.getByRole('dialog', { name: 'Continue with only 24 words?' }).waitFor();
+    await press('Cancel')(page);
+    await field.fill(`1. ${signing},\n13 ${encryption}\n`);
+    await press('Restore account')(page);
+    await page.getByRole('button', { name: 'Settings' }).waitFor();
+    assert.deepEqual(await calls(page), [`startWithWords ${signing} | ${encryption}`, 'start Mara']);
+  }));
+
+test('a page that came over plain HTTP warns, and takes no existing account', () =>
+  visit('?welcome', {}, async page => {
+    await page.evaluate(
+      () => (window.parley.connection.value = { ...window.parley.connection.value, origin: 'exposed' }),
+    );
+    await page.getByText('This connection isn’t secure.').waitFor();
+    await press('I already use Parley')(page);
+    await page.getByRole('heading', { name: 'Welcome back' }).waitFor();
+    assert.deepEqual(await page.getByRole('button').evaluateAll(all => all.map(one => one.title)), ['Back']);
+  }));
+
+test('a wrong passphrase can be corrected without leaving the field', () =>
+  visit('?locked', {}, async page => {
+    await page.locator('input:focus').fill('wrong');
+    await page.keyboard.press('Enter');
+    await page.getByText('Wrong passphrase. Try again.').waitFor();
+    await page.locator('input:focus').fill('right');
+    await page.keyboard.press('Enter');
+    await page.getByRole('button', { name: 'Settings' }).waitFor();
+  }));

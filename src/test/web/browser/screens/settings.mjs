@@ -1,3 +1,37 @@
-import { goTo } from './steps.mjs';
+import { dialog, goTo, press, see, steps } from './steps.mjs';
 
-export default [['settings', '', goTo({ at: 'settings' })]];
+const open = page => goTo({ at: 'settings', page });
+const offer = state =>
+  steps(open('devices'), see('Works once'), page => page.evaluate(state => (window.parley.offer.value = state), state));
+
+const block = page =>
+  page.evaluate(async () => {
+    for (const { address } of [window.people.ken, window.people.long]) await window.parley.people.block(address);
+  });
+
+async function renew(page) {
+  await page.evaluate(() => (window.parley.problems.value = [{ code: 'keys_replaced', time: Date.now() }]));
+  await page.locator('.strip.urgent button').click();
+  await dialog(page);
+}
+
+export default [
+  ['overview', '', open()],
+  ['rename', '', steps(open(), press('Change name'), dialog)],
+  ['language', '', steps(open(), press('Language'), dialog)],
+  ['words covered', '', steps(open('words'), see('Show words'))],
+  ['words shown', '', steps(open('words'), press('Show words'))],
+  ['device code', '', steps(open('devices'), see('Works once'))],
+  ['device asks', '', steps(offer({ step: 'asking', digits: '48210 09375 55127 60348' }), dialog)],
+  ['device code expired', '', offer({ step: 'ended', problem: { code: 'code_expired' } })],
+  ['nobody blocked', '', open('blocked')],
+  ['blocked people', '', steps(block, open('blocked'))],
+  ['backup', '', open('backup')],
+  ['backup saved', '', steps(open('backup'), press('Save backup file'), dialog)],
+  ['advanced', '', open('advanced')],
+  ['lock', '', steps(open('advanced'), page => page.getByRole('switch').click(), dialog)],
+  ['log out', '', steps(open('advanced'), press('Log out on this device'), dialog)],
+  ['help', '', open('help')],
+  ['renewal', '', renew],
+  ['renewal without words', '', steps(renew, press('Continue without old messages'), see('stay unreadable'))],
+];

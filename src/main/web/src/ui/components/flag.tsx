@@ -10,11 +10,11 @@ interface Flag {
   figure: string;
 }
 
-const RED = '#c8281e';
-const BLUE = '#1746a2';
-const YELLOW = '#ffc83d';
-const WHITE = '#ffffff';
-const BLACK = '#14233b';
+export const RED = '#c8281e';
+export const BLUE = '#1746a2';
+export const YELLOW = '#ffc83d';
+export const WHITE = '#ffffff';
+export const BLACK = '#14233b';
 
 /** Pairs that colour-blind people can tell apart too. Each is used in both orders. */
 const PAIRS = [
@@ -27,7 +27,7 @@ const PAIRS = [
 ] as const;
 
 /** SVG paths on a square of 12 by 12. The stripes and crosses of national flags are avoided. */
-const PATTERNS = [
+export const PATTERNS = [
   'M3.5 3.5h5v5h-5z',
   'M0 0h12L0 12z',
   'M0 0h12v12z',

@@ -7,14 +7,12 @@ import { Strip } from '../components/strip';
 import { useParley } from '../shared/context';
 import { describeProblem } from '../shared/descriptions';
 import { lazy } from '../shared/lazy';
+import { putOffReminder } from '../shared/recovery-words';
 import { go } from '../shared/route';
 import { t } from '../shared/texts';
 import { useConnectionTrouble } from '../shared/use-connection';
 
 const RenewKeys = lazy(async () => (await import('../settings/renew-keys')).RenewKeys);
-
-/** Safari deletes a site's data after seven days without a visit, so the reminder returns well before that. */
-const PUT_OFF_MS = 3 * 86_400_000;
 
 /** It is no live region: `ConnectionAnnouncer` tells of the connection, also while a chat covers the list. */
 export function ConnectionStrip(): JSX.Element | null {
@@ -49,7 +47,7 @@ export function Notices(): JSX.Element {
   const isDue = parley.me.value?.copyDue && parley.settings.value.remindAfter <= Date.now();
   const putOff = ({ currentTarget }: TargetedMouseEvent<HTMLElement>): void => {
     currentTarget.closest('.list')!.querySelector('h1')!.focus();
-    parley.change({ remindAfter: Date.now() + PUT_OFF_MS });
+    putOffReminder(parley);
   };
   const reminderActions = (
     <>

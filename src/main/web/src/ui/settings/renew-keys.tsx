@@ -1,48 +1,44 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { ErrorMessage, useAction } from '../shared/action';
-import { useParley } from '../shared/context';
+import { Button } from '../components/button';
+import { Confirm } from '../components/confirm';
+import { Field } from '../components/field';
+import { Form } from '../components/form';
 import { Sheet } from '../components/sheet';
-import { useClickGuard } from '../shared/click-guard';
+import { useParley } from '../shared/context';
+import { WORDS_PER_KEY, wordsIn } from '../shared/recovery-words';
 import { t } from '../shared/texts';
-import { WordField } from '../shared/word-field';
 
 /**
- * Shown when this device's encryption key is not the user's current one: import the current key from its words, or
- * reset the key.
+ * Shown when this device's encryption key is not the user's current one: import the current key from the recovery
+ * words, or reset the key.
  */
 export function RenewKeys({ onClose }: { onClose: () => void }): JSX.Element {
   const parley = useParley();
-  const clickable = useClickGuard();
-  const [words, setWords] = useState('');
-  const { busy, problem, run } = useAction();
-  const finish = async (work: () => Promise<void>): Promise<void> => {
-    if (await run(work)) onClose();
+  const [text, setText] = useState('');
+  const [resetting, setResetting] = useState(false);
+  const enter = async (): Promise<void> => {
+    await parley.account.useWords(wordsIn(text).slice(-WORDS_PER_KEY).join(' '));
+    onClose();
   };
   return (
-    <Sheet title={t('renew')} onClose={onClose}>
-      <form
-        onSubmit={event => {
-          event.preventDefault();
-          void finish(() => parley.account.useWords(words));
-        }}
-      >
-        <p>{t('renew.text')}</p>
-        <WordField label={t('words.encryption')} value={words} onChange={setWords} />
-        <button class="main" disabled={busy}>
-          {t('renew.use')}
-        </button>
-      </form>
-      <p>{t('renew.lost')}</p>
-      <button
-        type="button"
-        class="danger"
-        disabled={busy || !clickable}
-        onClick={() => void finish(() => parley.account.resetEncryptionKey())}
-      >
-        {t('renew.anew')}
-      </button>
-      <ErrorMessage of={problem} />
-    </Sheet>
+    <>
+      <Sheet title={t('renew.title')} text={t('renew.text')} onClose={onClose}>
+        <Form action={t('renew.use')} onSubmit={enter}>
+          <Field label={t('words')} required verbatim rows={4} value={text} onInput={setText} />
+        </Form>
+        <Button onClick={() => setResetting(true)}>{t('renew.reset')}</Button>
+      </Sheet>
+      {resetting && (
+        <Confirm
+          title={t('renew.reset.title')}
+          text={t('renew.reset.text')}
+          action={t('renew.reset')}
+          danger
+          onConfirm={() => parley.account.resetEncryptionKey().then(onClose)}
+          onClose={() => setResetting(false)}
+        />
+      )}
+    </>
   );
 }

@@ -1,184 +1,62 @@
-import type { ComponentChildren, JSX } from 'preact';
+import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Copy } from '../../model';
-import { type Action, ErrorMessage, useAction } from '../shared/action';
+import { Logo } from '../components/flag';
+import { Form } from '../components/form';
+import { useLayer } from '../components/modal';
+import { Card, Row } from '../components/row';
+import { Strip } from '../components/strip';
 import { useParley } from '../shared/context';
-import { Digits } from '../components/digits';
-import { FlagRow } from '../components/flag';
-import { short } from '../shared/person';
-import { route } from '../shared/route';
 import { t } from '../shared/texts';
-import { WordField } from '../shared/word-field';
+import { Step } from './frame';
+import { FromBackup } from './from-backup';
+import { FromDevice } from './from-device';
+import { FromWords } from './from-words';
+import { NameField } from './name-field';
 
-/** Sign-in for users who already have a key: from another device, a copy, words or a wallet. */
+const METHODS = [
+  { name: 'device', icon: 'laptop', Screen: FromDevice },
+  { name: 'words', icon: 'buoy', Screen: FromWords },
+  { name: 'backup', icon: 'file', Screen: FromBackup },
+  { name: 'wallet', icon: 'wallet', Screen: FromWallet },
+] as const;
+
+type Method = (typeof METHODS)[number];
+
+/** The ways into an existing account. The steps are layers and not routes, so that Back never leads here later. */
 export function SignIn({ onBack }: { onBack: () => void }): JSX.Element {
   const parley = useParley();
+  const [method, setMethod] = useState<Method>();
+  useLayer(onBack);
+  if (method) return <MethodStep method={method} onBack={() => setMethod(undefined)} />;
+  const exposed = parley.connection.value.origin === 'exposed';
   return (
-    <>
-      <h1>{t('arrive.title')}</h1>
-      {parley.connection.value.origin === 'exposed' ? (
-        <p class="notice">{t('problem.exposed')}</p>
+    <Step picture={<Logo size={80} />} title={t('signIn.title')} text={!exposed && t('signIn.text')} onBack={onBack}>
+      {exposed ? (
+        <Strip>{t('problem.exposed')}</Strip>
       ) : (
-        <div class="ways">
-          <FromDevice />
-          <FromCopy />
-          <FromWords />
-          {parley.account.hasWallet && <FromWallet />}
-        </div>
+        <Card>
+          {METHODS.filter(({ name }) => name !== 'wallet' || parley.account.hasWallet).map(one => (
+            <Row icon={one.icon} label={t(`signIn.${one.name}`)} arrow onClick={() => setMethod(one)} />
+          ))}
+        </Card>
       )}
-      <button type="button" class="link" onClick={onBack}>
-        {t('back')}
-      </button>
-    </>
+    </Step>
   );
 }
 
-interface SignInMethodProps {
-  title: string;
-  text: string;
-  action: Action;
-  onSubmit: () => Promise<unknown>;
-  open?: boolean;
-  children?: ComponentChildren;
+function MethodStep({ method, onBack }: { method: Method; onBack: () => void }): JSX.Element {
+  useLayer(onBack);
+  return <method.Screen onBack={onBack} />;
 }
 
-/** One sign-in method; opening one closes the others. */
-function SignInMethod({ title, text, action, onSubmit, open, children }: SignInMethodProps): JSX.Element {
-  return (
-    <details name="way" open={open}>
-      <summary>{title}</summary>
-      <form
-        onSubmit={event => {
-          event.preventDefault();
-          void action.run(onSubmit);
-        }}
-      >
-        <p class="small quiet">{text}</p>
-        {children}
-        <button class="main" disabled={action.busy}>
-          {t('arrive.go')}
-        </button>
-        <ErrorMessage of={action.problem} />
-      </form>
-    </details>
-  );
-}
-
-function FromDevice(): JSX.Element {
+function FromWallet({ onBack }: { onBack: () => void }): JSX.Element {
   const parley = useParley();
-  const action = useAction();
-  const link = route.value.at === 'joining' ? route.value.link : '';
-  const [code, setCode] = useState(link);
-  const [digits, setDigits] = useState('');
-  const join = (): Promise<void> => parley.account.joinDevice(code, setDigits).finally(() => setDigits(''));
-  return (
-    <SignInMethod
-      title={t('arrive.device')}
-      text={t('arrive.device.text')}
-      action={action}
-      onSubmit={join}
-      open={link !== ''}
-    >
-      <label>
-        {t('arrive.device.code')}
-        <input
-          required
-          type="text"
-          spellcheck={false}
-          autocomplete="off"
-          value={code}
-          onInput={event => setCode(event.currentTarget.value)}
-        />
-      </label>
-      {digits && (
-        <div role="status">
-          <p>{t('arrive.device.asked')}</p>
-          <Digits of={digits} />
-        </div>
-      )}
-    </SignInMethod>
-  );
-}
-
-function FromCopy(): JSX.Element {
-  const parley = useParley();
-  const action = useAction();
-  const [file, setFile] = useState<File | undefined>();
-  const [passphrase, setPassphrase] = useState('');
-  const [copy, setCopy] = useState<Copy | null>(null);
-  const next = async (): Promise<void> => {
-    if (copy) await copy.use();
-    else if (file) setCopy(await parley.account.readCopy(await file.text(), passphrase));
-  };
-  return (
-    <SignInMethod title={t('arrive.copy')} text={t('arrive.copy.text')} action={action} onSubmit={next}>
-      {copy ? (
-        <>
-          <FlagRow address={copy.address} />
-          <p>{t('arrive.copy.whose', { address: short(copy.address) })}</p>
-        </>
-      ) : (
-        <>
-          <label>
-            {t('arrive.copy.file')}
-            <input
-              required
-              type="file"
-              accept=".json,application/json"
-              onChange={event => setFile(event.currentTarget.files?.[0])}
-            />
-          </label>
-          <label>
-            {t('passphrase')}
-            <input
-              required
-              type="password"
-              autocomplete="off"
-              value={passphrase}
-              onInput={event => setPassphrase(event.currentTarget.value)}
-            />
-          </label>
-        </>
-      )}
-    </SignInMethod>
-  );
-}
-
-function FromWords(): JSX.Element {
-  const parley = useParley();
-  const action = useAction();
-  const [address, setAddress] = useState('');
-  const [encryption, setEncryption] = useState('');
-  const start = (): Promise<void> => parley.account.startWithWords(address, encryption);
-  return (
-    <SignInMethod title={t('arrive.words')} text={t('arrive.words.text')} action={action} onSubmit={start}>
-      <WordField label={t('words.address')} value={address} onChange={setAddress} />
-      <WordField label={t('words.encryption')} value={encryption} onChange={setEncryption} />
-    </SignInMethod>
-  );
-}
-
-function FromWallet(): JSX.Element {
-  const parley = useParley();
-  const action = useAction();
   const [name, setName] = useState('');
   return (
-    <SignInMethod
-      title={t('arrive.wallet')}
-      text={t('arrive.wallet.text')}
-      action={action}
-      onSubmit={() => parley.account.startWithWallet(name.trim())}
-    >
-      <label>
-        {t('welcome.name')}
-        <input
-          required
-          maxLength={64}
-          autocomplete="nickname"
-          value={name}
-          onInput={event => setName(event.currentTarget.value)}
-        />
-      </label>
-    </SignInMethod>
+    <Step icon="wallet" title={t('signIn.wallet')} text={t('signIn.wallet.text')} onBack={onBack}>
+      <Form action={t('welcome.continue')} onSubmit={() => parley.account.startWithWallet(name.trim())}>
+        <NameField value={name} onInput={setName} />
+      </Form>
+    </Step>
   );
 }

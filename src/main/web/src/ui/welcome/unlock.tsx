@@ -1,43 +1,28 @@
 import type { JSX } from 'preact';
-import { useId, useState } from 'preact/hooks';
-import { ErrorMessage, useAction } from '../shared/action';
+import { useState } from 'preact/hooks';
+import { Field } from '../components/field';
+import { Form } from '../components/form';
 import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
+import { Step } from './frame';
 
 /** Asks for the passphrase that decrypts the keys and messages on this device. */
 export function Unlock(): JSX.Element {
   const parley = useParley();
-  const id = useId();
   const [passphrase, setPassphrase] = useState('');
-  const { busy, problem, run } = useAction();
   return (
-    <main class="splash">
-      <div class="panel">
-        <p class="wordmark">Parley</p>
-        <form
-          onSubmit={event => {
-            event.preventDefault();
-            void run(() => parley.account.unlock(passphrase));
-          }}
-        >
-          <h1>{t('unlock.title')}</h1>
-          <p>{t('unlock.text')}</p>
-          <label for={id}>{t('passphrase')}</label>
-          <input
-            id={id}
-            type="password"
-            required
-            autofocus
-            autocomplete="current-password"
-            value={passphrase}
-            onInput={event => setPassphrase(event.currentTarget.value)}
-          />
-          <button class="main" disabled={busy}>
-            {t('unlock.go')}
-          </button>
-          <ErrorMessage of={problem} />
-        </form>
-      </div>
-    </main>
+    <Step icon="lock" title={t('unlock.title')} text={t('unlock.text')}>
+      <Form action={t('unlock.go')} onSubmit={() => parley.account.unlock(passphrase)}>
+        <Field
+          label={t('passphrase')}
+          type="password"
+          required
+          autofocus
+          autocomplete="current-password"
+          value={passphrase}
+          onInput={setPassphrase}
+        />
+      </Form>
+    </Step>
   );
 }

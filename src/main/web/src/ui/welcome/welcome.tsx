@@ -1,91 +1,102 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Person } from '../../model';
-import { ErrorMessage, useAction } from '../shared/action';
+import { pageBase } from '../../base-url';
+import type { Address } from '../../model';
+import { Button } from '../components/button';
+import { FlagOf, FlagRow, Logo } from '../components/flag';
+import { Form } from '../components/form';
+import { Icon } from '../components/icon';
+import { Strip } from '../components/strip';
+import { copyText } from '../shared/clipboard';
 import { useParley } from '../shared/context';
-import { FlagRow } from '../components/flag';
 import { lazy } from '../shared/lazy';
 import { Name } from '../shared/person';
 import { replace, route } from '../shared/route';
-import { t } from '../shared/texts';
+import { ELEMENT, richText, t } from '../shared/texts';
 import { usePerson } from '../shared/use-person';
+import { Step } from './frame';
+import { NameField } from './name-field';
 
 const SignIn = lazy(async () => (await import('./sign-in')).SignIn);
+const FromDevice = lazy(async () => (await import('./from-device')).FromDevice);
 
-/** The first screen: a name is enough. The whole window is the Blue Peter, a white square on blue. */
+/** The first screen: a name is enough. */
 export function Welcome(): JSX.Element {
   const at = route.value;
-  const [known, setKnown] = useState(at.at === 'joining');
-  const invited = at.at === 'invited' ? at.by : undefined;
-  const inviter = usePerson(invited);
+  const [signingIn, setSigningIn] = useState(false);
+  if (at.at === 'invited') return <Invitation by={at.by} />;
+  if (at.at === 'joining') return <FromDevice link={at.link} onBack={() => replace({ at: 'list' })} />;
+  if (signingIn) return <SignIn onBack={() => setSigningIn(false)} />;
   return (
-    <main class="splash">
-      <div class="panel">
-        <p class="wordmark">Parley</p>
-        {known ? <SignIn onBack={() => setKnown(false)} /> : <Start inviter={inviter} onKnown={() => setKnown(true)} />}
-      </div>
-    </main>
+    <Step
+      picture={<Logo size={80} />}
+      title={t('welcome.title')}
+      text={at.at === 'operator' && t('welcome.operator')}
+      footer={
+        <>
+          <Button onClick={() => setSigningIn(true)}>{t('welcome.signIn')}</Button>
+          <Encrypted />
+        </>
+      }
+    >
+      <NewAccount />
+    </Step>
   );
 }
 
-interface StartProps {
-  inviter: Person | undefined;
-  onKnown: () => void;
+/** An invitation may lead to a stranger's server, so this screen offers no way to enter an existing account. */
+function Invitation({ by }: { by: Address }): JSX.Element {
+  const inviter = usePerson(by);
+  return (
+    <Step
+      picture={<FlagOf address={by} size={80} />}
+      title={
+        inviter?.name
+          ? richText(t('welcome.invites', { name: ELEMENT }), <Name person={inviter} />)
+          : t('welcome.invited')
+      }
+      text={<FlagRow address={by} />}
+      footer={
+        <>
+          <small>{t('welcome.pasteThere')}</small>
+          <Button compact icon="copy" onClick={() => void copyText(`${pageBase().href}#${by}`)}>
+            {t('welcome.copyLink')}
+          </Button>
+          <Encrypted />
+        </>
+      }
+    >
+      <NewAccount />
+    </Step>
+  );
 }
 
-function Start({ inviter, onKnown }: StartProps): JSX.Element {
+function NewAccount(): JSX.Element {
   const parley = useParley();
   const [name, setName] = useState('');
-  const start = useAction();
-  const begin = async (): Promise<void> => {
+  const start = async (): Promise<void> => {
     await parley.account.start(name.trim());
-    // Uses the route, not `inviter`, so that it also works before the node has answered about the inviter.
-    const at = route.value;
+    const at = route.peek();
     if (at.at === 'invited') replace({ at: 'chat', chat: await parley.people.dialog(at.by) });
     else if (at.at !== 'operator') replace({ at: 'list' });
   };
   return (
-    <form
-      onSubmit={event => {
-        event.preventDefault();
-        void start.run(begin);
-      }}
-    >
-      {inviter ? <Inviter person={inviter} /> : <h1>{t('welcome.title')}</h1>}
-      <p>{t(route.value.at === 'operator' ? 'welcome.operator' : 'welcome.text')}</p>
-      <label for="name">{t('welcome.name')}</label>
-      <input
-        id="name"
-        required
-        maxLength={64}
-        autocomplete="nickname"
-        autofocus
-        value={name}
-        onInput={event => setName(event.currentTarget.value)}
-      />
-      {parley.connection.value.origin === 'exposed' && <p class="notice">{t('welcome.exposed')}</p>}
-      <button class="main" disabled={start.busy}>
-        {t('welcome.start')}
-      </button>
-      <ErrorMessage of={start.problem} />
-      {inviter ? (
-        <p class="small quiet">{t('welcome.pasteThere')}</p>
-      ) : (
-        <button type="button" class="link" onClick={onKnown}>
-          {t('welcome.known')}
-        </button>
-      )}
-    </form>
+    <>
+      <Form action={t('welcome.continue')} onSubmit={start}>
+        <NameField value={name} onInput={setName} />
+        {parley.connection.value.origin === 'exposed' && <Strip>{t('welcome.exposed')}</Strip>}
+      </Form>
+      <p class="welcome-note quiet centered">{t('welcome.text')}</p>
+    </>
   );
 }
 
-function Inviter({ person }: { person: Person }): JSX.Element {
+/** Over plain HTTP, others could change the page, so it promises nothing. */
+function Encrypted(): JSX.Element | null {
+  if (useParley().connection.value.origin === 'exposed') return null;
   return (
-    <>
-      <FlagRow address={person.address} />
-      <h1>
-        <Name person={person} /> {t('welcome.invites')}
-      </h1>
-    </>
+    <small>
+      <Icon name="lock" inline /> {t('welcome.encrypted')}
+    </small>
   );
 }

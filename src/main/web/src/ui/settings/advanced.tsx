@@ -1,0 +1,91 @@
+import type { JSX } from 'preact';
+import type { Me } from '../../model';
+import { Confirm } from '../components/confirm';
+import { Icon } from '../components/icon';
+import { present } from '../components/modal';
+import { Page } from '../components/page';
+import { Card, Row } from '../components/row';
+import { Strip } from '../components/strip';
+import { copyText } from '../shared/clipboard';
+import { useParley } from '../shared/context';
+import { go } from '../shared/route';
+import { t } from '../shared/texts';
+import { LockRows } from './lock';
+import { BackupRow, WordsRow } from './page-rows';
+
+/** The only page for people who chat that speaks of nodes and keys, or shows an address. */
+export function Advanced({ me }: { me: Me }): JSX.Element {
+  const parley = useParley();
+  return (
+    <Page title={t('advanced')}>
+      {parley.connection.value.origin === 'exposed' && <Strip>{t('welcome.exposed')}</Strip>}
+      <Server />
+      <Card label={t('advanced.device')} hint={t(me.locked ? 'advanced.locked' : 'advanced.unlocked')}>
+        <LockRows locked={me.locked} />
+      </Card>
+      <Card label={t('advanced.developers')}>
+        <Row
+          label={t('advanced.address')}
+          detail={<code dir="ltr">{me.address}</code>}
+          onClick={() => void copyText(me.address)}
+        >
+          <Icon name="copy" label={t('words.copy')} />
+        </Row>
+        <Row
+          label={t('advanced.report')}
+          detail={t('advanced.report.text')}
+          onClick={() => void copyText(parley.report())}
+        >
+          <Icon name="copy" />
+        </Row>
+      </Card>
+      <Card>
+        <Row
+          icon="leave"
+          label={t('logOut')}
+          danger
+          onClick={() => present(close => <LogOut me={me} onClose={close} />)}
+        />
+      </Card>
+    </Page>
+  );
+}
+
+function Server(): JSX.Element {
+  const { state, catchingUp, nodes } = useParley().connection.value;
+  const isLive = state === 'live';
+  return (
+    <Card label={t('advanced.server')}>
+      <Row icon="disk" label={<bdi>{location.host}</bdi>} detail={isLive && t('advanced.nodes', { count: nodes })}>
+        {isLive && !catchingUp ? (
+          <b class="calm">
+            <Icon name="check" inline /> {t('advanced.live')}
+          </b>
+        ) : (
+          <b class="warn">{t(isLive ? 'advanced.catchingUp' : `advanced.${state}`)}</b>
+        )}
+      </Row>
+      <Row icon="info" label={t('advanced.status')} arrow onClick={() => go({ at: 'operator' })} />
+    </Card>
+  );
+}
+
+/** Deletes everything of Parley in this browser, after the offer to save the account. */
+function LogOut({ me, onClose }: { me: Me; onClose: () => void }): JSX.Element {
+  const parley = useParley();
+  return (
+    <Confirm
+      title={t('logOut.title')}
+      text={t('logOut.text')}
+      action={t('logOut.go')}
+      danger
+      onConfirm={() => parley.account.remove()}
+      onClose={onClose}
+    >
+      <Card label={t('logOut.save')}>
+        <WordsRow me={me} />
+        <BackupRow />
+      </Card>
+    </Confirm>
+  );
+}

@@ -1,0 +1,73 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Person } from '../../model';
+import { Button } from '../components/button';
+import { FlagOf } from '../components/flag';
+import { Page } from '../components/page';
+import { Card, Row } from '../components/row';
+import { showToast } from '../components/toast';
+import { ErrorMessage, useAction } from '../shared/action';
+import { useParley } from '../shared/context';
+import { ChatFlag, Name, nameOf, TitleOf } from '../shared/person';
+import { go } from '../shared/route';
+import { t } from '../shared/texts';
+
+/** A blocked person can create any number of groups, so they are shown in steps. */
+const STEP = 50;
+
+/** The blocked people, and the groups to which they have added the user. */
+export function Blocked(): JSX.Element {
+  const parley = useParley();
+  const blocked = parley.blocked.value;
+  const hidden = parley.hidden.value;
+  const [limit, setLimit] = useState(STEP);
+  const { problem, run } = useAction();
+  const unblock = async (person: Person, button: Element): Promise<void> => {
+    // The button is about to disappear.
+    button.closest('.page')!.querySelector('h1')!.focus();
+    if (!(await run(() => parley.people.unblock(person.address)))) return;
+    showToast(t('blocked.unblocked', { name: nameOf(person) }), {
+      undo: () => void parley.people.block(person.address),
+    });
+  };
+  return (
+    <Page title={t('blocked')}>
+      <Card hint={t('blocked.text')}>
+        {blocked.length === 0 && <Row label={<span class="quiet">{t('blocked.nobody')}</span>} />}
+        {blocked.map(person => (
+          <Row
+            key={person.address}
+            picture={<FlagOf address={person.address} size={36} />}
+            label={<Name person={person} />}
+          >
+            <Button
+              look="soft"
+              compact
+              aria-label={`${t('blocked.unblock')}: ${nameOf(person)}`}
+              onClick={event => void unblock(person, event.currentTarget)}
+            >
+              {t('blocked.unblock')}
+            </Button>
+          </Row>
+        ))}
+      </Card>
+      <ErrorMessage of={problem} />
+      {hidden.length > 0 && (
+        <Card label={t('blocked.groups')} hint={t('blocked.groups.text')}>
+          {hidden.slice(0, limit).map(chat => (
+            <Row
+              key={chat.id}
+              picture={<ChatFlag chat={chat} size={36} />}
+              label={<TitleOf chat={chat} />}
+              arrow
+              onClick={() => go({ at: 'chat', chat: chat.id })}
+            />
+          ))}
+          {hidden.length > limit && (
+            <Row icon="down" label={t('blocked.more')} onClick={() => setLimit(limit + STEP)} />
+          )}
+        </Card>
+      )}
+    </Page>
+  );
+}

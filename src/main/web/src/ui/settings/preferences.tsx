@@ -1,0 +1,86 @@
+import type { JSX } from 'preact';
+import type { Settings } from '../../model';
+import type { IconName } from '../components/icon';
+import { present } from '../components/modal';
+import { Card, Row } from '../components/row';
+import { Sheet } from '../components/sheet';
+import { Choice, RadioRow, SwitchRow } from '../components/switch';
+import { useParley } from '../shared/context';
+import { language, languages, t } from '../shared/texts';
+import { ShortcutHelp } from '../shortcut-help';
+
+interface SwitchProps {
+  setting: 'tellReads' | 'enterSends' | 'singleKeys';
+  icon: IconName;
+  detail?: string;
+}
+
+export function SettingSwitch({ setting, ...row }: SwitchProps): JSX.Element {
+  const parley = useParley();
+  return (
+    <SwitchRow
+      {...row}
+      label={t(`settings.${setting}`)}
+      checked={parley.settings.value[setting]}
+      onChange={on => parley.change({ [setting]: on })}
+    />
+  );
+}
+
+export function Appearance(): JSX.Element {
+  const parley = useParley();
+  return (
+    <Card>
+      <Row icon="moon" label={t('settings.appearance')}>
+        <Choice<Settings['theme']>
+          label={t('settings.appearance')}
+          options={[
+            ['system', t('settings.auto')],
+            ['day', t('settings.light')],
+            ['night', t('settings.dark')],
+          ]}
+          value={parley.settings.value.theme}
+          onChange={theme => parley.change({ theme })}
+        />
+      </Row>
+      <Row
+        icon="globe"
+        label={t('settings.language')}
+        arrow
+        onClick={() => present(close => <LanguageSheet onClose={close} />)}
+      >
+        {languages.find(({ code }) => code === language.value)!.name}
+      </Row>
+    </Card>
+  );
+}
+
+function LanguageSheet({ onClose }: { onClose: () => void }): JSX.Element {
+  const parley = useParley();
+  const options = [{ code: '', name: t('settings.auto') }, ...languages];
+  return (
+    <Sheet title={t('settings.language')} onClose={onClose}>
+      <Card>
+        {options.map(({ code, name }) => (
+          <RadioRow
+            group="language"
+            label={<span lang={code || undefined}>{name}</span>}
+            detail={!code && t('settings.language.auto')}
+            checked={parley.settings.value.language === code}
+            onChange={() => parley.change({ language: code })}
+          />
+        ))}
+      </Card>
+    </Sheet>
+  );
+}
+
+export function Keyboard(): JSX.Element {
+  return (
+    <Card>
+      <SettingSwitch icon="send" setting="enterSends" detail={t('settings.enterSends.text')} />
+      <SettingSwitch icon="edit" setting="singleKeys" detail={t('settings.singleKeys.text')} />
+      <Row icon="keyboard" label={t('keys')} arrow onClick={() => present(close => <ShortcutHelp onClose={close} />)} />
+    </Card>
+  );
+}

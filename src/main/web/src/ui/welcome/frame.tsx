@@ -1,0 +1,55 @@
+import type { ComponentChildren, JSX } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+import { IconButton } from '../components/button';
+import { Logo } from '../components/flag';
+import { Icon, type IconName } from '../components/icon';
+import { t } from '../shared/texts';
+import { Bunting } from './bunting';
+
+/** What surrounds every screen that is shown while no account is open. It holds one `Step`. */
+export function WelcomeFrame({ children }: { children: ComponentChildren }): JSX.Element {
+  return (
+    <main class="welcome">
+      <div class="welcome-top">
+        <p class="wordmark name">
+          <Logo size={22} />
+          Parley
+        </p>
+        <Bunting />
+      </div>
+      {children}
+    </main>
+  );
+}
+
+interface Props {
+  icon?: IconName;
+  /** A flag of 80 pixels, in place of the icon. */
+  picture?: ComponentChildren;
+  title: ComponentChildren;
+  text?: ComponentChildren;
+  onBack?: () => void;
+  /** What stands at the bottom of the screen. */
+  footer?: ComponentChildren;
+  children?: ComponentChildren;
+}
+
+export function Step({ icon, picture, title, text, onBack, footer, children }: Props): JSX.Element {
+  const step = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const find = (selector: string) => step.current!.querySelector<HTMLElement>(selector);
+    (find('[autofocus]') ?? find('h1'))!.focus();
+  }, []);
+  return (
+    <div class="welcome-step" ref={step}>
+      {onBack && <IconButton icon="back" label={t('back')} onClick={onBack} />}
+      <div class="welcome-picture">{icon ? <Icon name={icon} /> : picture}</div>
+      <div class="welcome-heading stack centered">
+        <h1 tabIndex={-1}>{title}</h1>
+        {text && <p class="quiet">{text}</p>}
+      </div>
+      {children}
+      {footer && <div class="welcome-footer stack centered">{footer}</div>}
+    </div>
+  );
+}
