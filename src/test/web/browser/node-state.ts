@@ -16,7 +16,7 @@ const DAY = 24 * HOUR;
 
 const peer = (id: string, now: number, about: Partial<Peer>): Peer => ({
   peer_id: id,
-  address: '/ip4/192.0.2.9/tcp/4001',
+  address: `/ip4/192.0.2.${id === PEERS[1] ? 9 : 24}/tcp/4001`,
   direction: 'outbound',
   agent: 'parley/0.1.0',
   state: 'same',
@@ -59,6 +59,36 @@ export function well(now: number): NodeState {
     join: [`/ip4/192.0.2.1/tcp/4001/p2p/${SELF}`, `/ip6/2001:db8::1/tcp/4001/p2p/${SELF}`],
     check: null,
   };
+}
+
+/** The node has no problem itself, but one of its peers is gone. */
+export function oneOffline(now: number): NodeState {
+  const state = well(now);
+  const gone = peer(PEERS[2], now, { state: 'silent', lost: now - 9 * MINUTE, round_trip_ms: null });
+  return { ...state, peer_count: 2, peers: [gone, ...state.peers.slice(0, 2)] };
+}
+
+/** A node that has just started for the first time. */
+export function alone(now: number): NodeState {
+  return {
+    ...well(now),
+    peer_count: 0,
+    peers: [],
+    bootstrap: [],
+    messages: { total: 0, per_minute: null },
+    commit_ms: null,
+    disk: { used: 2e5, free: 380e9, full_in_ms: null },
+    join: [`/ip4/127.0.0.1/tcp/4001/p2p/${SELF}`],
+  };
+}
+
+/** Twenty peers on two hosts, one of which has a very long name. */
+export function crowded(now: number): NodeState {
+  const hosts = [`/dns4/${'w'.repeat(63)}.example.org/tcp/4001`, '/ip6/2001:db8::1/tcp/4001'];
+  const peers = [...'abcdefghijkmnopqrstu'].map((letter, index) =>
+    peer(PEERS[0].slice(0, -2) + letter + letter, now, { address: hosts[index % 2]! }),
+  );
+  return { ...well(now), peer_count: peers.length, peers, bootstrap: [] };
 }
 
 /** One peer lags behind with a wrong clock, another one is gone, and nobody can dial this node. */
@@ -118,6 +148,11 @@ export function operatorOf(
     (name: string) =>
     async (...values: unknown[]) =>
       void calls.push([name, ...values].join(' '));
+  const removing = (name: string, list: 'bootstrap' | 'peers' | 'blocked') => async (id: string) => {
+    calls.push(`${name} ${id}`);
+    const state = view.value.state!;
+    view.value = { ...view.value, state: { ...state, [list]: state[list].filter(one => one.peer_id !== id) } };
+  };
   return {
     view,
     asked: 0,
@@ -166,9 +201,9 @@ export function operatorOf(
         });
       calls.push(`addBootstrap ${address}`);
     },
-    removeBootstrap: called('removeBootstrap'),
-    block: called('block'),
-    unblock: called('unblock'),
+    removeBootstrap: removing('removeBootstrap', 'bootstrap'),
+    block: removing('block', 'peers'),
+    unblock: removing('unblock', 'blocked'),
     checkStore: called('checkStore'),
     log: called('log'),
     report: async () => 'Parley 0.1.0',

@@ -2,7 +2,9 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { launch, open } from './browser.mjs';
+import { overflowing } from './looks.mjs';
 import { serveSample } from './sample-server.mjs';
+import { node } from './screens/operator.mjs';
 
 let server;
 let browser;
@@ -15,30 +17,31 @@ after(async () => {
   server?.close();
 });
 
-/** Opens the page of a node that is `well` or `troubled`, or of one that gives this user no rights. */
-async function visit(node, options, steps) {
-  const page = await open(browser, `${server.address}#operator`, options);
-  await page.locator('.operator h1').waitFor();
-  await page.evaluate(kind => {
-    const { nodes, parley } = window;
-    const make = nodes[kind];
-    parley.node.view.value = make ? { access: 'operator', state: make(Date.now()) } : { access: kind };
-  }, node);
+/** Opens the page of a node that is in one of the states of node-state.ts, or gives this user no rights. */
+async function visit(kind, options, steps) {
+  const page = await open(browser, `${server.address}#operator`, { reducedMotion: 'reduce', ...options });
+  await node(kind)(page);
   await steps(page);
   assert.deepEqual(page.errors, []);
   await page.context().close();
 }
 
-const calls = page => page.evaluate(() => window.parley.calls);
+const calls = async page =>
+  (await page.evaluate(() => window.parley.calls)).map(call => call.replace(/16Uiu2\w+/, 'ID'));
+const button = (place, name) => place.getByRole('button', { name });
+const sheet = (page, name) => page.getByRole('dialog', { name });
+const heading = (page, name) => page.getByRole('heading', { name, exact: true }).waitFor();
+const hasFocus = locator => locator.and(locator.page().locator(':focus')).waitFor();
 
 test('the code from the terminal makes an operator', async () => {
   await visit('claimable', { phone: true }, async page => {
-    await page.getByLabel('Code').fill('XXXX');
+    await hasFocus(page.getByLabel('One-time code'));
+    await page.keyboard.type('XXXX\n');
+    await page.getByText('Wrong code.').waitFor();
+    await page.getByLabel('One-time code').fill('k7qm 2xhd 94tb');
     await page.keyboard.press('Enter');
-    await page.getByText('That is not the code.').waitFor();
-    await page.getByLabel('Code').fill('k7qm 2xhd 94tb');
-    await page.keyboard.press('Enter');
-    await page.getByRole('heading', { name: 'This node is well.' }).waitFor();
+    await heading(page, 'Parley is working');
+    await hasFocus(page.getByRole('heading', { name: 'Server status' }));
   });
 });
 
@@ -46,66 +49,110 @@ test('a user who is no operator is told how to become one', async () => {
   await visit('stranger', {}, async page => {
     await page.getByText(await page.evaluate(() => window.parley.me.value.address)).waitFor();
     await page.getByRole('link', { name: 'How to become an operator' }).waitFor();
+    await button(page, 'Back to chats').click();
+    await page.locator('.layout').waitFor();
+  });
+});
+
+test('the summary counts offline nodes but not blocked ones, and does not present an old state as current', async () => {
+  await visit('oneOffline', {}, async page => {
+    await heading(page, 'Parley is working, but one node is offline');
+    await page.evaluate(() => {
+      const { view } = window.parley.node;
+      const { state } = view.value;
+      view.value = { ...view.value, state: { ...state, blocked: [{ ...state.peers[0], by: 'operator' }] } };
+    });
+    await heading(page, 'Parley is working');
+    await button(page, /^192\.0\.2\.24.*Blocked/).waitFor();
+    await node('well', { silentSince: Date.now() })(page);
+    await heading(page, 'This node isn’t responding');
   });
 });
 
 test('a problem says since when, why and what to do, in the language of the user', async () => {
   await visit('troubled', { locale: 'de-DE' }, async page => {
-    const problem = page.locator('.problems li');
-    await problem.getByRole('heading', { name: /Niemand erreicht diesen Knoten von außen seit/ }).waitFor();
-    await problem.getByText('TCP-Port \u20684001\u2069 ist von außen zu').waitFor();
-    await problem.getByText('Was zu tun ist: Trag deine Knoten in p2p.allow_peers ein').waitFor();
+    const problem = page.getByRole('region', { name: 'Probleme' }).getByRole('listitem');
+    await problem.getByRole('heading', { name: 'Dieser Knoten ist von außen nicht erreichbar' }).waitFor();
+    await problem.getByText(/^Seit /).waitFor();
+    await problem.getByText('TCP-Port \u20684001\u2069 ist von außen geschlossen').waitFor();
+    await problem.getByText('Das kannst du tun: Trag zuerst deine Knoten in p2p.allow_peers ein').waitFor();
   });
 });
 
 test('an operator can inspect and block a lagging peer with the keyboard alone', async () => {
   await visit('troubled', {}, async page => {
-    await page.getByRole('row', { name: /silent nothing listens at its address/ }).waitFor();
-    const row = page.getByRole('row', { name: /behind lacks .*120.* clock .*4 minutes.* slow/ });
-    await row.getByRole('button').focus();
-    await page.keyboard.press('Enter');
-    const dialog = page.getByRole('dialog');
-    await dialog.getByText('that clock must be set right').waitFor();
-    await dialog.getByRole('button', { name: 'Compare' }).press('Enter');
-    await dialog.getByText('They differ.').waitFor();
-    await dialog.getByRole('button', { name: 'Block' }).press('Enter');
-    await dialog.waitFor({ state: 'detached' });
-    assert.deepEqual(
-      (await calls(page)).map(call => call.split(' ')[0]),
-      ['compare', 'block'],
-    );
+    await button(page, /^node\.example\.org .*Connection refused.*Offline/).waitFor();
+    await button(page, /Missing 120 records.*Clock is .4 minutes. slow.*Behind/).press('Enter');
+    const details = sheet(page, /^192\.0\.2\.9$/);
+    await details.getByText('Ask its operator to set the clock.').waitFor();
+    await button(details, 'Compare records').press('Enter');
+    await details.getByRole('status').getByText('The nodes have different records').waitFor();
+    await button(details, 'Block node').press('Enter');
+    await sheet(page, /^Block/)
+      .getByRole('button', { name: 'Block', disabled: false })
+      .press('Enter');
+    await page.getByText('Node blocked').waitFor();
+    assert.deepEqual(await calls(page), ['compare ID', 'block ID']);
+    await hasFocus(button(page, /^This node/));
     await page.keyboard.press('Escape');
     await page.locator('.layout').waitFor();
   });
 });
 
+test('Back closes the question, then the details of a node, and stays on the page', async () => {
+  await visit('troubled', { phone: true }, async page => {
+    await button(page, /Behind/).click();
+    await button(page, 'Block node').click();
+    await sheet(page, /^Block/).waitFor();
+    await page.goBack();
+    await sheet(page, /^Block/).waitFor({ state: 'detached' });
+    await sheet(page, '192.0.2.9').waitFor();
+    await page.goBack();
+    await hasFocus(button(page, /Behind/));
+    assert.deepEqual(await calls(page), []);
+  });
+});
+
 test('the operator’s tools call the node, and show its errors', async () => {
   await visit('troubled', {}, async page => {
-    await page.getByText('Ways into the network').click();
-    const address = page.getByLabel('Address of another node');
+    await button(page, 'Add a node').click();
+    const address = page.getByLabel('Address of the other node');
     await address.fill('/ip4/192.0.2.1/tcp/4001');
     await address.press('Enter');
     await page.getByText('the address must end with /p2p/ and the peer id').waitFor();
     await address.fill('/ip4/192.0.2.1/tcp/4001/p2p/16Uiu2HAm');
     await address.press('Enter');
-    await page.getByRole('button', { name: 'Remove' }).click();
-    await page.getByText('Blocked nodes').click();
-    await page.getByRole('button', { name: 'Unblock' }).click();
-    await page.getByText('Check the stored data').click();
-    await page.getByRole('button', { name: 'Check now' }).click();
-    await page.getByText('Write more into the log').click();
-    await page.getByLabel('Level').selectOption('trace');
-    await page.getByRole('button', { name: 'Set' }).click();
-    await page.getByText('Report a fault').click();
-    const [file] = await Promise.all([
-      page.waitForEvent('download'),
-      page.getByRole('button', { name: 'Save the report' }).click(),
-    ]);
+    await page.getByText('Node added').waitFor();
+
+    await button(page, 'Bootstrap nodes').click();
+    await button(page, 'Remove').click();
+    await button(sheet(page, /^Remove/), 'Remove').click();
+    await hasFocus(sheet(page, 'Bootstrap nodes'));
+    await page.keyboard.press('Escape');
+
+    await button(page, 'Blocked nodes').click();
+    await button(page, 'Unblock').click();
+    await hasFocus(sheet(page, 'Blocked nodes'));
+    await page.keyboard.press('Escape');
+
+    await button(page, 'Check the database').click();
+    await button(page, 'Check now').click();
+    await page.keyboard.press('Escape');
+
+    await button(page, 'Log level').click();
+    await page.getByRole('radio', { name: 'trace' }).check();
+    await button(page, 'Set log level').click();
+
+    await button(page, 'Diagnostic report').click();
+    const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Save report').click()]);
     assert.equal(file.suggestedFilename(), 'parley-report.txt');
-    assert.deepEqual(
-      (await calls(page)).map(call => call.replace(/16Uiu2\w+/, 'ID')),
-      ['addBootstrap /ip4/192.0.2.1/tcp/4001/p2p/ID', 'removeBootstrap ID', 'unblock ID', 'checkStore', 'log trace 10'],
-    );
+    assert.deepEqual(await calls(page), [
+      'addBootstrap /ip4/192.0.2.1/tcp/4001/p2p/ID',
+      'removeBootstrap ID',
+      'unblock ID',
+      'checkStore',
+      'log trace 10',
+    ]);
   });
 });
 
@@ -113,7 +160,7 @@ test('the page polls the node every five seconds, and only while it is visible',
   const page = await open(browser, 'about:blank');
   await page.clock.install();
   await page.goto(`${server.address}#operator`);
-  await page.locator('.operator h1').waitFor();
+  await page.locator('.board').waitFor();
   const asked = () => page.evaluate(() => window.parley.node.asked);
   const look = hidden =>
     page.evaluate(now => {
@@ -131,17 +178,17 @@ test('the page polls the node every five seconds, and only while it is visible',
   await page.context().close();
 });
 
-test('large text and right-to-left languages fit on a phone', async () => {
-  await visit('troubled', { phone: true }, async page => {
+test('nodes on one host have different names, which fit on a phone with large right-to-left text', async () => {
+  await visit('crowded', { phone: true }, async page => {
+    await button(page, 'Show all 21').click();
+    await button(page, 'Show fewer').waitFor();
+    const names = await page.getByRole('region', { name: 'Nodes', exact: true }).locator('.name').allTextContents();
+    assert.equal(new Set(names).size, 21);
     await page.evaluate(() => {
       document.documentElement.dir = 'rtl';
       document.documentElement.style.fontSize = '200%';
-      for (const part of document.querySelectorAll('details')) part.open = true;
     });
-    const { shown, needed } = await page.evaluate(() => ({
-      shown: innerWidth,
-      needed: document.documentElement.scrollWidth,
-    }));
-    assert.equal(needed, shown);
+    assert.deepEqual(await overflowing(page), []);
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), 0);
   });
 });

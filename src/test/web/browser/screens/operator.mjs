@@ -1,28 +1,42 @@
-import { steps } from './steps.mjs';
+import { dialog, press, see, steps } from './steps.mjs';
 
-const click = text => page => page.getByText(text, { exact: true }).first().click();
-const node = kind => async page => {
-  await page.locator('.operator h1').waitFor();
-  await page.evaluate(what => {
-    const make = window.nodes[what];
-    window.parley.node.view.value = make ? { access: 'operator', state: make(Date.now()) } : { access: what };
-  }, kind);
-};
-const another = page => page.locator('.nodes tbody button').nth(1).click();
-const unfold = page => page.evaluate(() => document.querySelectorAll('details').forEach(part => (part.open = true)));
+/** Shows a state of node-state.ts, or one of the kinds of access without a state. */
+export const node =
+  (kind, more = {}) =>
+  async page => {
+    await page.locator('.operator main > *').waitFor();
+    await page.evaluate(
+      ([kind, more]) => {
+        const make = window.nodes[kind];
+        const view = make ? { access: 'operator', state: make(Date.now()) } : { access: kind };
+        window.parley.node.view.value = { ...view, ...more };
+      },
+      [kind, more],
+    );
+  };
+
+const sheet = (...buttons) => steps(node('troubled'), ...buttons.map(press), dialog);
+const differences = page => page.getByText('Differences', { exact: true }).click();
+const qr = page => page.locator('.qr').waitFor();
 
 export default [
-  [
-    'node that is well',
-    '?well#operator',
-    steps(node('well'), click('Show QR code'), page => page.locator('.qr').waitFor()),
-  ],
-  ['node with problems', '?troubled#operator', steps(node('troubled'), unfold)],
-  [
-    'another node',
-    '?another#operator',
-    steps(node('troubled'), another, click('Compare'), page => page.locator('.comparison').waitFor()),
-  ],
-  ['code of the node', '?code#operator', node('claimable')],
-  ['no operator', '?stranger#operator', node('stranger')],
-];
+  ['one node is offline', node('oneOffline')],
+  ['problems', node('troubled')],
+  ['new node', node('alone')],
+  ['many nodes', node('crowded')],
+  ['node does not respond', node('well', { silentSince: Date.now() })],
+  ['wrong clock', node('unknown', { clockAheadMs: 240_000 })],
+  ['this node', sheet(/^This node/)],
+  ['another node', steps(sheet(/Behind/, 'Compare records'), differences, see('There are more'))],
+  ['block a node', sheet(/Behind/, 'Block node')],
+  ['add a node', sheet('Add a node')],
+  ['QR code', steps(sheet('QR code'), qr)],
+  ['all addresses', sheet('All addresses')],
+  ['bootstrap nodes', sheet('Bootstrap nodes')],
+  ['blocked nodes', sheet('Blocked nodes')],
+  ['check of the database', sheet('Check the database')],
+  ['log level', sheet('Log level')],
+  ['report', sheet('Diagnostic report')],
+  ['one-time code', node('claimable')],
+  ['not an operator', node('stranger')],
+].map(([name, steps]) => [name, '#operator', steps]);

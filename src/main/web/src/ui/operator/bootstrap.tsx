@@ -1,89 +1,105 @@
 import type { JSX } from 'preact';
-import { useId, useState } from 'preact/hooks';
-import type { Bootstrap as Way, NodeState, Operator } from '../../operator';
-import { useAction } from '../shared/action';
-import { Collapsible } from './collapsible';
-import { NodeFlag, ShortId } from './node-name';
-import { Refused } from './refused';
+import { useState } from 'preact/hooks';
+import type { Bootstrap, Operator } from '../../operator';
+import { Button } from '../components/button';
+import { Confirm } from '../components/confirm';
+import { Field } from '../components/field';
+import { Card, Row } from '../components/row';
+import { Sheet } from '../components/sheet';
+import { showToast } from '../components/toast';
+import { ErrorMessage, useAction } from '../shared/action';
+import { type NodeSheetProps, useFocusInSheet } from './board';
+import { NodeFlag, nodeNames } from './node-name';
+import { describeRefusal } from './refusal';
 import { t } from './texts';
 
-interface Props {
-  controls: Operator;
-  state: NodeState;
-}
-
 /** The bootstrap nodes, through which this node joins the network. */
-export function Bootstrap({ controls, state: { bootstrap } }: Props): JSX.Element {
-  return (
-    <Collapsible title={t('bootstrap')}>
-      <p>{t('bootstrap.text')}</p>
-      {bootstrap.length > 0 && (
-        <ul class="members">
-          {bootstrap.map(way => (
-            <Row key={way.peer_id} controls={controls} way={way} />
-          ))}
-        </ul>
-      )}
-      <Add controls={controls} />
-    </Collapsible>
-  );
-}
-
-function Row({ controls, way }: { controls: Operator; way: Way }): JSX.Element {
-  const { busy, problem, run } = useAction();
-  const { peer_id: id, connected, error } = way;
-  return (
-    <li>
-      <div class="inline">
-        <NodeFlag peer={id} />
-        <span>
-          <ShortId peer={id} />{' '}
-          <span class={`small ${connected ? 'calm' : 'quiet'}`}>
-            {t(connected ? 'bootstrap.connected' : 'bootstrap.dialling')}
-          </span>
-        </span>
-        {way.by === 'settings' ? (
-          <span class="small quiet">{t('by.settings')}</span>
-        ) : (
-          <button type="button" disabled={busy} onClick={() => void run(() => controls.removeBootstrap(id))}>
-            {t('remove')}
-          </button>
-        )}
-      </div>
-      {!connected && error && <p class="small alarm">{t(`error.${error}`)}</p>}
-      <Refused of={problem} />
-    </li>
-  );
-}
-
-function Add({ controls }: { controls: Operator }): JSX.Element {
-  const id = useId();
-  const [address, setAddress] = useState('');
-  const { busy, problem, run } = useAction();
-  const add = async (): Promise<void> => {
-    if (await run(() => controls.addBootstrap(address.trim()))) setAddress('');
+export function BootstrapNodes({ controls, state, onClose }: NodeSheetProps): JSX.Element {
+  const [adding, setAdding] = useState(false);
+  const [removing, setRemoving] = useState<string | null>(null);
+  useFocusInSheet();
+  const nameOf = nodeNames(state);
+  const remove = async (id: string): Promise<void> => {
+    await controls.removeBootstrap(id);
+    showToast(t('bootstrap.removed'));
   };
   return (
-    <form
-      onSubmit={event => {
-        event.preventDefault();
-        void add();
-      }}
-    >
-      <label for={id}>{t('bootstrap.address')}</label>
-      <div class="inline">
-        <input
-          id={id}
-          required
-          autocomplete="off"
-          spellcheck={false}
-          placeholder="/ip4/…/tcp/4001/p2p/16Uiu2HAm…"
-          value={address}
-          onInput={event => setAddress(event.currentTarget.value)}
+    <>
+      <Sheet title={t('bootstrap.title')} text={t('bootstrap.text')} onClose={onClose}>
+        {state.bootstrap.length > 0 && (
+          <Card>
+            {state.bootstrap.map(node => (
+              <BootstrapRow
+                key={node.peer_id}
+                node={node}
+                name={nameOf(node.peer_id)}
+                onRemove={() => setRemoving(node.peer_id)}
+              />
+            ))}
+          </Card>
+        )}
+        <Button look="soft" icon="add" onClick={() => setAdding(true)}>
+          {t('add.title')}
+        </Button>
+      </Sheet>
+      {adding && <AddNode controls={controls} onClose={() => setAdding(false)} />}
+      {removing && (
+        <Confirm
+          title={t('bootstrap.remove.title', { name: nameOf(removing) })}
+          text={t('bootstrap.remove.text')}
+          action={t('bootstrap.remove')}
+          danger
+          onConfirm={() => remove(removing)}
+          describeError={describeRefusal}
+          onClose={() => setRemoving(null)}
         />
-        <button disabled={busy}>{t('bootstrap.add')}</button>
-      </div>
-      <Refused of={problem} />
-    </form>
+      )}
+    </>
+  );
+}
+
+function BootstrapRow({ node, name, onRemove }: { node: Bootstrap; name: string; onRemove: () => void }): JSX.Element {
+  const { peer_id: id, connected, error, by } = node;
+  const connection = connected ? t('bootstrap.connected') : error ? t(`dial.${error}.text`) : t('bootstrap.offline');
+  const detail = (
+    <>
+      <span class={connected ? 'calm' : 'warn'}>{connection}</span>
+      {by === 'settings' && <small>{t('tools.in_settings')}</small>}
+    </>
+  );
+  return (
+    <Row picture={<NodeFlag peer={id} />} label={<bdi class="name">{name}</bdi>} detail={detail}>
+      {by === 'operator' && (
+        <Button compact onClick={onRemove}>
+          {t('bootstrap.remove')}
+        </Button>
+      )}
+    </Row>
+  );
+}
+
+/** Asks for the address of another node, and makes it a bootstrap node. */
+export function AddNode({ controls, onClose }: { controls: Operator; onClose: () => void }): JSX.Element {
+  const [address, setAddress] = useState('');
+  const { problem, run } = useAction();
+  const submit = async (event: Event): Promise<void> => {
+    event.preventDefault();
+    if (!(await run(() => controls.addBootstrap(address.trim())))) return;
+    onClose();
+    showToast(t('add.done'));
+  };
+  return (
+    <Sheet title={t('add.title')} text={t('add.text')} onClose={onClose}>
+      <form class="stack" onSubmit={event => void submit(event)}>
+        <Field label={t('add.address')} verbatim required autofocus value={address} onInput={setAddress} />
+        <small>
+          {t('add.example')} <code dir="ltr">/dns4/node.example.org/tcp/4001/p2p/16Uiu2HAm…</code>
+        </small>
+        <ErrorMessage of={problem} describe={describeRefusal} />
+        <Button type="submit" look="main">
+          {t('add.action')}
+        </Button>
+      </form>
+    </Sheet>
   );
 }

@@ -1,11 +1,14 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Operator as Controls, View } from '../../operator';
+import { Strip } from '../components/strip';
 import { useParley } from '../shared/context';
-import { duration, moment } from './figures';
-import { SiteHeader } from './header';
+import { OperatorBar } from './bar';
+import { HelpLink } from './board';
+import { duration } from './figures';
 import { NodePage } from './node-page';
 import { NonOperatorPage } from './non-operator-page';
+import { Verdict } from './summary';
 import { t } from './texts';
 
 const PAUSE_MS = 5_000;
@@ -49,7 +52,7 @@ export function Operator(): JSX.Element {
   }, []);
   return (
     <div class="operator">
-      <SiteHeader />
+      <OperatorBar />
       <main>{controls && <Content controls={controls} view={controls.view.value} />}</main>
     </div>
   );
@@ -57,32 +60,34 @@ export function Operator(): JSX.Element {
 
 function Content({ controls, view }: { controls: Controls; view: View }): JSX.Element {
   const { access, state, silentSince, clockAheadMs } = view;
-  if (clockAheadMs && !silentSince) return <WrongClock aheadMs={clockAheadMs} />;
+  if (state) return <NodePage controls={controls} state={state} silentSince={silentSince} />;
+  if (access === 'stranger' || access === 'claimable') {
+    return (
+      <NonOperatorPage controls={controls} claimable={access === 'claimable'}>
+        {silentSince && <Strip urgent>{t('summary.silent')}</Strip>}
+      </NonOperatorPage>
+    );
+  }
+  if (!silentSince && !clockAheadMs) return <p class="quiet centered">{t('summary.loading')}</p>;
   return (
-    <>
-      {silentSince && (
-        <p class="notice alarm" role="alert">
-          {state ? t('silent', { time: moment(silentSince) }) : t('silent.never')}
-        </p>
+    <div class="card node-summary">
+      {clockAheadMs && !silentSince ? (
+        <WrongClock aheadMs={clockAheadMs} />
+      ) : (
+        <Verdict tone="alarm" title={t('summary.silent')}>
+          {t('summary.silent.retry')}
+        </Verdict>
       )}
-      {access === 'unknown' && !silentSince && <p class="quiet">{t('asking')}</p>}
-      {(access === 'stranger' || access === 'claimable') && (
-        <NonOperatorPage controls={controls} claimable={access === 'claimable'} />
-      )}
-      {state && <NodePage controls={controls} state={state} />}
-    </>
+    </div>
   );
 }
 
 function WrongClock({ aheadMs }: { aheadMs: number }): JSX.Element {
+  const title = t(aheadMs > 0 ? 'clock.node.fast' : 'clock.node.slow', { time: duration(Math.abs(aheadMs)) });
   return (
-    <section class="health" role="alert">
-      <h1>{t(aheadMs > 0 ? 'clock.node.fast' : 'clock.node.slow', { time: duration(Math.abs(aheadMs)) })}</h1>
-      <p>{t('clock.node.text')}</p>
-      <p>
-        <strong>{t('remedy')}:</strong> {t('clock.node.remedy')}{' '}
-        <a href="docs/run/problems#a-node-lags-behind">{t('problem.help')}</a>
-      </p>
-    </section>
+    <Verdict tone="alarm" title={title}>
+      {t('clock.node.text')} {t('clock.node.remedy')}{' '}
+      <HelpLink path="docs/run/problems#a-node-lags-behind">{t('problem.help')}</HelpLink>
+    </Verdict>
   );
 }

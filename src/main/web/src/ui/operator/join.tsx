@@ -1,52 +1,72 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { CopyButton } from '../shared/copy-button';
+import { Button } from '../components/button';
+import { Card } from '../components/row';
+import { Sheet } from '../components/sheet';
+import { Strip } from '../components/strip';
+import { copyText } from '../shared/clipboard';
 import { lazy } from '../shared/lazy';
-import { t as common } from '../shared/texts';
+import { BoardCard, CopyRow, HelpLink } from './board';
+import { hostOf } from './node-name';
 import { t } from './texts';
 
 const QrCode = lazy(async () => (await import('../components/qr-code')).QrCode);
 
-const ONLY_HERE = /^\/ip4\/127\.|^\/ip6\/::1\//;
+const LOOPBACK = /^\/ip4\/127\.|^\/ip6\/::1\//;
 
-/** The address with which other nodes enter the network. */
+/** The address with which other nodes join the network. */
 export function Join({ addresses }: { addresses: readonly string[] }): JSX.Element {
-  const [code, setCode] = useState(false);
-  const [best, ...others] = addresses;
+  const [sheet, setSheet] = useState<'qr' | 'all' | null>(null);
+  const close = (): void => setSheet(null);
+  const [best] = addresses;
+  if (!best) {
+    return (
+      <BoardCard title={t('join.title')}>
+        <p class="board-text quiet">{t('join.none')}</p>
+      </BoardCard>
+    );
+  }
   return (
-    <section class="join">
-      <h2>{t('join')}</h2>
-      {best ? (
-        <>
+    <>
+      <BoardCard title={t('join.title')}>
+        <div class="board-text stack">
           <p>{t('join.text')}</p>
-          <p>
-            <code dir="ltr">{best}</code>
-          </p>
-          {ONLY_HERE.test(best) && <p class="small quiet">{t('join.local')}</p>}
-          <p class="small quiet">
-            {t('join.risk')} <a href="docs/run/network#let-others-join">{t('join.help')}</a>
-          </p>
-          <div class="pair">
-            <CopyButton text={best} />
-            <button type="button" aria-expanded={code} onClick={() => setCode(!code)}>
-              {common(code ? 'qr.hide' : 'qr.show')}
-            </button>
+          <code class="inset" dir="ltr">
+            {best}
+          </code>
+          {LOOPBACK.test(best) && <Strip icon="info">{t('join.local')}</Strip>}
+          <div class="board-actions">
+            <Button look="soft" compact icon="copy" onClick={() => void copyText(best, t('join.copied'))}>
+              {t('join.copy')}
+            </Button>
+            <Button compact icon="qr" onClick={() => setSheet('qr')}>
+              {t('join.qr')}
+            </Button>
+            {addresses.length > 1 && (
+              <Button compact onClick={() => setSheet('all')}>
+                {t('join.all')}
+              </Button>
+            )}
           </div>
-          {code && <QrCode text={best} label={t('join.qr')} />}
-          {others.length > 0 && (
-            <details>
-              <summary>{t('join.more')}</summary>
-              {others.map(address => (
-                <p key={address}>
-                  <code dir="ltr">{address}</code>
-                </p>
-              ))}
-            </details>
-          )}
-        </>
-      ) : (
-        <p>{t('join.none')}</p>
+          <small>
+            {t('join.risk')} <HelpLink path="docs/run/network#let-others-join">{t('join.help')}</HelpLink>
+          </small>
+        </div>
+      </BoardCard>
+      {sheet === 'qr' && (
+        <Sheet title={t('join.qr.title')} onClose={close}>
+          <QrCode text={best} label={t('join.qr')} />
+        </Sheet>
       )}
-    </section>
+      {sheet === 'all' && (
+        <Sheet title={t('join.all')} onClose={close}>
+          <Card>
+            {addresses.map(address => (
+              <CopyRow key={address} label={hostOf(address) ?? t('fact.address')} text={address} />
+            ))}
+          </Card>
+        </Sheet>
+      )}
+    </>
   );
 }

@@ -1,14 +1,15 @@
 import type { CSSProperties, JSX } from 'preact';
-import type { Peer } from '../../operator';
-import { NodeFlag } from './node-name';
-import { WORDS } from './peer-descriptions';
+import type { NodeState, Peer } from '../../operator';
+import { BoardCard } from './board';
+import { NodeFlag, nodeNames } from './node-name';
+import { peersOf, statusOf } from './peer-state';
 import { t } from './texts';
 
 /** The maximum number of peers in the picture; more labels would not fit. */
 const MOST = 8;
 const CENTRE = { x: 50, y: 50 };
-const RADIUS = { x: 38, y: 36 };
-const NEAREST = 0.7;
+const RADIUS = { x: 36, y: 34 };
+const NEAREST = 0.8;
 const FARTHEST_MS = 1_000;
 
 /** The distance in the picture: peers with a shorter round trip are closer. */
@@ -30,26 +31,35 @@ const at = ({ x, y }: { x: number; y: number }): CSSProperties => ({
   insetBlockStart: `${y}%`,
 });
 
-/** A diagram of this node and its peers. The table beside it has the same information as text. */
-export function Mesh({ self, peers }: { self: string; peers: readonly Peer[] }): JSX.Element {
-  const shown = peers.slice(0, MOST).map((peer, index, all) => ({ peer, to: place(peer, index, all.length) }));
+/** A diagram of this node and its peers. The list of nodes has the same information as text. */
+export function Mesh({ state }: { state: NodeState }): JSX.Element | null {
+  const nameOf = nodeNames(state);
+  const shown = peersOf(state)
+    .slice(0, MOST)
+    .map((peer, index, all) => ({ id: peer.peer_id, ...statusOf(peer, state), to: place(peer, index, all.length) }));
+  if (shown.length === 0) return null;
   return (
-    <figure class={shown.length < 3 ? 'mesh flat' : 'mesh'} aria-hidden="true">
-      <svg viewBox="0 0 100 100" preserveAspectRatio="none">
-        {shown.map(({ peer, to }) => (
-          <path key={peer.peer_id} class={`line ${peer.state}`} d={`M${CENTRE.x} ${CENTRE.y}L${to.x} ${to.y}`} />
+    <BoardCard title={t('mesh.title')}>
+      <div class={shown.length < 3 ? 'mesh flat' : 'mesh'} role="img" aria-label={t('mesh.label')}>
+        <svg viewBox="0 0 100 100" preserveAspectRatio="none">
+          {shown.map(({ id, tone, to }) => (
+            <path key={id} class={tone} d={`M${CENTRE.x} ${CENTRE.y}L${to.x} ${to.y}`} />
+          ))}
+        </svg>
+        <div style={at(CENTRE)}>
+          <NodeFlag peer={state.node.peer_id} size={44} />
+          <b class="truncated">{t('nodes.self')}</b>
+        </div>
+        {shown.map(({ id, tone, label, to }) => (
+          <div key={id} class={to.y < CENTRE.y - 1 ? 'above' : undefined} style={at(to)}>
+            <NodeFlag peer={id} size={28} />
+            <span>
+              <bdi class="truncated">{nameOf(id)}</bdi>
+              <span class={`truncated ${tone}`}>{label}</span>
+            </span>
+          </div>
         ))}
-      </svg>
-      <span class="self" style={at(CENTRE)}>
-        <NodeFlag peer={self} />
-        {t('node.this')}
-      </span>
-      {shown.map(({ peer, to }) => (
-        <span key={peer.peer_id} class={to.y < CENTRE.y ? 'above' : ''} style={at(to)}>
-          <NodeFlag peer={peer.peer_id} />
-          {t(WORDS[peer.state])}
-        </span>
-      ))}
-    </figure>
+      </div>
+    </BoardCard>
   );
 }

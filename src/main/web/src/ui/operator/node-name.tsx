@@ -1,13 +1,32 @@
 import type { JSX } from 'preact';
+import type { NodeState } from '../../operator';
 import { FlagOf } from '../components/flag';
+import { t } from './texts';
 
 const BASE58 = '123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz';
 const TAIL = 8;
 
 /** Shows the end of a peer id, since all have the same prefix. */
-export const shortId = (peer: string): string => `…${peer.slice(-TAIL)}`;
+const shortId = (peer: string): string => `…${peer.slice(-TAIL)}`;
 
-export const ShortId = ({ peer }: { peer: string }): JSX.Element => <bdi dir="ltr">{shortId(peer)}</bdi>;
+/** The host name or IP address in a multiaddress. */
+export const hostOf = (address: string | null | undefined): string | undefined =>
+  address?.match(/^\/(?:ip[46]|dns[46]?)\/([^/]+)/)?.[1];
+
+/**
+ * Returns a function that names a node by its host, preferably as the operator wrote it. The end of the peer id is added
+ * where the host is unknown or has several nodes.
+ */
+export function nodeNames({ peers, bootstrap }: NodeState): (peer: string) => string {
+  const hosts = new Map(peers.map(peer => [peer.peer_id, hostOf(peer.address)]));
+  for (const { peer_id: id, addresses } of bootstrap) hosts.set(id, hostOf(addresses[0]) ?? hosts.get(id));
+  return peer => {
+    const host = hosts.get(peer);
+    if (!host) return t('nodes.unnamed', { id: shortId(peer) });
+    const isShared = [...hosts].some(([other, its]) => other !== peer && its === host);
+    return isShared ? `${host} ${shortId(peer)}` : host;
+  };
+}
 
 /** Converts a peer id to hex digits, placed where flags read them: in the middle of an address. */
 function digitsOf(peer: string): string {
@@ -16,6 +35,6 @@ function digitsOf(peer: string): string {
 }
 
 /** The flag of a node: round, like a buoy. */
-export function NodeFlag({ peer }: { peer: string }): JSX.Element {
-  return <FlagOf address={digitsOf(peer)} shape="node" />;
+export function NodeFlag({ peer, size = 36 }: { peer: string; size?: number }): JSX.Element {
+  return <FlagOf address={digitsOf(peer)} shape="node" size={size} />;
 }

@@ -1,75 +1,109 @@
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
-import type { NodeState, Operator, Peer } from '../../operator';
-import { milliseconds } from './figures';
-import { Mesh } from './mesh';
-import { NodeFlag, ShortId } from './node-name';
-import { PeerDetails } from './peer-details';
-import { clockError, connected, nodesOf, summary, WORDS } from './peer-descriptions';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { NodeState, Peer } from '../../operator';
+import { Button } from '../components/button';
+import { Row } from '../components/row';
+import { columns } from '../shared/viewport';
+import { BoardCard, type NodeProps } from './board';
+import { AddNode } from './bootstrap';
+import { moment } from './figures';
+import { NodeFlag, nodeNames } from './node-name';
+import { OwnDetails, PeerDetails, StatusLabel } from './peer-details';
+import { clockError, detailOf, peersOf, statusOf } from './peer-state';
 import { t } from './texts';
 
-/** The number of rows shown at first. */
+/** The number of peers shown at first. */
 const FIRST = 12;
 
-/** The nodes that this one knows, as a picture and as a table. */
-export function Nodes({ controls, state }: { controls: Operator; state: NodeState }): JSX.Element {
+/** This node and the nodes that it knows. */
+export function Nodes({ controls, state }: NodeProps): JSX.Element {
   const [chosen, setChosen] = useState<string | null>(null);
+  const [adding, setAdding] = useState(false);
   const [all, setAll] = useState(false);
-  const peers = nodesOf(state);
-  const shown = all ? peers : peers.slice(0, FIRST);
+  const list = useRef<HTMLDivElement>(null);
+  const { peer_id: self, version, started } = state.node;
+  const peers = peersOf(state);
+  const nameOf = nodeNames(state);
   const peer = peers.find(one => one.peer_id === chosen);
+  const close = (): void => setChosen(null);
+
+  // A peer can leave the list while its details are open. Then the focus has no row to return to.
+  const hadPeer = useRef(false);
+  useEffect(() => {
+    if (hadPeer.current && !peer) {
+      close();
+      if (!list.current!.contains(document.activeElement)) list.current!.querySelector('button')!.focus();
+    }
+    hadPeer.current = peer !== undefined;
+  }, [peer === undefined]);
+
+  const add = (
+    <Button look="soft" compact icon="add" onClick={() => setAdding(true)}>
+      {t('add.title')}
+    </Button>
+  );
   return (
-    <section>
-      <h2>{t('nodes')}</h2>
-      {peers.length === 0 ? (
-        <p>{t('nodes.none')}</p>
-      ) : (
-        <div class="nodes">
-          <Mesh self={state.node.peer_id} peers={peers} />
-          <table>
-            <thead>
-              <tr>
-                <th scope="col">{t('node')}</th>
-                <th scope="col">{t('state')}</th>
-                <th scope="col">{t('round_trip')}</th>
-                <th scope="col">{t('connected')}</th>
-              </tr>
-            </thead>
-            <tbody>
-              {shown.map(one => (
-                <Row key={one.peer_id} peer={one} state={state} onChoose={() => setChosen(one.peer_id)} />
-              ))}
-            </tbody>
-          </table>
+    <>
+      <BoardCard title={t('nodes.title')} action={add}>
+        <div ref={list}>
+          <Row
+            picture={<NodeFlag peer={self} />}
+            label={<span class="name">{t('nodes.self')}</span>}
+            detail={t('nodes.self.detail', { version, time: moment(started) })}
+            arrow
+            onClick={() => setChosen(self)}
+          />
+          {(all ? peers : peers.slice(0, FIRST)).map(one => (
+            <PeerRow
+              key={one.peer_id}
+              peer={one}
+              name={nameOf(one.peer_id)}
+              state={state}
+              onClick={() => setChosen(one.peer_id)}
+            />
+          ))}
+          {peers.length > FIRST && (
+            <Row
+              label={<span class="link">{all ? t('nodes.fewer') : t('nodes.all', { count: peers.length + 1 })}</span>}
+              onClick={() => setAll(!all)}
+            />
+          )}
         </div>
-      )}
-      {shown.length < peers.length && (
-        <button type="button" onClick={() => setAll(true)}>
-          {t('nodes.more', { count: peers.length - shown.length })}
-        </button>
-      )}
-      {peer && <PeerDetails controls={controls} state={state} peer={peer} onClose={() => setChosen(null)} />}
-    </section>
+        {peers.length === 0 && <p class="board-text quiet">{t('nodes.none')}</p>}
+      </BoardCard>
+      {adding && <AddNode controls={controls} onClose={() => setAdding(false)} />}
+      {chosen === self && <OwnDetails state={state} onClose={close} />}
+      {peer && <PeerDetails controls={controls} state={state} peer={peer} onClose={close} />}
+    </>
   );
 }
 
-function Row({ peer, state, onChoose }: { peer: Peer; state: NodeState; onChoose: () => void }): JSX.Element {
+interface RowProps {
+  peer: Peer;
+  name: string;
+  state: NodeState;
+  onClick: () => void;
+}
+
+function PeerRow({ peer, name, state, onClick }: RowProps): JSX.Element {
   const clock = clockError(peer, state);
+  const status = <StatusLabel status={statusOf(peer, state)} />;
+  // A phone has no room for the status beside the text.
+  const isNarrow = columns.value === 1;
+  const detail = (
+    <>
+      {isNarrow && status} {detailOf(peer, state)} {clock && <span class="clock-error alarm">{clock}</span>}
+    </>
+  );
   return (
-    <tr>
-      <th scope="row">
-        <NodeFlag peer={peer.peer_id} />
-        <button type="button" class="link" onClick={onChoose}>
-          <ShortId peer={peer.peer_id} />
-        </button>
-      </th>
-      <td>
-        <span class={`line ${peer.state}`} /> <strong>{t(WORDS[peer.state])}</strong>{' '}
-        <span class="small quiet">{summary(peer, state)}</span>
-        {clock && <span class="small alarm"> {clock}</span>}
-      </td>
-      <td>{peer.lost === null && peer.round_trip_ms !== null ? milliseconds(peer.round_trip_ms) : ''}</td>
-      <td>{connected(peer)}</td>
-    </tr>
+    <Row
+      picture={<NodeFlag peer={peer.peer_id} />}
+      label={<bdi class="name">{name}</bdi>}
+      detail={detail}
+      arrow
+      onClick={onClick}
+    >
+      {!isNarrow && status}
+    </Row>
   );
 }

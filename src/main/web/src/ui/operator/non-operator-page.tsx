@@ -1,71 +1,86 @@
-import type { JSX } from 'preact';
-import { useId, useState } from 'preact/hooks';
+import type { ComponentChildren, JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
 import type { Operator } from '../../operator';
-import { useAction } from '../shared/action';
+import { Button } from '../components/button';
+import { Field } from '../components/field';
+import { Icon, type IconName } from '../components/icon';
+import { Strip } from '../components/strip';
+import { showToast } from '../components/toast';
+import { ErrorMessage, useAction } from '../shared/action';
+import { copyText } from '../shared/clipboard';
 import { useParley } from '../shared/context';
-import { CopyButton } from '../shared/copy-button';
-import { Refused } from './refused';
+import { HelpLink } from './board';
+import { describeRefusal } from './refusal';
 import { t } from './texts';
 
+interface Props {
+  controls: Operator;
+  claimable: boolean;
+  /** A warning above the card. */
+  children: ComponentChildren;
+}
+
 /** The page for users who are not operators: how to become one, or whom to ask. */
-export function NonOperatorPage({ controls, claimable }: { controls: Operator; claimable: boolean }): JSX.Element {
+export function NonOperatorPage({ controls, claimable, children }: Props): JSX.Element {
   return (
-    <div class="stranger-here">
+    <div class="operator-access stack">
+      {children}
       {claimable ? <EnterCode controls={controls} /> : <AskOperator />}
-      <p class="small quiet">{t('stranger.why')}</p>
-      <p class="small">
-        <a href="docs/run/operator">{t('stranger.help')}</a>
-      </p>
+      <small class="centered">
+        {t('access.why')} <HelpLink path="docs/run/operator">{t('access.help')}</HelpLink>
+      </small>
+    </div>
+  );
+}
+
+function Heading({ icon, title, text }: { icon: IconName; title: string; text: string }): JSX.Element {
+  return (
+    <div class="stack centered">
+      <span class="tone-icon">
+        <Icon name={icon} />
+      </span>
+      <h2>{title}</h2>
+      <p class="quiet">{text}</p>
     </div>
   );
 }
 
 function EnterCode({ controls }: { controls: Operator }): JSX.Element {
-  const id = useId();
   const [code, setCode] = useState('');
-  const { busy, problem, run } = useAction();
+  const { problem, run } = useAction();
+  useEffect(() => document.getElementById('operator-code')?.focus(), []);
+  const submit = async (event: Event): Promise<void> => {
+    event.preventDefault();
+    if (!(await run(() => controls.enterCode(code)))) return;
+    // The form is gone, and the focus with it.
+    document.querySelector<HTMLElement>('.operator h1')?.focus();
+    showToast(t('claim.done'));
+  };
   return (
-    <form
-      onSubmit={event => {
-        event.preventDefault();
-        void run(() => controls.enterCode(code));
-      }}
-    >
-      <h1>{t('claim.title')}</h1>
-      <p>{t('claim.text')}</p>
-      <label for={id}>{t('claim.code')}</label>
-      <input
-        id={id}
-        class="secret"
-        required
-        autofocus
-        autocomplete="off"
-        autocapitalize="characters"
-        spellcheck={false}
-        placeholder="XXXX-XXXX-XXXX"
-        value={code}
-        onInput={event => setCode(event.currentTarget.value)}
-      />
-      {useParley().connection.value.origin === 'exposed' && <p class="notice">{t('claim.exposed')}</p>}
-      <button class="main" disabled={busy}>
-        {t('claim.go')}
-      </button>
-      <Refused of={problem} />
-      <p class="small quiet">{t('claim.lost')}</p>
+    <form class="card stack" onSubmit={event => void submit(event)}>
+      <Heading icon="unlock" title={t('claim.title')} text={t('claim.text')} />
+      {useParley().connection.value.origin === 'exposed' && <Strip>{t('claim.exposed')}</Strip>}
+      <Field id="operator-code" label={t('claim.code')} verbatim required value={code} onInput={setCode} />
+      <ErrorMessage of={problem} describe={describeRefusal} />
+      <Button type="submit" look="main">
+        {t('claim.action')}
+      </Button>
+      <small class="centered">{t('claim.lost')}</small>
     </form>
   );
 }
 
 function AskOperator(): JSX.Element {
-  const { address } = useParley().me.value!;
+  const setting = `operators = ["${useParley().me.value!.address}"]`;
   return (
-    <>
-      <h1>{t('stranger.title')}</h1>
-      <p>{t('stranger.text')}</p>
-      <p>
-        <code dir="ltr">operators = ["{address}"]</code>
-      </p>
-      <CopyButton text={`operators = ["${address}"]`} />
-    </>
+    <div class="card stack">
+      <Heading icon="lock" title={t('access.title')} text={t('access.text')} />
+      <code class="inset" dir="ltr">
+        {setting}
+      </code>
+      <Button look="soft" icon="copy" onClick={() => void copyText(setting)}>
+        {t('access.copy')}
+      </Button>
+    </div>
   );
 }

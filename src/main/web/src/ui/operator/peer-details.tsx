@@ -1,83 +1,112 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Comparison, NodeState, Operator, Peer } from '../../operator';
-import { useAction } from '../shared/action';
+import type { Comparison, NodeState, Peer } from '../../operator';
+import { Button } from '../components/button';
+import { Confirm } from '../components/confirm';
+import { Icon } from '../components/icon';
+import { Card, Row } from '../components/row';
 import { Sheet } from '../components/sheet';
+import { Strip } from '../components/strip';
+import { showToast } from '../components/toast';
+import { ErrorMessage, useAction } from '../shared/action';
+import { exact } from '../shared/time';
+import { CopyRow, type NodeSheetProps } from './board';
 import { ComparisonResult } from './comparison';
 import { milliseconds, moment } from './figures';
-import { shortId } from './node-name';
-import { clockError, explain } from './peer-descriptions';
-import { Refused } from './refused';
+import { NodeFlag, nodeNames } from './node-name';
+import { clockError, explain, type Status, statusOf } from './peer-state';
+import { describeRefusal } from './refusal';
 import { t } from './texts';
 
-interface Props {
-  controls: Operator;
-  state: NodeState;
-  peer: Peer;
-  onClose: () => void;
+export function StatusLabel({ status: { icon, tone, label } }: { status: Status }): JSX.Element {
+  return (
+    <span class={`peer-status ${tone}`}>
+      <Icon name={icon} inline /> {label}
+    </span>
+  );
 }
 
 /** The details of a peer: an explanation of its state, and the available actions. */
-export function PeerDetails({ controls, state, peer, onClose }: Props): JSX.Element {
+export function PeerDetails({ controls, state, peer, onClose }: NodeSheetProps & { peer: Peer }): JSX.Element {
   const [found, setFound] = useState<Comparison | null>(null);
-  const comparing = useAction();
-  const blocking = useAction();
+  const [blocking, setBlocking] = useState(false);
+  const { busy, problem, run } = useAction();
   const id = peer.peer_id;
+  const name = nodeNames(state)(id);
+  const status = statusOf(peer, state);
   const clock = clockError(peer, state, 'clock.text');
   const block = async (): Promise<void> => {
-    if (await blocking.run(() => controls.block(id))) onClose();
+    await controls.block(id);
+    onClose();
+    showToast(t('block.done'));
   };
   return (
-    <Sheet title={`${t('node')} ${shortId(id)}`} onClose={onClose}>
-      {clock && <p class="alarm">{clock}</p>}
-      {explain(peer, state).map(sentence => (
-        <p key={sentence}>{sentence}</p>
-      ))}
-      {peer.lost === null && (
-        <button
-          type="button"
-          class="main"
-          disabled={comparing.busy}
-          onClick={() => void comparing.run(async () => setFound(await controls.compare(id)))}
-        >
-          {t(comparing.busy ? 'compare.busy' : 'compare')}
-        </button>
+    <>
+      <Sheet
+        title={name}
+        picture={<NodeFlag peer={id} size={56} />}
+        text={<StatusLabel status={status} />}
+        onClose={onClose}
+      >
+        <p>{explain(peer, state).join(' ')}</p>
+        {clock && <Strip icon="clock">{clock}</Strip>}
+        {peer.lost === null && (
+          <Button look="main" onClick={() => void run(async () => setFound(await controls.compare(id)))}>
+            {t(busy ? 'compare.busy' : 'compare.start')}
+          </Button>
+        )}
+        <ErrorMessage of={problem} describe={describeRefusal} />
+        <ComparisonResult found={found} />
+        <Facts peer={peer} />
+        {status.kind !== 'blocked' && (
+          <Card>
+            <Row icon="ban" danger label={t('block.open')} onClick={() => setBlocking(true)} />
+          </Card>
+        )}
+      </Sheet>
+      {blocking && (
+        <Confirm
+          title={t('block.title', { name })}
+          text={t('block.text')}
+          action={t('block.action')}
+          danger
+          onConfirm={block}
+          describeError={describeRefusal}
+          onClose={() => setBlocking(false)}
+        />
       )}
-      <Refused of={comparing.problem} />
-      {found && <ComparisonResult found={found} />}
-      <Facts peer={peer} />
-      <p class="small quiet">{t('block.text')}</p>
-      <button type="button" class="danger" disabled={blocking.busy} onClick={() => void block()}>
-        {t('block')}
-      </button>
-      <Refused of={blocking.problem} />
-    </Sheet>
+    </>
   );
 }
 
 function Facts({ peer }: { peer: Peer }): JSX.Element {
-  const { address, agent, direction, since, round_trip_ms: time } = peer;
-  const facts = [
-    [t('peer_id'), <code dir="ltr">{peer.peer_id}</code>],
-    [t('address'), address && <code dir="ltr">{address}</code>],
-    [t('software'), agent && <bdi>{agent}</bdi>],
-    [
-      t('connected'),
-      direction && since !== null && peer.lost === null && t(`connected.${direction}`, { time: moment(since) }),
-    ],
-    [t('round_trip'), time !== null && milliseconds(time)],
-  ] as const;
+  const { address, agent, direction, since, round_trip_ms: roundTrip } = peer;
   return (
-    <dl>
-      {facts.map(
-        ([name, value]) =>
-          value && (
-            <div key={name}>
-              <dt>{name}</dt>
-              <dd>{value}</dd>
-            </div>
-          ),
+    <Card>
+      <CopyRow label={t('fact.peer_id')} text={peer.peer_id} />
+      {address && <CopyRow label={t('fact.address')} text={address} />}
+      {agent && <Fact name={t('fact.software')} value={agent} />}
+      {direction && since !== null && peer.lost === null && (
+        <Fact name={t('fact.connection')} value={t(`fact.connection.${direction}`, { time: moment(since) })} />
       )}
-    </dl>
+      {roundTrip !== null && <Fact name={t('fact.round_trip')} value={milliseconds(roundTrip)} />}
+    </Card>
+  );
+}
+
+function Fact({ name, value }: { name: string; value: string }): JSX.Element {
+  return <Row label={name} detail={<bdi>{value}</bdi>} />;
+}
+
+/** The details of the node that serves the page. */
+export function OwnDetails({ state: { node }, onClose }: { state: NodeState; onClose: () => void }): JSX.Element {
+  return (
+    <Sheet title={t('nodes.self')} picture={<NodeFlag peer={node.peer_id} size={56} />} onClose={onClose}>
+      <Card>
+        <CopyRow label={t('fact.peer_id')} text={node.peer_id} />
+        <Fact name={t('fact.version')} value={node.version} />
+        <Fact name={t('fact.started')} value={exact(node.started)} />
+      </Card>
+    </Sheet>
   );
 }

@@ -2,8 +2,10 @@ import type { JSX } from 'preact';
 import type { NodeProblem } from '../../operator';
 import german from '../../texts/problems.de.json';
 import { fill, type Language, language } from '../shared/texts';
+import { BoardCard, HelpLink } from './board';
 import { bytes, duration, moment } from './figures';
 import { t } from './texts';
+import { ToneIcon } from './tone';
 
 interface Words {
   readonly title: string;
@@ -26,36 +28,37 @@ function figures(values: NodeProblem['values']): Record<string, string | number>
   return Object.fromEntries(Object.entries(values).map(([name, value]) => [name, write(name, value)]));
 }
 
+const TONES = { error: 'alarm', warning: 'warn', note: 'quiet' } as const;
+
 /** What is wrong, worst first, each with what to do about it. */
 export function Problems({ problems }: { problems: readonly NodeProblem[] }): JSX.Element | null {
   if (problems.length === 0) return null;
   return (
-    <ul class="problems">
-      {problems.map(problem => (
-        <li key={problem.code} class={problem.level}>
-          <Problem problem={problem} />
-        </li>
-      ))}
-    </ul>
+    <BoardCard title={t(problems.every(({ level }) => level === 'note') ? 'problem.notes' : 'problem.title')}>
+      <ul class="node-problems">
+        {problems.map(problem => (
+          <Problem key={problem.code} problem={problem} />
+        ))}
+      </ul>
+    </BoardCard>
   );
 }
 
 function Problem({ problem }: { problem: NodeProblem }): JSX.Element {
   const known = TRANSLATIONS[language.value]?.[problem.code];
-  const inEnglish = (text: string): JSX.Element => <span lang="en">{text}</span>;
+  const inEnglish = (text: string): JSX.Element => <bdi lang="en">{text}</bdi>;
   return (
-    <>
-      <h2>
-        {known?.title ?? inEnglish(problem.title)}
-        {problem.since !== null && (
-          <span class="small quiet"> {t('problem.since', { time: moment(problem.since) })}</span>
-        )}
-      </h2>
+    <li>
+      <ToneIcon tone={TONES[problem.level]} label={t(`problem.${problem.level}`)} />
+      <div>
+        <h3>{known?.title ?? inEnglish(problem.title)}</h3>
+        {problem.since !== null && <small>{t('problem.since', { time: moment(problem.since) })}</small>}
+      </div>
       <p>{known?.reason ? fill(known.reason, figures(problem.values)) : inEnglish(problem.reason)}</p>
-      <p>
-        <strong>{t('remedy')}:</strong> {known?.remedy ?? inEnglish(problem.remedy)}{' '}
-        {problem.help && <a href={`./${problem.help.replace(/^\//, '')}`}>{t('problem.help')}</a>}
+      <p class="inset">
+        <b>{t('problem.remedy')}</b> {known?.remedy ?? inEnglish(problem.remedy)}{' '}
+        {problem.help && <HelpLink path={problem.help}>{t('problem.help')}</HelpLink>}
       </p>
-    </>
+    </li>
   );
 }

@@ -1,20 +1,11 @@
-import type { JSX } from 'preact';
 import type { Problem } from '../../model';
 import { describeProblem } from '../shared/descriptions';
 import { t } from './texts';
 
 const REASONS = ['wrong_code', 'exists', 'peer_failed', 'not_found', 'in_settings'] as const;
 
-/** Shows why the node refused: translated if the reason is known, otherwise in the node's own words. */
-export function Refused({ of: problem }: { of: Problem | null }): JSX.Element {
-  return (
-    <p class="error-message alarm" role="alert">
-      {problem && words(problem)}
-    </p>
-  );
-}
-
-function words(problem: Problem): string {
+/** Why the node refused a request: translated if the reason is known, otherwise in the node's own words. */
+export function describeRefusal(problem: Problem): string {
   if (problem.code !== 'refused') return describeProblem(problem);
   const reason = REASONS.find(one => one === problem.reason);
   return reason ? t(`refused.${reason}`) : problem.detail;
