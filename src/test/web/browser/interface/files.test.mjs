@@ -21,6 +21,34 @@ test('if the second file cannot be sent, only that file is in the composer again
   });
 });
 
+test('files can be dropped, pasted and removed again', async () => {
+  await visit('', {}, async page => {
+    await chat('Ada')(page);
+    const dataTransfer = await page.evaluateHandle(() => {
+      const data = new DataTransfer();
+      data.items.add(new File(['tides'], 'tides.txt'));
+      return data;
+    });
+    const target = page.getByText('Drop photos and files here');
+    for (const end of ['dragleave', 'drop']) {
+      await page.dispatchEvent('.log', 'dragenter', { dataTransfer });
+      await target.waitFor();
+      await page.dispatchEvent('.log', end, { dataTransfer });
+      await target.waitFor({ state: 'detached' });
+    }
+    await page
+      .locator('#composer')
+      .evaluate(
+        (field, clipboardData) => field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true })),
+        dataTransfer,
+      );
+    await attached(page).nth(1).waitFor();
+    await attached(page).first().getByRole('button', { name: 'Remove' }).press('Enter');
+    await attached(page).nth(1).waitFor({ state: 'detached' });
+    assert.equal(await page.evaluate(() => document.activeElement.id), 'composer');
+  });
+});
+
 test('a document shows its name as plain text and its progress, and is saved once when it has arrived', async () => {
   await visit('', { phone: true }, async page => {
     await chat('Ada')(page);
@@ -94,6 +122,30 @@ test('a stranger’s photos are loaded one by one on request, also in the viewer
     await page.getByRole('dialog').getByRole('img', { name: 'a.jpg' }).waitFor();
     const loaded = (await calls(page)).filter(call => call.startsWith('file '));
     assert.deepEqual([...new Set(loaded)], [`file ${ids[0]}`]);
+  });
+});
+
+test('the menu saves and shares a photo under the ending of what it is, and only saves other files', async () => {
+  await visit('', {}, async page => {
+    await page.evaluate(() => {
+      navigator.canShare = () => true;
+      navigator.share = async ({ files }) => void (window.shared = `${files[0].name} ${files[0].type}`);
+    });
+    await chat('Ada')(page);
+    const item = name => page.getByRole('menuitem', { name });
+    await receive(page, { name: 'photo.html', width: 160, height: 120 });
+    await page.locator('.photo img').click({ button: 'right' });
+    const download = page.waitForEvent('download');
+    await item('Save').click();
+    assert.equal((await download).suggestedFilename(), 'photo.html.jpg');
+    await page.locator('.photo img').click({ button: 'right' });
+    await item('Share').click();
+    await page.waitForFunction(() => window.shared === 'photo.html.jpg image/jpeg');
+
+    await receive(page, { name: 'page.html' });
+    await page.locator('.document').click({ button: 'right' });
+    await item('Save').waitFor();
+    assert.equal(await item('Share').count(), 0);
   });
 });
 

@@ -49,9 +49,11 @@ test('a swipe leads to the next photo, mirrored from right to left, and a pull c
   });
 });
 
-test('two fingers and a double tap zoom, and a zoomed photo pans only as far as its edges', async () => {
+test('a tap hides the bars, two fingers and a double tap zoom, and panning stops at the edges', async () => {
   await visit('', PHONE, async page => {
     await openEight(page);
+    await stage(page).tap();
+    await page.locator('.without-bars').waitFor();
     await pinch(stage(page), 100, 200);
     assert.deepEqual(await zoom(page), [2, 0, 0]);
     await swipe(stage(page), -100, 160);
@@ -66,8 +68,6 @@ test('two fingers and a double tap zoom, and a zoomed photo pans only as far as 
     await doubleTap(stage(page));
     assert.deepEqual(await zoom(page), [1, 0, 0]);
     await isAt(page, '2 of 4');
-    await stage(page).tap();
-    await page.locator('.without-bars').waitFor();
   });
 });
 

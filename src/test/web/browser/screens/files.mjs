@@ -60,7 +60,18 @@ async function attach(page) {
   await page.locator('.attached li').nth(2).waitFor();
 }
 
+async function drag(page) {
+  const dataTransfer = await page.evaluateHandle(() => {
+    const data = new DataTransfer();
+    data.items.add(new File(['tides'], 'tides.txt'));
+    return data;
+  });
+  await page.dispatchEvent('.log', 'dragenter', { dataTransfer });
+  await see('Drop photos')(page);
+}
+
 export default [
+  ['drop', '', steps(chat('Ada'), drag)],
   ['bubbles', '', steps(chat('نور'), page => page.locator('.photo img').nth(1).waitFor())],
   ['trouble', '', steps(chat('Ada'), troubles)],
   ['attached', '', steps(chat('نور'), attach)],

@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Chat, Message } from '../../model';
 import { Button, IconButton } from '../components/button';
 import { Icon } from '../components/icon';
+import { DropTarget } from '../files/drop-target';
 import { useFiles } from '../files/use-files';
 import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
@@ -101,6 +102,7 @@ function Form({ chat, onSend }: Props): JSX.Element {
     >
       {answered && <ReplyBar message={answered} />}
       {files.files.length > 0 && <Attachments files={files.files} onRemove={files.remove} />}
+      <DropTarget onDrop={files.add} />
       <div class="composer-row">
         <label class="icon-button attach" title={t('file.attach')}>
           <input

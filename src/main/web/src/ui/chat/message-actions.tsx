@@ -27,10 +27,10 @@ export interface MessageContext {
   readonly focused: Signal<MessageId>;
 }
 
-export const canReply = ({ parley, chat }: MessageContext): boolean =>
+export const canReply = ({ parley, chat }: Pick<MessageContext, 'parley' | 'chat'>): boolean =>
   !whyReadOnly(chat.conversation.value) && !isRequest(parley, chat.id);
 
-export function reply({ chat }: MessageContext, message: Message): void {
+export function reply({ chat }: Pick<MessageContext, 'chat'>, message: Message): void {
   replyTarget.value = { chat: chat.id, message };
   focusComposer();
 }

@@ -25,7 +25,7 @@ export function fileActions(chat: Chat, message: Message): MenuItem[] {
 const awaited = new WeakSet<object>();
 
 /** Loads a file. If that fails, or if an earlier call still waits for it, the result is undefined. */
-async function load(chat: Chat, message: Message): Promise<Loaded | undefined> {
+async function load(chat: Chat, message: Message, onFailure: (text: string) => void): Promise<Loaded | undefined> {
   const state = chat.file(message.id);
   if (awaited.has(state)) return undefined;
   awaited.add(state);
@@ -36,7 +36,7 @@ async function load(chat: Chat, message: Message): Promise<Loaded | undefined> {
   stop();
   awaited.delete(state);
   if (result.state === 'here') return result;
-  showToast(describeFailure(result, message));
+  onFailure(describeFailure(result, message));
   return undefined;
 }
 
@@ -53,13 +53,17 @@ function nameFor(message: Message, { file, picture }: Loaded): string {
     : name + ending;
 }
 
-export async function saveFile(chat: Chat, message: Message): Promise<void> {
-  const loaded = await load(chat, message);
+export async function saveFile(
+  chat: Chat,
+  message: Message,
+  onFailure: (text: string) => void = showToast,
+): Promise<void> {
+  const loaded = await load(chat, message, onFailure);
   if (loaded) download(loaded.file, nameFor(message, loaded));
 }
 
 export async function sharePhoto(chat: Chat, message: Message): Promise<void> {
-  const loaded = await load(chat, message);
+  const loaded = await load(chat, message, showToast);
   if (!loaded) return;
   if (!loaded.picture) return showToast(t('file.shareFailed'));
   const files = [new File([loaded.file], nameFor(message, loaded), { type: loaded.file.type })];

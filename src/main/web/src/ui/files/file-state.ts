@@ -46,5 +46,5 @@ const typeOf = (name: string): string | undefined => /.\.([a-z0-9]{1,10})$/i.exe
 /** For example "PDF, 1.2 MB". */
 export function describeFile(name: string, size: number): string {
   const type = typeOf(name);
-  return type ? t('file.typeAndSize', { type, size: bytes(size) }) : bytes(size);
+  return type ? `${type}, ${bytes(size)}` : bytes(size);
 }

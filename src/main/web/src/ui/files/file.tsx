@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
-import { useRef } from 'preact/hooks';
 import type { Attachment, Chat, FileState, Message, Parley } from '../../model';
+import { isRequest } from '../chat/request-bar';
+import { discard } from '../chat/send-failure';
 import { IconButton } from '../components/button';
 import { Icon } from '../components/icon';
 import { present } from '../components/modal';
@@ -31,15 +32,12 @@ interface PartProps extends Props {
   load: () => void;
 }
 
-const isRequest = ({ requests, hidden }: Parley, chat: Chat): boolean =>
-  [requests, hidden].some(list => list.value.some(({ id }) => id === chat.id));
-
 /** The file of a message: a photo is shown, and any other file can only be saved. */
 export function File(props: Props): JSX.Element {
   const { chat, message, file } = props;
   const parley = useParley();
   // Photos from strangers are loaded only on request.
-  const [state, load] = useFile(chat, message, file.width > 0 && (message.own || !isRequest(parley, chat)));
+  const [state, load] = useFile(chat, message, file.width > 0 && (message.own || !isRequest(parley, chat.id)));
   const isPhoto = file.width > 0 && (state?.state !== 'here' || state.picture);
   const Part = isPhoto ? Photo : Document;
   return <Part {...props} state={state} load={load} />;
@@ -53,7 +51,7 @@ async function openViewer(parley: Parley, chat: Chat, message: Message): Promise
   const loaded = await import('./viewer').catch(() => showToast(t('load.failed')));
   isOpening = false;
   if (!loaded || parley.opened.peek() !== chat) return;
-  present(close => <loaded.Viewer chat={chat} first={message} alone={isRequest(parley, chat)} onClose={close} />);
+  present(close => <loaded.Viewer chat={chat} first={message} alone={isRequest(parley, chat.id)} onClose={close} />);
 }
 
 /** Its size comes from the message, so nothing moves when the photo arrives. */
@@ -61,18 +59,13 @@ function Photo({ chat, message, file, text, state, load }: PartProps): JSX.Eleme
   const parley = useParley();
   const ratio = Math.min(WIDEST, Math.max(TALLEST, file.width / file.height));
   const { width, height } = (state?.state === 'here' && state.picture) || file;
-  const frame = useRef<HTMLDivElement>(null);
   const show = (): void => {
     // The button that was pressed goes away.
-    frame.current!.parentElement!.closest<HTMLElement>('[tabindex]')?.focus({ preventScroll: true });
+    document.getElementById(message.id)!.focus({ preventScroll: true });
     load();
   };
   return (
-    <div
-      ref={frame}
-      class={Math.min(width, height) < SMALL_PX ? 'photo tiny' : 'photo'}
-      style={{ aspectRatio: `${ratio}` }}
-    >
+    <div class={Math.min(width, height) < SMALL_PX ? 'photo tiny' : 'photo'} style={{ aspectRatio: `${ratio}` }}>
       {state?.state === 'here' ? (
         <button
           type="button"
@@ -93,7 +86,7 @@ function Photo({ chat, message, file, text, state, load }: PartProps): JSX.Eleme
       {isBeingSent(message) && (
         <div class="photo-sending">
           <Meter value={progressOf(message, state)!} label={t('file.sending')} />
-          <IconButton icon="close" label={t('file.cancel')} onClick={() => void chat.discard(message.id)} />
+          <IconButton icon="close" label={t('file.cancel')} onClick={() => discard(chat, message)} />
         </div>
       )}
     </div>
@@ -106,12 +99,13 @@ function Document({ chat, message, file, state, load }: PartProps): JSX.Element 
   const progress = progressOf(message, state) ?? (state?.state === 'loading' ? 0 : undefined);
   const save = (): void => {
     load();
-    void saveFile(chat, message);
+    // The bubble itself shows a failure.
+    void saveFile(chat, message, () => undefined);
   };
   return (
     <div class={isSending ? 'document sending' : 'document'}>
       {isSending ? (
-        <IconButton icon="close" label={t('file.cancel')} onClick={() => void chat.discard(message.id)} />
+        <IconButton icon="close" label={t('file.cancel')} onClick={() => discard(chat, message)} />
       ) : (
         <IconButton icon="file" look="main" label={t('file.save', { name })} onClick={save} />
       )}
@@ -123,7 +117,11 @@ function Document({ chat, message, file, state, load }: PartProps): JSX.Element 
             ? t('file.progress', { done: bytes(progress * file.size), size: bytes(file.size) })
             : describeFile(file.name, file.size)}
         </small>
-        {state?.state === 'failed' && <small class="document-failure">{describeFailure(state, message)}</small>}
+        {state?.state === 'failed' && (
+          <small class="document-failure" role="alert">
+            {describeFailure(state, message)}
+          </small>
+        )}
       </div>
     </div>
   );

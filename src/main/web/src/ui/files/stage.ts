@@ -52,6 +52,7 @@ export class Stage {
   private lastTap: (Point & { time: number }) | undefined;
   private tapTimer = 0;
   private usesMouse = false;
+  private wasClicked = false;
 
   constructor(private readonly actions: { readonly current: StageActions }) {}
 
@@ -151,7 +152,9 @@ export class Stage {
   /** The system decides what a double click is. A single click beside the photo closes the viewer. */
   private click({ detail: clicks }: MouseEvent): void {
     if (!this.usesMouse || this.gesture !== 'tap' || !this.photo) return;
-    if (clicks === 2) return this.toggleZoom();
+    // The first half of a double click may have opened the viewer.
+    if (clicks === 2 && this.wasClicked) return this.toggleZoom();
+    this.wasClicked = true;
     const { width, height } = fitted(this.photo, this.box);
     const isBeside = Math.abs(this.start.x) > width / 2 || Math.abs(this.start.y) > height / 2;
     if (clicks === 1 && isBeside && !this.canZoomOut.peek()) this.actions.current.close();

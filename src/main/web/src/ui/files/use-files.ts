@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import { type NewFile, type Problem, Refusal } from '../../model';
 
 const MOST = 10;
@@ -15,7 +15,7 @@ interface Files {
   putBack(files: readonly NewFile[]): void;
 }
 
-/** The files attached to the next message: chosen, pasted, or dropped anywhere on the page. */
+/** The files attached to the next message: chosen, pasted or dropped. */
 export function useFiles(): Files {
   const [files, setFiles] = useState<readonly NewFile[]>([]);
   const [preparing, setPreparing] = useState(0);
@@ -37,20 +37,6 @@ export function useFiles(): Files {
       .catch(error => setProblem(error instanceof Refusal ? error.problem : { code: 'offline' }))
       .finally(() => setPreparing(count => count - 1));
   };
-  useEffect(() => {
-    const drag = (event: DragEvent): void => {
-      if (!event.dataTransfer?.types.includes('Files')) return;
-      // Else the browser would leave the page, and show the file.
-      event.preventDefault();
-      if (event.type === 'drop') add(event.dataTransfer.files);
-    };
-    addEventListener('dragover', drag);
-    addEventListener('drop', drag);
-    return () => {
-      removeEventListener('dragover', drag);
-      removeEventListener('drop', drag);
-    };
-  }, []);
   return {
     files,
     busy: preparing > 0,

@@ -1,10 +1,11 @@
 import type { JSX, TargetedMouseEvent } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Chat, Message } from '../../model';
-import { replyTarget } from '../chat/reply-target';
+import { canReply, reply } from '../chat/message-actions';
 import { IconButton } from '../components/button';
 import { Modal } from '../components/modal';
-import { focusComposer, messageToFocus } from '../shared/focus';
+import { useParley } from '../shared/context';
+import { messageToFocus } from '../shared/focus';
 import { Name } from '../shared/person';
 import { t } from '../shared/texts';
 import { clock, day } from '../shared/time';
@@ -72,7 +73,7 @@ export function Viewer({ chat, first, alone, onClose }: Props): JSX.Element {
       <div class="viewer-top">
         <IconButton icon="close" label={t('close')} onClick={onClose} />
         <div class="viewer-title" aria-live="polite" aria-atomic="true">
-          {current.own ? <span class="name">{t('viewer.you')}</span> : <Name person={current.author} />}
+          {current.own ? <span class="name">{t('message.you')}</span> : <Name person={current.author} />}
           <small>
             <bdi>
               {when}
@@ -118,20 +119,19 @@ interface ToolsProps {
 }
 
 function Tools({ chat, message, stage, onClose }: ToolsProps): JSX.Element {
+  const context = { parley: useParley(), chat };
   /** Closes the dialog first: nothing outside an open dialog can take the focus. */
   const leave = (action: () => void) => (event: TargetedMouseEvent<HTMLElement>) => {
     event.currentTarget.closest('dialog')!.close();
     onClose();
     action();
   };
-  const reply = (): void => {
-    replyTarget.value = { chat: chat.id, message };
-    focusComposer();
-  };
   const show = (): void => void chat.show(message.id).then(() => (messageToFocus.value = message.id));
   return (
     <>
-      <IconButton icon="reply" label={t('reply')} onClick={leave(reply)} />
+      {canReply(context) && (
+        <IconButton icon="reply" label={t('message.reply')} onClick={leave(() => reply(context, message))} />
+      )}
       <IconButton
         icon="zoomOut"
         label={t('viewer.zoomOut')}
