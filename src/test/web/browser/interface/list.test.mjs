@@ -201,7 +201,7 @@ test('long lists of chats and contacts are rendered as the user scrolls', () =>
     await page.evaluate(() => window.parley.crowd(1000, 1));
     await goTo({ at: 'begin' })(page);
     for (const rows of [page.locator('.chat-item'), page.locator('.page .row.with-picture')]) {
-      await rows.nth(20).waitFor();
+      await rows.nth(10).waitFor();
       const count = await rows.count();
       assert.ok(count < 100);
       await rows.last().scrollIntoViewIfNeeded();

@@ -71,13 +71,15 @@ export function List(): JSX.Element {
 }
 
 function HomeBar(): JSX.Element {
-  const me = useParley().me.value;
-  const floats = columns.value === 1;
+  const parley = useParley();
+  const me = parley.me.value;
+  // Without chats it would cover the field for a link, and be a second filled button.
+  const floats = useComputed(() => columns.value === 1 && parley.conversations.value.length > 0).value;
   return (
     <header class="bar list-bar">
       <Logo />
       <h1 tabIndex={-1}>Parley</h1>
-      <span class={floats ? 'new-chat floating' : 'new-chat'}>
+      <span class={floats ? 'floating' : undefined}>
         <IconButton
           icon="edit"
           label={t('newChat')}

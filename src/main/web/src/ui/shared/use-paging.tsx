@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 
-const STEP = 30;
+const STEP = 20;
 
 /** The first items of a long list, and an element to put after them. When it scrolls into view, more items follow. */
 export function usePaging<T>(items: readonly T[]): [shown: readonly T[], end: JSX.Element | null] {
