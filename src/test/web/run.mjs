@@ -35,7 +35,10 @@ try {
       model: join(client, 'src/model'),
       '@noble/hashes/scrypt.js': join(here, 'scrypt.ts'),
     },
-    define: { VECTORS: JSON.stringify(join(here, '../resources/vectors')) },
+    define: {
+      VECTORS: JSON.stringify(join(here, '../resources/vectors')),
+      SOURCES: JSON.stringify(join(client, 'src')),
+    },
     logLevel: 'warning',
   });
   const { status } = spawnSync(process.execPath, ['--enable-source-maps', '--test-reporter=spec', bundle], {

@@ -1,0 +1,86 @@
+/** The texts for people who chat. The operator's page has files of its own, and may use technical words. */
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+
+/** The directory of the client's sources; set by run.mjs. */
+declare const SOURCES: string;
+
+type Texts = Record<string, string | { one: string; other: string }>;
+
+const read = (path: string): string => readFileSync(join(SOURCES, path), 'utf8');
+const TEXTS = { en: JSON.parse(read('texts/en.json')) as Texts, de: JSON.parse(read('texts/de.json')) as Texts };
+
+const PLACEHOLDER = /\{\w+\}/g;
+
+/** Only Settings → Advanced may use these words. Each comes with what to say instead. */
+const AVOIDED: Record<keyof typeof TEXTS, readonly (readonly [word: RegExp, instead: string])[]> = {
+  en: [
+    [/\bkeys?\b/i, 'account, device or recovery words'],
+    [/\bnodes?\b/i, 'Parley or the server'],
+    [/0x/, 'a name'],
+    [/\bconversations?\b/i, 'chat'],
+    [/\bpictures?\b/i, 'photo'],
+    [/\binvitations?\b/i, 'invite link'],
+    [/\baddress(es)?\b/i, 'link or account'],
+  ],
+  de: [
+    // "verschlüsselt" and "Verschlüsselung" are fine.
+    [/(?<!ver|ent)schlüssel/i, 'Konto, Gerät or Wiederherstellungswörter'],
+    [/knoten/i, 'Parley or der Server'],
+    [/0x/, 'a name'],
+    [/unterhaltung|konversation|gespräch/i, 'Chat'],
+    [/\bbild(e?s|ern?)?\b/i, 'Foto'],
+    [/\beinladung(en)?\b/i, 'Einladungslink'],
+    [/adresse/i, 'Link or Konto'],
+  ],
+};
+
+const formsOf = (text: Texts[string]): string[] => (typeof text === 'string' ? [text] : [text.one, text.other]);
+
+test('English and German have the same texts, with the same plural forms and placeholders', () => {
+  const placeholdersIn = (form: string): string[] => [...new Set(form.match(PLACEHOLDER))].sort();
+  const shapeOf = (texts: Texts) =>
+    Object.fromEntries(Object.entries(texts).map(([key, text]) => [key, formsOf(text).map(placeholdersIn)]));
+  assert.deepEqual(shapeOf(TEXTS.de), shapeOf(TEXTS.en));
+});
+
+for (const language of ['en', 'de'] as const) {
+  test(`${language}.json uses technical words only in the advanced settings`, () => {
+    const found = Object.entries(TEXTS[language])
+      .filter(([key]) => !key.startsWith('advanced.'))
+      .flatMap(([key, text]) => {
+        const words = formsOf(text).join(' ').replace(PLACEHOLDER, '');
+        return AVOIDED[language]
+          .filter(([word]) => word.test(words))
+          .map(([word, instead]) => `${key} says "${word.exec(words)![0]}"; say ${instead}`);
+      });
+    assert.deepEqual(found, []);
+  });
+}
+
+/** The keys of events, such as "You added Ada", are put together from several parts. */
+const EVENTS = /^(you|they|me)\./;
+
+test('the sources use every text', () => {
+  const code = readdirSync(SOURCES, { recursive: true, encoding: 'utf8' })
+    .filter(path => /\.tsx?$/.test(path) && !/^engine|operator/.test(path))
+    .map(read)
+    .join('\n');
+  const literals = new Set(code.match(/(?<=['"])[\w.]+(?=['"])/g));
+  // A template such as `problem.${code}` stands for the keys whose variable part is a literal somewhere.
+  const templates = [...code.matchAll(/`([\w.]+\.)\$\{[^}]+\}([\w.]*)`/g)];
+  const fitsTemplate = (key: string): boolean =>
+    templates.some(
+      ([, start = '', end = '']) =>
+        key.startsWith(start) && key.endsWith(end) && literals.has(key.slice(start.length, key.length - end.length)),
+    );
+  // A single word may also name an icon or a role, so it counts only inside a call of `t`.
+  const isNamed = (key: string): boolean =>
+    key.includes('.') ? literals.has(key) : new RegExp(`\\bt\\([^)]*'${key}'`).test(code);
+  assert.deepEqual(
+    Object.keys(TEXTS.en).filter(key => !isNamed(key) && !fitsTemplate(key) && !EVENTS.test(key)),
+    [],
+  );
+});
