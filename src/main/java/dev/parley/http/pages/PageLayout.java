@@ -92,15 +92,15 @@ final class PageLayout {
     boolean isOnNode = target == Target.NODE;
     String home = file(article, "");
     return """
-        <header><a class="name" href="%s"><img src="%s" alt="" width="20" height="20"><span>Parley</span></a>
+        <header><a class="name" href="%s"><img src="%s" alt="" width="28" height="28"><span>Parley</span></a>
         <nav aria-label="Parley">%s<a href="%s" aria-current="page">Documentation</a>%s</nav></header>
         """
         .formatted(
             isOnNode ? home : docs,
             file(article, ICON),
-            isOnNode ? "<a href=\"" + home + "\">Chat</a>" : "",
+            isOnNode ? "<a href=\"" + home + "\">Chats</a>" : "",
             docs,
-            isOnNode ? "<a href=\"" + home + "#operator\">Operator</a>" : "");
+            isOnNode ? "<a href=\"" + home + "#operator\">Server status</a>" : "");
   }
 
   /**
