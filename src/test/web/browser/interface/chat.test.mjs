@@ -66,7 +66,7 @@ test('messages that are typed faster than they are stored stay separate, and fai
     await page.locator('.own .text').getByText('no', { exact: true }).waitFor();
     assert.deepEqual(await calls(page), ['send ok', 'send yes', 'send no']);
     assert.equal(await page.locator('#composer').inputValue(), 'bad 1\nbad 2\nso');
-    await page.locator('.composer .error-message').waitFor();
+    await page.locator('.composer').getByRole('alert').waitFor();
   });
 });
 
@@ -210,7 +210,7 @@ test('a chat under its details or its search marks nothing as read, and Back clo
     await page.evaluate(() => history.back());
     await page.waitForFunction(() => window.parley.opened.value.conversation.value.unread === 0);
 
-    await page.getByRole('button', { name: 'Search in chat' }).tap();
+    await page.getByRole('button', { name: 'Search this chat' }).tap();
     await page.locator('#chat-search:focus').fill('TIDE');
     await page.getByRole('search').getByRole('button', { name: 'The tide table is in the group.' }).tap();
     await page.locator('.message:focus', { hasText: 'The tide table is in the group.' }).waitFor();

@@ -6,6 +6,7 @@ import { Icon } from '../components/icon';
 import { openMenu } from '../components/menu';
 import { archiveAction, deleteAction, muteAction, pinAction } from '../shared/chat-actions';
 import { useParley } from '../shared/context';
+import { focusComposer } from '../shared/focus';
 import { ChatFlag, TitleOf, titleOf } from '../shared/person';
 import { back, go, route } from '../shared/route';
 import { t } from '../shared/texts';
@@ -23,8 +24,10 @@ export function Header({ chat, isSearching }: { chat: Chat; isSearching: boolean
     if (!hasMouse && !document.activeElement?.closest('.message')) heading.current!.focus();
   }, []);
   useEffect(() => {
+    if (hasDetails || isSearching || document.activeElement !== document.body) return;
     // The details or the search have closed, and the focus was in them.
-    if (!hasDetails && !isSearching && document.activeElement === document.body) heading.current!.focus();
+    heading.current!.focus();
+    if (hasMouse) focusComposer();
   }, [hasDetails, isSearching]);
 
   const showDetails = (): void => go({ at: 'details', chat: chat.id });
@@ -87,16 +90,18 @@ export function Header({ chat, isSearching }: { chat: Chat; isSearching: boolean
 function SecondLine({ conversation, members }: { conversation: Conversation; members: number }): JSX.Element {
   const { kind, encryption } = conversation;
   const isUpdating = useConnectionTrouble() === 'updating' && columns.value === 1;
+  const isPlain = kind === 'channel' || encryption.state === 'plain';
   const leftOut = encryption.state === 'encrypted' ? encryption.without.length : 0;
+  const counts = !isPlain && !isUpdating && members > 0;
   return (
     <p class="second-line quiet">
-      {(kind === 'channel' || encryption.state === 'plain') && (
+      {isPlain && (
         <span class={kind === 'channel' ? undefined : 'warn'}>
           <Icon name="unlock" inline /> {t('message.plain')}
         </span>
       )}
-      {!isUpdating && leftOut > 0 && <span class="warn">{t('header.leftOut', { count: leftOut })}</span>}
-      {!isUpdating && leftOut === 0 && members > 0 && <span>{t('header.members', { count: members })}</span>}
+      {counts && leftOut > 0 && <span class="warn">{t('header.leftOut', { count: leftOut })}</span>}
+      {counts && leftOut === 0 && <span>{t('header.members', { count: members })}</span>}
       <span role="status">{isUpdating && t('strip.updating')}</span>
     </p>
   );

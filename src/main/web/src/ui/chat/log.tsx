@@ -55,7 +55,7 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
     messageToFocus.value = '';
     row.scrollIntoView({ block: 'center' });
     row.focus({ preventScroll: true });
-    row.addEventListener('blur', mark(row), { once: true });
+    row.addEventListener('blur', mark(row, 'found'), { once: true });
   }, [messages, messageToFocus.value, isCovered]);
   useReading(scroller, chat, { messages, entries, isCovered });
 

@@ -71,9 +71,9 @@ export function actionsOf(context: MessageContext, message: Message): MenuItem[]
   return items.filter(item => !!item);
 }
 
-/** Highlights a row until the returned function is called. */
-export function mark(row: HTMLElement): () => void {
-  row.toggleAttribute('data-marked', true);
+/** Highlights a row whose menu is open, or that the user has jumped to, until the returned function is called. */
+export function mark(row: HTMLElement, reason: 'menu' | 'found'): () => void {
+  row.setAttribute('data-marked', reason);
   return () => row.removeAttribute('data-marked');
 }
 
@@ -83,6 +83,6 @@ export function openMessageMenu(context: MessageContext, message: Message, ancho
     preview: <QuoteOf message={message} heading={message.own ? t('message.you') : <Name person={message.author} />} />,
     items: actionsOf(context, message),
     anchor,
-    onClose: mark(document.getElementById(message.id)!),
+    onClose: mark(document.getElementById(message.id)!, 'menu'),
   });
 }

@@ -27,11 +27,11 @@ export function MessageInfo({ chat, message, onClose }: Props): JSX.Element {
         <PersonRow person={author} detail={exact(time)} />
       </Card>
       <Card>
-        {delivery && <DeliveryRows delivery={delivery} inGroup={inGroup} />}
+        {delivery && <DeliveryRows delivery={delivery} />}
         <Row icon={encrypted ? 'lock' : 'unlock'} label={t(encrypted ? 'encrypted' : 'message.plain')} />
       </Card>
       {inGroup && delivery?.state === 'read' && (
-        <Card label={t('info.readBy')}>
+        <Card label={describeDelivery(delivery, true)}>
           {delivery.by.map(person => (
             <PersonRow key={person.address} person={person} />
           ))}
@@ -51,7 +51,7 @@ function PersonRow({ person, detail }: { person: Person; detail?: string }): JSX
   );
 }
 
-function DeliveryRows({ delivery, inGroup }: { delivery: Delivery; inGroup: boolean }): JSX.Element {
+function DeliveryRows({ delivery }: { delivery: Delivery }): JSX.Element {
   const parley = useParley();
   const problem = delivery.state === 'failed' ? delivery.problem : undefined;
   const readAt = delivery.state === 'read' ? delivery.time : undefined;
@@ -60,7 +60,7 @@ function DeliveryRows({ delivery, inGroup }: { delivery: Delivery; inGroup: bool
     <>
       <Row
         icon={DELIVERY_ICONS[delivery.state]}
-        label={describeDelivery(delivery, inGroup)}
+        label={describeDelivery(delivery, false)}
         detail={problem ? describeProblem(problem) : readAt && exact(readAt)}
       />
       {servers > 0 && <Row icon="disk" label={t('info.stored', { count: servers })} />}

@@ -24,7 +24,7 @@ export function useReading(
   chat: Chat,
   shown: { readonly messages: readonly Message[]; readonly entries: readonly Entry[]; readonly isCovered: boolean },
 ): void {
-  const state = useRef({ shown, lastRead: '', isLoading: false }).current;
+  const state = useRef({ shown, readId: '', readTime: 0, isLoading: false }).current;
   state.shown = shown;
 
   const load = (more: Promise<void>): void => {
@@ -40,8 +40,9 @@ export function useReading(
     const last = visible.at(-1)?.last ?? -1;
 
     const read = messages.findLast((message, index) => index <= last && isOnServer(message));
-    if (read && read.id !== state.lastRead && document.visibilityState === 'visible') {
-      chat.markRead((state.lastRead = read.id));
+    if (read && read.id !== state.readId && read.time >= state.readTime && document.visibilityState === 'visible') {
+      [state.readId, state.readTime] = [read.id, read.time];
+      chat.markRead(read.id);
     }
 
     const wantsEarlier = from <= AHEAD_ROWS && chat.earlier.peek() === 'more';
@@ -52,7 +53,11 @@ export function useReading(
     if (wantsLater && messages.length - first <= KEPT_MESSAGES) load(chat.showLater());
   };
 
-  useEffect(look, [shown.entries, shown.isCovered, chat.earlier.value]);
+  useEffect(() => {
+    // A late message may have come in before the one that was read last.
+    state.readId = '';
+    look();
+  }, [shown.entries, shown.isCovered, chat.earlier.value]);
   useEffect(() => {
     const listeners = new AbortController();
     const resizes = new ResizeObserver(look);
