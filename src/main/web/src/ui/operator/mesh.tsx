@@ -7,6 +7,8 @@ import { t } from './texts';
 
 /** The maximum number of peers in the picture; more labels would not fit. */
 const MOST = 8;
+/** With more peers than this, their names would overlap. */
+const MOST_NAMED = 4;
 const CENTRE = { x: 50, y: 50 };
 const RADIUS = { x: 36, y: 34 };
 const NEAREST = 0.8;
@@ -26,6 +28,8 @@ function place(peer: Peer, index: number, count: number): { x: number; y: number
   return { x: CENTRE.x + RADIUS.x * far * Math.cos(angle), y: CENTRE.y + RADIUS.y * far * Math.sin(angle) };
 }
 
+const shapeOf = (peers: number): string => (peers < 3 ? 'flat' : peers > MOST_NAMED ? 'crowded' : '');
+
 const at = ({ x, y }: { x: number; y: number }): CSSProperties => ({
   insetInlineStart: `${x}%`,
   insetBlockStart: `${y}%`,
@@ -40,7 +44,7 @@ export function Mesh({ state }: { state: NodeState }): JSX.Element | null {
   if (shown.length === 0) return null;
   return (
     <BoardCard title={t('mesh.title')}>
-      <div class={shown.length < 3 ? 'mesh flat' : 'mesh'} role="img" aria-label={t('mesh.label')}>
+      <div class={`mesh ${shapeOf(shown.length)}`} role="img" aria-label={t('mesh.label')}>
         <svg viewBox="0 0 100 100" preserveAspectRatio="none">
           {shown.map(({ id, tone, to }) => (
             <path key={id} class={tone} d={`M${CENTRE.x} ${CENTRE.y}L${to.x} ${to.y}`} />
@@ -54,7 +58,7 @@ export function Mesh({ state }: { state: NodeState }): JSX.Element | null {
           <div key={id} class={to.y < CENTRE.y - 1 ? 'above' : undefined} style={at(to)}>
             <NodeFlag peer={id} size={28} />
             <span>
-              <bdi class="truncated">{nameOf(id)}</bdi>
+              {shown.length <= MOST_NAMED && <bdi class="truncated">{nameOf(id)}</bdi>}
               <span class={`truncated ${tone}`}>{label}</span>
             </span>
           </div>
