@@ -4,6 +4,7 @@
  */
 import { signal } from '@preact/signals';
 import type { Parley } from '../../model';
+import { focusSearch } from '../shared/focus';
 import { back, go, type ListView, route } from '../shared/route';
 import { columns } from '../shared/viewport';
 
@@ -21,8 +22,9 @@ export function closeView(): void {
 }
 
 export function endSearch(parley: Parley): void {
-  parley.search('');
   if (view.peek() === 'search') closeView();
+  else if (document.activeElement?.closest('.search-results')) focusSearch();
+  parley.search('');
 }
 
 /** Keeps `view` in step with the route on a phone. Call it in an effect. */

@@ -1,7 +1,7 @@
 import type { JSX, TargetedKeyboardEvent } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { Chat, Message } from '../../model';
-import { IconButton } from '../components/button';
+import { Button } from '../components/button';
 import { SearchField } from '../components/field';
 import { FlagOf } from '../components/flag';
 import { moveAmongRows } from '../list/focus';
@@ -38,7 +38,9 @@ export function ChatSearch({ chat, onClose }: { chat: Chat; onClose: () => void 
           value={found?.text ?? ''}
           onInput={text => chat.search(text)}
         />
-        <IconButton icon="close" label={t('search.end')} onClick={onClose} />
+        <Button compact onClick={onClose}>
+          {t('cancel')}
+        </Button>
       </div>
       <div class="list-scroller">
         <ul>

@@ -20,7 +20,9 @@ interface Props {
 
 /** A message that was found, with the match marked. */
 export function HitRow({ message: { content, time }, wanted, flag, title, author, onClick }: Props): JSX.Element {
-  const text = content.type === 'text' ? `${content.text} ${content.file?.name ?? ''}` : '';
+  const folded = fold(wanted.trim());
+  const texts = content.type === 'text' ? [content.text, content.file?.name ?? ''] : [];
+  const text = texts.find(one => fold(one).includes(folded)) ?? texts.join(' ');
   return (
     <li>
       <button type="button" class="chat-row search-hit" onClick={onClick}>
@@ -35,7 +37,7 @@ export function HitRow({ message: { content, time }, wanted, flag, title, author
               <bdi class="truncated">{author}</bdi>:
             </span>
           )}
-          <bdi class="preview-text">{marked(text, fold(wanted.trim()))}</bdi>
+          <bdi class="preview-text">{marked(text, folded)}</bdi>
         </span>
       </button>
     </li>

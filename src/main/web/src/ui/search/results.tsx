@@ -22,6 +22,7 @@ export function Results({ found }: { found: Found }): JSX.Element {
   const chats = [parley.conversations, parley.archived, parley.requests].flatMap(list =>
     list.value.filter(({ id }) => ids.has(id)),
   );
+  const hits = [...found.messages].sort((a, b) => b.message.time - a.message.time);
   return (
     <div class="search-results">
       {chats.length > 0 && <h2 class="card-label">{t('search.chats')}</h2>}
@@ -29,9 +30,9 @@ export function Results({ found }: { found: Found }): JSX.Element {
       <Rest count={chats.length - MAX_ROWS} />
       {found.people.length > 0 && <People people={found.people.slice(0, MAX_ROWS)} />}
       <Rest count={found.people.length - MAX_ROWS} />
-      {found.messages.length > 0 && <h2 class="card-label">{t('search.messages')}</h2>}
+      {hits.length > 0 && <h2 class="card-label">{t('search.messages')}</h2>}
       <ul>
-        {found.messages.map(({ chat, message }) => (
+        {hits.map(({ chat, message }) => (
           <Hit key={message.id} chat={chat} message={message} wanted={found.text} />
         ))}
       </ul>
