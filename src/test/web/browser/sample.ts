@@ -62,7 +62,7 @@ export interface Sample extends Parley {
   readonly problems: Signal<readonly Problem[]>;
   /** What the page has called, oldest first. */
   readonly calls: string[];
-  /** The state of the code for a new device. */
+  /** The state of the latest code for a new device. */
   readonly offer: Signal<OfferState>;
   /** The node, for its operator. */
   readonly node: ReturnType<typeof operatorOf>;
@@ -338,7 +338,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
 
   const saved = (): void => void (me.value = { ...me.value!, saved: true, copyDue: undefined });
 
-  const offer = signal<OfferState>({ step: 'waiting' });
+  let offer = signal<OfferState>({ step: 'waiting' });
   const account: Account = {
     start: begin,
     hasWallet: true,
@@ -368,16 +368,16 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       await begin('Mara');
     },
     offerDevice: async () => {
-      offer.value = { step: 'waiting' };
+      const state = (offer = signal<OfferState>({ step: 'waiting' }));
       return {
         code: '47DM Q2XW 8VTN P4HC 3JRB 9SEA 5G',
         link: 'https://parley.example/#join',
         expires: Date.now() + 300_000,
-        state: offer,
+        state,
         problem: signal(null),
-        confirm: async () => (called('confirmDevice'), void (offer.value = { step: 'done' })),
+        confirm: async () => (called('confirmDevice'), void (state.value = { step: 'done' })),
         cancel: () => {
-          if (offer.value.step !== 'done') offer.value = { step: 'ended', problem: { code: 'code_declined' } };
+          if (state.value.step !== 'done') state.value = { step: 'ended', problem: { code: 'code_declined' } };
         },
       };
     },
@@ -488,7 +488,9 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     groups,
     operate: async () => node,
     node,
-    offer,
+    get offer() {
+      return offer;
+    },
     calls,
     open: async id => {
       if (opened.value?.id !== id && scenes.has(id)) opened.value = chat(id);

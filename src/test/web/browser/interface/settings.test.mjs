@@ -135,3 +135,12 @@ test('a device with an old encryption key takes the last 24 of the recovery word
     await page.getByRole('dialog').waitFor({ state: 'detached' });
     assert.deepEqual(await calls(page), [`useWords${' zoo'.repeat(24)}`]);
   }));
+
+test('when the server knows no encryption key, the remedy asks for no words', () =>
+  visit('', {}, async page => {
+    await page.evaluate(() => (window.parley.problems.value = [{ code: 'keys_unknown' }]));
+    await page.locator('.strip.urgent button').click();
+    await press('Set up encryption')(page);
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+    assert.deepEqual(await calls(page), ['resetEncryptionKey']);
+  }));

@@ -9,11 +9,11 @@ const block = page =>
     for (const { address } of [window.people.ken, window.people.long]) await window.parley.people.block(address);
   });
 
-async function renew(page) {
-  await page.evaluate(() => (window.parley.problems.value = [{ code: 'keys_replaced', time: Date.now() }]));
+const renew = code => async page => {
+  await page.evaluate(code => (window.parley.problems.value = [{ code, time: Date.now() }]), code);
   await page.locator('.strip.urgent button').click();
   await dialog(page);
-}
+};
 
 export default [
   ['overview', '', open()],
@@ -32,6 +32,11 @@ export default [
   ['lock', '', steps(open('advanced'), page => page.getByRole('switch').click(), dialog)],
   ['log out', '', steps(open('advanced'), press('Log out on this device'), dialog)],
   ['help', '', open('help')],
-  ['renewal', '', renew],
-  ['renewal without words', '', steps(renew, press('Continue without old messages'), see('stay unreadable'))],
+  ['renewal', '', renew('keys_replaced')],
+  ['encryption unknown', '', renew('keys_unknown')],
+  [
+    'renewal without words',
+    '',
+    steps(renew('keys_replaced'), press('Continue without old messages'), see('stay unreadable')),
+  ],
 ];

@@ -26,7 +26,7 @@ export function Advanced({ me }: { me: Me }): JSX.Element {
       <Card label={t('advanced.developers')}>
         <Row
           label={t('advanced.address')}
-          detail={<code dir="ltr">{me.address}</code>}
+          detail={<code dir="ltr">{me.address.replace(/(?!^)(?=(.{4}){1,9}$)/g, ' ')}</code>}
           onClick={() => void copyText(me.address)}
         >
           <Icon name="copy" label={t('words.copy')} />
@@ -54,17 +54,19 @@ export function Advanced({ me }: { me: Me }): JSX.Element {
 function Server(): JSX.Element {
   const { state, catchingUp, nodes } = useParley().connection.value;
   const isLive = state === 'live';
+  const shown = isLive && catchingUp ? 'catchingUp' : state;
   return (
     <Card label={t('advanced.server')}>
-      <Row icon="disk" label={<bdi>{location.host}</bdi>} detail={isLive && t('advanced.nodes', { count: nodes })}>
-        {isLive && !catchingUp ? (
-          <b class="calm">
-            <Icon name="check" inline /> {t('advanced.live')}
-          </b>
-        ) : (
-          <b class="warn">{t(isLive ? 'advanced.catchingUp' : `advanced.${state}`)}</b>
-        )}
-      </Row>
+      <Row
+        icon="disk"
+        label={<bdi>{location.host}</bdi>}
+        detail={<b class={shown === 'live' ? 'calm' : 'warn'}>{t(`advanced.${shown}`)}</b>}
+      />
+      {isLive && (
+        <Row icon="globe" label={t('advanced.nodes')}>
+          {nodes}
+        </Row>
+      )}
       <Row icon="info" label={t('advanced.status')} arrow onClick={() => go({ at: 'operator' })} />
     </Card>
   );

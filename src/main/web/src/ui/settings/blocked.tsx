@@ -38,7 +38,11 @@ export function Blocked(): JSX.Element {
           <Row
             key={person.address}
             picture={<FlagOf address={person.address} size={36} />}
-            label={<Name person={person} />}
+            label={
+              <span class="one-line">
+                <Name person={person} />
+              </span>
+            }
           >
             <Button
               look="soft"
@@ -58,7 +62,11 @@ export function Blocked(): JSX.Element {
             <Row
               key={chat.id}
               picture={<ChatFlag chat={chat} size={36} />}
-              label={<TitleOf chat={chat} />}
+              label={
+                <span class="one-line">
+                  <TitleOf chat={chat} />
+                </span>
+              }
               arrow
               onClick={() => go({ at: 'chat', chat: chat.id })}
             />

@@ -9,12 +9,12 @@ import { Sheet } from '../components/sheet';
 import { SwitchRow } from '../components/switch';
 import { showToast } from '../components/toast';
 import { useParley } from '../shared/context';
-import { t } from '../shared/texts';
+import { type Key, t } from '../shared/texts';
 
 /** Sets, changes and removes the passphrase that encrypts the keys and messages on this device. */
 export function LockRows({ locked }: { locked: boolean }): JSX.Element {
   const parley = useParley();
-  const choose = (title: string): void => present(close => <NewPassphrase title={title} onClose={close} />);
+  const choose = (title: Key): void => present(close => <NewPassphrase title={t(title)} onClose={close} />);
   const remove = (): void =>
     present(close => (
       <Confirm
@@ -33,9 +33,9 @@ export function LockRows({ locked }: { locked: boolean }): JSX.Element {
         label={t('lock')}
         detail={t('lock.detail')}
         checked={locked}
-        onChange={on => (on ? choose(t('lock')) : remove())}
+        onChange={on => (on ? choose('lock') : remove())}
       />
-      {locked && <Row icon="edit" label={t('lock.change')} arrow onClick={() => choose(t('lock.change'))} />}
+      {locked && <Row icon="edit" label={t('lock.change')} arrow onClick={() => choose('lock.change')} />}
     </>
   );
 }

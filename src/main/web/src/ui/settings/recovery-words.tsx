@@ -40,16 +40,17 @@ export function RecoveryWords({ me }: { me: Me }): JSX.Element {
     putOffReminder(parley);
     back();
   };
-  const footer = !me.saved && words?.isPartial === false && (
-    <>
+  // They follow the list: fixed below it, they would make a list that is cut off look complete.
+  const buttons = !me.saved && words?.isPartial === false && (
+    <div class="words-buttons stack">
       <Button look="main" disabled={!seen} onClick={() => void markSaved()}>
         {t('words.written')}
       </Button>
       <Button onClick={remindLater}>{t('words.later')}</Button>
-    </>
+    </div>
   );
   return (
-    <Page title={t('words')} footer={footer}>
+    <Page title={t('words')}>
       <ErrorMessage of={problem} />
       {words && (
         <>
@@ -66,6 +67,7 @@ export function RecoveryWords({ me }: { me: Me }): JSX.Element {
             <b>{t('words.never')}</b> {t('words.warning')}
           </Strip>
           {me.key === 'wallet' && <small class="page-intro">{t('words.wallet')}</small>}
+          {buttons}
         </>
       )}
     </Page>

@@ -9,11 +9,25 @@ import { useParley } from '../shared/context';
 import { WORDS_PER_KEY, wordsIn } from '../shared/recovery-words';
 import { t } from '../shared/texts';
 
-/**
- * Shown when this device's encryption key is not the user's current one: import the current key from the recovery
- * words, or reset the key.
- */
+/** Mends the problems `keys_unknown` and `keys_replaced`. */
 export function RenewKeys({ onClose }: { onClose: () => void }): JSX.Element {
+  const parley = useParley();
+  const [isUnknown] = useState(() => parley.problems.peek().some(({ code }) => code === 'keys_unknown'));
+  if (!isUnknown) return <ImportKey onClose={onClose} />;
+  // Recovery words are checked against the key that the node has, so they cannot help here.
+  return (
+    <Confirm
+      title={t('renew.announce.title')}
+      text={t('renew.announce.text')}
+      action={t('renew.announce')}
+      onConfirm={() => parley.account.resetEncryptionKey()}
+      onClose={onClose}
+    />
+  );
+}
+
+/** Takes the user's current encryption key from the recovery words, or resets the key. */
+function ImportKey({ onClose }: { onClose: () => void }): JSX.Element {
   const parley = useParley();
   const [text, setText] = useState('');
   const [resetting, setResetting] = useState(false);

@@ -15,7 +15,7 @@ const FLAGS = [
 
 /** In pixels. One arc of the string is a parabola, and a little wider than a phone. */
 const STEP = 45;
-const WIDTH = STEP * FLAGS.length;
+const WIDTH = STEP * (FLAGS.length + 0.5);
 const SAG = 42;
 const FLAG_SIZE = 33;
 
@@ -29,7 +29,7 @@ export function Bunting(): JSX.Element {
       <g id="bunting-arc">
         <path fill="none" stroke="#ffffffb0" stroke-width="1.5" d={`M${-WIDTH / 2} 0Q0 ${2 * SAG} ${WIDTH / 2} 0`} />
         {FLAGS.map(([pattern, ground, figure], index) => {
-          const x = (index + 0.5) * STEP - WIDTH / 2;
+          const x = (index - (FLAGS.length - 1) / 2) * STEP;
           const y = SAG * (1 - ((2 * x) / WIDTH) ** 2);
           const degrees = (Math.atan((-8 * SAG * x) / WIDTH ** 2) * 180) / Math.PI;
           return (

@@ -12,7 +12,7 @@ import { useParley } from '../shared/context';
 import { lazy } from '../shared/lazy';
 import { Name } from '../shared/person';
 import { replace, route } from '../shared/route';
-import { ELEMENT, richText, t } from '../shared/texts';
+import { t } from '../shared/texts';
 import { usePerson } from '../shared/use-person';
 import { Step } from './frame';
 import { NameField } from './name-field';
@@ -51,9 +51,13 @@ function Invitation({ by }: { by: Address }): JSX.Element {
     <Step
       picture={<FlagOf address={by} size={80} />}
       title={
-        inviter?.name
-          ? richText(t('welcome.invites', { name: ELEMENT }), <Name person={inviter} />)
-          : t('welcome.invited')
+        inviter?.name ? (
+          <>
+            <Name person={inviter} /> {t('welcome.invites')}
+          </>
+        ) : (
+          t('welcome.invited')
+        )
       }
       text={<FlagRow address={by} />}
       footer={
