@@ -1,6 +1,6 @@
 /** Turns the messages of a chat into the rows of its log. */
 import type { Content, Message, MessageId } from '../../model';
-import { isSameDay } from '../shared/time';
+import { midnight } from '../shared/time';
 
 /** Messages of one author form a run while they are at most this far apart. */
 const RUN_MS = 5 * 60_000;
@@ -29,13 +29,14 @@ export type Entry =
 export function entriesOf(messages: readonly Message[], firstUnread: MessageId | undefined): Entry[] {
   const entries: Entry[] = [];
   let stretch: Stretch | undefined;
-  let lastDated: Message | undefined;
+  let lastDay = 0;
   for (const [index, message] of messages.entries()) {
     const { id, content, time } = message;
     const row = { key: id, message, first: index, last: index };
     if (content.type !== 'closed') {
-      if (!lastDated || !isSameDay(lastDated.time, time)) entries.push({ ...row, type: 'day', key: `day ${id}` });
-      lastDated = message;
+      const day = midnight(time);
+      if (day !== lastDay) entries.push({ ...row, type: 'day', key: `day ${id}` });
+      lastDay = day;
       // What was written before the user joined is one line, however often the group changed in that time.
       if (content.type === 'text' || stretch?.reason !== 'before_joining') stretch = undefined;
     }

@@ -26,8 +26,8 @@ export function Header({ chat, isSearching }: { chat: Chat; isSearching: boolean
   useEffect(() => {
     if (hasDetails || isSearching || document.activeElement !== document.body) return;
     // The details or the search have closed, and the focus was in them.
-    heading.current!.focus();
     if (hasMouse) focusComposer();
+    if (document.activeElement === document.body) heading.current!.focus();
   }, [hasDetails, isSearching]);
 
   const showDetails = (): void => go({ at: 'details', chat: chat.id });

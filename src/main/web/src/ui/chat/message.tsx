@@ -35,6 +35,7 @@ export function MessageRow({ context, message, startsRun, inGroup, isExposed }: 
   const { text, file, replyTo } = content;
   const isIndented = inGroup && !own;
   const showsAuthor = isIndented && startsRun;
+  const spokenAuthor = startsRun && !showsAuthor ? (own ? t('message.you') : nameOf(author)) : undefined;
   const hasPhoto = file !== undefined && file.width > 0;
   const hasNotch = startsRun && (!hasPhoto || showsAuthor || replyTo !== undefined);
   const meta = (
@@ -50,8 +51,11 @@ export function MessageRow({ context, message, startsRun, inGroup, isExposed }: 
       tabIndex={-1}
     >
       {showsAuthor && <FlagOf address={author.address} size={32} />}
-      {startsRun && !showsAuthor && <span class="visually-hidden">{own ? t('message.you') : nameOf(author)}</span>}
-      <div class={`bubble${hasNotch ? ' notched' : ''}${hasPhoto ? ' with-photo' : ''}`}>
+      <div
+        class={`bubble${hasNotch ? ' notched' : ''}${hasPhoto ? ' with-photo' : ''}${text ? '' : ' without-text'}`}
+        role={spokenAuthor ? 'group' : undefined}
+        aria-label={spokenAuthor}
+      >
         {showsAuthor && (
           <p class={`author ${colourOf(author)}`}>
             <Name person={author} />

@@ -33,7 +33,8 @@ export function useMessageInput(
       if (canReply(context)) pull(row, swipeHint.current!, Math.max(0, Math.min(distance, MAX_SWIPE_PX)));
     },
     onSwipeEnd: (row, distance) => {
-      row.style.translate = row.style.transition = swipeHint.current!.style.opacity = '';
+      row.toggleAttribute('data-released', true);
+      row.style.translate = swipeHint.current!.style.opacity = '';
       const message = messageOf(row);
       if (message && distance >= REPLY_PX && canReply(context)) reply(context, message);
     },
@@ -65,7 +66,7 @@ export function useMessageInput(
 /** Moves a row with the finger, and reveals the arrow behind it. */
 function pull(row: HTMLElement, hint: HTMLElement, distance: number): void {
   const { top, height } = row.getBoundingClientRect();
-  row.style.transition = 'none';
+  row.removeAttribute('data-released');
   row.style.translate = `calc(${distance}px * var(--reading))`;
   hint.style.translate = `0 ${top + height / 2 - hint.parentElement!.getBoundingClientRect().top}px`;
   hint.style.opacity = distance >= REPLY_PX ? '1' : `${distance / REPLY_PX / 2}`;

@@ -25,7 +25,7 @@ const formats = computed(() => {
 
 const format = (time: number, style: Style): string => formats.value(style).format(time);
 
-const midnight = (time: number): number => new Date(time).setHours(0, 0, 0, 0);
+export const midnight = (time: number): number => new Date(time).setHours(0, 0, 0, 0);
 
 /** Whole days between then and now, as calendars count them. */
 const daysAgo = (time: number): number => Math.round((midnight(Date.now()) - midnight(time)) / DAY);
