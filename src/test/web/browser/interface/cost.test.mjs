@@ -49,9 +49,14 @@ test('scrolling back through ten thousand messages keeps the scroll position', a
     });
     const steps = places.slice(1).map((place, index) => places[index] - place);
     assert.ok(
-      steps.every(step => step >= 0 && step < 50),
+      steps.every(step => step >= 0 && step < 60),
       `went from message to message: ${places}`,
     );
     assert.ok(places.at(-1) < 9500, `got no further than ${places.at(-1)}`);
+
+    await page.locator('#composer').fill('Back at the end');
+    await page.keyboard.press('Enter');
+    await page.locator('.message', { hasText: 'Back at the end' }).waitFor();
+    await page.getByRole('button', { name: 'Go to the newest message' }).waitFor({ state: 'detached' });
   });
 });

@@ -12,7 +12,7 @@ import { useConnectionTrouble } from '../shared/use-connection';
 import { columns } from '../shared/viewport';
 import { Composer } from './composer';
 import { Header } from './header';
-import { Log } from './log';
+import { Log, showNewest } from './log';
 import { isRequest, RequestBar } from './request-bar';
 import { searchedChat } from './search-state';
 
@@ -38,7 +38,7 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
           {isRequest(parley, chat.id) ? (
             <RequestBar chat={chat} />
           ) : (
-            <Composer chat={chat} onSend={() => scroller.current!.scrollTo(0, 0)} />
+            <Composer chat={chat} onSend={() => void showNewest(chat, scroller.current!)} />
           )}
         </div>
       </div>

@@ -121,23 +121,28 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
   );
 }
 
+export async function showNewest(chat: Chat, scroller: HTMLElement): Promise<void> {
+  if (chat.later.peek()) {
+    await chat.showNewest();
+    await new Promise(requestAnimationFrame);
+  }
+  scroller.scrollTo(0, 0);
+}
+
 function JumpButton({ chat, scroller, isAway }: Omit<Props, 'isCovered'> & { isAway: Signal<boolean> }) {
   if (!isAway.value && !chat.later.value) return null;
   const { unread, unreadCapped } = chat.conversation.value;
-  const jump = async (): Promise<void> => {
-    const log = scroller.current!;
+  const jump = (): void => {
     // The button is about to disappear.
-    log.focus();
+    scroller.current!.focus();
     if (hasMouse) focusComposer();
-    if (chat.later.value) await chat.showNewest();
-    // The new window is rendered first.
-    requestAnimationFrame(() => log.scrollTo(0, 0));
+    void showNewest(chat, scroller.current!);
   };
   const number = unreadCapped ? `${unread}+` : unread;
   return (
     <div class="jump">
       {unread > 0 && <Badge label={t('log.unread', { count: unread, number })}>{number}</Badge>}
-      <IconButton icon="down" label={t('log.newest')} onClick={() => void jump()} />
+      <IconButton icon="down" label={t('log.newest')} onClick={jump} />
     </div>
   );
 }

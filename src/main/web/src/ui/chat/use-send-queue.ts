@@ -30,7 +30,6 @@ export function useSendQueue(chat: Chat, giveBack: (unsent: Unsent) => void): Se
       await chat.send({ text, ...(replyTo && { replyTo }), ...(files[0] && { file: files[0] }) });
       text = '';
       for (files.shift(); files[0]; files.shift()) await chat.send({ text: '', file: files[0] });
-      if (chat.later.value) await chat.showNewest();
     } catch (error) {
       setProblem(problemOf(error));
       if (text) queue.texts.push(text);
