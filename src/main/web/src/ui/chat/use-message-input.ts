@@ -9,7 +9,7 @@ import { visibleRows } from './visible-rows';
 
 /** A message that is swiped this far is replied to. It follows the finger a little further. */
 const REPLY_PX = 56;
-const MAX_SWIPE_PX = 72;
+const FARTHEST_PX = 72;
 
 const rowAt = ({ target }: Event): HTMLElement | null => (target as Element).closest('.message');
 
@@ -30,7 +30,7 @@ export function useMessageInput(
       if (message) openMessageMenu(context, message, anchor);
     },
     onSwipe: (row, distance) => {
-      if (canReply(context)) pull(row, swipeHint.current!, Math.max(0, Math.min(distance, MAX_SWIPE_PX)));
+      if (canReply(context)) pull(row, swipeHint.current!, Math.max(0, Math.min(distance, FARTHEST_PX)));
     },
     onSwipeEnd: (row, distance) => {
       row.toggleAttribute('data-released', true);
