@@ -1,0 +1,157 @@
+// One person in Firefox and one in WebKit talk through a node, which this test starts from target/parley. It needs
+// Debian's firefox-esr, webkit2gtk-driver, xvfb and xauth. If PARLEY_PICTURES names a directory, it gets screenshots.
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { after, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { drawIcons } from '../../../main/web/icons.mjs';
+import { ENTER, eventually, firefox, webkit } from './webdriver.mjs';
+
+const directory = mkdtempSync(join(tmpdir(), 'parley-'));
+const photo = join(directory, 'flag.png');
+writeFileSync(photo, drawIcons()['icon-maskable.png']);
+
+const node = spawn(fileURLToPath(new URL('../../../../target/parley', import.meta.url)), ['node'], {
+  cwd: directory,
+  env: { ...process.env, PARLEY_HTTP_PORT: '0', PARLEY_P2P_LISTEN: '/ip4/127.0.0.1/tcp/0' },
+  stdio: ['ignore', 'pipe', 'ignore'],
+});
+const [ready] = await once(createInterface(node.stdout), 'line');
+const address = `http://${/127\.0\.0\.1:\d+/.exec(ready)[0]}/`;
+const both = [];
+after(async () => {
+  await Promise.all(both.map(browser => browser.close()));
+  node.kill();
+  await once(node, 'exit');
+  rmSync(directory, { recursive: true });
+});
+
+const otherThan = browser => both.find(other => other !== browser);
+
+async function takePictures(name) {
+  const pictures = process.env.PARLEY_PICTURES;
+  if (!pictures) return;
+  mkdirSync(pictures, { recursive: true });
+  for (const browser of both) await browser.screenshot(join(pictures, `${name}-${browser.name}.png`));
+}
+
+/** Collects what goes wrong in the page from now on, also what its policy forbids. */
+const watchErrors = browser =>
+  browser.run(() => {
+    const note = text => (document.documentElement.dataset.errors += `${text}\n`);
+    document.documentElement.dataset.errors = '';
+    addEventListener('error', event => note(event.message));
+    addEventListener('unhandledrejection', event => note(event.reason));
+    addEventListener('securitypolicyviolation', event => note(event.violatedDirective));
+  });
+
+const errorsOf = browser => browser.run(() => document.documentElement.dataset.errors);
+
+async function write(browser, text) {
+  await browser.type('#composer', text);
+  await browser.click('button[aria-label=Send]');
+  await otherThan(browser).find('.message', text);
+}
+
+const showsPhoto = (browser, caption) =>
+  eventually(`the photo in ${browser.name}`, async () =>
+    browser.run(one => one.querySelector('img')?.naturalWidth === 512, await browser.find('.message', caption)),
+  );
+
+test('first run', async () => {
+  both.push(await firefox());
+  both.push(await webkit());
+  for (const browser of both) {
+    await browser.send('resize', { width: 1280, height: 860 });
+    await browser.send('open', { url: address });
+    await browser.find('h1', 'your name');
+    await watchErrors(browser);
+  }
+  await takePictures('first-run');
+  for (const browser of both) {
+    await browser.type('form input', browser.name + ENTER);
+    await browser.find('button', 'Copy invite link');
+  }
+});
+
+test('an invite link leads to a chat, and the first message to the offer of notifications', async () => {
+  const [inviter, guest] = both;
+  await inviter.run(() => {
+    const { writeText } = Clipboard.prototype;
+    Clipboard.prototype.writeText = function (text) {
+      return writeText.call(this, (document.documentElement.dataset.copied = text));
+    };
+  });
+  await inviter.click('button', 'Copy invite link');
+  await inviter.find('.toast', 'copied');
+  await guest.type('.field input', await inviter.run(() => document.documentElement.dataset.copied));
+  await guest.click('button', 'Start chat');
+  await guest.type('#composer', 'Hello');
+  await guest.click('button[aria-label=Send]');
+
+  await inviter.click('button', 'Message requests');
+  await inviter.click('button', 'Hello');
+  await inviter.click('button', 'Accept');
+  await write(inviter, 'Welcome');
+  for (const browser of both) {
+    const canAsk = await browser.run(() => 'Notification' in window && Notification.permission !== 'denied');
+    if (canAsk) await browser.click('dialog button', 'Not now');
+  }
+});
+
+test('both send and receive, and the field grows with a long text', async () => {
+  for (const browser of both) {
+    const height = () => browser.run(() => document.querySelector('#composer').offsetHeight);
+    const empty = await height();
+    await browser.type('#composer', 'A long message wraps. '.repeat(12));
+    assert.ok((await height()) > empty + 15, browser.name);
+    await write(browser, `Written in ${browser.name}`);
+    assert.equal(await height(), empty, browser.name);
+  }
+});
+
+test('both reply', async () => {
+  for (const browser of both) {
+    await browser.hover('.message .text', `Written in ${otherThan(browser).name}`);
+    await browser.click('button', 'Reply');
+    await write(browser, `Reply from ${browser.name}`);
+    await otherThan(browser).find('.quote', `Written in ${otherThan(browser).name}`);
+  }
+});
+
+test('both send a photo, and Back closes only its viewer', async () => {
+  for (const browser of both) {
+    await browser.type('input[type=file]', photo);
+    await browser.find('button', 'Remove');
+    await write(browser, `Photo from ${browser.name}`);
+    await showsPhoto(otherThan(browser), `Photo from ${browser.name}`);
+  }
+  await takePictures('chat');
+  for (const browser of both) {
+    await browser.click('.message img');
+    await browser.find('dialog img');
+  }
+  await takePictures('viewer');
+  for (const browser of both) {
+    await browser.run(() => history.back());
+    await eventually('the chat', () => browser.run(() => !document.querySelector('dialog')));
+    await browser.find('#composer');
+  }
+});
+
+test('all is there after a reload, also on a narrow screen, and nothing went wrong', async () => {
+  for (const browser of both) {
+    assert.equal(await errorsOf(browser), '', browser.name);
+    await browser.send('resize', { width: 500, height: 860 });
+    await browser.send('reload');
+    for (const { name } of both) await showsPhoto(browser, `Photo from ${name}`);
+    await browser.find('.message', 'Welcome');
+  }
+  for (const browser of both) await write(browser, `${browser.name} is back`);
+  await takePictures('narrow');
+});

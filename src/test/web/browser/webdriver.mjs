@@ -1,0 +1,161 @@
+// Drives the Firefox and the WebKit that Debian has. Playwright needs builds of its own for both.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { connect, createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+const TIMEOUT_MS = 60_000;
+const ELEMENT = 'element-6066-11e4-a52e-4f735466cecf';
+
+export const ENTER = '\ue007';
+
+/** Repeats `attempt` until it gives something. */
+export async function eventually(what, attempt) {
+  const end = Date.now() + TIMEOUT_MS;
+  let cause;
+  while (Date.now() < end) {
+    const result = await attempt().catch(error => void (cause = error));
+    if (result) return result;
+    await sleep(100);
+  }
+  throw new Error(`gave up waiting for ${what}`, { cause });
+}
+
+async function freePort() {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address();
+  await once(server.close(), 'close');
+  return port;
+}
+
+/** Starts a program with a temporary home. Resolves to a function that ends it and all that it has started. */
+async function start(command, prepare) {
+  const home = mkdtempSync(join(tmpdir(), 'parley-browser-'));
+  const child = spawn(command, prepare(home), { env: { ...process.env, HOME: home }, stdio: 'ignore', detached: true });
+  await once(child, 'spawn');
+  const exited = once(child, 'exit');
+  return async () => {
+    process.kill(-child.pid);
+    await exited;
+    rmSync(home, { recursive: true, force: true, maxRetries: 10 });
+  };
+}
+
+/** Each WebDriver command that is used: its name in Firefox's own protocol, and its HTTP method and path. */
+const COMMANDS = {
+  open: ['Navigate', 'POST', '/url'],
+  reload: ['Refresh', 'POST', '/refresh'],
+  run: ['ExecuteScript', 'POST', '/execute/sync'],
+  click: ['ElementClick', 'POST', '/element/ID/click'],
+  type: ['ElementSendKeys', 'POST', '/element/ID/value'],
+  act: ['PerformActions', 'POST', '/actions'],
+  resize: ['SetWindowRect', 'POST', '/window/rect'],
+  screenshot: ['TakeScreenshot', 'GET', '/screenshot'],
+};
+
+/** Firefox speaks Marionette: WebDriver's commands as JSON over TCP, each after its length and a colon. */
+export async function firefox() {
+  const port = await freePort();
+  const stop = await start(process.env.FIREFOX ?? 'firefox-esr', home => {
+    writeFileSync(join(home, 'user.js'), `user_pref("marionette.port", ${port});`);
+    return ['--headless', '--marionette', '--no-remote', '--profile', home];
+  });
+  const socket = await eventually('Firefox', async () => {
+    const attempt = connect(port, '127.0.0.1');
+    return once(attempt, 'connect').then(() => attempt);
+  });
+  const chunks = socket[Symbol.asyncIterator]();
+  let unread = Buffer.alloc(0);
+  const receive = async () => {
+    for (;;) {
+      const from = unread.indexOf(':') + 1;
+      const to = from + parseInt(unread.toString('latin1', 0, from));
+      if (to <= unread.length) {
+        const message = JSON.parse(unread.subarray(from, to));
+        unread = unread.subarray(to);
+        return message;
+      }
+      unread = Buffer.concat([unread, (await chunks.next()).value]);
+    }
+  };
+  const send = async (name, parameters) => {
+    const request = JSON.stringify([0, 1, `WebDriver:${name}`, parameters]);
+    socket.write(`${Buffer.byteLength(request)}:${request}`);
+    const [, , error, result] = await receive();
+    if (error) throw new Error(error.message);
+    return result?.value;
+  };
+  await receive();
+  await send('NewSession', {});
+  const close = () => (socket.destroy(), stop());
+  return new Browser('Firefox', ([name], parameters) => send(name, parameters), close);
+}
+
+/** WebKitGTK has no headless mode, so it gets a virtual screen. */
+export async function webkit() {
+  const port = await freePort();
+  const stop = await start('xvfb-run', () => ['--auto-servernum', 'WebKitWebDriver', `--port=${port}`]);
+  const send = async (method, path, parameters) => {
+    const body = method === 'POST' ? JSON.stringify(parameters) : undefined;
+    const response = await fetch(`http://127.0.0.1:${port}${path}`, { method, body });
+    const { value } = await response.json();
+    if (!response.ok) throw new Error(`${value.error}: ${value.message}`);
+    return value;
+  };
+  await eventually('WebKit', () => send('GET', '/status'));
+  const { sessionId } = await send('POST', '/session', { capabilities: {} });
+  const command = ([, method, path], parameters) =>
+    send(method, `/session/${sessionId}${path.replace('ID', parameters.id)}`, parameters);
+  return new Browser('WebKit', command, stop);
+}
+
+/** A browser with one page. Elements are found by a CSS selector and a part of their text or label. */
+class Browser {
+  constructor(name, send, close) {
+    this.name = name;
+    this.send = (command, parameters = {}) => send(COMMANDS[command], parameters);
+    this.close = close;
+  }
+
+  run(script, ...args) {
+    return this.send('run', { script: `return (${script})(...arguments)`, args });
+  }
+
+  /** Waits for the last visible element that matches. */
+  find(selector, text = '') {
+    const search = (selector, text) =>
+      [...document.querySelectorAll(selector)].findLast(
+        element =>
+          `${element.textContent} ${element.ariaLabel ?? ''}`.replace(/[\u2068\u2069]/g, '').includes(text) &&
+          element.checkVisibility({ visibilityProperty: true }),
+      );
+    return eventually(`${selector} "${text}" in ${this.name}`, () => this.run(search, selector, text));
+  }
+
+  async click(selector, text) {
+    // Something may still be sliding over the element.
+    await eventually(`a click on ${selector} "${text}" in ${this.name}`, async () => {
+      await this.send('click', { id: (await this.find(selector, text))[ELEMENT] });
+      return true;
+    });
+  }
+
+  async hover(selector, text) {
+    const move = { type: 'pointerMove', origin: await this.find(selector, text), x: 0, y: 0 };
+    await this.send('act', { actions: [{ type: 'pointer', id: 'mouse', actions: [move] }] });
+  }
+
+  /** Types into a field; a field for files takes a path. */
+  async type(selector, text) {
+    const field = await eventually(selector, () => this.run(one => document.querySelector(one), selector));
+    await this.send('type', { id: field[ELEMENT], text });
+  }
+
+  async screenshot(path) {
+    writeFileSync(path, await this.send('screenshot', { full: false }), 'base64');
+  }
+}
