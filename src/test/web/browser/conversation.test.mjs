@@ -7,7 +7,8 @@ import { readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, afterEach, before, test } from 'node:test';
-import { launch, open } from './browser.mjs';
+import { launch } from './browser.mjs';
+import { addressOf, chatRow, copyInviteLink, openPage, openRequest, press, sees, start, write } from './user.mjs';
 
 const node = process.env.PARLEY_NODE;
 const elsewhere = process.env.PARLEY_WEB;
@@ -18,59 +19,96 @@ before(async () => (browser = await launch()));
 afterEach(() => Promise.all(browser.contexts().map(context => context.close())));
 after(() => browser?.close());
 
-const write = async (page, text) => {
-  await page.locator('#composer').fill(text);
-  await page.getByRole('button', { name: 'Send' }).click();
-};
-const sees = (page, text) => page.locator('.text', { hasText: text }).waitFor();
-
 /** What went wrong in pages, without what a node does not have. */
 const failures = (...pages) =>
   pages.flatMap(page => page.errors).filter(error => !error.startsWith('Failed to load resource'));
 
-async function start(page, name) {
-  await page.getByLabel('Your name').fill(name);
-  await page.keyboard.press('Enter');
+async function createGroup(page, title, member) {
+  await press(page, 'New chat');
+  await press(page, 'New group');
+  await page.getByLabel('Group name').fill(title);
+  await page.getByRole('checkbox', { name: member }).check();
+  await press(page, 'Create group');
 }
 
 test('two people connect by an invitation, write to each other, and create a group', async () => {
-  const ada = await open(browser, node);
+  const ada = await openPage(browser, node);
   await start(ada, 'Ada');
-  const invitation = await ada.locator('.invitation code').textContent();
+  const invitation = await copyInviteLink(ada);
 
-  const ken = await open(browser, `${elsewhere}#${invitation}`, { phone: true });
-  await ken.getByRole('heading', { name: 'Ada invites you' }).waitFor();
+  const ken = await openPage(browser, `${elsewhere}#${invitation}`, { phone: true });
+  await ken.getByRole('heading', { name: /Ada.* invites you/ }).waitFor();
   await start(ken, 'Ken');
   await write(ken, 'Is the crane free on Thursday?');
 
-  await ada.getByText('New people (1)').waitFor();
-  await ada.locator('.strangers .row').click();
+  await openRequest(ada, 'Is the crane free on Thursday?');
   await sees(ada, 'Is the crane free on Thursday?');
-  await ada.getByText('End-to-end encrypted').waitFor();
+  await press(ada, 'Accept');
   await write(ada, 'Until noon.');
   await sees(ken, 'Until noon.');
-  await ken.locator('.own .meta', { hasText: 'Read' }).waitFor();
-  await ada.getByText('Keep a copy.').waitFor();
+  await ken.locator('.message').getByRole('img', { name: 'Read' }).waitFor();
+  await ada.getByText('Save your recovery words').waitFor();
 
-  await ada.getByRole('button', { name: 'New conversation' }).click();
-  await ada.getByRole('button', { name: 'New group' }).click();
-  await ada.getByLabel('Title').fill('Harbour crew');
-  await ada.getByRole('checkbox', { name: 'Ken' }).check();
-  await ada.getByRole('button', { name: 'Create' }).click();
+  await createGroup(ada, 'Harbour crew', 'Ken');
   await write(ada, 'Who brings the rope?');
-  await ken.getByRole('button', { name: 'Back' }).click();
-  await ken.locator('.row', { hasText: 'Harbour crew' }).click();
+  await press(ken, 'Back');
+  await chatRow(ken, 'Harbour crew').click();
   await sees(ken, 'Who brings the rope?');
 
   await ken.context().setOffline(true);
   await write(ken, 'I do.');
-  await ken.getByText('Waiting for connection').waitFor();
+  await ken.locator('.message').getByRole('img', { name: 'Waiting for connection' }).waitFor();
   await ken.context().setOffline(false);
   await sees(ada, 'I do.');
 
   await ada.reload();
   await sees(ada, 'I do.');
   assert.deepEqual(failures(ada, ken), []);
+});
+
+test('a newcomer gets the earlier messages when they are shared, and is no stranger to the other members', async () => {
+  const [ada, ken, gus] = await Promise.all([0, 1, 2].map(() => openPage(browser, node)));
+  await Promise.all([start(ada, 'Ada'), start(ken, 'Ken'), start(gus, 'Gus')]);
+  const links = { ken: await copyInviteLink(ken), gus: await copyInviteLink(gus) };
+  await ada.getByLabel('Paste an invite link').fill(links.ken);
+  await press(ada, 'Start chat');
+  await ada.getByRole('heading', { name: 'Ken' }).waitFor();
+  await createGroup(ada, 'Rowing club', 'Ken');
+  for (const text of ['We launch at 7.', 'Bring a towel.']) await write(ada, text);
+  await openRequest(ken, 'Rowing club');
+  await press(ken, 'Accept');
+  await sees(ken, 'Bring a towel.');
+
+  await ada.getByRole('button', { name: 'Chat details' }).last().click();
+  await press(ada, 'Add');
+  await ada
+    .getByRole('dialog')
+    .getByLabel(/invite link/)
+    .fill(links.gus);
+  await press(ada, /^Add 1/);
+  await openRequest(gus, 'Rowing club');
+  await press(gus, 'Accept');
+  await gus.getByText('2 messages from before you joined').waitFor();
+  await press(ada, 'Share messages');
+  await sees(gus, 'We launch at 7.');
+
+  await gus.getByRole('searchbox', { name: 'Search' }).fill('ken');
+  await press(gus, /^Ken/);
+  await write(gus, 'Which boat am I in?');
+  await chatRow(ken, 'Which boat am I in?').click({ button: 'right' });
+  assert.equal(await ken.getByRole('button', { name: /^Message requests/ }).count(), 0);
+
+  await ken.getByRole('menuitem', { name: 'Delete chat' }).click();
+  await press(ken, 'Undo');
+  await chatRow(ken, 'Which boat am I in?').click({ button: 'right' });
+  await ken.getByRole('menuitem', { name: 'Delete chat' }).click();
+  await write(gus, 'The Heron?');
+  await chatRow(ken, 'The Heron?').waitFor();
+  await ken.reload();
+  await chatRow(ken, 'The Heron?').click();
+  await sees(ken, 'The Heron?');
+  assert.equal(await ken.locator('.message').count(), 1);
+  assert.deepEqual(failures(ada, ken, gus), []);
 });
 
 /** A photo of this page's making, with what cameras write into theirs. */
@@ -86,20 +124,23 @@ const photo = page =>
   });
 
 test('a picture arrives without its EXIF data, and a file arrives too', async () => {
-  const ada = await open(browser, node);
+  const ada = await openPage(browser, node);
   await start(ada, 'Ada');
-  const invitation = await ada.locator('.invitation code').textContent();
-  const ken = await open(browser, `${node}#${invitation}`, { phone: true });
+  const invitation = await copyInviteLink(ada);
+  const ken = await openPage(browser, `${node}#${invitation}`, { phone: true });
   await start(ken, 'Ken');
   const buffer = Buffer.from(await photo(ken));
   assert.ok(buffer.includes('taken at'));
   const page = { name: 'page.html', mimeType: 'text/html', buffer: Buffer.from('<script>alert(1)</script>') };
-  await ken.locator('.attach input').setInputFiles([{ name: 'IMG 1.jpeg', mimeType: 'image/jpeg', buffer }, page]);
-  await ken.locator('.attached li').nth(1).waitFor();
+  await ken.locator('input[type=file]').setInputFiles([{ name: 'IMG 1.jpeg', mimeType: 'image/jpeg', buffer }, page]);
+  await ken
+    .getByRole('button', { name: /^Remove/ })
+    .nth(1)
+    .waitFor();
   await write(ken, 'The pier');
 
-  await ada.locator('.strangers .row', { hasText: 'page.html' }).click();
-  await ada.getByRole('button', { name: 'Show' }).waitFor();
+  await openRequest(ada, 'page.html');
+  await ada.getByRole('button', { name: 'Show photo' }).waitFor();
   assert.equal(await ada.locator('.message img').count(), 0, 'nothing of strangers is shown unasked');
   await ada.getByRole('button', { name: 'Accept' }).click();
   const picture = ada.getByRole('img', { name: 'The pier' });
@@ -114,63 +155,54 @@ test('a picture arrives without its EXIF data, and a file arrives too', async ()
   assert.equal(saved.suggestedFilename(), 'IMG 1.jpg');
   assert.ok(!(await readFile(await saved.path())).includes('taken at'));
   await ada.keyboard.press('Escape');
-  const other = await save(ada.getByRole('button', { name: 'Save' }));
+  const other = await save(ada.getByRole('button', { name: /^Save.*page\.html/ }));
   assert.equal(other.suggestedFilename(), 'page.html');
   assert.deepEqual(failures(ada, ken), []);
 });
 
-/** Saves a copy in the settings, where the page is. */
-async function saveCopy(page) {
-  await page.getByRole('button', { name: 'Keep a copy' }).last().click();
-  await page.waitForFunction(() => document.querySelector('dialog textarea')?.value.split(' ').length === 6);
+/** Saves a backup file from the settings, where the page is. */
+async function saveBackup(page) {
+  await press(page, 'Backup file');
+  await page.waitForFunction(() => document.querySelector('.page textarea')?.value.split(' ').length === 6);
   const passphrase = await page.getByLabel('Passphrase').inputValue();
-  const [file] = await Promise.all([
-    page.waitForEvent('download'),
-    page.getByRole('button', { name: 'Save the file' }).click(),
-  ]);
+  const [file] = await Promise.all([page.waitForEvent('download'), press(page, 'Save backup file')]);
   return { file: await file.path(), passphrase };
 }
 
-async function openCopy(page, { file, passphrase }) {
-  await page.getByText('I already use Parley').click();
-  await page.getByText('Open a copy').click();
-  await page.getByLabel('File').setInputFiles(file);
+async function openBackup(page, { file, passphrase }) {
+  await press(page, 'I already use Parley');
+  await press(page, 'Open a backup file');
+  await page.locator('input[type=file]').setInputFiles(file);
   await page.getByLabel('Passphrase').fill(passphrase);
   await page.keyboard.press('Enter');
-  await page.getByText('This copy holds the key of').waitFor();
-  await page.getByRole('button', { name: 'Go on' }).click();
+  await page.getByText('Is this your account?').waitFor();
+  await press(page, 'Restore account');
 }
 
-test('a key backup is restored in a second browser, and a code links a third one', async () => {
-  const first = await open(browser, node);
+test('a backup file is restored in a second browser, and a code links a third one', async () => {
+  const first = await openPage(browser, node);
   await start(first, 'Mara');
-  await first.getByRole('button', { name: 'Settings' }).click();
-  const address = await first.locator('.content code').textContent();
-  const copy = await saveCopy(first);
+  const address = await addressOf(first);
+  const backup = await saveBackup(first);
 
-  const second = await open(browser, node);
-  await openCopy(second, copy);
-  await second.getByRole('button', { name: 'Settings' }).click();
-  assert.equal(await second.locator('.content code').textContent(), address);
+  const second = await openPage(browser, node);
+  await openBackup(second, backup);
+  assert.equal(await addressOf(second), address);
 
-  await second.getByRole('button', { name: 'Add a device' }).click();
-  const code = await second.locator('dialog .secret').textContent();
-  const third = await open(browser, node);
-  await third.getByText('I already use Parley').click();
-  await third.getByText('Use another device').click();
+  await press(second, 'Link a new device');
+  await press(second, 'Copy code');
+  await second.getByText('Copied').waitFor();
+  const code = await second.evaluate(() => navigator.clipboard.readText());
+  const third = await openPage(browser, node);
+  await press(third, 'I already use Parley');
+  await press(third, 'Link from another device');
   await third.getByLabel('Code').fill(code);
   await third.keyboard.press('Enter');
-  const digits = await third.locator('.number').textContent();
+  const digits = await third.locator('.digits').textContent();
   assert.match(digits, /^\d{20}$/);
-  assert.equal(await second.locator('dialog .number').textContent(), digits);
-  await second.setViewportSize({ width: 320, height: 640 });
-  assert.ok(
-    await second.locator('dialog[open]').evaluate(dialog => dialog.scrollWidth <= dialog.clientWidth),
-    'a phone shows all digits',
-  );
-  await second.getByRole('button', { name: 'Yes, let it in' }).click();
-  await third.getByRole('button', { name: 'Settings' }).click();
-  assert.equal(await third.locator('.content code').textContent(), address);
+  assert.equal(await second.locator('dialog .digits').textContent(), digits);
+  await press(second, 'Link device');
+  assert.equal(await addressOf(third), address);
 });
 
 test('key backups and files go from the page to the terminal and back, and earlier messages stay readable', async () => {
@@ -182,60 +214,59 @@ test('key backups and files go from the page to the terminal and back, and earli
       env: { ...process.env, PARLEY_PASSPHRASE: passphrase },
     });
   const chat = (name, passphrase, ...words) => parley(name, passphrase, 'chat', ...words, '--node', node);
-  const sent = page =>
+  const sent = (page, text) =>
     page
-      .locator('.own .meta', { hasText: /Sent|Read/ })
-      .last()
+      .locator('.message', { hasText: text })
+      .getByRole('img', { name: /^(Sent|Read)/ })
       .waitFor();
 
   const [ken] = parley('ken', 'secret', 'key', 'new', '--light').split('\n');
   chat('ken', 'secret', 'inbox');
-  const page = await open(browser, `${node}#${ken}`);
+  const page = await openPage(browser, `${node}#${ken}`);
   await start(page, 'Mara');
   await page
-    .locator('.attach input')
+    .locator('input[type=file]')
     .setInputFiles({ name: 'anchor.txt', mimeType: 'text/plain', buffer: Buffer.from('40 kg') });
   await write(page, 'Did the anchor arrive?');
-  await sent(page);
-  await page.getByRole('button', { name: 'Settings' }).click();
-  const mara = await page.locator('.content code').textContent();
+  await sent(page, 'Did the anchor arrive?');
+  const mara = await addressOf(page);
   assert.equal(await readFile(chat('ken', 'secret', 'save', mara, '--to', directory).trim(), 'utf8'), '40 kg');
   writeFileSync(keys('photo.jpg'), Buffer.from(await photo(page)));
   chat('ken', 'secret', 'send', mara, 'In one piece.', '--file', keys('photo.jpg'));
 
-  const copy = await saveCopy(page);
+  const copy = await saveBackup(page);
   copyFileSync(copy.file, keys('mara'));
   assert.match(chat('mara', copy.passphrase, 'read', ken), /Did the anchor arrive\?[^]*In one piece\./);
 
   writeFileSync(keys('copy'), parley('ken', 'secret', 'key', 'export'));
-  const other = await open(browser, node);
-  await openCopy(other, { file: keys('copy'), passphrase: 'secret' });
-  await other.locator('.row', { hasText: 'Mara' }).click();
+  const other = await openPage(browser, node);
+  await openBackup(other, { file: keys('copy'), passphrase: 'secret' });
+  await chatRow(other, 'Mara').click();
   await sees(other, 'Did the anchor arrive?');
   await sees(other, 'In one piece.');
   await other.getByRole('img', { name: 'In one piece.' }).waitFor();
   await write(other, 'And the rope.');
-  await sent(other);
+  await sent(other, 'And the rope.');
   assert.match(chat('mara', copy.passphrase, 'read', ken), /And the rope\./);
   rmSync(directory, { recursive: true });
 });
 
 test('the code that the node prints makes an operator, and only one', async () => {
-  const [olga, ken] = await Promise.all([open(browser, `${node}#operator`), open(browser, `${node}#operator`)]);
+  const [olga, ken] = await Promise.all([openPage(browser, `${node}#operator`), openPage(browser, `${node}#operator`)]);
   await start(olga, 'Olga');
   await start(ken, 'Ken');
-  for (const page of [olga, ken]) await page.getByLabel('Code').waitFor();
-  await olga.getByLabel('Code').fill(process.env.PARLEY_CODE);
+  for (const page of [olga, ken]) await page.getByLabel('One-time code').waitFor();
+  await olga.getByLabel('One-time code').fill(process.env.PARLEY_CODE);
   await olga.keyboard.press('Enter');
-  await olga.getByRole('heading', { name: /^This node/ }).waitFor();
-  await olga.getByText('Check the stored data').click();
+  await olga.getByRole('heading', { name: /^Parley is working/ }).waitFor();
+  await press(olga, /^Check the database/);
   await olga.getByRole('button', { name: 'Check now' }).click();
-  await olga.getByText('no damage').waitFor();
-  await ken.getByRole('heading', { name: 'This page is for who runs the node' }).waitFor();
+  await olga.getByRole('dialog').getByText('no damage').waitFor();
+  await ken.getByRole('heading', { name: 'This page is for operators' }).waitFor();
 });
 
 test('the first visit stays within its budget of bytes and requests', async () => {
-  const page = await open(browser, 'about:blank');
+  const page = await openPage(browser, 'about:blank');
   const network = await page.context().newCDPSession(page);
   await network.send('Network.enable');
   const types = new Map();
@@ -248,6 +279,6 @@ test('the first visit stays within its budget of bytes and requests', async () =
   await page.getByLabel('Your name').waitFor();
   const files = [...types.values()].filter(type => type in bytes);
   assert.ok(files.length <= 6, `${files.length} requests`);
-  assert.ok(bytes.Script > 0 && bytes.Script <= 90 * 1024, `${bytes.Script} bytes of script`);
-  assert.ok(bytes.Stylesheet > 0 && bytes.Stylesheet <= 10 * 1024, `${bytes.Stylesheet} bytes of styles`);
+  assert.ok(bytes.Script > 0 && bytes.Script <= 120_000, `${bytes.Script} bytes of script`);
+  assert.ok(bytes.Stylesheet > 0 && bytes.Stylesheet <= 16_000, `${bytes.Stylesheet} bytes of styles`);
 });

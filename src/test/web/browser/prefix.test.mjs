@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict';
 import { createServer, request } from 'node:http';
 import { after, afterEach, before, test } from 'node:test';
-import { launch, open } from './browser.mjs';
+import { launch } from './browser.mjs';
+import { chatRow, copyInviteLink, openAdvanced, openPage, openRequest, press, sees, start, write } from './user.mjs';
 
 const node = new URL(process.env.PARLEY_NODE);
 
@@ -53,19 +54,6 @@ after(async () => {
   proxy.closeAllConnections();
 });
 
-async function start(page, name) {
-  await page.getByLabel('Your name').fill(name);
-  await page.keyboard.press('Enter');
-  await page.locator('.connection.live').waitFor();
-}
-
-async function write(page, text) {
-  await page.locator('#composer').fill(text);
-  await page.getByRole('button', { name: 'Send' }).click();
-}
-
-const sees = (page, text) => page.locator('.text', { hasText: text }).waitFor();
-
 /** Registers a service worker, or gets its registration, and resolves to the state in which its installation ends. */
 const installed = (page, script) =>
   page.evaluate(async script => {
@@ -88,7 +76,7 @@ const stored = page =>
 const linksOf = page => page.locator('a[href], link[href]').evaluateAll(links => links.map(link => link.href));
 
 test('two prefixes of one origin have a user each, and nothing leaves its prefix', async () => {
-  const application = await open(browser, `${origin}/application`);
+  const application = await openPage(browser, `${origin}/application`);
   await installed(application, '/application.js');
   await application.evaluate(async () => void (await caches.open('application')));
   const [ada, ken] = [await application.context().newPage(), await application.context().newPage()];
@@ -101,14 +89,15 @@ test('two prefixes of one origin have a user each, and nothing leaves its prefix
 
   await ada.goto(`${origin}/one/`);
   await start(ada, 'Ada');
-  const invitation = await ada.locator('.invitation code').textContent();
+  const invitation = await copyInviteLink(ada);
   assert.match(invitation, new RegExp(`^${origin}/one/#0x[0-9a-f]{40}$`));
   await ken.goto(invitation.replace('/one/', '/two/'));
-  await ken.getByRole('heading', { name: 'Ada invites you' }).waitFor();
+  await ken.getByRole('heading', { name: /Ada.* invites you/ }).waitFor();
   await start(ken, 'Ken');
   await write(ken, 'Is the crane free?');
-  await ada.locator('.strangers .row').click();
+  await openRequest(ada, 'Is the crane free?');
   await sees(ada, 'Is the crane free?');
+  await press(ada, 'Accept');
   await write(ada, 'Until noon.');
   await sees(ken, 'Until noon.');
 
@@ -127,10 +116,12 @@ test('two prefixes of one origin have a user each, and nothing leaves its prefix
   const { url, data } = await (await ada.context().newCDPSession(ada)).send('Page.getAppManifest');
   const { start_url: startUrl, icons } = JSON.parse(data);
   const links = [startUrl, ...icons.map(({ src }) => src)].map(link => new URL(link, url).href);
-  await ada.getByRole('button', { name: 'Settings' }).click();
-  await ada.locator('a[href="#operator"]').waitFor();
+  await press(ada, 'Settings');
+  await press(ada, 'Help');
+  await ada.getByRole('link', { name: 'All documentation' }).waitFor();
   links.push(...(await linksOf(ada)));
-  await ada.locator('a[href="#operator"]').click();
+  await openAdvanced(ada);
+  await press(ada, 'Server status');
   await ada.locator('a[href*="docs/run"]').waitFor();
   links.push(...(await linksOf(ada)));
   assert.ok(links.includes(`${origin}/one/docs`));
@@ -139,9 +130,9 @@ test('two prefixes of one origin have a user each, and nothing leaves its prefix
     [],
   );
 
-  await ken.getByRole('button', { name: 'Settings' }).click();
-  await ken.getByRole('button', { name: 'Remove from this browser' }).click();
-  await ken.getByRole('button', { name: 'Remove everything' }).click();
+  await openAdvanced(ken);
+  await press(ken, 'Log out on this device');
+  await press(ken, 'Delete and log out');
   const left = { workers: ['/', '/one/'], caches: ['application', 'parley:/one/'], databases: ['parley:/one/'] };
   // The browser reports no end of the removal.
   for (let tries = 0; tries < 5_000; tries++) {
@@ -153,10 +144,10 @@ test('two prefixes of one origin have a user each, and nothing leaves its prefix
   // Without the node, the page comes from the worker's cache.
   isDown = true;
   await ada.goto(`${origin}/one/`);
-  await ada.locator('.row', { hasText: 'Until noon.' }).waitFor();
+  await chatRow(ada, 'Until noon.').waitFor();
 });
 
 test('the worker installs in place of one that another program has left below the prefix', async () => {
-  const page = await open(browser, `${origin}/application`);
+  const page = await openPage(browser, `${origin}/application`);
   assert.equal(await installed(page, '/one/docs/left-behind.js'), 'activated');
 });

@@ -100,7 +100,7 @@ async function round(browser, { url, words }) {
   const measure = await meter(page);
   const listed = () =>
     page
-      .locator('.row', { hasText: `Friend ${DIALOGS}` })
+      .locator('.chat-row', { hasText: `Friend ${DIALOGS}` })
       .filter({ hasText: `Message ${MESSAGES} of` })
       .waitFor();
   await page.getByRole('button', { name: 'I already use Parley' }).click();

@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict';
 import { createServer, request } from 'node:http';
 import { after, afterEach, before, test } from 'node:test';
-import { launch, open } from './browser.mjs';
+import { launch } from './browser.mjs';
+import { connected, copyInviteLink, openPage, openRequest, press, sees, start, write } from './user.mjs';
 
 const node = process.env.PARLEY_NODE;
 
@@ -10,17 +11,6 @@ let browser;
 before(async () => (browser = await launch()));
 afterEach(() => Promise.all(browser.contexts().map(context => context.close())));
 after(() => browser?.close());
-
-async function start(page, name) {
-  await page.getByLabel('Your name').fill(name);
-  await page.keyboard.press('Enter');
-  await page.locator('.connection.live').waitFor();
-}
-
-async function write(page, text) {
-  await page.locator('#composer').fill(text);
-  await page.getByRole('button', { name: 'Send' }).click();
-}
 
 /** The node behind a server that can go away, and come back with a newer page. */
 async function upgradable() {
@@ -55,19 +45,19 @@ async function upgradable() {
 }
 
 test('a click on a notification opens its conversation', async () => {
-  const ada = await open(browser, node, { permissions: ['notifications'] });
+  const ada = await openPage(browser, node, { permissions: ['notifications'] });
   await start(ada, 'Ada');
-  const invitation = await ada.locator('.invitation code').textContent();
-  const ken = await open(browser, `${node}#${invitation}`);
-  await ken.getByRole('heading', { name: 'Ada invites you' }).waitFor();
+  const invitation = await copyInviteLink(ada);
+  const ken = await openPage(browser, `${node}#${invitation}`);
+  await ken.getByRole('heading', { name: /Ada.* invites you/ }).waitFor();
   await start(ken, 'Ken');
   await write(ken, 'Is the crane free?');
-  await ada.locator('.strangers .row').click();
+  await openRequest(ada, 'Is the crane free?');
+  await press(ada, 'Accept');
   await write(ada, 'Until noon.');
-  await ada.getByRole('button', { name: 'Settings' }).click();
-  // The setting changes when the browser has given its permission, and check() does not wait for that.
-  await ada.getByRole('checkbox', { name: 'Notify me of messages' }).click();
-  await ada.getByRole('checkbox', { name: 'Notify me of messages', checked: true }).waitFor();
+  await press(ada, 'Turn on notifications');
+  await press(ada, 'Settings');
+  await ada.getByRole('switch', { name: 'Notifications', checked: true }).waitFor();
   await ada.evaluate(async () => void (await navigator.serviceWorker.ready));
   // Tests have no other window to put in front.
   await ada.evaluate(() => Object.defineProperty(document, 'visibilityState', { get: () => 'hidden' }));
@@ -88,7 +78,7 @@ test('a click on a notification opens its conversation', async () => {
     return { title: notification.title, body: notification.body };
   });
   assert.deepEqual(told, { title: 'Ken', body: 'New message' });
-  await ada.locator('.text', { hasText: 'Thank you.' }).waitFor();
+  await sees(ada, 'Thank you.');
 });
 
 /** Gives the worker of a page pushes, and resolves to the titles of the notifications that there are afterwards. */
@@ -122,11 +112,11 @@ async function pusher(page) {
 }
 
 test('a push shows a notification in the user’s language, unless the page is visible', async () => {
-  const page = await open(browser, node, { permissions: ['notifications'] });
+  const page = await openPage(browser, node, { permissions: ['notifications'] });
   await start(page, 'Ada');
-  await page.getByRole('button', { name: 'Settings' }).click();
-  await page.getByLabel('Language').selectOption('de');
-  await page.getByText('Auch wenn Parley geschlossen ist').waitFor();
+  await press(page, 'Settings');
+  await press(page, /^Language/);
+  await page.getByRole('dialog').getByText('Deutsch').click();
   await page.evaluate(async () => {
     await navigator.serviceWorker.ready;
     while ((await (await caches.match('/notification'))?.text()) !== 'Neue Nachrichten')
@@ -142,19 +132,19 @@ test('a push shows a notification in the user’s language, unless the page is v
 test('a new version of the page is offered, and loaded when the user agrees', async t => {
   const server = await upgradable();
   t.after(server.close);
-  const page = await open(browser, server.address);
+  const page = await openPage(browser, server.address);
   await start(page, 'Ada');
   const isWaiting = () => page.evaluate(async () => Boolean((await navigator.serviceWorker.getRegistration()).waiting));
   await page.evaluate(async () => void (await navigator.serviceWorker.ready));
   await page.reload();
-  await page.locator('.connection.live').waitFor();
+  await connected(page);
   assert.equal(await page.getByText('A new version is ready.').count(), 0);
 
   server.upgrade();
   await page.getByText('A new version is ready.').waitFor();
   assert.ok(await isWaiting());
-  await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: 'Load it' }).click()]);
-  await page.locator('.connection.live').waitFor();
+  await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: 'Reload' }).click()]);
+  await connected(page);
   assert.equal(await page.getByText('A new version is ready.').count(), 0);
   assert.ok(!(await isWaiting()));
 });

@@ -9,6 +9,7 @@ import { QrCode } from '../components/qr-code';
 import { Strip } from '../components/strip';
 import { showToast } from '../components/toast';
 import { ErrorMessage, problemOf } from '../shared/action';
+import { copyText } from '../shared/clipboard';
 import { useParley } from '../shared/context';
 import { describeProblem } from '../shared/descriptions';
 import { back } from '../shared/route';
@@ -85,6 +86,9 @@ function Code({ offer }: { offer: DeviceOffer }): JSX.Element {
         <p class="secret" dir="ltr" translate={false}>
           {offer.code}
         </p>
+        <Button look="soft" compact icon="copy" onClick={() => void copyText(offer.code)}>
+          {t('device.copy')}
+        </Button>
         <small>{t('device.until', { time: clock(offer.expires) })}</small>
       </div>
       <ErrorMessage of={offer.problem.value} />

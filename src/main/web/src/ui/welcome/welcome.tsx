@@ -7,6 +7,7 @@ import { FlagOf, FlagRow, Logo } from '../components/flag';
 import { Form } from '../components/form';
 import { Icon } from '../components/icon';
 import { Strip } from '../components/strip';
+import { isHomeScreenApp } from '../notifications/install';
 import { copyText } from '../shared/clipboard';
 import { useParley } from '../shared/context';
 import { lazy } from '../shared/lazy';
@@ -39,6 +40,18 @@ export function Welcome(): JSX.Element {
         </>
       }
     >
+      {isHomeScreenApp() && (
+        <Strip
+          icon="info"
+          actions={
+            <Button look="link" onClick={() => setSigningIn(true)}>
+              {t('welcome.bringAccount')}
+            </Button>
+          }
+        >
+          {t('welcome.fromSafari')}
+        </Strip>
+      )}
       <NewAccount />
     </Step>
   );

@@ -1,0 +1,56 @@
+// What a user does in the page, for the tests with real nodes.
+import { open } from './browser.mjs';
+
+/** Opens the page in a profile of its own. The browser denies what is not listed, so notifications are not offered. */
+export const openPage = (browser, address, { permissions = [], ...options } = {}) =>
+  open(browser, address, { permissions: ['clipboard-read', 'clipboard-write', ...permissions], ...options });
+
+export const press = (page, name) => page.getByRole('button', { name, exact: typeof name === 'string' }).click();
+
+export async function start(page, name) {
+  await page.getByLabel('Your name').fill(name);
+  await page.keyboard.press('Enter');
+  await page.getByLabel('Your name').waitFor({ state: 'detached' });
+}
+
+/** Resolves when the node has the user's name and sends events, and stays on the page where it was. */
+export async function connected(page) {
+  await openAdvanced(page);
+  await page.getByText('Connected').waitFor();
+  await page.evaluate(() => history.go(-2));
+  await page.getByRole('heading', { name: 'Advanced' }).waitFor({ state: 'detached' });
+}
+
+export async function openAdvanced(page) {
+  await press(page, 'Settings');
+  await press(page, 'Advanced');
+}
+
+export async function addressOf(page) {
+  await openAdvanced(page);
+  const address = await page.locator('.row code').textContent();
+  await press(page, 'Back');
+  await page.getByRole('heading', { name: 'Settings' }).waitFor();
+  return address;
+}
+
+/** The invite link of a user who has no chat yet. */
+export async function copyInviteLink(page) {
+  await press(page, 'Copy invite link');
+  await page.getByText('Link copied').waitFor();
+  return page.evaluate(() => navigator.clipboard.readText());
+}
+
+export async function write(page, text) {
+  await page.getByRole('textbox', { name: 'Message', exact: true }).fill(text);
+  await press(page, 'Send');
+}
+
+export const sees = (page, text) => page.locator('.message .text', { hasText: text }).waitFor();
+
+export const chatRow = (page, text) => page.locator('.list-pane .chat-row', { hasText: text });
+
+export async function openRequest(page, text) {
+  await press(page, /^Message requests/);
+  await chatRow(page, text).click();
+}
