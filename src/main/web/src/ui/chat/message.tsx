@@ -17,6 +17,9 @@ import { canReply, type MessageContext, openMessageMenu, reply } from './message
 import { Quote } from './quote';
 import { SendFailure } from './send-failure';
 
+/** Only such texts are clipped, since clipping makes a row more expensive to paint. */
+const STACKED_MARKS = /\p{M}[\p{M}\p{Cf}]/u;
+
 interface Props {
   context: MessageContext;
   message: Message;
@@ -40,7 +43,7 @@ export function MessageRow({ context, message, startsRun, inGroup, isExposed }: 
   const hasNotch = startsRun && (!hasPhoto || showsAuthor || replyTo !== undefined);
   const meta = (
     <span class="meta">
-      <time>{clock(message.time)}</time>
+      {clock(message.time)}
       {delivery && delivery.state !== 'failed' && <Ticks delivery={delivery} inGroup={inGroup} />}
     </span>
   );
@@ -64,7 +67,7 @@ export function MessageRow({ context, message, startsRun, inGroup, isExposed }: 
         {replyTo && <RepliedTo context={context} quote={replyTo} />}
         {file && <File chat={chat} message={message} file={file} text={text} />}
         {text ? (
-          <p class="words" dir="auto">
+          <p class={STACKED_MARKS.test(text) ? 'words clipped' : 'words'} dir="auto">
             <span class="text">
               <LinkifiedText text={text} />
             </span>
