@@ -86,6 +86,7 @@ async function build(directory) {
     // Smaller than the default, which lists the path of each file that has a licence notice.
     legalComments: 'inline',
     format: 'esm',
+    charset: 'utf8',
     target: 'es2022',
     metafile: true,
     logLevel: 'warning',
@@ -105,8 +106,9 @@ async function build(directory) {
   const outputs = Object.entries(metafile.outputs).map(([path, output]) => ({
     name: basename(path),
     source: output.entryPoint,
+    imports: output.imports.filter(({ kind }) => kind === 'import-statement').map(({ path }) => basename(path)),
   }));
-  const built = source => outputs.find(output => output.source === source).name;
+  const built = source => outputs.find(output => output.source === source);
   writeFileSync(join(directory, 'licences.txt'), licences(metafile));
   const others = readdirSync(join(home, 'public')).filter(name => name !== 'index.html');
   const icons = drawIcons();
@@ -119,9 +121,13 @@ async function build(directory) {
     define: { FILES: JSON.stringify(['favicon.svg', ...names.map(name => `client/${name}`)]) },
   });
 
+  const main = built('src/main.tsx');
+  // The browser need not wait for the script to learn what it imports.
+  const preloads = main.imports.map(name => `  <link rel="modulepreload" href="client/${name}">\n  `);
   const index = readFileSync(join(home, 'public/index.html'), 'utf8')
-    .replace('main.js', built('src/main.tsx'))
-    .replace('style.css', built('src/style.css'));
+    .replace('main.js', main.name)
+    .replace('style.css', built('src/style.css').name)
+    .replace('</head>', `${preloads.join('')}</head>`);
   writeFileSync(join(directory, 'index.html'), index);
   for (const name of others) copyFileSync(join(home, 'public', name), join(directory, name));
   writeFileSync(list, [...names, ''].join('\n'));

@@ -1,11 +1,21 @@
 /**
- * A plugin for esbuild: what modules load later comes as one file instead of a dozen. Browsers open few connections to
- * a node, and the parts that several of them share would each be a file of its own.
+ * A plugin for esbuild that joins the modules behind `import()` into a few bundles. Left alone, esbuild makes a file of
+ * each, and of each part that several of them share; but browsers open only a few connections to a node.
  */
 import { readdirSync, readFileSync } from 'node:fs';
-import { dirname, extname, join, resolve } from 'node:path';
+import { dirname, extname, join, relative, resolve, sep } from 'node:path';
 
-const BUNDLE = 'lazy';
+/** The modules of the first screen. */
+const FIRST = ['ui/app', 'engine/index'];
+
+/** In the order in which users need them. A module belongs to the first bundle whose pattern matches its path. */
+const BUNDLES = [
+  // What everybody with an account needs at once.
+  ['chats', /^ui\/main-layout|^engine\/(user|e2ee\/|files|keys\/words|node\/(chat-list|push))/],
+  ['screens', /^(?!.*operator)/],
+  ['operator', /operator/],
+];
+
 /** Languages stay apart: each user needs one. */
 const DYNAMIC = /\bimport\(\s*'(\.[^']+)(?<!\.json)',?\s*\)/g;
 
@@ -16,24 +26,36 @@ const sourcesIn = directory =>
   });
 
 export function bundleLazyModules(directory) {
-  const modules = new Set();
-  for (const source of sourcesIn(directory)) {
-    for (const [, path] of readFileSync(source, 'utf8').matchAll(DYNAMIC)) modules.add(resolve(dirname(source), path));
-  }
-  const names = new Map([...modules].sort().map((module, i) => [module, `part${i}`]));
+  const moduleOf = (source, path) => relative(directory, resolve(dirname(source), path)).replaceAll(sep, '/');
+  const imported = sourcesIn(directory).flatMap(source =>
+    [...readFileSync(source, 'utf8').matchAll(DYNAMIC)].map(([, path]) => moduleOf(source, path)),
+  );
+  const modules = [...new Set(imported)].sort();
+  const bundleOf = module => BUNDLES.findIndex(([, pattern]) => pattern.test(module));
+  const nameOf = module => `part${modules.indexOf(module)}`;
+
+  /** A bundle imports all that comes before it. So each of them is one file, whatever parts of it the later ones use. */
+  const contentsOf = bundle =>
+    [
+      ...[...FIRST, ...modules.filter(module => bundleOf(module) < bundle)].map(module => `import './${module}';`),
+      ...modules
+        .filter(module => bundleOf(module) === bundle)
+        .map(module => `export * as ${nameOf(module)} from './${module}';`),
+    ].join('\n');
+
   return {
-    name: BUNDLE,
+    name: 'lazy-bundle',
     setup(build) {
-      build.onResolve({ filter: new RegExp(`^${BUNDLE}$`) }, () => ({ path: BUNDLE, namespace: BUNDLE }));
-      build.onLoad({ filter: /./, namespace: BUNDLE }, () => ({
-        contents: [...names].map(([module, name]) => `export * as ${name} from ${JSON.stringify(module)};`).join('\n'),
+      build.onResolve({ filter: /^bundle:/ }, ({ path }) => ({ path: path.split(':')[1], namespace: 'bundle' }));
+      build.onLoad({ filter: /./, namespace: 'bundle' }, ({ path }) => ({
+        contents: contentsOf(BUNDLES.findIndex(([name]) => name === path)),
         resolveDir: directory,
       }));
       build.onLoad({ filter: /\.tsx?$/, namespace: 'file' }, ({ path }) => ({
-        contents: readFileSync(path, 'utf8').replace(
-          DYNAMIC,
-          (_, module) => `import('${BUNDLE}').then(all => all.${names.get(resolve(dirname(path), module))})`,
-        ),
+        contents: readFileSync(path, 'utf8').replace(DYNAMIC, (_, target) => {
+          const module = moduleOf(path, target);
+          return `import('bundle:${BUNDLES[bundleOf(module)][0]}').then(all => all.${nameOf(module)})`;
+        }),
         loader: extname(path).slice(1),
       }));
     },

@@ -10,7 +10,7 @@ import { createInterface } from 'node:readline';
 import { after, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { drawIcons } from '../../../main/web/icons.mjs';
-import { ENTER, eventually, firefox, webkit } from './webdriver.mjs';
+import { eventually, firefox, webkit } from './webdriver.mjs';
 
 const directory = mkdtempSync(join(tmpdir(), 'parley-'));
 const photo = join(directory, 'flag.png');
@@ -74,7 +74,8 @@ test('first run', async () => {
   }
   await takePictures('first-run');
   for (const browser of both) {
-    await browser.type('form input', browser.name + ENTER);
+    await browser.type('form input', browser.name);
+    await browser.click('button', 'Continue');
     await browser.find('button', 'Copy invite link');
   }
 });
@@ -98,6 +99,7 @@ test('an invite link leads to a chat, and the first message to the offer of noti
   await inviter.click('button', 'Hello');
   await inviter.click('button', 'Accept');
   await write(inviter, 'Welcome');
+  for (const browser of both) await browser.find('h1', otherThan(browser).name);
   for (const browser of both) {
     const canAsk = await browser.run(() => 'Notification' in window && Notification.permission !== 'denied');
     if (canAsk) await browser.click('dialog button', 'Not now');

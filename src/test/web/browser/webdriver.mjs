@@ -10,8 +10,6 @@ import { setTimeout as sleep } from 'node:timers/promises';
 const TIMEOUT_MS = 60_000;
 const ELEMENT = 'element-6066-11e4-a52e-4f735466cecf';
 
-export const ENTER = '\ue007';
-
 /** Repeats `attempt` until it gives something. */
 export async function eventually(what, attempt) {
   const end = Date.now() + TIMEOUT_MS;

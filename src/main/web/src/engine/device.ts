@@ -5,11 +5,10 @@ import type { Arrival } from '../model';
 import { Refusal } from '../model';
 import { removeWorker } from './browser/offline';
 import { Database } from './store/database';
-import type { Account } from './store/documents';
 import { Store, type WriteNotice } from './store/store';
 import { type Lock, lockedVault, newVaultKey, openVault } from './store/vault';
 import { Tabs } from './browser/tabs';
-import { User } from './user';
+import type { User } from './user';
 
 export type Phase = 'loading' | 'welcome' | 'locked' | 'ready' | 'removed';
 
@@ -41,9 +40,8 @@ export class Device {
       if (removed) this.gone();
     });
     effect(() => {
-      const account = store.tables.account.get('me');
-      // A write that finishes after the removal must not restore the user.
-      if (account && !this.user.peek() && this.phase.peek() !== 'removed') this.begin(account);
+      // Another tab may have created the account. In this tab, whoever creates it waits for `start` and gets its errors.
+      if (store.tables.account.get('me')) this.start().catch(() => undefined);
     });
   }
 
@@ -67,7 +65,8 @@ export class Device {
       this.use(key);
     }
     await this.store.load();
-    if (!this.user.peek()) this.phase.value = 'welcome';
+    await this.start();
+    if (this.phase.peek() === 'loading') this.phase.value = 'welcome';
   }
 
   /** Another tab may have the key, so that the user enters the passphrase once. */
@@ -88,7 +87,14 @@ export class Device {
     this.db.use(key ? lockedVault(key) : openVault);
   }
 
-  private begin(account: Account): void {
+  /** Starts the user of the stored account, if there is one. The first screen does not need that part of the script. */
+  async start(): Promise<void> {
+    const stored = this.store.tables.account.at('me');
+    if (!stored.peek()) return;
+    const { User } = await import('./user');
+    const account = stored.peek();
+    // A write that finishes after the removal must not restore the user.
+    if (!account || this.user.peek() || this.phase.peek() === 'removed') return;
     this.user.value = User.of(account, this.store, this.base, this.arrived);
     this.phase.value = 'ready';
   }
@@ -99,6 +105,7 @@ export class Device {
     if (!key) throw new Refusal({ code: 'wrong_passphrase' });
     this.use(key);
     await this.store.load();
+    await this.start();
   }
 
   /** Encrypts everything with a new key; an empty passphrase removes the encryption. */

@@ -1,13 +1,10 @@
 import { effect } from '@preact/signals';
 import { type JSX, render } from 'preact';
 import type { Parley } from '../model';
-import { Announcer } from './notifications/announcer';
 import { FlagShapes } from './components/flag';
 import { PresentedLayers } from './components/modal';
 import { Toaster } from './components/toast';
 import { ParleyContext } from './shared/context';
-import { ConnectionAnnouncer } from './list/strips';
-import { MainLayout } from './main-layout';
 import { lazy } from './shared/lazy';
 import { replace } from './shared/route';
 import { preferred, setLanguage } from './shared/texts';
@@ -17,6 +14,7 @@ import { WelcomeFrame } from './welcome/frame';
 import { LoggedOut } from './welcome/logged-out';
 import { Welcome } from './welcome/welcome';
 
+const MainLayout = lazy(async () => (await import('./main-layout')).MainLayout);
 const Unlock = lazy(async () => (await import('./welcome/unlock')).Unlock);
 
 function App({ parley }: { parley: Parley }): JSX.Element | null {
@@ -42,13 +40,7 @@ function App({ parley }: { parley: Parley }): JSX.Element | null {
         </WelcomeFrame>
       );
     case 'ready':
-      return (
-        <>
-          <MainLayout />
-          <Announcer />
-          <ConnectionAnnouncer />
-        </>
-      );
+      return <MainLayout />;
   }
 }
 

@@ -5,6 +5,9 @@ import { useParley } from './shared/context';
 import { Logo } from './components/flag';
 import { lazy } from './shared/lazy';
 import { List } from './list/list';
+import { ConnectionAnnouncer } from './list/strips';
+import { FirstChat } from './new-chat/first-chat';
+import { Announcer } from './notifications/announcer';
 import { showUnreadCount } from './list/unread-count';
 import { route } from './shared/route';
 import { listenToKeys } from './shortcuts';
@@ -15,7 +18,6 @@ import { t } from './shared/texts';
 const NewChat = lazy(async () => (await import('./new-chat/new-chat')).NewChat);
 const CreateGroup = lazy(async () => (await import('./new-chat/create-group')).CreateGroup);
 const Invited = lazy(async () => (await import('./new-chat/invited')).Invited);
-const FirstChat = lazy(async () => (await import('./new-chat/first-chat')).FirstChat);
 const Details = lazy(async () => (await import('./details/details')).Details);
 const Settings = lazy(async () => (await import('./settings/settings')).Settings);
 const Operator = lazy(async () => (await import('./operator')).Operator);
@@ -31,7 +33,13 @@ export function MainLayout(): JSX.Element {
     else parley.close();
   }, [open]);
   useEffect(() => showUnreadCount(parley), []);
-  return route.value.at === 'operator' ? <Operator /> : <Panes />;
+  return (
+    <>
+      {route.value.at === 'operator' ? <Operator /> : <Panes />}
+      <Announcer />
+      <ConnectionAnnouncer />
+    </>
+  );
 }
 
 /** The list, the chat and its details. Where they do not fit side by side, each covers the one before it. */

@@ -60,6 +60,7 @@ export class AccountActions implements Account {
     };
     const kept = await this.device.store.tables.account.change('me', old => old ?? account);
     if (kept!.address !== address && !about.madeHere) throw new Refusal({ code: 'other_user', address: kept!.address });
+    await this.device.start();
     void globalThis.navigator?.storage?.persist?.().catch(() => false);
   }
 

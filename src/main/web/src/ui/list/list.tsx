@@ -7,6 +7,7 @@ import { SearchField } from '../components/field';
 import { FlagOf, Logo } from '../components/flag';
 import { Icon } from '../components/icon';
 import { useParley } from '../shared/context';
+import { FirstChat } from '../new-chat/first-chat';
 import { lazy } from '../shared/lazy';
 import { go, route } from '../shared/route';
 import { t } from '../shared/texts';
@@ -17,7 +18,6 @@ import { ConnectionStrip, Notices } from './strips';
 import { closeView, endSearch, followRoute, openView, view } from './view';
 
 const Results = lazy(async () => (await import('../search/results')).Results);
-const FirstChat = lazy(async () => (await import('../new-chat/first-chat')).FirstChat);
 
 type Folder = 'requests' | 'archived';
 

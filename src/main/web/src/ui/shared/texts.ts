@@ -12,7 +12,10 @@ export type Key = keyof Texts;
 /** One file for each language; English is always there. */
 const LANGUAGES = {
   en: { name: 'English', load: () => Promise.resolve<Texts>(en) },
-  de: { name: 'Deutsch', load: async (): Promise<Texts> => (await import('../../texts/de.json')).default },
+  de: {
+    name: 'Deutsch',
+    load: async (): Promise<Texts> => (await import('../../texts/de.json', { with: { type: 'json' } })).default,
+  },
 };
 
 export type Language = keyof typeof LANGUAGES;

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { pageBase } from '../../base-url';
 import type { Address } from '../../model';
 import { Button } from '../components/button';
@@ -91,6 +91,8 @@ function Invitation({ by }: { by: Address }): JSX.Element {
 function NewAccount(): JSX.Element {
   const parley = useParley();
   const [name, setName] = useState('');
+  // Loads the rest of the page while the user types. A failure is shown when the script is needed.
+  useEffect(() => void (name && import('../main-layout').catch(() => undefined)), [name === '']);
   const start = async (): Promise<void> => {
     await parley.account.start(name.trim());
     const at = route.peek();
