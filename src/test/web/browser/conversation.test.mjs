@@ -29,6 +29,7 @@ async function createGroup(page, title, member) {
   await page.getByLabel('Group name').fill(title);
   await page.getByRole('checkbox', { name: member }).check();
   await press(page, 'Create group');
+  await page.getByRole('heading', { name: title }).waitFor();
 }
 
 test('two people connect by an invitation, write to each other, and create a group', async () => {
@@ -94,6 +95,7 @@ test('a newcomer gets the earlier messages when they are shared, and is no stran
 
   await gus.getByRole('searchbox', { name: 'Search' }).fill('ken');
   await press(gus, /^Ken/);
+  await gus.getByRole('heading', { name: 'Ken' }).waitFor();
   await write(gus, 'Which boat am I in?');
   await chatRow(ken, 'Which boat am I in?').click({ button: 'right' });
   assert.equal(await ken.getByRole('button', { name: /^Message requests/ }).count(), 0);

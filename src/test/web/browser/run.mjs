@@ -1,5 +1,4 @@
-// Runs tests in a browser: node run.mjs interface|operator|conversation|worker|prefix|docs. CHROMIUM is the path of the
-// browser.
+// Runs tests in a browser: node run.mjs NAME…, for the files NAME.test.mjs here. CHROMIUM is the path of the browser.
 import { spawnSync } from 'node:child_process';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';

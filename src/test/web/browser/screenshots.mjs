@@ -3,34 +3,21 @@
 // and one for desktops.
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { launch, open } from './browser.mjs';
 import { applyLook, LOOKS } from './looks.mjs';
-import { serveSample } from './sample-server.mjs';
 import { SCREENS } from './screens/all.mjs';
+import { close, openSample, savePictures } from './studio.mjs';
 
 const [directory, screens = '', looks = ''] = process.argv.slice(2);
 mkdirSync(directory, { recursive: true });
-process.env.FONTCONFIG_FILE = fileURLToPath(new URL('fonts.conf', import.meta.url));
-const [server, browser] = await Promise.all([serveSample(), launch()]);
-const sheet = await browser.newPage({ viewport: { width: 2600, height: 800 } });
 
-async function saveSideBySide(pictures, path) {
-  const images = pictures.map(picture => `<img src="data:image/png;base64,${picture.toString('base64')}">`);
-  await sheet.setContent(
-    `<body style="display:flex;align-items:start;gap:12px;width:max-content;margin:0;background:#888">${images.join('')}`,
-  );
-  await sheet.locator('body').screenshot({ path });
-  console.log(path);
-}
+const SIDE_BY_SIDE = 'body { display: flex; align-items: start; gap: 12px; background: #888 }';
 
 try {
   for (const { name, query, steps } of SCREENS.filter(screen => screen.name.match(screens))) {
     for (const phone of [true, false]) {
       const wanted = Object.keys(LOOKS).filter(look => look.match(looks) && Boolean(LOOKS[look].phone) === phone);
       if (wanted.length === 0) continue;
-      const page = await open(browser, server.address + query, { phone, reducedMotion: 'reduce' });
-      await page.locator('#parley > *').first().waitFor();
+      const page = await openSample(query, { phone });
       await steps(page);
       const pictures = [];
       for (const look of wanted) {
@@ -40,10 +27,9 @@ try {
       for (const error of page.errors) console.error(`${name}: ${error}`);
       await page.context().close();
       const file = `${name.replace(/\W+/g, '-')}-${phone ? 'phone' : 'desktop'}.png`;
-      await saveSideBySide(pictures, join(directory, file));
+      await savePictures(pictures, SIDE_BY_SIDE, join(directory, file));
     }
   }
 } finally {
-  await browser.close();
-  server.close();
+  await close();
 }

@@ -31,7 +31,7 @@ export async function addressOf(page) {
   const address = await page.locator('.row code').textContent();
   await press(page, 'Back');
   await page.getByRole('heading', { name: 'Settings' }).waitFor();
-  return address;
+  return address.replaceAll(' ', '');
 }
 
 /** The invite link of a user who has no chat yet. */

@@ -1,13 +1,8 @@
 import type { JSX } from 'preact';
-import type { Address, Conversation, Person } from '../../model';
+import type { Conversation, Person } from '../../model';
 import { FlagOf, FlagRow } from '../components/flag';
 import { Icon } from '../components/icon';
 import { t } from './texts';
-
-const HEAD = 6;
-const TAIL = 4;
-
-export const short = (address: Address): string => `${address.slice(0, HEAD)}…${address.slice(-TAIL)}`;
 
 const plainName = ({ name, blocked }: Person): string => name || t(blocked ? 'person.blocked' : 'person.unknown');
 
