@@ -117,7 +117,7 @@ export type Problem =
   /** Secrets can be entered only over HTTPS or on this machine. */
   | { readonly code: 'exposed' }
   /** `limit` is in bytes. */
-  | { readonly code: 'file_too_large'; readonly limit: number }
+  | { readonly code: 'file_too_large' | 'too_many_files'; readonly limit: number }
   | { readonly code: 'file_unreadable' }
   /**
    * In order: the browser forbids notifications, its push service failed, the node does not know that service, or the
@@ -395,7 +395,7 @@ export type Delivery =
   | { readonly state: 'sent' }
   | { readonly state: 'on_nodes'; readonly nodes: number }
   /** `time` is when the last of them read it; it is known only while they have read nothing newer. */
-  | { readonly state: 'read'; readonly time?: Time; readonly by: readonly Person[] }
+  | { readonly state: 'read'; readonly time?: Time; readonly by: readonly Person[]; readonly nodes?: number }
   | { readonly state: 'failed'; readonly problem: Problem };
 
 export type Warning =

@@ -113,6 +113,34 @@ test('a newcomer gets the earlier messages when they are shared, and is no stran
   assert.deepEqual(failures(ada, ken, gus), []);
 });
 
+test('a chat opens at its first unread message, however many follow', async () => {
+  const ada = await openPage(browser, node, { phone: true });
+  await start(ada, 'Ada');
+  const ken = await openPage(browser, `${node}#${await copyInviteLink(ada)}`);
+  await start(ken, 'Ken');
+  await write(ken, 'Hello');
+  await openRequest(ada, 'Hello');
+  await press(ada, 'Accept');
+  await ken.locator('.message').getByRole('img', { name: 'Read' }).waitFor();
+  await ada.goto('about:blank');
+  await ken.locator('#composer').focus();
+  for (let number = 1; number <= 70; number++) {
+    await ken.keyboard.insertText(`Line ${number}.`);
+    await ken.keyboard.press('Enter');
+  }
+  await ken.locator('.message', { hasText: 'Line 70.' }).getByRole('img', { name: 'Sent' }).waitFor();
+
+  await ada.goto(node);
+  await chatRow(ada, 'Line 70.')
+    .filter({ has: ada.locator('.badge', { hasText: '70' }) })
+    .click();
+  await sees(ada, 'Line 1.');
+  const { y } = await ada.getByText('70 new messages').first().boundingBox();
+  assert.ok(y > 0 && y < 300, `the line is at ${y}`);
+  await ken.locator('.message', { hasText: 'Line 5.' }).getByRole('img', { name: 'Read' }).waitFor();
+  await ken.locator('.message', { hasText: 'Line 70.' }).getByRole('img', { name: 'Sent' }).waitFor();
+});
+
 /** A photo of this page's making, with what cameras write into theirs. */
 const photo = page =>
   page.evaluate(async () => {

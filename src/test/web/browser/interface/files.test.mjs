@@ -158,3 +158,17 @@ test('a file that is being sent can be cancelled', async () => {
     await meter.waitFor({ state: 'detached' });
   });
 });
+
+test('an unreadable file and the eleventh one are refused with a reason, and the others stay attached', () =>
+  visit('', {}, async page => {
+    await chat('Ada')(page);
+    const choose = files => page.locator('input[type=file]').setInputFiles(files);
+    await choose([{ ...textFile('empty.txt'), buffer: Buffer.of() }, textFile('full.txt')]);
+    await page.getByText('This file is empty').waitFor();
+    await attached(page).filter({ hasText: 'full.txt' }).waitFor();
+
+    await choose(Array.from({ length: 10 }, (_, index) => textFile(`${index}.txt`)));
+    await page.getByText('You can send up to 10 files at once.').waitFor();
+    assert.equal(await attached(page).count(), 10);
+    assert.match(await attached(page).first().textContent(), /full\.txt/);
+  }));

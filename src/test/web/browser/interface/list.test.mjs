@@ -212,3 +212,13 @@ test('long lists of chats and contacts are rendered as the user scrolls', () =>
     await page.keyboard.press('Enter');
     await heading(page, 'Person 987').waitFor();
   }));
+
+test('the times in the list become days when the page stays open over night', () =>
+  visit('', {}, async page => {
+    await page.clock.install({ time: new Date('2026-12-01T12:00:00Z') });
+    await page.reload();
+    const row = page.locator('.chat-row', { hasText: 'Ada Ferreira' });
+    await row.getByText(/\d:\d\d/).waitFor();
+    await page.clock.fastForward('24:00:00');
+    await row.getByText('Tue').waitFor();
+  }));

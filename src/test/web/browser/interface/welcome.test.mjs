@@ -74,3 +74,21 @@ test('a wrong passphrase can be corrected without leaving the field', () =>
     await page.keyboard.press('Enter');
     await page.getByRole('button', { name: 'Settings' }).waitFor();
   }));
+
+test('who has forgotten the passphrase can log out', () =>
+  visit('?locked', {}, async page => {
+    await page.getByRole('button', { name: 'Forgot your passphrase?' }).click();
+    await page.getByRole('button', { name: 'Delete and log out' }).click();
+    await page.getByRole('heading', { name: 'You’re logged out' }).waitFor();
+  }));
+
+test('the app on an iPhone’s Home Screen offers to bring the account from Safari', () =>
+  visit('?welcome', { phone: true, userAgent: 'Mozilla/5.0 (iPhone) Safari' }, async page => {
+    await page.addInitScript(() => {
+      const real = window.matchMedia;
+      window.matchMedia = query => real(query.includes('standalone') ? 'all' : query);
+    });
+    await page.reload();
+    await page.getByRole('button', { name: 'Bring it here' }).tap();
+    await page.getByRole('button', { name: 'Link from another device' }).waitFor();
+  }));

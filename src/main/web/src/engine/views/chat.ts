@@ -31,7 +31,7 @@ import type { Chat as StoredChat, Message as Stored, Outgoing } from '../store/d
 import { contentOf, idOf, messageOf } from './contents';
 import { nodesWith, progressOf, readingOf, storedOn } from './delivery';
 import type { GroupView } from './group';
-import { Window } from './window';
+import { STEP, Window } from './window';
 
 /** After this time an answer to a key request is unlikely, and the user can ask again. */
 const ASKED_FOR_MS = 86_400_000;
@@ -113,24 +113,22 @@ export class ChatView implements Chat {
     return this.parts.session.store.tables.chat;
   }
 
-  /** Shows the newest messages, and remembers where the unread ones begin. */
+  /** Shows the newest messages, or the first unread ones if they are not among them. */
   async start(): Promise<void> {
     const { session } = this.parts;
     const chat = this.chats.at(this.id).peek()!;
-    if (chat.unread > 0) {
-      const after = await session.store.db.messagesAfter(
-        this.chats.numberOf(this.id)!,
-        orderAfter(unreadAfter(chat)),
-        100,
-      );
-      const first = after.find(
-        message => isShown(message) && message.author !== session.self && !isDeleted(chat, message),
-      );
-      // No line above the very first message of a dialog. A group begins with its events.
-      if (first && (chat.position !== '0' || !chat.peer || after[0]!.author === session.self))
-        this.firstUnread = idOf(first);
-    }
-    await this.window.showNewest();
+    if (chat.unread === 0) return this.window.showNewest();
+    const read = orderAfter(unreadAfter(chat));
+    if (chat.unread >= STEP) await this.window.fetchBackTo(read);
+    const after = await session.store.db.messagesAfter(this.chats.numberOf(this.id)!, read, 2 * STEP);
+    const first = after.find(
+      message => isShown(message) && message.author !== session.self && !isDeleted(chat, message),
+    );
+    // No line above the very first message of a short dialog. A group begins with its events.
+    const isFirstOfDialog = chat.position === '0' && chat.peer && after[0]?.author !== session.self;
+    const isFarBack = after.length > STEP;
+    if (first && (isFarBack || !isFirstOfDialog)) this.firstUnread = idOf(first);
+    await (first && isFarBack ? this.window.show(first.id) : this.window.showNewest());
   }
 
   close(): void {
@@ -226,7 +224,9 @@ export class ChatView implements Chat {
 
   private deliveryOf(message: Stored): Delivery {
     const { people, status } = this.parts;
-    return readingOf(this.chats.get(this.id)!, message, people) ?? storedOn(nodesWith(message.hlc, status.value));
+    const nodes = nodesWith(message.hlc, status.value);
+    const read = readingOf(this.chats.get(this.id)!, message, people);
+    return read ? { ...read, nodes } : storedOn(nodes);
   }
 
   /** The quote for a reply; its text is read from disk if the message is not in the window. */

@@ -19,7 +19,7 @@ export function readingOf(
   chat: Chat,
   { hlc, encrypted = chat.kind === 'group', sealedFor }: Pick<Preview, 'hlc' | 'encrypted' | 'sealedFor'>,
   people: People,
-): Delivery | undefined {
+): Extract<Delivery, { state: 'read' }> | undefined {
   // A read position also passes the messages that its reader cannot decrypt.
   const canRead = (reader: Address): boolean =>
     !encrypted || chat.kind === 'dm' || sealedFor?.includes(reader) === true;

@@ -6,7 +6,7 @@ import type { Session } from '../session';
 import { orderAfter, LAST, orderOf } from '../store/database';
 import type { Message } from '../store/documents';
 
-const STEP = 50;
+export const STEP = 50;
 const MAX = 300;
 /** The maximum number of pages fetched for one step back. */
 const MAX_PAGES = 5;
@@ -55,6 +55,12 @@ export class Window {
     if (this.shown.peek().length < STEP) await this.showEarlier();
   }
 
+  /** Fetches the messages back to a sort position if this device lacks them, and shows none of them yet. */
+  async fetchBackTo(order: string): Promise<void> {
+    this.after.value = true;
+    await this.fill(order);
+  }
+
   async showEarlier(): Promise<void> {
     this.before.value = 'loading';
     const reached = await this.fill();
@@ -96,14 +102,14 @@ export class Window {
   }
 
   /**
-   * Fetches the messages before the window, if this device may lack some. Returns whether nothing more can be fetched.
+   * Fetches the messages before the window or back to `order`, if this device may lack some. Returns whether nothing more can be fetched.
    */
-  private async fill(): Promise<boolean> {
+  private async fill(order?: string): Promise<boolean> {
     const { chat } = this.session.store.tables;
     for (let pages = 0; pages < MAX_PAGES; pages++) {
       const from = this.history.completeFrom(chat.at(this.chat).peek()!);
       if (from === null) return true;
-      if (from !== undefined && place(from) < this.first) return false;
+      if (from !== undefined && place(from) < (order ?? this.first)) return false;
       try {
         await this.history.fetchEarlier(this.chat);
       } catch {

@@ -43,12 +43,13 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
   const { context, handlers } = useMessageInput(parley, chat, scroller, swipeHint);
 
   useScrollAnchor(scroller, messages, !hasLater);
+  // The messages come after the first rendering.
   useLayoutEffect(() => {
     const line = scroller.current!.querySelector('.unread-line');
     if (!line) return;
     const above = scroller.current!.getBoundingClientRect().top - line.getBoundingClientRect().top;
     if (above > 0) scroller.current!.scrollTop -= above + 8;
-  }, []);
+  }, [messages.some(({ content }) => /text|closed/.test(content.type))]);
   useLayoutEffect(() => {
     const row = messageToFocus.value && !isCovered && document.getElementById(messageToFocus.value);
     if (!row) return;

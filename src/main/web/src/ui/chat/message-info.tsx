@@ -55,7 +55,7 @@ function DeliveryRows({ delivery }: { delivery: Delivery }): JSX.Element {
   const parley = useParley();
   const problem = delivery.state === 'failed' ? delivery.problem : undefined;
   const readAt = delivery.state === 'read' ? delivery.time : undefined;
-  const servers = delivery.state === 'on_nodes' ? delivery.nodes : delivery.state === 'sent' ? 1 : 0;
+  const servers = 'nodes' in delivery ? (delivery.nodes ?? 0) : delivery.state === 'sent' ? 1 : 0;
   return (
     <>
       <Row

@@ -22,19 +22,24 @@ export function useFiles(): Files {
   const [problem, setProblem] = useState<Problem | null>(null);
   const now = useRef({ files, ready: Promise.resolve() }).current;
   const set = (next: readonly NewFile[]): void => setFiles((now.files = next.slice(-MOST)));
+  const fail = (error: unknown): void => setProblem(error instanceof Refusal ? error.problem : { code: 'offline' });
 
   const add = (chosen: Iterable<File> | null | undefined): void => {
-    const news = [...(chosen ?? [])].slice(0, MOST);
+    const news = [...(chosen ?? [])];
     if (news.length === 0) return;
     const prepareAll = async (): Promise<void> => {
       const { prepareFile } = await import('./prepare-file');
-      for (const file of news) set([...now.files, await prepareFile(file)]);
+      for (const file of news) {
+        if (now.files.length === MOST) throw new Refusal({ code: 'too_many_files', limit: MOST });
+        // A file that is refused does not stop the others.
+        await prepareFile(file).then(prepared => set([...now.files, prepared]), fail);
+      }
     };
     setPreparing(count => count + 1);
     setProblem(null);
     now.ready = now.ready
       .then(prepareAll)
-      .catch(error => setProblem(error instanceof Refusal ? error.problem : { code: 'offline' }))
+      .catch(fail)
       .finally(() => setPreparing(count => count - 1));
   };
   return {

@@ -75,7 +75,10 @@ export function describeProblem(problem: Problem): string {
     case 'no_key':
       return t(problem.withdrawn ? 'problem.key_withdrawn' : 'problem.no_key', { names: names(problem.people) });
     case 'file_too_large':
-      return t('problem.file_too_large', { size: bytes(problem.limit) });
+      // Rounded down to whole megabytes.
+      return t('problem.file_too_large', { size: bytes(problem.limit - (problem.limit % 1_000_000)) });
+    case 'too_many_files':
+      return t('problem.too_many_files', { limit: problem.limit });
     case 'keys_replaced':
       return t('problem.keys_replaced', { date: date(problem.time) });
     default:

@@ -1,4 +1,4 @@
-import { computed } from '@preact/signals';
+import { computed, signal } from '@preact/signals';
 import { locale, t } from './texts';
 
 const DAY = 86_400_000;
@@ -27,8 +27,15 @@ const format = (time: number, style: Style): string => formats.value(style).form
 
 export const midnight = (time: number): number => new Date(time).setHours(0, 0, 0, 0);
 
+/** A signal, so that "Today" becomes "Yesterday" on a page that stays open. */
+const today = signal(midnight(Date.now()));
+const updateToday = (): void => void (today.value = midnight(Date.now()));
+setInterval(updateToday, 60_000);
+// Timers rest while a phone sleeps.
+document.addEventListener('visibilitychange', updateToday);
+
 /** Whole days between then and now, as calendars count them. */
-const daysAgo = (time: number): number => Math.round((midnight(Date.now()) - midnight(time)) / DAY);
+const daysAgo = (time: number): number => Math.round((today.value - midnight(time)) / DAY);
 
 const isThisYear = (time: number): boolean => new Date(time).getFullYear() === new Date().getFullYear();
 

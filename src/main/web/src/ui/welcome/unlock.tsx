@@ -1,5 +1,8 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { Button } from '../components/button';
+import { Confirm } from '../components/confirm';
+import { present } from '../components/modal';
 import { Field } from '../components/field';
 import { Form } from '../components/form';
 import { useParley } from '../shared/context';
@@ -10,8 +13,24 @@ import { Step } from './frame';
 export function Unlock(): JSX.Element {
   const parley = useParley();
   const [passphrase, setPassphrase] = useState('');
+  const offerLogOut = (): void =>
+    present(close => (
+      <Confirm
+        title={t('unlock.forgot')}
+        text={t('unlock.forgot.text')}
+        action={t('logOut.go')}
+        danger
+        onConfirm={() => parley.account.remove()}
+        onClose={close}
+      />
+    ));
   return (
-    <Step icon="lock" title={t('unlock.title')} text={t('unlock.text')}>
+    <Step
+      icon="lock"
+      title={t('unlock.title')}
+      text={t('unlock.text')}
+      footer={<Button onClick={offerLogOut}>{t('unlock.forgot')}</Button>}
+    >
       <Form action={t('unlock.go')} onSubmit={() => parley.account.unlock(passphrase)}>
         <Field
           label={t('passphrase')}
