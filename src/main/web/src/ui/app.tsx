@@ -52,7 +52,7 @@ function openLink(parley: Parley): void {
   if (!location.hash) return;
   const by = parley.people.readInvitation(location.hash);
   if (location.hash === '#operator') replace({ at: 'operator' });
-  else if (location.hash.startsWith('#device=')) replace({ at: 'joining', link: location.href });
+  else if (location.hash.startsWith('#device=') && !parley.me.value) replace({ at: 'joining', link: location.href });
   else if (by && by !== parley.me.value?.address) replace({ at: 'invited', by });
   else replace({ at: 'list' });
 }

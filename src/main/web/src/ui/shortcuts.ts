@@ -2,7 +2,7 @@ import type { ChatId, Parley } from '../model';
 import { undoToast } from './components/toast';
 import { closeView, endSearch, view } from './list/view';
 import { focusSearch } from './shared/focus';
-import { back, go, replace, route } from './shared/route';
+import { back, go, startOver, route } from './shared/route';
 
 /** The conversation before or after the open one; with `unread`, the next one with unread messages. */
 function neighbour(parley: Parley, step: 1 | -1, unread: boolean): ChatId | undefined {
@@ -34,7 +34,7 @@ export function listenToKeys(parley: Parley, help: () => void): () => void {
     const { key } = event;
     if (event.altKey && (key === 'ArrowUp' || key === 'ArrowDown')) {
       const chat = neighbour(parley, key === 'ArrowUp' ? -1 : 1, event.shiftKey);
-      if (chat) replace({ at: 'chat', chat });
+      if (chat) startOver({ at: 'chat', chat });
     } else if ((event.ctrlKey || event.metaKey) && key.toLowerCase() === 'k') {
       focusSearch();
     } else if ((event.ctrlKey || event.metaKey) && key === 'z' && !hasText(event.target)) {

@@ -1,7 +1,7 @@
 // Sheets, menus, toasts, and what Back does with them.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { chat, details } from '../screens/steps.mjs';
+import { chat, details, press } from '../screens/steps.mjs';
 import { swipe } from '../touch.mjs';
 import { visit } from './visit.mjs';
 
@@ -118,4 +118,52 @@ test('a toast is shown in the top layer, where it can be heard', () =>
     await page.evaluate(() => window.showToast('Link copied'));
     await dialog.getByRole('status').getByText('Link copied').waitFor();
     assert.equal(await page.locator('.toast').count(), 1);
+  }));
+
+test('Back leads an invited newcomer from the first chat to the list', () =>
+  visit('?welcome#0xc4bad3c248edcf608bbd5652139374456583616f', { phone: true }, async page => {
+    await page.getByLabel('Your name').fill('Mara');
+    await press('Continue')(page);
+    await isAt(page, 'chat');
+
+    await goBack(page);
+    await isAt(page, 'list');
+  }));
+
+test('Back leads from a new group to the list, and not through the pages that created it', () =>
+  visit('', { phone: true }, async page => {
+    await press('New chat')(page);
+    await press('New group')(page);
+    await page.getByLabel('Group name').fill('Crew');
+    await press('Create group')(page);
+    await isAt(page, 'chat');
+    const menu = await openMenu(page, 'Menu');
+    await goBack(page);
+    await menu.waitFor({ state: 'detached' });
+    await details('Crew')(page);
+    await goBack(page);
+    await isAt(page, 'chat');
+
+    await goBack(page);
+    await isAt(page, 'list');
+  }));
+
+test('Back does not reopen the chat with a person who was just blocked', () =>
+  visit('', { phone: true }, async page => {
+    await details('Ada')(page);
+    await press(/^Block/)(page);
+    await page.getByRole('dialog').getByRole('button', { name: 'Block' }).click();
+    await isAt(page, 'list');
+
+    await goBack(page);
+    await page.waitForURL('about:blank');
+  }));
+
+test('a toast does not outlast the account', () =>
+  visit('', {}, async page => {
+    await page.evaluate(() => window.showToast('Ada blocked'));
+    await page.locator('.toast').hover();
+    await page.evaluate(() => window.parley.account.remove());
+    await page.getByRole('heading', { name: 'You’re logged out' }).waitFor();
+    assert.equal(await page.locator('.toast').count(), 0);
   }));

@@ -7,8 +7,8 @@ import { calls, visit } from './visit.mjs';
 test('new messages are announced to screen readers, but the history is not', async () => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
-    const heard = () => page.locator('[role=log], [aria-live]').allTextContents();
-    assert.deepEqual(await heard(), ['']);
+    const heard = () => page.locator('[role=log], [aria-live]').filter({ hasText: /./ }).allTextContents();
+    assert.deepEqual(await heard(), []);
     await page.evaluate(() => window.parley.arrive(window.people.ada, window.parley.opened.value.id, 'Good.'));
     await page.waitForFunction(() => document.querySelector('[role=log]').textContent === 'Ada Ferreira: Good.');
     assert.deepEqual(await heard(), ['Ada Ferreira: Good.']);
@@ -46,6 +46,7 @@ test('the offer waits while the user types, and does not come back after "Not no
 
     await page.locator('#composer:focus').waitFor();
     await page.keyboard.type('Three\n');
+    await page.locator('.message', { hasText: 'Three' }).waitFor();
     await page.clock.runFor(5_000);
     assert.equal(await page.locator('dialog').count(), 0);
     assert.deepEqual(await calls(page), ['send One', 'send Two', 'send Three']);

@@ -6,7 +6,7 @@ import { ErrorMessage, useAction } from '../shared/action';
 import { deleteAction } from '../shared/chat-actions';
 import { useParley } from '../shared/context';
 import { Name, nameOf } from '../shared/person';
-import { replace } from '../shared/route';
+import { startOver } from '../shared/route';
 import { ELEMENT, richText, t } from '../shared/texts';
 
 /** Whether the user has not accepted this chat yet. */
@@ -27,7 +27,7 @@ export function RequestBar({ chat }: { chat: Chat }): JSX.Element {
   };
   const block = async (person: Person): Promise<void> => {
     await parley.people.block(person.address);
-    replace({ at: 'list' });
+    startOver({ at: 'list' });
     showToast(t('request.blocked', { name: nameOf(person) }), {
       undo: () => void parley.people.unblock(person.address),
     });

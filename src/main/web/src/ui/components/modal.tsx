@@ -3,7 +3,7 @@ import { type ComponentChildren, Fragment, type JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { useParley } from '../shared/context';
 import { addLayer } from '../shared/route';
-import { Toaster } from './toast';
+import { dropToast, Toaster } from './toast';
 
 /** While the component is shown, Back calls `onClose` instead of leaving the route. So does a change of the route. */
 export function useLayer(onClose: () => void): void {
@@ -72,7 +72,13 @@ export function present(render: Render): void {
 export function PresentedLayers(): JSX.Element {
   // Nothing of an account stays on the screen when it is locked or removed.
   const phase = useParley().phase.value;
-  useLayoutEffect(() => () => void (presented.value = []), [phase]);
+  useLayoutEffect(
+    () => () => {
+      presented.value = [];
+      dropToast();
+    },
+    [phase],
+  );
   const close = (layer: Render): void => void (presented.value = presented.peek().filter(other => other !== layer));
   return (
     <>

@@ -18,8 +18,7 @@ let timer = 0;
 
 function end(how: 'undo' | 'commit'): void {
   const toast = current.peek();
-  clearTimeout(timer);
-  current.value = null;
+  dropToast();
   toast?.[how]?.();
 }
 
@@ -33,6 +32,12 @@ export function showToast(text: string, options: Omit<Toast, 'text'> = {}): void
   end('commit');
   current.value = { text, ...options };
   startTimer();
+}
+
+/** Removes the toast without a further action. */
+export function dropToast(): void {
+  clearTimeout(timer);
+  current.value = null;
 }
 
 /** Undoes what the toast tells of. Returns false if there is nothing to undo. */

@@ -11,7 +11,7 @@ import { showToast } from '../components/toast';
 import { archiveAction, deleteAction, muteAction, pinAction } from '../shared/chat-actions';
 import { useParley } from '../shared/context';
 import { nameOf, titleOf } from '../shared/person';
-import { replace } from '../shared/route';
+import { startOver } from '../shared/route';
 import { t } from '../shared/texts';
 import { AddPeople } from './add-people';
 
@@ -79,7 +79,7 @@ function blockAction({ people }: Parley, person: Person): MenuItem {
   const name = nameOf(person);
   const block = async (): Promise<void> => {
     await people.block(address);
-    replace({ at: 'list' });
+    startOver({ at: 'list' });
     showToast(t('details.block.done', { name }));
   };
   const ask = (): void =>

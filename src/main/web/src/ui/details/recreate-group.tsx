@@ -3,7 +3,7 @@ import type { Chat, Person } from '../../model';
 import { Confirm } from '../components/confirm';
 import { useParley } from '../shared/context';
 import { nameOf } from '../shared/person';
-import { replace } from '../shared/route';
+import { startOver } from '../shared/route';
 import { t } from '../shared/texts';
 
 interface Props {
@@ -22,7 +22,7 @@ export function RecreateGroup({ chat, person, onClose }: Props): JSX.Element {
       title={t('recreate.title', { name })}
       text={t(`recreate.${kind}.text`, { name })}
       action={t(`recreate.${kind}.action`)}
-      onConfirm={async () => replace({ at: 'chat', chat: await groups.recreate(chat.id, [person.address]) })}
+      onConfirm={async () => startOver({ at: 'chat', chat: await groups.recreate(chat.id, [person.address]) })}
       onClose={onClose}
     />
   );

@@ -7,7 +7,7 @@ import { Page } from '../components/page';
 import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
 import { PeoplePicker } from '../shared/people-picker';
-import { replace } from '../shared/route';
+import { startOver } from '../shared/route';
 import { t } from '../shared/texts';
 
 /** The page that creates a group or a channel. */
@@ -20,7 +20,7 @@ export function CreateGroup({ kind }: { kind: 'group' | 'channel' }): JSX.Elemen
   const create = (): void => {
     setLacksTitle(!title.trim());
     if (!title.trim()) return document.getElementById('group-name')!.focus();
-    void run(async () => replace({ at: 'chat', chat: await parley.groups.create(kind, title.trim(), people) }));
+    void run(async () => startOver({ at: 'chat', chat: await parley.groups.create(kind, title.trim(), people) }));
   };
   const footer = (
     <>

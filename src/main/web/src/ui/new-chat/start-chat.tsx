@@ -7,7 +7,7 @@ import { type Action, ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
 import { LinkField } from '../shared/link-field';
 import { Name } from '../shared/person';
-import { go, replace, route } from '../shared/route';
+import { go, route, startOver } from '../shared/route';
 import { t } from '../shared/texts';
 import { usePerson } from '../shared/use-person';
 
@@ -21,7 +21,7 @@ export function useStartChat(): StartChat {
   const { run, ...state } = useAction();
   const start = async (address: Address): Promise<void> => {
     const chat = await parley.people.dialog(address);
-    (route.peek().at === 'list' ? go : replace)({ at: 'chat', chat });
+    (route.peek().at === 'list' ? go : startOver)({ at: 'chat', chat });
   };
   return { ...state, start: address => void run(() => start(address)) };
 }

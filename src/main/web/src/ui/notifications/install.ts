@@ -8,11 +8,14 @@ const isIphone = (): boolean =>
 
 const isInstalled = (): boolean => matchMedia('(display-mode: standalone)').matches;
 
-/** In an iPhone's browser a page gets no notifications, and loses its data after a week without a visit. */
-export const needsHomeScreen = (): boolean => isIphone() && !isInstalled();
+/**
+ * In an iPhone's browser a page gets no notifications, and loses its data after a week without a visit. Over plain HTTP the
+ * installed app could neither notify nor be linked to the account.
+ */
+export const needsHomeScreen = (): boolean => isIphone() && !isInstalled() && isSecureContext;
 
 /** An app on an iPhone's Home Screen has storage of its own: it starts without the account from the browser. */
-export const isHomeScreenApp = (): boolean => isIphone() && isInstalled();
+export const isHomeScreenApp = (): boolean => isIphone() && isInstalled() && isSecureContext;
 
 /** Shows the browser's dialog for installing. Only some browsers offer it, and only while the page is not installed. */
 export const install = signal<(() => void) | undefined>(undefined);

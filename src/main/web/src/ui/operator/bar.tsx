@@ -5,11 +5,11 @@ import { FlagOf, Logo } from '../components/flag';
 import { Icon } from '../components/icon';
 import { useParley } from '../shared/context';
 import { nameOf } from '../shared/person';
-import { replace } from '../shared/route';
+import { startOver } from '../shared/route';
 import { columns } from '../shared/viewport';
 import { t } from './texts';
 
-const showChats = (): void => replace({ at: 'list' });
+const showChats = (): void => startOver({ at: 'list' });
 
 /** The title of the page, the ways out of it, and whose account asks the node. */
 export function OperatorBar(): JSX.Element {

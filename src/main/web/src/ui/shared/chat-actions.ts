@@ -2,7 +2,7 @@
 import type { Conversation, Parley, Time } from '../../model';
 import { type Anchor, type MenuItem, openMenu } from '../components/menu';
 import { showToast } from '../components/toast';
-import { replace, route } from './route';
+import { startOver, route } from './route';
 import { t } from './texts';
 import { clock, date, isSameDay } from './time';
 
@@ -82,5 +82,5 @@ export const deleteAction = ({ chats }: Parley, chat: Conversation): MenuItem =>
 /** Returns to the list if this chat is open. */
 function leave({ id }: Conversation): void {
   const at = route.peek();
-  if ('chat' in at && at.chat === id) replace({ at: 'list' });
+  if ('chat' in at && at.chat === id) startOver({ at: 'list' });
 }

@@ -2,7 +2,7 @@ import type { Address, Content, Conversation, Delivery, Person, Problem } from '
 import { nameOf } from './person';
 import { language, t } from './texts';
 import { date } from './time';
-import { bytes } from './units';
+import { bytes, duration } from './units';
 
 /** Names in a row: "Ada, Ken and Mara". */
 export const names = (people: readonly Person[]): string =>
@@ -60,14 +60,10 @@ export function describeDelivery(delivery: Delivery, inGroup: boolean): string {
   }
 }
 
-const MINUTE = 60_000;
-
 export function describeProblem(problem: Problem): string {
   switch (problem.code) {
-    case 'clock': {
-      const count = Math.max(1, Math.round(Math.abs(problem.ms) / MINUTE));
-      return t(problem.ms > 0 ? 'problem.clockSlow' : 'problem.clockFast', { count });
-    }
+    case 'clock':
+      return t(problem.ms > 0 ? 'problem.clockSlow' : 'problem.clockFast', { time: duration(Math.abs(problem.ms)) });
     case 'busy':
       return t('problem.busy', { count: Math.max(1, Math.ceil((problem.until - Date.now()) / 1000)) });
     case 'too_long':

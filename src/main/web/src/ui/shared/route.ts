@@ -26,13 +26,13 @@ interface Place {
   readonly route: Route;
   /** The number of earlier entries that belong to this page. */
   readonly depth: number;
-  /** The number of entries with this route that were added for layers, including this one. */
-  readonly layers: number;
+  /** How many entries before this one count as the same route: those of layers, and those that `startOver` has left. */
+  readonly extra: number;
 }
 
-const LIST: Place = { route: { at: 'list' }, depth: 0, layers: 0 };
+const LIST: Place = { route: { at: 'list' }, depth: 0, extra: 0 };
 
-const isPlace = (state: unknown): state is Place => typeof state === 'object' && state !== null && 'layers' in state;
+const isPlace = (state: unknown): state is Place => typeof state === 'object' && state !== null && 'extra' in state;
 
 const stored = (): Place => (isPlace(history.state) ? history.state : LIST);
 
@@ -63,21 +63,23 @@ function show(next: Route): void {
   route.value = next;
 }
 
+/** A browser keeps only the latest entries, and ignores a jump beyond them. */
+const skipExtraEntries = (): void => history.go(-Math.min(here.extra + 1, Math.max(1, history.length - 1)));
+
 addEventListener('popstate', () => {
   const from = here;
   here = stored();
-  const leftLayer = from.layers > 0 && isPlace(history.state) && here.depth === from.depth - 1;
-  if (!leftLayer) return show(here.route);
-  // The route may have been replaced while the layer's entry was on top.
-  replace(from.route);
+  const staysInRoute = from.extra > 0 && isPlace(history.state) && here.depth === from.depth - 1;
+  if (!staysInRoute) return show(here.route);
+  store({ route: from.route, depth: here.depth, extra: from.extra - 1 }, 'replaceState');
   if (layers.length > 0) layers.pop()!();
-  else history.go(-here.layers - 1);
+  else skipExtraEntries();
 });
 
 /** Lets Back call `close` instead of leaving the route. Call the returned function when the layer has gone. */
 export function addLayer(close: () => void): () => void {
   layers.push(close);
-  if (here.layers < layers.length) store({ ...here, depth: here.depth + 1, layers: here.layers + 1 }, 'pushState');
+  if (here.extra < layers.length) store({ ...here, depth: here.depth + 1, extra: here.extra + 1 }, 'pushState');
   return () => {
     if (layers.includes(close)) layers.splice(layers.indexOf(close), 1);
   };
@@ -85,8 +87,7 @@ export function addLayer(close: () => void): () => void {
 
 export function go(next: Route): void {
   if (same(route.peek(), next)) return;
-  if (here.layers > 0) store({ route: next, depth: here.depth, layers: 0 }, 'replaceState');
-  else store({ route: next, depth: here.depth + 1, layers: 0 }, 'pushState');
+  store({ route: next, depth: here.depth + 1, extra: 0 }, 'pushState');
   show(next);
 }
 
@@ -96,8 +97,18 @@ export function replace(next: Route): void {
   show(next);
 }
 
+/** Navigates at the end of a task. Back then leads to the list, and not through the task's steps. */
+export function startOver(next: Route): void {
+  if (next.at !== 'list' && here.depth === here.extra) {
+    replace(LIST.route);
+    return go(next);
+  }
+  store({ route: next, depth: here.depth, extra: next.at === 'list' ? here.depth : here.depth - 1 }, 'replaceState');
+  show(next);
+}
+
 /** Returns to the previous route, or to the list if there is none. */
 export function back(): void {
-  if (here.depth === here.layers) return replace(LIST.route);
-  history.go(-here.layers - 1);
+  if (here.depth === here.extra) replace(LIST.route);
+  else skipExtraEntries();
 }

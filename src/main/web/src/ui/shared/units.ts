@@ -5,3 +5,11 @@ export function bytes(count: number): string {
   const [value, unit] = count < 999_500 ? [Math.ceil(count / 1000), 'kilobyte'] : [count / 1_000_000, 'megabyte'];
   return new Intl.NumberFormat(locale.value, { style: 'unit', unit, maximumFractionDigits: 1 }).format(value);
 }
+
+/** A rough length of time: 4 minutes, 3 hours, 100 days. */
+export function duration(ms: number): string {
+  const minutes = Math.max(1, ms / 60_000);
+  const [value, unit] =
+    minutes < 120 ? [minutes, 'minute'] : minutes < 48 * 60 ? [minutes / 60, 'hour'] : [minutes / 60 / 24, 'day'];
+  return new Intl.NumberFormat(locale.value, { style: 'unit', unit, unitDisplay: 'long' }).format(Math.round(value));
+}

@@ -12,7 +12,7 @@ import { copyText } from '../shared/clipboard';
 import { useParley } from '../shared/context';
 import { lazy } from '../shared/lazy';
 import { Name } from '../shared/person';
-import { replace, route } from '../shared/route';
+import { replace, route, startOver } from '../shared/route';
 import { t } from '../shared/texts';
 import { usePerson } from '../shared/use-person';
 import { Step } from './frame';
@@ -96,7 +96,7 @@ function NewAccount(): JSX.Element {
   const start = async (): Promise<void> => {
     await parley.account.start(name.trim());
     const at = route.peek();
-    if (at.at === 'invited') replace({ at: 'chat', chat: await parley.people.dialog(at.by) });
+    if (at.at === 'invited') startOver({ at: 'chat', chat: await parley.people.dialog(at.by) });
     else if (at.at !== 'operator') replace({ at: 'list' });
   };
   return (
