@@ -38,6 +38,7 @@ export function Modal({ class: kind, label, onClose, children }: Props): JSX.Ele
       isShown.current = false;
       // Returns the focus to where it was.
       element.close();
+      restoreCaret();
       // The dialog may have removed the button that opened it.
       if (!opener?.isConnected) region?.querySelector('h1')?.focus({ preventScroll: true });
     };
@@ -57,6 +58,14 @@ export function Modal({ class: kind, label, onClose, children }: Props): JSX.Ele
       <Toaster />
     </dialog>
   );
+}
+
+/** After a click in a dialog, Chromium returns the focus to a text field but not the caret, so typing does nothing. */
+function restoreCaret(): void {
+  const field = document.activeElement;
+  if (!(field instanceof HTMLTextAreaElement || field instanceof HTMLInputElement)) return;
+  field.blur();
+  field.focus({ preventScroll: true });
 }
 
 type Render = (close: () => void) => ComponentChildren;
