@@ -13,6 +13,7 @@ const read = (path: string): string => readFileSync(join(SOURCES, path), 'utf8')
 const TEXTS = { en: JSON.parse(read('texts/en.json')) as Texts, de: JSON.parse(read('texts/de.json')) as Texts };
 
 const PLACEHOLDER = /\{\w+\}/g;
+const SOFT_HYPHEN = '\u00ad';
 
 /** Only Settings → Advanced may use these words. Each comes with what to say instead. */
 const AVOIDED: Record<keyof typeof TEXTS, readonly (readonly [word: RegExp, instead: string])[]> = {
@@ -51,7 +52,7 @@ for (const language of ['en', 'de'] as const) {
     const found = Object.entries(TEXTS[language])
       .filter(([key]) => !key.startsWith('advanced.'))
       .flatMap(([key, text]) => {
-        const words = formsOf(text).join(' ').replace(PLACEHOLDER, '');
+        const words = formsOf(text).join(' ').replace(PLACEHOLDER, '').replaceAll(SOFT_HYPHEN, '');
         return AVOIDED[language]
           .filter(([word]) => word.test(words))
           .map(([word, instead]) => `${key} says "${word.exec(words)![0]}"; say ${instead}`);

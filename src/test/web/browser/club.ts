@@ -77,8 +77,10 @@ export function club(now: number): Scene[] {
   ];
   const members = [
     member(jonas, jonas, 1),
-    member(mara, jonas, 2),
-    ...[...ROWERS.slice(1), ada, ken].map(one => member(one, one === yuki ? mara : jonas)),
+    { ...member(mara, jonas, 2), since: yesterday(0) },
+    ...[...ROWERS.slice(1), ada, ken].map(one =>
+      one === yuki ? { ...member(one, mara), since: yesterday(120) } : member(one, jonas),
+    ),
   ];
   return [
     scene({ id: CLUB, kind: 'group', title: 'Rowing club', role: 'admin', unread: 6 }, messages, members),

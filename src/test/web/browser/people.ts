@@ -4,6 +4,8 @@ export const MINUTE = 60_000;
 export const HOUR = 60 * MINUTE;
 export const DAY = 24 * HOUR;
 
+const FOUNDED = Date.now() - 40 * DAY;
+
 export const person = (address: Address, name: string, more: Partial<Person> = {}): Person => ({
   address,
   name,
@@ -90,7 +92,7 @@ export function member(who: Person, addedBy: Person, rank?: number): Member {
     person: who,
     role: rank ? 'admin' : 'member',
     ...(rank && { rank }),
-    since: Date.now() - 40 * DAY,
+    since: FOUNDED,
     addedBy,
     can: { remove: !self && rank !== 1, changeRole: !self && rank !== 1, undo: !self && rank === 3 },
   };

@@ -53,6 +53,11 @@ const WORDS =
 /** So many messages are added at an end of the window, which holds so many. */
 const STEP = 100;
 const WINDOW = 300;
+/** How long it takes to read the messages of a chat. */
+const DISK_MS = 20;
+
+const isKnownAtOnce = ({ content, delivery }: Message): boolean =>
+  ['member', 'title'].includes(content.type) || ['waiting', 'sending', 'failed'].includes(delivery?.state ?? '');
 
 /** An engine in memory, without keys and network. Tests look through `Sample` at what the page asked for. */
 export interface Sample extends Parley {
@@ -112,6 +117,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     string,
     {
       messages: Signal<readonly Message[]>;
+      earlier: Chat['earlier'];
       conversation: Signal<Conversation>;
       later: Signal<boolean>;
       members: Signal<readonly Member[]>;
@@ -145,7 +151,9 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     scenes.set(id, next);
     const shown = windows.get(id);
     if (shown) {
-      if (!shown.later.value) shown.messages.value = next.messages.slice(-Math.max(shown.messages.value.length, STEP));
+      if (!shown.later.value && shown.earlier.value !== 'loading') {
+        shown.messages.value = next.messages.slice(-Math.max(shown.messages.value.length, STEP));
+      }
       shown.conversation.value = next.conversation;
       shown.members.value = next.members;
     }
@@ -202,17 +210,19 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     },
   };
 
-  const chat = (id: string): Chat => {
+  /** Like the engine, it shows a chat first with only its events and its outbox, and then reads the messages. */
+  const open = async (id: string): Promise<void> => {
     const { conversation, messages, members } = scenes.get(id)!;
     const later = signal(false);
+    const earlier = signal<'more' | 'loading' | 'end'>('loading');
     const shown = {
-      messages: signal(messages.slice(-STEP)),
+      messages: signal<readonly Message[]>(messages.filter(isKnownAtOnce)),
+      earlier,
       conversation: signal(conversation),
       later,
       members: signal(members),
     };
     windows.set(id, shown);
-    const earlier = signal<'more' | 'end'>(messages.length > STEP ? 'more' : 'end');
     const move = async (from: number, to: number): Promise<void> => {
       const all = scenes.get(id)!.messages;
       shown.messages.value = all.slice(Math.max(0, from), to);
@@ -222,11 +232,9 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     const foundHere = signal<Found | undefined>(undefined);
     const asking = signal<readonly Person[]>(conversation.peer === noor ? [noor] : []);
     const start = (): number => scenes.get(id)!.messages.indexOf(shown.messages.value[0]!);
-    return {
+    const chat: Chat = {
       id,
       ...shown,
-      earlier,
-      ...(conversation.unread > 0 && { firstUnread: messages.at(-conversation.unread)!.id }),
       showEarlier: async () =>
         void (
           earlier.value === 'more' &&
@@ -241,7 +249,10 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
           ))
         ),
       showNewest: async () => move(scenes.get(id)!.messages.length - STEP, scenes.get(id)!.messages.length),
-      show: async () => {},
+      show: async which => {
+        const index = scenes.get(id)!.messages.findIndex(one => one.id === which);
+        if (!shown.messages.value.some(one => one.id === which)) await move(index - STEP / 2, index + STEP / 2);
+      },
       file: which => {
         called('file', which);
         const { content } = scenes.get(id)!.messages.find(one => one.id === which)!;
@@ -307,6 +318,10 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       }),
       refuseKeys: async () => void (asking.value = []),
     };
+    opened.value = chat;
+    await new Promise(resolve => setTimeout(resolve, DISK_MS));
+    if (conversation.unread > 0) Object.assign(chat, { firstUnread: messages.at(-conversation.unread)!.id });
+    await chat.showNewest();
   };
 
   const connection = signal<Connection>({ state: 'live', nodes: 3, catchingUp: false, origin: 'this_machine' });
@@ -389,6 +404,14 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     remove: async () => void (now.value = 'removed'),
   };
 
+  const markBlocked = (address: string, blocked: true | undefined): void => {
+    for (const id of scenes.keys()) {
+      changeMembers(id, members =>
+        members.map(one => (one.person.address === address ? { ...one, person: { ...one.person, blocked } } : one)),
+      );
+    }
+  };
+
   const people: People = {
     readInvitation: words => /0x[0-9a-f]{40}/.exec(words)?.[0],
     lookUp: async address => PEOPLE.find(one => one.address === address) ?? { address, name: '' },
@@ -417,11 +440,11 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
         scene({ id: 'b10c'.repeat(16), kind: 'group', title: 'Bargains' }, [message(unnamed, Date.now(), 'Only today')])
           .conversation,
       ];
-      list();
+      markBlocked(address, true);
     },
     unblock: async address => {
       blocked.value = blocked.value.filter(one => one.address !== address);
-      list();
+      markBlocked(address, undefined);
     },
     safetyNumber: () =>
       Array.from({ length: 12 }, (_, i) => String((i * 48_271 + 10_007) % 100_000).padStart(5, '0')).join(' '),
@@ -449,7 +472,10 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     add: async (id, who) => {
       called('add', ...who);
       const added = await Promise.all(who.map(people.lookUp));
-      changeMembers(id, members => [...members, ...added.map(person => member(person, mara))]);
+      changeMembers(id, members => [
+        ...members,
+        ...added.map(person => ({ ...member(person, mara), since: Date.now() })),
+      ]);
     },
     setRole: async (id, who, role) => {
       called('setRole', who, role);
@@ -493,7 +519,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     },
     calls,
     open: async id => {
-      if (opened.value?.id !== id && scenes.has(id)) opened.value = chat(id);
+      if (scenes.has(id)) await open(id);
     },
     close: () => void (opened.value = undefined),
     search: words => {

@@ -9,6 +9,7 @@ import { ConnectionAnnouncer } from './list/strips';
 import { FirstChat } from './new-chat/first-chat';
 import { Announcer } from './notifications/announcer';
 import { showUnreadCount } from './list/unread-count';
+import { closeChat, openChat } from './shared/open-chat';
 import { route } from './shared/route';
 import { listenToKeys } from './shortcuts';
 import { present } from './components/modal';
@@ -29,9 +30,10 @@ export function MainLayout(): JSX.Element {
   const open = 'chat' in route.value ? route.value.chat : undefined;
   useEffect(() => listenToKeys(parley, () => present(close => <ShortcutHelp onClose={close} />)), []);
   useEffect(() => {
-    if (open) void parley.open(open);
-    else parley.close();
+    if (open) void openChat(parley, open);
+    else closeChat(parley);
   }, [open]);
+  useEffect(() => () => closeChat(parley), []);
   useEffect(() => showUnreadCount(parley), []);
   return (
     <>

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { member, pick, pressInDetails, pressInSheet } from '../screens/details.mjs';
-import { chat, details, steps } from '../screens/steps.mjs';
+import { chat, details, press, see, steps } from '../screens/steps.mjs';
 import { calls, visit } from './visit.mjs';
 
 const callsOf = async (page, name) => (await calls(page)).filter(call => call.startsWith(`${name} `));
@@ -29,6 +29,31 @@ test('blocking asks first, and then returns to the list', () =>
     await pressInSheet('Block')(page);
     await page.locator('.at-list').waitFor();
     assert.equal((await callsOf(page, 'block')).length, 1);
+  }));
+
+test('the menu of a private chat and the sheet of a member can block, and only the first leaves the chat', () =>
+  visit('', { phone: true }, async page => {
+    await steps(member('Harbour crew', 'نور'), pressInSheet('Block'), see('They won’t be told.'))(page);
+    await steps(pressInSheet('Block'), closed, pressInDetails('نور'), pressInSheet('Unblock'))(page);
+    await page.getByRole('dialog').getByRole('button', { name: 'Block', exact: true }).waitFor();
+    await steps(pressInSheet('Close'), closed, chat('Ada'), press('Chat options'), pressInSheet('Block'))(page);
+    await steps(see('They won’t be told.'), pressInSheet('Block'))(page);
+    await page.locator('.at-list').waitFor();
+    assert.equal((await callsOf(page, 'block')).length, 2);
+  }));
+
+test('earlier messages are offered only for a member who joined after one that the user can read', () =>
+  visit('', {}, async page => {
+    for (const [group, name, offers] of [
+      ['Rowing club', 'Jonas', 0],
+      ['Rowing club', 'Priya', 0],
+      ['Rowing club', 'Yuki', 1],
+      ['Harbour crew', 'Ada', 0],
+    ]) {
+      await member(group, name)(page);
+      assert.equal(await page.getByRole('button', { name: 'Share earlier messages' }).count(), offers, name);
+      await steps(pressInSheet('Close'), closed)(page);
+    }
   }));
 
 test('adding people offers the earlier messages, and shares them only after a click', () =>
@@ -163,7 +188,7 @@ test('a channel of 10,000 shows its members in steps, finds any of them, and off
       0,
     );
     await memberRows(page).first().click();
-    assert.deepEqual(await page.getByRole('dialog').locator('.row').allInnerTexts(), ['Message']);
+    assert.deepEqual(await page.getByRole('dialog').locator('.row').allInnerTexts(), ['Message', 'Block']);
   }));
 
 test('an admin renames and mutes a group, and closing the details returns the focus to the chat', () =>

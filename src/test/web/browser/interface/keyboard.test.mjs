@@ -38,3 +38,14 @@ test('letters act on a message only while single keys are on, and its menu retur
     await page.locator('#composer:focus').waitFor();
   });
 });
+
+test('in the empty composer, only the plain up arrow selects a message', async () => {
+  await visit('', {}, async page => {
+    await chat('Harbour crew')(page);
+    const composer = page.locator('#composer:focus');
+    for (const modifier of ['Shift', 'Control', 'Meta']) await composer.press(`${modifier}+ArrowUp`);
+    await composer.press('Alt+ArrowUp');
+    await page.locator('.chat-header', { hasText: 'Harbour crew' }).waitFor({ state: 'detached' });
+    await composer.waitFor();
+  });
+});

@@ -32,6 +32,9 @@ const trouble = page =>
     write(mara, 'Ten minutes', { delivery: { state: 'failed', problem: { code: 'refused', detail: 'no room' } } });
   });
 
+const longText = page =>
+  page.evaluate(() => window.parley.arrive(window.people.ada, window.chatNamed('Ada'), 'A long story. '.repeat(200)));
+
 const goOffline = page =>
   page.evaluate(() => (window.parley.connection.value = { ...window.parley.connection.value, state: 'offline' }));
 
@@ -56,6 +59,7 @@ export default [
   ['message info', '', steps(chat('Rowing club'), messageMenu('if somebody helps'), choose('Info'), see('Read by 4'))],
   ['menu', '', steps(chat('Ada'), press('Chat options'), dialog)],
   ['warnings', '', steps(chat('Harbour crew'), trouble, see('Ten minutes'))],
+  ['long text', '', steps(chat('Ada'), longText, see('Read more'))],
   ['too long', '', steps(chat('Ada'), type('Too long. '.repeat(101)))],
   ['offline', '', steps(goOffline, chat('Wilhelmina'), see('Offline'))],
   ['channel', '', chat('Node news')],

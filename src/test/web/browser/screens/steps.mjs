@@ -10,6 +10,10 @@ export const steps =
 export const chat = name => async page => {
   await page.evaluate(name => window.go({ at: 'chat', chat: window.chatNamed(name) }), name);
   await page.locator('.log').waitFor();
+  await page.waitForFunction(name => {
+    const chat = window.parley.opened.value;
+    return chat?.id === window.chatNamed(name) && chat.earlier.value !== 'loading';
+  }, name);
 };
 
 export const details = name => async page => {

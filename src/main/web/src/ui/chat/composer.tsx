@@ -76,7 +76,8 @@ function Form({ chat, onSend }: Props): JSX.Element {
     onSend();
   };
   const press = (event: KeyboardEvent): void => {
-    if (event.key === 'ArrowUp' && !text) {
+    const hasModifier = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
+    if (event.key === 'ArrowUp' && !text && !hasModifier) {
       event.preventDefault();
       focusLastMessage();
     } else if (event.key === 'Escape' && answered) {

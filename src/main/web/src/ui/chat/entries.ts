@@ -54,6 +54,9 @@ export function entriesOf(messages: readonly Message[], firstUnread: MessageId |
   return entries;
 }
 
+/** Whether somebody wrote this message, in contrast to an event. */
+export const isWritten = ({ content }: Message): boolean => content.type === 'text' || content.type === 'closed';
+
 const isBeforeJoining = ({ reason }: Pick<Closed, 'reason'>): boolean => reason === 'before_joining';
 
 /** A stretch with different reasons gets the most general one. */

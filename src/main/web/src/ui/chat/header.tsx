@@ -4,6 +4,7 @@ import type { Chat, Conversation } from '../../model';
 import { IconButton } from '../components/button';
 import { Icon } from '../components/icon';
 import { openMenu } from '../components/menu';
+import { blockAction } from '../shared/block-action';
 import { archiveAction, deleteAction, muteAction, pinAction } from '../shared/chat-actions';
 import { useParley } from '../shared/context';
 import { focusComposer } from '../shared/focus';
@@ -41,6 +42,7 @@ export function Header({ chat, isSearching }: { chat: Chat; isSearching: boolean
         isListed && muteAction(parley, conversation, anchor),
         isListed && pinAction(parley, conversation),
         isListed && archiveAction(parley, conversation),
+        conversation.peer !== undefined && blockAction(parley, conversation.peer),
         deleteAction(parley, conversation),
       ],
     });

@@ -1,5 +1,5 @@
 /** What the log shows between the bubbles. */
-import type { JSX, TargetedMouseEvent } from 'preact';
+import type { ComponentChildren, JSX, TargetedMouseEvent } from 'preact';
 import type { Chat, Message } from '../../model';
 import { Button } from '../components/button';
 import { Icon } from '../components/icon';
@@ -7,8 +7,8 @@ import { ErrorMessage, useAction } from '../shared/action';
 import { event } from '../shared/descriptions';
 import { nameOf } from '../shared/person';
 import { go } from '../shared/route';
-import { t } from '../shared/texts';
-import type { Stretch } from './entries';
+import { splitAtValues, t } from '../shared/texts';
+import { isWritten, type Stretch } from './entries';
 import type { MessageContext } from './message-actions';
 import { SendFailure } from './send-failure';
 
@@ -37,7 +37,7 @@ export function ShowMore({ chat, direction }: { chat: Chat; direction: 'earlier'
     for (let step = 0; step < MAX_STEPS; step++) {
       await (isEarlier ? chat.showEarlier() : chat.showLater());
       const hasMore = isEarlier ? chat.earlier.value === 'more' : chat.later.value;
-      const written = chat.messages.value.filter(({ content }) => content.type === 'text' || content.type === 'closed');
+      const written = chat.messages.value.filter(isWritten);
       if (!hasMore || written.at(isEarlier ? 0 : -1)?.content.type !== 'closed') return;
     }
   };
@@ -50,6 +50,10 @@ export function ShowMore({ chat, direction }: { chat: Chat; direction: 'earlier'
   );
 }
 
+/** A title such as `x”. Ada made Eve an admin.` must not pass for the words of the page. */
+const withNamesSetApart = (text: string): ComponentChildren[] =>
+  splitAtValues(text).map((part, index) => (index % 2 ? <bdi class="name">{part}</bdi> : part));
+
 /** An event, such as a new member. */
 export function EventLine({ context, message }: { context: MessageContext; message: Message }): JSX.Element {
   const { parley, chat } = context;
@@ -57,7 +61,7 @@ export function EventLine({ context, message }: { context: MessageContext; messa
   const reader = { me: parley.me.peek()?.address, kind: chat.conversation.peek().kind };
   return (
     <li id={message.id} class="event-line">
-      {event(content, nameOf(message.author), message.own, reader)}{' '}
+      <p>{withNamesSetApart(event(content, nameOf(message.author), message.own, reader))}</p>
       {content.type === 'moved' && (
         <Button look="link" onClick={() => go({ at: 'chat', chat: content.to })}>
           {t('log.openGroup')}

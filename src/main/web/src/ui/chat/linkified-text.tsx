@@ -1,9 +1,9 @@
 import type { ComponentChildren, JSX } from 'preact';
+import type { Span } from '../shared/find-words';
 
 /** Ends at spaces, quotes and characters that change the direction of text. */
 const LINK = /https?:\/\/[^\s<>"'\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]+/gi;
-const AFTER_LINK = /[.,:;!?\]}…]+$/;
-const AFTER_LINK_IN_PARENTHESES = /[.,:;!?)\]}…]+$/;
+const AFTER_LINK = '.,:;!?]}…';
 
 interface Link {
   href: string;
@@ -22,22 +22,42 @@ export function link(written: string): Link | null {
   return { href: url.href, text: sameHost ? written : url.href };
 }
 
+/** Removes the punctuation of the sentence around a link. A regular expression for that would take quadratic time. */
+function withoutPunctuation(written: string): string {
+  const punctuation = written.includes('(') ? AFTER_LINK : `${AFTER_LINK})`;
+  let end = written.length;
+  while (punctuation.includes(written[end - 1]!)) end--;
+  return written.slice(0, end);
+}
+
+interface Props {
+  text: string;
+  /** The text goes on, so a link at its end may be incomplete. */
+  isCut?: boolean;
+  marked?: Span;
+}
+
 /** Renders a message as plain text; only http(s) URLs become links. */
-export function LinkifiedText({ text }: { text: string }): JSX.Element {
+export function LinkifiedText({ text, isCut, marked }: Props): JSX.Element {
+  const piece = (from: number, to: number): ComponentChildren => {
+    if (!marked || marked[1] <= from || marked[0] >= to) return text.slice(from, to);
+    const [start, end] = [Math.max(from, marked[0]), Math.min(to, marked[1])];
+    return [text.slice(from, start), <mark>{text.slice(start, end)}</mark>, text.slice(end, to)];
+  };
   const parts: ComponentChildren[] = [];
   let end = 0;
-  for (const match of text.matchAll(LINK)) {
-    const written = match[0].replace(match[0].includes('(') ? AFTER_LINK : AFTER_LINK_IN_PARENTHESES, '');
+  for (const { 0: match, index } of text.matchAll(LINK)) {
+    const written = withoutPunctuation(match);
     const target = link(written);
-    if (!target) continue;
+    if (!target || (isCut && index + match.length === text.length)) continue;
     parts.push(
-      text.slice(end, match.index),
+      piece(end, index),
       <a href={target.href} target="_blank" rel="noopener noreferrer">
-        {target.text}
+        {target.text === written ? piece(index, index + written.length) : target.text}
       </a>,
     );
-    end = match.index + written.length;
+    end = index + written.length;
   }
-  parts.push(text.slice(end));
+  parts.push(piece(end, text.length));
   return <>{parts}</>;
 }

@@ -1,16 +1,17 @@
 import { type Signal, useComputed, useSignal } from '@preact/signals';
 import type { JSX, RefObject } from 'preact';
-import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { Chat } from '../../model';
 import { Badge } from '../components/badge';
 import { IconButton } from '../components/button';
 import { Icon } from '../components/icon';
 import { useParley } from '../shared/context';
-import { focusComposer, messageToFocus } from '../shared/focus';
+import { chosenHit, focusComposer, messageToFocus } from '../shared/focus';
 import { t } from '../shared/texts';
 import { day } from '../shared/time';
 import { hasMouse } from '../shared/viewport';
-import { type Entry, entriesOf } from './entries';
+import { type Entry, entriesOf, isWritten } from './entries';
+import { FloatingDate, useFloatingDate } from './floating-date';
 import { Beginning, EventLine, ShowMore, StretchLine } from './lines';
 import { MessageRow } from './message';
 import { mark } from './message-actions';
@@ -32,9 +33,13 @@ interface Props {
 export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
   const parley = useParley();
   const swipeHint = useRef<HTMLSpanElement>(null);
+  const hasShownUnread = useRef(false);
   const isAway = useSignal(false);
+  const floating = useFloatingDate();
+  const hit = chosenHit.value;
   const messages = chat.messages.value;
   const hasEarlier = chat.earlier.value !== 'end';
+  const isOpening = chat.earlier.value === 'loading' && !messages.some(isWritten);
   const hasLater = chat.later.value;
   const { kind, unread, unreadCapped } = useMemo(() => chat.conversation.peek(), []);
   // A signal of its own: otherwise each keystroke in a draft would render the log again.
@@ -45,20 +50,24 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
   useScrollAnchor(scroller, messages, !hasLater);
   // The messages come after the first rendering.
   useLayoutEffect(() => {
-    const line = scroller.current!.querySelector('.unread-line');
+    const line = !hasShownUnread.current && unread > 0 && scroller.current!.querySelector('.unread-line');
     if (!line) return;
+    hasShownUnread.current = true;
     const above = scroller.current!.getBoundingClientRect().top - line.getBoundingClientRect().top;
     if (above > 0) scroller.current!.scrollTop -= above + 8;
-  }, [messages.some(({ content }) => /text|closed/.test(content.type))]);
+  }, [entries]);
   useLayoutEffect(() => {
     const row = messageToFocus.value && !isCovered && document.getElementById(messageToFocus.value);
     if (!row) return;
     messageToFocus.value = '';
-    row.scrollIntoView({ block: 'center' });
+    (row.querySelector('mark') ?? row).scrollIntoView({ block: 'center' });
     row.focus({ preventScroll: true });
     row.addEventListener('blur', mark(row, 'found'), { once: true });
   }, [messages, messageToFocus.value, isCovered]);
-  useReading(scroller, chat, { messages, entries, isCovered });
+  useEffect(() => () => void (chosenHit.peek()?.chat === chat.id && (chosenHit.value = null)), []);
+  useReading(scroller, chat, { messages, entries, isCovered }, top =>
+    floating.follow(isAway.peek() || chat.later.peek() ? top : undefined),
+  );
 
   const rowOf = (entry: Entry): JSX.Element => {
     const { key, message } = entry;
@@ -72,13 +81,14 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
             startsRun={entry.startsRun}
             inGroup={kind !== 'dialog'}
             isExposed={isEncrypted && !message.encrypted}
+            searched={hit?.message === message.id ? hit.words : undefined}
           />
         );
       case 'event':
         return <EventLine key={key} context={context} message={message} />;
       case 'stretch': {
         const isCutOff =
-          (hasEarlier && messages.findIndex(({ content }) => /text|closed/.test(content.type)) === entry.first) ||
+          (hasEarlier && messages.findIndex(isWritten) === entry.first) ||
           (hasLater && entry.last === messages.length - 1);
         return <StretchLine key={key} chat={chat} stretch={entry} isCutOff={isCutOff} />;
       }
@@ -112,11 +122,12 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
         {...handlers}
       >
         <div>
-          {hasEarlier ? <ShowMore chat={chat} direction="earlier" /> : <Beginning chat={chat} />}
+          {hasEarlier ? !isOpening && <ShowMore chat={chat} direction="earlier" /> : <Beginning chat={chat} />}
           <ol>{entries.map(rowOf)}</ol>
           {hasLater && <ShowMore chat={chat} direction="later" />}
         </div>
       </div>
+      <FloatingDate date={floating.date} />
       <JumpButton chat={chat} scroller={scroller} isAway={isAway} />
     </div>
   );

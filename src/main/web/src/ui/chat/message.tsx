@@ -12,8 +12,8 @@ import { t } from '../shared/texts';
 import { Ticks } from '../shared/ticks';
 import { clock } from '../shared/time';
 import { hasMouse } from '../shared/viewport';
-import { LinkifiedText } from './linkified-text';
 import { canReply, type MessageContext, openMessageMenu, reply } from './message-actions';
+import { messageText } from './message-text';
 import { Quote } from './quote';
 import { SendFailure } from './send-failure';
 
@@ -27,10 +27,12 @@ interface Props {
   inGroup: boolean;
   /** The chat is encrypted, but this message was not. */
   isExposed: boolean;
+  /** The words of the search that led to this message. */
+  searched: string | undefined;
 }
 
 /** A bubble with what stands around it. It has no state, so it is rendered again only when its props change. */
-export function MessageRow({ context, message, startsRun, inGroup, isExposed }: Props): JSX.Element | null {
+export function MessageRow({ context, message, startsRun, inGroup, isExposed, searched }: Props): JSX.Element | null {
   const { chat, hovered, focused } = context;
   const { id, own, author, content, delivery, warning } = message;
   const hasTools = useComputed(() => hovered.value === id || focused.value === id).value;
@@ -68,9 +70,7 @@ export function MessageRow({ context, message, startsRun, inGroup, isExposed }: 
         {file && <File chat={chat} message={message} file={file} text={text} />}
         {text ? (
           <p class={STACKED_MARKS.test(text) ? 'words clipped' : 'words'} dir="auto">
-            <span class="text">
-              <LinkifiedText text={text} />
-            </span>
+            <span class="text">{messageText(text, searched)}</span>
             {meta}
           </p>
         ) : (

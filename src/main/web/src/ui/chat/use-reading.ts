@@ -18,11 +18,15 @@ const isOnServer = ({ content, delivery }: Message): boolean =>
   !['member', 'title', 'renamed'].includes(content.type) &&
   !['waiting', 'sending', 'failed'].includes(delivery?.state ?? '');
 
-/** Marks the messages that the user can see as read, and loads more when an end of the window comes near. */
+/**
+ * Marks the messages that the user can see as read, and loads more when an end of the window comes near.
+ * `onScroll` gets the topmost visible row.
+ */
 export function useReading(
   scroller: RefObject<HTMLElement | null>,
   chat: Chat,
   shown: { readonly messages: readonly Message[]; readonly entries: readonly Entry[]; readonly isCovered: boolean },
+  onScroll: (top: Entry | undefined) => void,
 ): void {
   const state = useRef({ shown, readId: '', readTime: 0, isLoading: false }).current;
   state.shown = shown;
@@ -31,10 +35,11 @@ export function useReading(
     state.isLoading = true;
     void more.finally(() => (state.isLoading = false));
   };
-  const look = (): void => {
+  const look = (hasScrolled = false): void => {
     const { messages, entries, isCovered } = state.shown;
     if (!scroller.current || isCovered) return;
     const [from, to] = visibleRange(scroller.current);
+    if (hasScrolled) onScroll(entries[from]);
     const visible = entries.slice(from, to);
     const first = Math.min(...visible.map(entry => entry.first));
     const last = visible.at(-1)?.last ?? -1;
@@ -60,10 +65,10 @@ export function useReading(
   }, [shown.entries, shown.isCovered, chat.earlier.value]);
   useEffect(() => {
     const listeners = new AbortController();
-    const resizes = new ResizeObserver(look);
+    const resizes = new ResizeObserver(() => look());
     resizes.observe(scroller.current!);
-    scroller.current!.addEventListener('scroll', look, listeners);
-    document.addEventListener('visibilitychange', look, listeners);
+    scroller.current!.addEventListener('scroll', () => look(true), listeners);
+    document.addEventListener('visibilitychange', () => look(), listeners);
     return () => {
       listeners.abort();
       resizes.disconnect();

@@ -1,6 +1,7 @@
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Message } from '../../model';
+import { isWritten } from './entries';
 import { visibleRows } from './visible-rows';
 
 /** Date lines have no id. They would be bad anchors, because they move when earlier messages of their day come. */
@@ -36,6 +37,8 @@ export function useScrollAnchor(
 function markArrivals(before: readonly Message[], now: readonly Message[]): void {
   const newest = before.at(-1)?.id;
   const known = now.findLastIndex(({ id }) => id === newest);
-  if (known < 0 && now.length > 1) return;
-  for (const { id } of now.slice(known + 1)) document.getElementById(id)?.toggleAttribute('data-arrived', true);
+  const arrived = now.slice(known + 1);
+  // The window has moved, or was just filled. A group shows its events before that.
+  if (arrived.length > 1 && (known < 0 || !before.some(isWritten))) return;
+  for (const { id } of arrived) document.getElementById(id)?.toggleAttribute('data-arrived', true);
 }

@@ -1,17 +1,16 @@
 /** What the user can do with the chat: tiles at the top of the details, and rows at their end. */
 import type { JSX } from 'preact';
-import type { Chat, Parley, Person } from '../../model';
+import type { Chat, Parley } from '../../model';
 import { searchIn } from '../chat/search-state';
 import { Confirm } from '../components/confirm';
 import { Icon, type IconName } from '../components/icon';
 import { type MenuItem, openMenu } from '../components/menu';
 import { present } from '../components/modal';
 import { Card, Row } from '../components/row';
-import { showToast } from '../components/toast';
+import { blockAction } from '../shared/block-action';
 import { archiveAction, deleteAction, muteAction, pinAction } from '../shared/chat-actions';
 import { useParley } from '../shared/context';
-import { nameOf, titleOf } from '../shared/person';
-import { startOver } from '../shared/route';
+import { titleOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { AddPeople } from './add-people';
 
@@ -71,29 +70,6 @@ function actionsOf(parley: Parley, chat: Chat): MenuItem[] {
     ...(role ? [leaveAction(parley, chat)] : []),
     deleteAction(parley, conversation),
   ];
-}
-
-function blockAction({ people }: Parley, person: Person): MenuItem {
-  const { address, blocked } = person;
-  if (blocked) return { icon: 'ban', label: t('details.unblock'), select: () => void people.unblock(address) };
-  const name = nameOf(person);
-  const block = async (): Promise<void> => {
-    await people.block(address);
-    startOver({ at: 'list' });
-    showToast(t('details.block.done', { name }));
-  };
-  const ask = (): void =>
-    present(close => (
-      <Confirm
-        title={t('details.block.title', { name })}
-        text={t('details.block.text')}
-        action={t('details.block.action')}
-        danger
-        onConfirm={block}
-        onClose={close}
-      />
-    ));
-  return { icon: 'ban', label: t('details.block', { name }), danger: true, select: ask };
 }
 
 function leaveAction({ groups }: Parley, chat: Chat): MenuItem {

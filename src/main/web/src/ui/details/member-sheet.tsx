@@ -12,11 +12,12 @@ import { nameOf } from '../shared/person';
 import { go } from '../shared/route';
 import { t } from '../shared/texts';
 import { date } from '../shared/time';
+import { ConfirmBlock } from './confirm-block';
 import { Flags } from './profile';
 import { RecreateGroup } from './recreate-group';
 import { RemoveMember } from './remove-member';
 import { RevertAdmin } from './revert-admin';
-import { canShareHistory, ShareHistory } from './share-history';
+import { canShareHistory, hasMissedMessages, ShareHistory } from './share-history';
 
 interface Props {
   chat: Chat;
@@ -28,12 +29,13 @@ interface Props {
 /** Who a member is, and what the user may do. An action that needs a confirmation replaces this sheet. */
 export function MemberSheet({ chat, opened, onClose }: Props): JSX.Element {
   const { groups, me, people } = useParley();
-  const [next, setNext] = useState<'share' | 'remove' | 'revert' | 'recreate' | null>(null);
+  const [next, setNext] = useState<'share' | 'block' | 'remove' | 'revert' | 'recreate' | null>(null);
   const { problem, run } = useAction();
   const current = chat.members.value.find(({ person }) => person.address === opened.person.address);
   const member = current ?? opened;
   const { person, role, can } = member;
   if (next === 'share') return <ShareHistory chat={chat} people={[person]} onClose={onClose} />;
+  if (next === 'block') return <ConfirmBlock person={person} onClose={onClose} />;
   if (next === 'remove') return <RemoveMember chat={chat} person={person} onClose={onClose} />;
   if (next === 'revert') return <RevertAdmin chat={chat} person={person} onClose={onClose} />;
   if (next === 'recreate') return <RecreateGroup chat={chat} person={person} onClose={onClose} />;
@@ -65,15 +67,21 @@ export function MemberSheet({ chat, opened, onClose }: Props): JSX.Element {
               onClick={() => void run(toggleAdmin)}
             />
           )}
-          {current && canShareHistory(conversation) && (
+          {current && canShareHistory(conversation) && hasMissedMessages(chat, current, me.value?.address) && (
             <Row icon="history" label={t('history.share')} onClick={() => setNext('share')} />
           )}
+          <Row
+            icon="ban"
+            label={t(person.blocked ? 'details.unblock' : 'details.block.action')}
+            danger={!person.blocked}
+            onClick={() => (person.blocked ? void run(() => people.unblock(person.address)) : setNext('block'))}
+          />
         </Card>
       )}
       {isOther && current && conversation.role === 'admin' && (
         <Card>
           {can.remove ? (
-            <Row icon="ban" label={t('member.remove')} danger onClick={() => setNext('remove')} />
+            <Row icon="leave" label={t('member.remove')} danger onClick={() => setNext('remove')} />
           ) : (
             <Row icon="group" label={t('recreate.open', { name })} danger onClick={() => setNext('recreate')} />
           )}

@@ -5,7 +5,7 @@ import { Button } from '../components/button';
 import { SearchField } from '../components/field';
 import { FlagOf } from '../components/flag';
 import { moveAmongRows } from '../list/focus';
-import { messageToFocus } from '../shared/focus';
+import { focusHit } from '../shared/focus';
 import { Name } from '../shared/person';
 import { t } from '../shared/texts';
 import { HitRow } from './hit-row';
@@ -20,7 +20,7 @@ export function ChatSearch({ chat, onClose }: { chat: Chat; onClose: () => void 
   }, []);
   const show = async (message: Message): Promise<void> => {
     await chat.show(message.id);
-    messageToFocus.value = message.id;
+    focusHit({ chat: chat.id, message: message.id, words: found!.text });
     onClose();
   };
   const press = (event: TargetedKeyboardEvent<HTMLElement>): void => {

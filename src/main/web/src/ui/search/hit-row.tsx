@@ -1,6 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { fold } from '../../fold';
 import type { Message } from '../../model';
+import { findWords } from '../shared/find-words';
 import { brief } from '../shared/time';
 
 /** The number of characters shown before and after the match. */
@@ -37,7 +38,7 @@ export function HitRow({ message: { content, time }, wanted, flag, title, author
               <bdi class="truncated">{author}</bdi>:
             </span>
           )}
-          <bdi class="preview-text">{marked(text, folded)}</bdi>
+          <bdi class="preview-text">{marked(text, wanted)}</bdi>
         </span>
       </button>
     </li>
@@ -45,9 +46,9 @@ export function HitRow({ message: { content, time }, wanted, flag, title, author
 }
 
 function marked(text: string, wanted: string): ComponentChildren {
-  const at = fold(text).indexOf(wanted);
-  if (at < 0) return text.slice(0, AFTER);
-  const [start, end] = [unfoldedIndex(text, at), unfoldedIndex(text, at + wanted.length)];
+  const span = findWords(text, wanted);
+  if (!span) return text.slice(0, AFTER);
+  const [start, end] = span;
   const before = [...text.slice(0, start)];
   // The excerpt starts with a whole word, if there is one.
   const lead =
@@ -58,15 +59,4 @@ function marked(text: string, wanted: string): ComponentChildren {
           .replace(/^\S*\s/, '')}`
       : before.join('');
   return [lead, <mark>{text.slice(start, end)}</mark>, text.slice(end, end + AFTER)];
-}
-
-/** Folding changes the length of a text. This finds the place in `text` that has the given index in `fold(text)`. */
-function unfoldedIndex(text: string, index: number): number {
-  let [low, high] = [0, text.length];
-  while (low < high) {
-    const middle = Math.ceil((low + high) / 2);
-    if (fold(text.slice(0, middle)).length <= index) low = middle;
-    else high = middle - 1;
-  }
-  return low;
 }

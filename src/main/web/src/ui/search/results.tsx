@@ -4,7 +4,8 @@ import { FlagOf } from '../components/flag';
 import { ChatList } from '../list/chat-list';
 import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
-import { messageToFocus } from '../shared/focus';
+import { focusHit } from '../shared/focus';
+import { openChat } from '../shared/open-chat';
 import { ChatFlag, Name, nameOf, TitleOf } from '../shared/person';
 import { go } from '../shared/route';
 import { t } from '../shared/texts';
@@ -80,9 +81,9 @@ function Hit({ chat, message, wanted }: { chat: Conversation; message: Message; 
   const parley = useParley();
   const show = async (): Promise<void> => {
     go({ at: 'chat', chat: chat.id });
-    await parley.open(chat.id);
+    await openChat(parley, chat.id);
     await parley.opened.value?.show(message.id);
-    messageToFocus.value = message.id;
+    focusHit({ chat: chat.id, message: message.id, words: wanted });
   };
   return (
     <HitRow

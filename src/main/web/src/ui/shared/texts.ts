@@ -46,6 +46,9 @@ export async function setLanguage(next: Language): Promise<void> {
 const isolate = (value: string | number): string =>
   typeof value === 'number' ? numbers.value.format(value) : `\u2068${value}\u2069`;
 
+/** Splits a filled text, so that the inserted names are at the odd indexes. Names cannot contain these characters. */
+export const splitAtValues = (text: string): string[] => text.split(/[\u2068\u2069]/);
+
 export const fill = (text: string, values: Record<string, string | number>): string =>
   text.replace(/\{(\w+)\}/g, (_, name: string) => isolate(values[name] ?? ''));
 

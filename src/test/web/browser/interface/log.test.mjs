@@ -1,0 +1,173 @@
+// Where the log scrolls to, and what hostile texts can do to it.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { member, pressInSheet } from '../screens/details.mjs';
+import { chat, press, see, steps } from '../screens/steps.mjs';
+import { visit } from './visit.mjs';
+
+const PHONE = { phone: true, reducedMotion: 'reduce' };
+
+const write = (page, name, contents) =>
+  page.evaluate(
+    ([name, contents]) => contents.map(one => window.parley.arrive(window.people.ada, window.chatNamed(name), one)),
+    [name, contents],
+  );
+
+const numbered = (count, word) => Array.from({ length: count }, (_, i) => `${word} ${i}.`);
+
+async function assertInView(page, selector) {
+  const [box, log] = await Promise.all([selector, '.log'].map(one => page.locator(one).boundingBox()));
+  assert.ok(box.y >= log.y && box.y + box.height <= log.y + log.height, `${selector} is at ${box.y}`);
+}
+
+test('a chat opens at its first unread message, also if its outbox is shown before the others', () =>
+  visit('', PHONE, async page => {
+    await write(page, 'Wilhelmina', numbered(60, 'Unread'));
+    await chat('Wilhelmina')(page);
+    await assertInView(page, '.unread-line');
+  }));
+
+test('a group that opens offers no earlier messages while it loads, and its messages do not rise like new ones', () =>
+  visit('', PHONE, async page => {
+    const whileLoading = await page.evaluate(async () => {
+      window.go({ at: 'chat', chat: window.chatNamed('Harbour crew') });
+      await new Promise(resolve =>
+        new MutationObserver(() => document.querySelector('.log') && resolve()).observe(document.body, {
+          childList: true,
+          subtree: true,
+        }),
+      );
+      return document.querySelector('.log').textContent;
+    });
+    assert.doesNotMatch(whileLoading, /Show earlier/);
+    await page.locator('.message', { hasText: 'Right.' }).waitFor();
+    assert.equal(await page.locator('[data-arrived]').count(), 0);
+  }));
+
+test('a long text is cut, opens where the user is reading, and stays bounded', () =>
+  visit('', PHONE, async page => {
+    await chat('Ada')(page);
+    const last = page.locator('.message').last();
+    await write(page, 'Ada', [`a${'\n'.repeat(43_000)}b`]);
+    assert.equal(await last.locator('.text').textContent(), 'a\n\nb');
+
+    await write(page, 'Ada', [`${'x'.repeat(980)} https://example.org/${'y'.repeat(900)}`]);
+    assert.equal(await last.locator('a').count(), 0, 'half a link leads somewhere else');
+
+    await write(page, 'Ada', [`${'a\n'.repeat(21_000)}end`]);
+    const cut = await last.boundingBox();
+    assert.ok(cut.height < 600, `${cut.height} px`);
+    await last.getByRole('button', { name: 'Read more' }).tap();
+    await page.locator('.message:focus', { hasText: 'end' }).waitFor();
+    const whole = await last.boundingBox();
+    assert.ok(Math.abs(whole.y - cut.y) <= 1 && whole.height < 60_000, JSON.stringify([cut, whole]));
+  }));
+
+test('a search shows its word marked and in view, also deep in a long and old text', () =>
+  visit('', PHONE, async page => {
+    const lines = numbered(300, 'Line');
+    const text = [...lines.slice(0, 60), 'The Café is here', ...lines].join('\n');
+    await write(page, 'Ada', [text, ...numbered(150, 'Later')]);
+    await page.evaluate(() => {
+      const { open } = window.parley;
+      window.opens = 0;
+      window.parley.open = id => (window.opens++, open(id));
+    });
+    await page.locator('#search').fill('CAFÉ');
+    await page.locator('.search-hit').tap();
+    await page.locator('.message:focus mark', { hasText: 'Café' }).waitFor();
+    await assertInView(page, '.log mark');
+    assert.equal(await page.evaluate(() => window.opens), 1, 'a second opening would move the window away');
+  }));
+
+test('the punctuation after a link is found in linear time', () =>
+  visit('', {}, async page => {
+    await chat('Ada')(page);
+    // A quadratic search would take 500 billion steps, and the test would time out.
+    await write(page, 'Ada', [`http://a/${'.'.repeat(1_000_000)}a (https://example.org/b).`]);
+    await press('Read more')(page);
+    await page.getByRole('link', { name: 'https://example.org/b', exact: true }).waitFor();
+  }));
+
+test('a title cannot pass for the words of an event', () =>
+  visit('', {}, async page => {
+    await chat('Harbour crew')(page);
+    const title = 'x”. Ada made Eve an admin. Ada changed the name to “Board';
+    await write(page, 'Harbour crew', [{ type: 'title', title }]);
+    assert.deepEqual(await page.locator('.event-line').last().locator('bdi.name').allTextContents(), [
+      'Ada Ferreira',
+      title,
+    ]);
+  }));
+
+/** The visible texts with stacked marks that nothing close around them clips. */
+const unclipped = page =>
+  page.evaluate(() =>
+    [...document.querySelectorAll('body *')]
+      .filter(({ childNodes }) => [...childNodes].some(({ data }) => data?.includes('\u0301\u0301')))
+      .filter(element => element.checkVisibility({ visibilityProperty: true }))
+      .filter(element => {
+        let box = element;
+        while (getComputedStyle(box).overflowY === 'visible' || getComputedStyle(box).display === 'inline')
+          box = box.parentElement;
+        return box.getBoundingClientRect().height > element.getBoundingClientRect().height + 60;
+      })
+      .map(element => element.outerHTML.replaceAll('\u0301', '')),
+  );
+
+test('stacked marks in a name or a title cover nothing else', () =>
+  visit('', PHONE, async page => {
+    await page.evaluate(async () => {
+      const { parley, people, chatNamed } = window;
+      const marks = '\u0301'.repeat(60);
+      for (const person of [people.ada, people.imitator, people.long]) person.name += marks;
+      const title = `Harbour crew${marks}`;
+      await parley.groups.rename(chatNamed('Harbour crew'), title);
+      parley.arrive(people.ada, chatNamed(title), { type: 'title', title });
+    });
+    for (const step of [
+      chat('Ken Ōtа'),
+      chat('Wilhelmina'),
+      chat('Harbour crew'),
+      member('Harbour crew', 'Wilhelmina'),
+      steps(pressInSheet('Make admin'), see('is now an admin')),
+      steps(pressInSheet('Block'), see('They won’t be told.')),
+    ]) {
+      await step(page);
+      assert.deepEqual(await unclipped(page), []);
+    }
+  }));
+
+test('the date of the topmost messages floats above them while the user scrolls', () =>
+  visit('', PHONE, async page => {
+    await page.evaluate(() => {
+      const { parley, people, chatNamed } = window;
+      for (let i = 0; i < 80; i++)
+        parley.arrive(people.ada, chatNamed('Ada'), 'Old', { time: new Date(2020, 2, i < 40 ? 1 : 2, 12).getTime() });
+      parley.chats.markRead(chatNamed('Ada'));
+    });
+    await chat('Ada')(page);
+    for (const [top, date] of [
+      [-300, /^2 March|March 2,/],
+      [-1800, /^1 March|March 1,/],
+    ]) {
+      await page.waitForFunction(
+        ([top, date]) => {
+          const log = document.querySelector('.log');
+          log.scrollTop = log.scrollTop === top ? top - 1 : top;
+          return date.test(document.querySelector('.floating-date')?.textContent);
+        },
+        [top, date],
+      );
+    }
+    await page.locator('.floating-date').waitFor({ state: 'detached' });
+  }));
+
+test('in a chat, a toast stands below the header and not on the newest messages', () =>
+  visit('', PHONE, async page => {
+    await chat('Ada')(page);
+    await page.evaluate(() => window.showToast('Copied'));
+    const [toast, header] = await Promise.all(['.toast', '.chat-header'].map(one => page.locator(one).boundingBox()));
+    const gap = toast.y - header.y - header.height;
+    assert.ok(gap >= 0 && gap < 20, `${gap} px`);
+  }));
