@@ -6,6 +6,7 @@ export const LOOKS = {
   'small-german': { phone: true, width: 320, language: 'de' },
   'right-to-left': { phone: true, width: 390, direction: 'rtl' },
   'large-text': { phone: true, width: 390, textSize: '200%' },
+  'small-german-large-text': { phone: true, width: 320, language: 'de', textSize: '200%' },
   desktop: { width: 1280 },
   'desktop-night': { width: 1280, night: true },
 };
@@ -39,4 +40,22 @@ export const overflowing = page =>
         return left < -1 || right > innerWidth + 1;
       })
       .map(element => element.outerHTML.slice(0, 100));
+  });
+
+/** The words that are split between two lines without a hyphen. */
+export const splitWords = page =>
+  page.evaluate(() => {
+    const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    const range = document.createRange();
+    const split = [];
+    for (let text; (text = texts.nextNode());) {
+      if (!text.parentElement.checkVisibility({ visibilityProperty: true })) continue;
+      for (const { 0: word, index } of text.data.matchAll(/\p{L}{2,}/gu)) {
+        // After a soft hyphen, the first letter's range includes the hyphen on the line above.
+        range.setStart(text, index + (text.data[index - 1] === '\u00ad' ? 1 : 0));
+        range.setEnd(text, index + word.length);
+        if (new Set([...range.getClientRects()].map(box => box.top)).size > 1) split.push(word);
+      }
+    }
+    return split;
   });
