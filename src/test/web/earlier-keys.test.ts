@@ -2,11 +2,26 @@ import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
 import { Api } from 'engine/node/api';
 import { unbase64 } from 'engine/bytes';
-import { messageContent } from 'engine/records';
+import { parse } from 'engine/e2ee/sealed';
+import { messageContent, timeOf } from 'engine/records';
 import { keySigner, newPrivateKey } from 'engine/signing';
 import type { WireMessage } from 'engine/wire';
 import type { Chat, Parley } from 'model';
-import { browser, closeAll, dialog, nodes, person, texts, until } from './people';
+import {
+  addressOf,
+  browser,
+  closeAll,
+  databaseOf,
+  closeTabs,
+  dialog,
+  editDocuments,
+  nodes,
+  person,
+  previewIn,
+  say,
+  texts,
+  until,
+} from './people';
 
 after(closeAll);
 
@@ -107,6 +122,62 @@ describe('the keys of earlier messages', { skip: nodes.length === 0 }, () => {
     await until(() => atAda.messages.value.some(({ delivery }) => delivery?.state === 'failed'), 'that it is refused');
     const { delivery } = atAda.messages.value.find(one => one.delivery?.state === 'failed')!;
     assert.equal(delivery?.state === 'failed' && delivery.problem.code, 'no_reader');
+  });
+
+  test('are counted with all messages that they open, however short the requested period is', async () => {
+    const [ada, spy] = [await person('Ada'), mallory()];
+    const id = await ada.groups.create('group', 'Harbour crew', [spy.address]);
+    await say(await opened(ada, id), 'one', 'two', 'three');
+    const [, middle, first] = await spy.read(id);
+    const time = timeOf(middle!.hlc);
+    await closeTabs(ada);
+    await editDocuments(ada, 'chat', chat => ({ ...chat, asking: [{ by: spy.address, from: time, to: time }] }));
+    const chat = await opened(await browser(nodes[0], databaseOf(ada)), id);
+
+    const offer = await chat.offerKeys(spy.address);
+
+    // Around midnight each message has its own key.
+    const isShared =
+      parse(unbase64(middle!.control!), { chat: id, author: middle!.author, dialog: false }).source.way === 3;
+    if (isShared) assert.ok(offer.messages >= 2 && offer.since === first!.ts, `${offer.messages} messages`);
+    else assert.equal(offer.since, middle!.ts);
+  });
+
+  test('open no message that the user has deleted', async () => {
+    const [ada, ben, cleo] = await Promise.all([person('Ada'), person('Ben'), person('Cleo')]);
+    const id = await ada.groups.create('group', 'Harbour crew', [addressOf(ben)]);
+    const atBen = await opened(ben, id);
+    await say(atBen, 'deleted');
+    await until(() => previewIn(ada, id) === 'deleted', 'the message');
+    await ada.chats.delete(id).commit();
+    await say(atBen, 'with the same key');
+    const atAda = await opened(ada, id);
+    await say(atAda, 'kept');
+    await ada.groups.add(id, [addressOf(cleo)]);
+
+    const offer = await atAda.offerKeys();
+    await offer.give(addressOf(cleo));
+
+    const atCleo = await opened(cleo, id);
+    await until(() => texts(atCleo).includes('kept'), 'the keys');
+    const readable = atCleo.messages.value.filter(({ content }) => content.type === 'text');
+    assert.deepEqual([texts(atCleo).includes('deleted'), offer.messages], [false, readable.length]);
+  });
+
+  test('are no longer asked for by somebody who is blocked', async () => {
+    const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
+    const id = await ada.groups.create('group', 'Harbour crew', []);
+    const atAda = await opened(ada, id);
+    await say(atAda, 'before');
+    await ada.groups.add(id, [addressOf(ben)]);
+    const atBen = await opened(ben, id);
+    await until(() => texts(atBen).includes('closed: before_joining'), 'the closed message');
+    await atBen.askForKeys(addressOf(ada));
+    await until(() => atAda.asking.value.length === 1, 'the request');
+
+    await ada.people.block(addressOf(ben));
+
+    assert.deepEqual(atAda.asking.value, []);
   });
 
   test('never include the key of another chat, even if an attacker copies a message from there', async () => {

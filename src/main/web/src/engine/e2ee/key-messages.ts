@@ -10,7 +10,7 @@ export const ASKS_FOR_KEYS = 3;
 
 const KEY_BYTES = 32;
 /** The largest possible time of a stamp. */
-const LATEST = 2 ** 47 - 1;
+export const LATEST = 2 ** 47 - 1;
 
 /** A range of stamp times in Unix milliseconds, both ends inclusive. */
 export interface Period {

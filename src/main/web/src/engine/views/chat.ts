@@ -93,7 +93,10 @@ export class ChatView implements Chat {
   readonly asking = computed<readonly Person[]>(() => {
     const { asking = [], peer } = this.chats.get(this.id)!;
     const people = peer ? [peer] : this.members.value.map(({ person }) => person.address);
-    return asking.filter(({ by }) => people.includes(by)).map(({ by }) => this.parts.people.at(by).value);
+    return asking
+      .filter(({ by }) => people.includes(by))
+      .map(({ by }) => this.parts.people.at(by).value)
+      .filter(({ blocked }) => !blocked);
   });
 
   constructor(

@@ -9,6 +9,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Message;
 import io.vertx.core.Future;
 import java.io.ByteArrayOutputStream;
 import java.time.Instant;
@@ -33,11 +34,19 @@ final class OldKeys {
   private final MessageReader reader;
   private final MessageSender sender;
 
-  /** The keys that were found so far, the newest first. */
-  private static final class Found {
-    final Map<Hash, MessageKey> keys = new LinkedHashMap<>();
+  /** A key, and the texts that it decrypts. */
+  private static final class UsedKey {
+    final MessageKey key;
     int messages;
     long sinceMs = Long.MAX_VALUE;
+    boolean isRequested;
+
+    /** Whether the message that introduced the key was found. */
+    boolean hasFirst;
+
+    UsedKey(MessageKey key) {
+      this.key = key;
+    }
   }
 
   OldKeys(ParleyClient client, Opener opener, MessageReader reader, MessageSender sender) {
@@ -47,22 +56,39 @@ final class OldKeys {
     this.sender = sender;
   }
 
-  /** Collects the keys that have decrypted a message of the chat. No other keys are given away. */
+  /**
+   * Collects the keys that have decrypted a message of the chat in the requested period. No other
+   * keys are given away. A key of a group decrypts up to a day of messages, and all of them are
+   * counted. If there are too many to read, a key whose first message was not reached is left out.
+   */
   Future<KeyOffer> offer(Recipient chat, KeyRequest request) {
-    Found found = new Found();
-    MessageFilter period = new MessageFilter(PAGE, null, request.fromMs(), request.toMs(), false);
-    return readAll(chat, period, MAX_PAGES, read -> add(read, found))
+    long margin = chat instanceof Recipient.Group ? Hlc.DAY_MS : 0;
+    long fromMs = Math.max(0, request.fromMs() - margin);
+    long toMs = Math.min(Hlc.MAX_PHYSICAL_MS, request.toMs() + margin);
+    MessageFilter around = new MessageFilter(PAGE, null, fromMs, toMs, false);
+    Map<Hash, UsedKey> found = new LinkedHashMap<>();
+    return readAll(chat, around, MAX_PAGES, read -> add(read, request, found))
         .map(
-            done ->
+            isComplete ->
+                found.values().stream()
+                    .filter(used -> used.isRequested && (isComplete || used.hasFirst))
+                    .toList())
+        .map(
+            offered ->
                 new KeyOffer(
                     chat,
                     request.asker(),
-                    List.copyOf(found.keys.values()),
-                    found.messages,
-                    Instant.ofEpochMilli(found.sinceMs)));
+                    offered.stream().map(used -> used.key).toList(),
+                    offered.stream().mapToInt(used -> used.messages).sum(),
+                    Instant.ofEpochMilli(
+                        offered.stream()
+                            .mapToLong(used -> used.sinceMs)
+                            .min()
+                            .orElse(Long.MAX_VALUE))));
   }
 
-  private Future<Void> readAll(
+  /** Reads texts, the newest first; returns whether the pages were enough for all of them. */
+  private Future<Boolean> readAll(
       Recipient chat, MessageFilter filter, int pages, Consumer<ReadMessage> text) {
     return client
         .messages(chat, filter)
@@ -75,7 +101,7 @@ final class OldKeys {
         .compose(
             page ->
                 page.next() == null || pages == 1
-                    ? Future.succeededFuture()
+                    ? Future.succeededFuture(page.next() == null)
                     : readAll(chat, filter.next(page.next()), pages - 1, text));
   }
 
@@ -86,12 +112,22 @@ final class OldKeys {
     return null;
   }
 
-  private void add(ReadMessage read, Found found) {
-    if (read.protection() instanceof Protection.Encrypted) {
-      opener.keyOf(read.record()).ifPresent(key -> found.keys.put(key.id(), key));
-      found.messages++;
-      found.sinceMs = Math.min(found.sinceMs, read.record().signed().originTs());
+  private void add(ReadMessage read, KeyRequest request, Map<Hash, UsedKey> found) {
+    Message record = read.record();
+    MessageKey key =
+        read.protection() instanceof Protection.Encrypted
+            ? opener.keyOf(record).orElse(null)
+            : null;
+    if (key == null) {
+      return;
     }
+    UsedKey used = found.computeIfAbsent(key.id(), id -> new UsedKey(key));
+    long stampMs = Hlc.physicalMs(record.hlc());
+    KeySource source = SealedControl.parse(record.control(), MessageContext.of(record)).source();
+    used.messages++;
+    used.sinceMs = Math.min(used.sinceMs, record.signed().originTs());
+    used.isRequested |= request.fromMs() <= stampMs && stampMs <= request.toMs();
+    used.hasFirst |= !(source instanceof KeySource.Earlier);
   }
 
   /** Asks for the keys of all messages that cannot be decrypted; returns their number. */

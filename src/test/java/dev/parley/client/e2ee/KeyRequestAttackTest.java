@@ -14,10 +14,13 @@ import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,6 +61,28 @@ class KeyRequestAttackTest {
         .cause()
         .isInstanceOf(Malformed.class)
         .hasMessageContaining("not in this chat");
+  }
+
+  @Test
+  void a_short_period_does_not_hide_how_many_messages_the_keys_open() {
+    Recipient group = new Recipient.Group(groupWithMallory());
+    alice.send(group, "one");
+    alice.send(group, "two");
+    alice.send(group, "three");
+    List<Message> sent = alice.read(group).stream().map(ReadMessage::record).toList();
+    long stampMs = Hlc.physicalMs(sent.get(1).hlc());
+
+    KeyOffer offer =
+        await(alice.client().offerKeys(group, new KeyRequest(mallory.address(), stampMs, stampMs)));
+
+    List<Hash> given = offer.keys().stream().map(MessageKey::id).toList();
+    List<Message> opened = sent.stream().filter(one -> given.contains(keyIdOf(one))).toList();
+    assertThat(opened).contains(sent.get(1)).hasSize(offer.messages());
+    assertThat(opened).allMatch(one -> one.signed().originTs() >= offer.since().toEpochMilli());
+  }
+
+  private static Hash keyIdOf(Message message) {
+    return SealedControl.parse(message.control(), MessageContext.of(message)).keyId();
   }
 
   @Test
