@@ -191,6 +191,22 @@ describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
     await until(() => second.me.value!.name === 'Ada', 'the name');
   });
 
+  test('takes no keys after the user has stopped waiting for them', async () => {
+    const ada = await person('Ada');
+    const offer = await ada.account.offerDevice();
+    const second = await browser();
+    const leaving = new AbortController();
+    const joined = second.account.joinDevice(offer.code, () => undefined, leaving.signal);
+    const refused = assert.rejects(joined, { name: 'AbortError' });
+    await until(() => offer.state.value.step === 'asking', 'a device asks');
+
+    leaving.abort();
+    await offer.confirm();
+
+    await refused;
+    assert.equal(second.phase.value, 'welcome');
+  });
+
   test('is told that the node is down, and the code stays valid', async context => {
     const link = await startProxy(nodes[0]!);
     context.after(() => link.close());

@@ -204,7 +204,7 @@ export interface Conversation {
   readonly draft: string;
 }
 
-/** A conversation's last message, shortened for the list. */
+/** A conversation's last message, shortened for the list. In a group without one to show, how the user joined. */
 export interface Line {
   readonly author: Person;
   readonly own: boolean;
@@ -298,7 +298,7 @@ export interface Chat {
 
 /** Keys of earlier messages. Only `give` sends them. */
 export interface KeyOffer {
-  /** The number of messages that the keys decrypt. */
+  /** The number of messages that the keys decrypt, also outside the requested period. None of them is deleted here. */
   readonly messages: number;
   /** When the first of them was written. */
   readonly since: Time;
@@ -480,9 +480,9 @@ export interface Account {
   offerDevice(): Promise<DeviceOffer>;
   /**
    * Links this device as the new one. `code` is the code that the first device shows, or a link that contains it.
-   * `show` gets the digits that the user compares on both devices.
+   * `show` gets the digits that the user compares on both devices. After `signal` is aborted, it rejects and takes no keys.
    */
-  joinDevice(code: string, show: (digits: string) => void): Promise<void>;
+  joinDevice(code: string, show: (digits: string) => void, signal?: AbortSignal): Promise<void>;
 
   /** Deletes everything of Parley in this browser, in all tabs. */
   remove(): Promise<void>;

@@ -125,9 +125,9 @@ export class KeyActions {
     return Offer.start(this.device.base, JSON.stringify({ key, entropy, line: secrets.at(-1), copied }));
   }
 
-  async joinDevice(code: string, show: (digits: string) => void): Promise<void> {
+  async joinDevice(code: string, show: (digits: string) => void, signal?: AbortSignal): Promise<void> {
     this.requireSafePage();
-    const { key, entropy, line, copied } = JSON.parse(await join(this.device.base, parseCode(code), show));
+    const { key, entropy, line, copied } = JSON.parse(await join(this.device.base, parseCode(code), show, signal));
     await this.account.begin(
       { key: unhex(key), ...(entropy && { entropy: unhex(entropy) }) },
       { secrets: line ? [line] : [], copied },

@@ -209,17 +209,24 @@ export class Offer implements DeviceOffer {
  * Requests the keys for the new device, and waits until the user has agreed on the other one. `show` gets the digits to
  * compare.
  */
-export async function join(base: URL, code: Uint8Array, show: (digits: string) => void): Promise<string> {
+export async function join(
+  base: URL,
+  code: Uint8Array,
+  show: (digits: string) => void,
+  signal?: AbortSignal,
+): Promise<string> {
   const own = x25519.keygen();
   const self = new TemporaryUser(base, newPrivateKey());
   const rendezvous = addressOf(rendezvousKey(code));
   await self.send(rendezvous, concat(own.publicKey, proof(code, own.publicKey, self.address))).catch(refuse);
   show(digitsOf(code, own.publicKey));
   for (const expires = Date.now() + LIFETIME_MS; Date.now() < expires; await pause()) {
+    signal?.throwIfAborted();
     const answers = await self.from(rendezvous).then(
       ({ controls }) => controls,
       e => (isTemporary(e) ? [] : refuse(e)),
     );
+    signal?.throwIfAborted();
     const keys = answers.map(answer => keysIn(answer, code, own)).find(found => found !== undefined);
     if (keys !== undefined) return keys;
     if (answers.some(answer => equal(answer, DECLINED))) throw new Refusal({ code: 'code_declined' });

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useMemo, useState } from 'preact/hooks';
 import { Digits } from '../components/digits';
 import { Field } from '../components/field';
 import { Form } from '../components/form';
@@ -18,7 +18,10 @@ export function FromDevice({ link, onBack }: Props): JSX.Element {
   const parley = useParley();
   const [code, setCode] = useState('');
   const [digits, setDigits] = useState('');
-  const join = (): Promise<void> => parley.account.joinDevice(link ?? code, setDigits).finally(() => setDigits(''));
+  const leaving = useMemo(() => new AbortController(), []);
+  useEffect(() => () => leaving.abort(), []);
+  const join = (): Promise<void> =>
+    parley.account.joinDevice(link ?? code, setDigits, leaving.signal).finally(() => setDigits(''));
   return (
     <Step
       icon="laptop"
